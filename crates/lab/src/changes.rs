@@ -103,7 +103,8 @@ fn fields(frame: &NodeFrame) -> Vec<(String, String)> {
             .cells
             .iter()
             .map(|(label, _, solid)| if *solid { label.clone() } else { format!("({label})") });
-        all.push((say("field-log", &[]), cells.collect::<Vec<_>>().join(" ")));
+        let are = if frame.cells_are.is_empty() { say("field-log", &[]) } else { frame.cells_are.clone() };
+        all.push((are, cells.collect::<Vec<_>>().join(" ")));
     }
     if let Some((busy, waiting, _)) = frame.queue {
         all.push((say("field-queue", &[]), format!("{busy} + {waiting}")));

@@ -130,6 +130,9 @@ pub struct NodeFrame {
     pub gauge: Option<f32>,
     /// Cells of its log: (label, hue class, committed).
     pub cells: Vec<(String, u32, bool)>,
+    /// What the cells are where they are no log ("copies"); only in what [`crate::Experiment::inspect`] gives.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub cells_are: String,
     /// Writes that clients were told are saved, and that are not safe; nothing where there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub told: Option<Box<ToldFrame>>,

@@ -384,7 +384,10 @@ fn show(x: &Experiment, frame: &mut NodeFrame, item: Item, detail: Detail) {
             let span = format!("{} – {}", text::instant(from), text::instant(to));
             frame.facts.push((text::label(label), span));
         }
-        Item::Cells(_, cells) => {
+        Item::Cells(title, cells) => {
+            if detail == Detail::Full && !title.ends_with("log") {
+                frame.cells_are = text::label(title);
+            }
             frame.cells = cells.into_iter().map(|cell| (cell.label, cell.hue, cell.solid)).collect();
         }
         Item::Told(Told { alone, after, lost, gone }) => {

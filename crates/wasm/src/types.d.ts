@@ -88,6 +88,8 @@ export interface NodeFrame {
   queue: [busy: number, waiting: number, limit: number] | null;
   gauge: number | null;
   cells: [label: string, hue: number, committed: boolean][];
+  /** What the cells are where they are no log. Only in what `inspect` gives. */
+  cells_are?: string;
   /** Writes that clients were told are saved: so many are here alone, so many entries follow them, so many were given up. */
   told?: { alone: number; after: number; lost: number; gone: [label: string, hue: number][] };
   facts: [label: string, value: string][];

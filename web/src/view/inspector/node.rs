@@ -53,10 +53,12 @@ pub fn node(run: &Run, on: &Callback<Msg>, node: &NodeFrame) -> El {
     let log = || {
         let count = counted("count-entries", node.cells.len() as u64);
         let newest = node.cells.len().saturating_sub(120);
-        el("section")
-            .with(title(plain("field-log"), count))
-            .with(el("div").class("cells").each(node.cells[newest..].iter().map(cell)))
-            .with(el("p").class("muted").with(if crashed {
+        let shown = el("div").class("cells").each(node.cells[newest..].iter().map(cell));
+        if !node.cells_are.is_empty() {
+            return el("section").with(title(&format::sentence_case(&node.cells_are), count)).with(shown);
+        }
+        el("section").with(title(plain("field-log"), count)).with(shown).with(el("p").class("muted").with(
+            if crashed {
                 fragment().with(plain("node-log-disk"))
             } else {
                 let dashed = term("log-cell", plain("node-log-dashed"));
@@ -66,7 +68,8 @@ pub fn node(run: &Run, on: &Callback<Msg>, node: &NodeFrame) -> El {
                     .with(dashed)
                     .with(": ")
                     .with(plain("node-log-open"))
-            }))
+            },
+        ))
     };
     let line = |(label, value, hue): &(String, String, u32)| {
         let swatch = (*hue > 0).then(|| el("i").class(format!("swatch {}", theme::hue(*hue, shards))));

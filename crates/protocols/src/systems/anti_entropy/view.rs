@@ -3,7 +3,7 @@
 use netsplit_sim::node::Look;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, ClusterView, Data, Detail, Item, NodeView};
+use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, NodeView};
 
 use super::protocol::{Replica, Version};
 use crate::declare::gauge;
@@ -21,6 +21,9 @@ measures! {
     }
 }
 
+/// So many keys of a replica are handed to the stage, which has room for fewer.
+const DRAWN: usize = 9;
+
 /// What a replica shows.
 pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-replica");
@@ -31,6 +34,19 @@ pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
     }
     let keys = me.items.len();
     view.caption = format!("{keys} key{}", if keys == 1 { "" } else { "s" });
+    if detail == Detail::Card && keys > 0 {
+        // The last ones are drawn, and a value while there is only one.
+        let label = |key, value| match keys {
+            1 => format!("{}={}", words::key(key), words::value(value)),
+            _ => words::key(key),
+        };
+        let copies = me.items.iter().skip(keys.saturating_sub(DRAWN)).map(|(key, item)| Cell {
+            label: label(*key, item.value),
+            hue: item.version.node + 1,
+            solid: true,
+        });
+        view.items.push(Item::Cells("values", copies.collect()));
+    }
     if look.up {
         view.items.push(Item::Fact("lww-rounds", me.rounds.to_string()));
         view.items.push(Item::Fact("lww-lost-here", me.discarded.to_string()));
