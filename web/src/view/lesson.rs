@@ -127,7 +127,10 @@ fn foot(run: &Run, ui: &Ui, play: &Play, on: &Callback<Msg>) -> El {
         }
         () if !play.done() => {
             let id = if playing { "lesson-pause" } else { "lesson-run" };
-            (Some(again()), Some(button("btn solid", id, TimeDeed::Toggle.into())))
+            // Where something is to be broken first, the run is not the next thing to do.
+            let breaks = play.goal().is_some_and(|goal| !goal.solution.faults.is_empty());
+            let class = if breaks && play.faults == 0 && !playing { "btn line" } else { "btn solid" };
+            (Some(again()), Some(button(class, id, TimeDeed::Toggle.into())))
         }
         () if !play.last() => {
             (None, Some(button("btn solid", "lesson-next", Deed::Go(play.step + 1).into())))
