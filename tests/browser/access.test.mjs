@@ -276,7 +276,7 @@ test('the focus is never lost', async () => {
   await page.keyboard.press('Enter');
   await page.keyboard.press('Delete');
   await fault.waitFor({ state: 'detached' });
-  assert.notEqual(await page.evaluate(() => document.activeElement.tagName), 'BODY');
+  await page.waitForFunction(() => document.activeElement !== document.body, undefined, { timeout: 2000 });
   errors.none();
 });
 

@@ -106,8 +106,10 @@ const solve = async (page, keys, { system, heal, faults = [], actions = [] } = {
 /** Answers a question: the first wrong answer, or the right one. */
 const answer = async (panel, press, question, right) => {
   const at = question.answers.findIndex((answer) => Boolean(answer.right) === right);
-  await press(panel.getByRole('radio').nth(at));
-  await press(panel.getByRole('button', { name: /^Keep this answer/ }));
+  const radio = panel.getByRole('radio').nth(at);
+  // A new step takes the focus to its title, perhaps while the key is down.
+  for (let tries = 0; tries < 3 && !await radio.isChecked(); tries++) await press(radio);
+  await press(panel.getByRole('button', { name: /^Keep this answer/, disabled: false }));
   return question.answers[at];
 };
 

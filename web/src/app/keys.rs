@@ -33,9 +33,14 @@ enum Meaning {
 }
 
 impl App {
-    /// Whether a key means something here, so that the browser has to leave it alone.
+    /// Whether a key means something here, so that the browser has to leave it alone. The focus moves at once: the next key
+    /// may come before this one's turn, and sets out from there.
     pub(super) fn takes_key(&self, event: &Event) -> bool {
-        event.dyn_ref::<KeyboardEvent>().is_some_and(|event| self.meaning(event).is_some())
+        let meaning = event.dyn_ref::<KeyboardEvent>().and_then(|event| self.meaning(event));
+        if let Some(Meaning::Focus(element, _)) = &meaning {
+            let _ = element.focus();
+        }
+        meaning.is_some()
     }
 
     /// True where something is to be drawn.
@@ -47,13 +52,7 @@ impl App {
                 self.turn_story(false);
                 self.on.emit(msg);
             }
-            // Where the browser was not kept from it, it has moved the focus itself.
-            Some(Meaning::Focus(element, picks)) if event.default_prevented() => {
-                let _ = element.focus();
-                if picks {
-                    element.click();
-                }
-            }
+            Some(Meaning::Focus(element, true)) => element.click(),
             Some(Meaning::Roam(step)) => {
                 self.roam(&step);
                 return true;

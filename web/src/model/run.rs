@@ -66,6 +66,8 @@ pub enum TimeDeed {
     SeekTo(u64),
     /// So much on or back (ns), and stop there.
     SeekBy(i64),
+    /// So much on or back (ns); what plays goes on.
+    Slide(i64),
     /// To the next thing worth seeing, or the previous one.
     Jump(bool),
     /// A speed (simulated seconds per second).
@@ -157,8 +159,10 @@ impl Run {
                 session.playback.set_playing(false);
                 session.seek(to);
             }
-            TimeDeed::SeekBy(by) => {
-                session.playback.set_playing(false);
+            TimeDeed::SeekBy(by) | TimeDeed::Slide(by) => {
+                if matches!(deed, TimeDeed::SeekBy(_)) {
+                    session.playback.set_playing(false);
+                }
                 // A key that is held down goes on from where the last press is still on its way to.
                 let to = session.goal.unwrap_or(session.now()).saturating_add_signed(by);
                 session.seek(to);

@@ -520,8 +520,6 @@ pub(super) fn slider(run: &Run, on: &Callback<Msg>, duration: u64) -> El {
     if !run.frame.partitions.is_empty() {
         words = format!("{words}, {}", plain("label-partitioned"));
     }
-    // A key goes on from where the last one is still on its way to.
-    let from = run.session.as_ref().and_then(|session| session.goal).unwrap_or(now);
     el("svg")
         .set("role", "slider")
         .set("tabindex", "0")
@@ -530,23 +528,24 @@ pub(super) fn slider(run: &Run, on: &Callback<Msg>, duration: u64) -> El {
         .set("aria-valuemax", seconds(duration))
         .set("aria-valuenow", seconds(now))
         .set("aria-valuetext", words)
-        .on_key(slider_keys(on, from, duration))
+        .on_key(slider_keys(on, duration))
 }
 
-fn slider_keys(on: &Callback<Msg>, from: u64, duration: u64) -> Callback<KeyboardEvent> {
+fn slider_keys(on: &Callback<Msg>, duration: u64) -> Callback<KeyboardEvent> {
     let on = on.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let step = duration / 100;
-        let to = match event.key().as_str() {
-            "ArrowLeft" | "ArrowDown" => from.saturating_sub(step),
-            "ArrowRight" | "ArrowUp" => from + step,
-            "PageDown" => from.saturating_sub(step * 10),
-            "PageUp" => from + step * 10,
-            "Home" => 0,
-            "End" => duration,
+        let step = (duration / 100).cast_signed();
+        // Steps, not instants: the next key may come before this one is drawn.
+        let deed = match event.key().as_str() {
+            "ArrowLeft" | "ArrowDown" => TimeDeed::Slide(-step),
+            "ArrowRight" | "ArrowUp" => TimeDeed::Slide(step),
+            "PageDown" => TimeDeed::Slide(-10 * step),
+            "PageUp" => TimeDeed::Slide(10 * step),
+            "Home" => TimeDeed::Seek(0),
+            "End" => TimeDeed::Seek(duration),
             _ => return,
         };
         event.prevent_default();
-        on.emit(TimeDeed::Seek(to.min(duration)).into());
+        on.emit(deed.into());
     })
 }

@@ -37,7 +37,9 @@ fn time_moves_and_stops_where_it_is_told_to() {
     assert!(session(&run).playback.playing);
     run.time(TimeDeed::Seek(1_000_000_000));
     assert!(session(&run).playback.playing && session(&run).now() == 1_000_000_000);
-    run.time(TimeDeed::SeekBy(-400_000_000));
+    run.time(TimeDeed::Slide(100_000_000));
+    assert!(session(&run).playback.playing && session(&run).now() == 1_100_000_000);
+    run.time(TimeDeed::SeekBy(-500_000_000));
     assert!(!session(&run).playback.playing && session(&run).now() == 600_000_000);
     let events = session(&run).events();
     run.time(TimeDeed::Step(true));
