@@ -56,7 +56,24 @@ pub enum Distribution {
 }
 
 /// On its own, as nearly every arrival and service time is one.
+///
+/// Only whole nanoseconds count, so the quick logarithm gives the same span as the exact one unless the span is close to
+/// where rounding tips. Those cases, one in 512, and means above four seconds take the exact one.
 fn exponential(mean: Nanos, word: u64) -> Nanos {
+    /// Parts of a nanosecond. The error stays below one of them.
+    const PARTS: i64 = 1024;
+    const _: () = assert!(u32::MAX as f64 * math::QUICK_LN_ERROR * (PARTS as f64) < 0.5);
+    if let Ok(mean) = u32::try_from(mean) {
+        let parts = (f64::from(mean) * -PARTS as f64 * math::quick_ln(draw::unit(word))) as i64 + PARTS / 2;
+        if (parts + 1) & (PARTS - 1) > 1 {
+            return parts as Nanos / PARTS as Nanos;
+        }
+    }
+    exact_exponential(mean, word)
+}
+
+#[inline(never)]
+fn exact_exponential(mean: Nanos, word: u64) -> Nanos {
     nanos_from_f64(-(mean as f64) * math::ln(draw::unit(word)))
 }
 
@@ -139,6 +156,25 @@ impl Distribution {
             Self::Empirical(quantiles) => {
                 let steps = quantiles.len().saturating_sub(1).max(1) as f64;
                 quantiles.windows(2).map(|w| (w[0] as f64 + w[1] as f64) / 2.0).sum::<f64>() / steps
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_quick_logarithm_changes_no_span() {
+        // Words of every size, from both ends, so that the longest and the shortest spans are among them.
+        let small = (0..500_000).map(|at| draw::word(1, at) >> (at % 64));
+        let any = (0..1_000_000).map(|at| draw::word(2, at));
+        for word in small.flat_map(|word| [word, !word]).chain(any) {
+            let x = draw::unit(word);
+            assert!((math::quick_ln(x) - math::ln(x)).abs() < math::QUICK_LN_ERROR, "{x}");
+            for mean in [0, 1, 900_000, 1_000_000_000, u64::from(u32::MAX), 1 << 32, u64::MAX] {
+                assert_eq!(exponential(mean, word), exact_exponential(mean, word), "{mean} {word}");
             }
         }
     }

@@ -5,6 +5,45 @@
 pub fn ln(x: f64) -> f64 {
     libm::log(x)
 }
+
+/// [`quick_ln`] is never further than this from [`ln`].
+pub const QUICK_LN_ERROR: f64 = 1.0 / (1u64 << 44) as f64;
+
+/// For each 128th of the range from 1 to 2: the reciprocal of its middle, and the logarithm of its middle.
+static MIDDLES: [(f64, f64); 128] = {
+    let mut table = [(0.0, 0.0); 128];
+    let mut at = 0;
+    while at < table.len() {
+        let middle = 1.0 + (at as f64 + 0.5) / table.len() as f64;
+        // ln x = 2 artanh((x - 1) / (x + 1)), by its series.
+        let z = (middle - 1.0) / (middle + 1.0);
+        let (mut sum, mut term) = (0.0, 20);
+        while term > 0 {
+            term -= 1;
+            sum = sum * z * z + 1.0 / (2 * term + 1) as f64;
+        }
+        table[at] = (1.0 / middle, 2.0 * z * sum);
+        at += 1;
+    }
+    table
+};
+
+/// Natural logarithm of `x` from 2⁻⁵³ to 1, within [`QUICK_LN_ERROR`]: a table and a short series, without a division.
+#[must_use]
+#[inline]
+pub fn quick_ln(x: f64) -> f64 {
+    let bits = x.to_bits();
+    let exponent = f64::from((bits >> 52) as i32 - 1023);
+    let mantissa = f64::from_bits((bits & ((1 << 52) - 1)) | 1f64.to_bits());
+    let (reciprocal, ln_middle) = MIDDLES[(bits >> 45) as usize % MIDDLES.len()];
+    // At most 2⁻⁸, so the terms after the fifth less than 2⁻⁵⁰.
+    let r = mantissa * reciprocal - 1.0;
+    let square = r * r;
+    (exponent * std::f64::consts::LN_2 + ln_middle + r)
+        + square * (r * (1.0 / 3.0) - 0.5)
+        + square * square * (r * 0.2 - 0.25)
+}
+
 /// Natural exponential.
 #[must_use]
 pub fn exp(x: f64) -> f64 {

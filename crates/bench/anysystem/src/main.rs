@@ -52,7 +52,7 @@ fn ball() -> Message {
 }
 
 fn exponential(ctx: &mut Context, mean: f64) -> f64 {
-    -mean * math::ln(1.0 - ctx.rand())
+    -mean * math::quick_ln(1.0 - ctx.rand())
 }
 
 #[derive(Clone)]
