@@ -68,7 +68,7 @@ fn key_of(time: Nanos, class: Class, place: u64, slot: u32) -> u128 {
 
 impl Queue {
     /// Schedules an event after all others of its instant that are scheduled already.
-    #[inline]
+    #[inline(always)]
     pub fn push(&mut self, time: Nanos, slot: u32) {
         self.sequence += 1;
         let key = key_of(time, Class::Event, self.sequence, slot);
@@ -103,7 +103,7 @@ impl Queue {
         self.insert(key_of(time, Class::Schedule, place, slot));
     }
 
-    #[inline]
+    #[inline(always)]
     fn insert(&mut self, key: u128) {
         if self.root_is_spent {
             self.root_is_spent = false;
@@ -112,6 +112,11 @@ impl Queue {
                 return;
             }
         }
+        self.grow(key);
+    }
+
+    #[inline(never)]
+    fn grow(&mut self, key: u128) {
         self.heap.push(Reverse(key));
         if self.heap.len() > self.most {
             self.fit_ring();

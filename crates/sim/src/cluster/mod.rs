@@ -145,10 +145,11 @@ impl<N: Node> Cluster<N> {
     /// Runs one event; false where nothing of the run happened (cancelled, parked, lost).
     #[inline]
     fn dispatch(&mut self, slot: u32) -> bool {
-        if self.core.bodies[slot as usize].due == Due::Message {
-            self.arrive(slot)
-        } else {
-            self.dispatch_other(slot)
+        match self.core.bodies[slot as usize].due {
+            Due::Message => self.arrive(slot),
+            Due::Timer => self.fire(slot, Kind::Timer),
+            Due::Served => self.serve(slot),
+            _ => self.dispatch_other(slot),
         }
     }
 
@@ -156,9 +157,7 @@ impl<N: Node> Cluster<N> {
     fn dispatch_other(&mut self, slot: u32) -> bool {
         let body = &self.core.bodies[slot as usize];
         match body.due {
-            Due::Timer => self.fire(slot, Kind::Timer),
             Due::Work => self.fire(slot, Kind::Served),
-            Due::Served => self.serve(slot),
             // The work that is done goes the way of any other, also where the node is paused.
             Due::Tick => match self.core.end_shared(slot, body.node) {
                 Some(done) => self.dispatch_other(done),
