@@ -2,6 +2,8 @@
 //! of the same scenario find nothing. The ordinary test spends a few seconds on each system and looks at as many seeds as fit;
 //! `cargo xtask soak` looks at all of them.
 
+#[allow(dead_code, reason = "this program uses a part of it")]
+#[path = "all/common/mod.rs"]
 mod common;
 
 use std::sync::Mutex;

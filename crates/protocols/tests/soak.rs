@@ -3,9 +3,17 @@
 
 #![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "how long to go on is wall time")]
 
+#[allow(dead_code, reason = "this program uses a part of it")]
+#[path = "all/etcd_world/mod.rs"]
 mod etcd_world;
+#[allow(dead_code, unused_imports, reason = "this program uses a part of it")]
+#[path = "all/raft_world/mod.rs"]
 mod raft_world;
+#[allow(dead_code, reason = "this program uses a part of it")]
+#[path = "all/zookeeper_schedules/mod.rs"]
 mod zookeeper_schedules;
+#[allow(dead_code, reason = "this program uses a part of it")]
+#[path = "all/zookeeper_world/mod.rs"]
 mod zookeeper_world;
 
 use std::collections::BTreeMap;
@@ -186,7 +194,7 @@ fn raft_stays_safe() {
         if let Err(why) = raft_world::storm(seed, variant, "none") {
             panic!(
                 "{why}\n  reproduce: NETSPLIT_SEED={seed} NETSPLIT_VARIANT='{}' \
-                 cargo test -p netsplit-protocols --test raft one_schedule",
+                 cargo test -p netsplit-protocols --test all raft::one_schedule",
                 variant.name
             );
         }
@@ -204,7 +212,7 @@ fn zookeeper_stays_safe() {
     while start.elapsed() < budget {
         if let Err(why) = zookeeper_schedules::storm(seed, "none") {
             panic!(
-                "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test zookeeper one_schedule"
+                "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all zookeeper::one_schedule"
             );
         }
         seed += 1;
@@ -221,7 +229,7 @@ fn etcd_stays_safe() {
     while start.elapsed() < budget {
         if let Err(why) = etcd_world::storm(seed, "none") {
             panic!(
-                "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test etcd one_schedule"
+                "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all etcd::one_schedule"
             );
         }
         seed += 1;

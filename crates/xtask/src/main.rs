@@ -135,7 +135,7 @@ fn dispatch(command: &str, args: &[String]) -> Outcome {
         "seek" => {
             flags.done()?;
             run(cargo()
-                .args(["test", "--release", "-p", "netsplit-lab", "--test", "seek", "--"])
+                .args(["test", "--release", "-p", "netsplit-lab", "--test", "all", "seek::", "--"])
                 .args(["--ignored", "--nocapture"]))?;
             page::build(page::Build::Release, None)?;
             page::build_api()?;
@@ -177,7 +177,8 @@ fn dispatch(command: &str, args: &[String]) -> Outcome {
                 "-p",
                 "netsplit-protocols",
                 "--test",
-                "queueing",
+                "all",
+                "queueing::",
                 "--",
                 "--ignored",
                 "--nocapture",

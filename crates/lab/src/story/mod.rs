@@ -10,7 +10,7 @@
 //!
 //! `choose` plays slowly where something is decided, faster where the same thing happens again, and as fast as necessary
 //! in between, so that a story fits into the time that a person watches. `pace::Plan` joins these speeds without jumps.
-//! `crates/lab/tests/pace.rs` plays every story of the gallery: the first moment comes within 5 s, the last within 90 s.
+//! `crates/lab/tests/all/pace.rs` plays every story of the gallery: the first moment comes within 5 s, the last within 90 s.
 
 mod awaited;
 mod choose;

@@ -1,4 +1,4 @@
-//! What writes and reads cost without faults, two sets in one cluster, and members of all kinds. `tests/mongodb.rs` has the schedules of faults.
+//! What writes and reads cost without faults, two sets in one cluster, and members of all kinds. `tests/all/mongodb.rs` has the schedules of faults.
 
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::distribution::Distribution;

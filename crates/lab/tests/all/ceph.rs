@@ -1,0 +1,42 @@
+//! What the stories of Ceph come to, and what their cures do.
+
+use netsplit_lab::scenario::Scenario;
+
+use crate::common::{other, run_until, story};
+
+/// What clients asked by hand and were answered, in order.
+fn told(scenario: &Scenario) -> String {
+    let x = run_until(scenario, 90);
+    let rows = x.log_around(Some("answer"), 100, 0).rows;
+    let said: Vec<String> = rows.into_iter().map(|row| row.sentence).collect();
+    said.join("; ")
+}
+
+#[test]
+fn a_rack_takes_two_copies_unless_they_are_kept_apart() {
+    let (host, rack) = (told(&story("ceph-rack")), told(&other("ceph-rack")));
+    println!("by host: {host}\nby rack: {rack}");
+    let wrote = "c1 wrote x = 1, acknowledged; ";
+    assert!(
+        host.starts_with(&format!("{wrote}c2 could not read x")) && host.ends_with("c2 read x = 1"),
+        "{host}"
+    );
+    assert_eq!(rack, format!("{wrote}c2 read x = 1; c2 read x = 1"));
+}
+
+#[test]
+fn two_copies_go_on_after_the_silence() {
+    let said = told(&story("ceph-silent"));
+    assert_eq!(said, "c1 wrote k0 = 1, acknowledged; c1 wrote k0 = 2, acknowledged; c2 read k0 = 2");
+}
+
+#[test]
+fn one_disk_is_full_long_before_all_are() {
+    let (full, even) = (run_until(&story("ceph-full"), 40), run_until(&other("ceph-full"), 40));
+    let split = full.frame().split.expect("objects are split over disks");
+    let objects: Vec<u64> = split.shares.iter().map(|share| share.keys).collect();
+    let mean = objects.iter().sum::<u64>() as f64 / objects.len() as f64;
+    println!("{objects:?}: {mean:.1} % on average");
+    assert!((65.0..69.0).contains(&mean) && objects.iter().max() >= Some(&95));
+    assert!(full.tally().failed > 200 && even.tally().failed == 0);
+}

@@ -1,0 +1,55 @@
+//! What the stories of DynamoDB come to.
+
+use netsplit_lab::judges::{self, BUDGET};
+use netsplit_lab::{Experiment, Grade};
+
+use crate::common::{other, run_until, story};
+
+/// What clients asked by hand and were answered, in order.
+fn told(x: &Experiment) -> String {
+    let said: Vec<String> =
+        x.log_around(Some("answer"), 100, 0).rows.into_iter().map(|row| row.sentence).collect();
+    said.join("; ")
+}
+
+#[test]
+fn a_read_fails_or_is_old_by_how_it_was_asked() {
+    for (id, expected) in [
+        ("dynamodb-leader-cut-off", "c2 read x = A; c1 could not read x: no answer in time; c1 read x = A"),
+        ("dynamodb-index-late", "c1 read x = new; c2 read x = old; c2 read x = new"),
+        ("dynamodb-two-regions", "c1 read x = A; c1 read x = B; c2 read x = B"),
+    ] {
+        let said = told(&run_until(&story(id), 60));
+        println!("{id}: {said}");
+        assert!(said.ends_with(expected), "{id}: {said}");
+    }
+}
+
+#[test]
+fn what_the_last_writer_wins_is_counted_and_no_breach() {
+    let x = run_until(&story("dynamodb-two-regions"), 60);
+    let rows = judges::rows(&x, BUDGET);
+    let row = |id: &str| rows.iter().find(|row| row.id == id).map(|row| (row.number, row.grade));
+    assert_eq!(row("concurrent_kept"), Some((1, Grade::NeverPromised)));
+    assert_eq!((row("durable"), row("eventual")), (Some((0, Grade::Kept)), Some((0, Grade::Kept))));
+}
+
+#[test]
+fn a_log_replica_makes_the_difference() {
+    let lost = |x: Experiment| {
+        let operations = x.report().metrics.operations;
+        operations.failed + operations.timed_out
+    };
+    let (with, without) = (story("dynamodb-log-replica"), other("dynamodb-log-replica"));
+    let (with, without) = (lost(run_until(&with, 60)), lost(run_until(&without, 60)));
+    println!("{with} requests without an answer, and {without} without log nodes");
+    assert!(with == 0 && without > 10);
+}
+
+#[test]
+fn a_hot_partition_refuses_while_the_table_has_capacity() {
+    let x = run_until(&story("dynamodb-hot-partition"), 60);
+    let operations = x.report().metrics.operations;
+    println!("{operations:?}");
+    assert!((40..60).contains(&operations.failed) && operations.timed_out == 0);
+}

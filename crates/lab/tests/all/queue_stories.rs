@@ -1,0 +1,45 @@
+//! The stories about queues say numbers: those of their runs.
+
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::{Experiment, judges, report};
+
+use crate::common::{other, run_until, story};
+
+fn own(x: &Experiment, series: &str) -> u64 {
+    x.report().metrics.own[series] as u64
+}
+
+#[test]
+fn the_smallest_disk_of_rabbitmq_stops_publishers_as_long_as_its_story_says() {
+    let id = "rabbitmq-full-disk";
+    let scenario = story(id);
+    let at = |second: u64| {
+        let x = run_until(&scenario, second);
+        (own(&x, "entered"), own(&x, "done"))
+    };
+    let [one, three, five, nine, thirteen] = [1, 3, 5, 9, 13].map(at);
+    let [fifteen, eighteen, nineteen, later] = [15, 18, 19, 27].map(at);
+    println!("{one:?} {three:?} {five:?} {nine:?} {thirteen:?} {eighteen:?} {nineteen:?} {later:?}");
+    // 50 messages a second come, and 25 are processed.
+    assert!((98..=106).contains(&(three.0 - one.0)) && (49..=51).contains(&(three.1 - one.1)));
+    assert_eq!((five.0, nine), (nine.0, (nine.0, nine.0)), "all is processed after 9 s");
+    assert_eq!((five.0, nineteen.0), (thirteen.0, later.0), "nobody is served");
+    assert!(eighteen.0 - fifteen.0 > 140);
+    assert!(own(&run_until(&other(id), 32), "entered") > 1_500);
+}
+
+#[test]
+fn rabbitmq_loses_as_many_transient_messages_as_its_story_says() {
+    let id = "rabbitmq-transient";
+    let durable = |scenario: &Scenario| {
+        let x = run_until(scenario, u64::MAX);
+        let verdicts = report::verdicts(&x, judges::BUDGET);
+        let durable = verdicts.into_iter().find(|verdict| verdict.promise == "durable").expect("judged");
+        (own(&x, "lost"), durable.number, durable.verdict)
+    };
+    let (transient, persistent) = (durable(&story(id)), durable(&other(id)));
+    println!("{transient:?}, {persistent:?}");
+    assert_eq!(transient, (58, 58, "never_promised".to_owned()));
+    assert_eq!(persistent, (0, 0, "kept".to_owned()));
+    assert!(story(id).notes.contains("58 confirmed messages are gone"));
+}

@@ -1,0 +1,113 @@
+//! Quorum registers against the figures of Bailis, Venkataraman, Franklin, Hellerstein and Stoica, "Probabilistically Bounded
+//! Staleness for Practical Partial Quorums", PVLDB 5(8), 2012, and what their stories come to.
+
+use netsplit_lab::scenario::{Distribution, Duration, Scenario};
+use netsplit_lab::{Experiment, Report};
+
+use crate::common::{other, run_until, story};
+
+/// A run of one of the paper's set-ups, without pictures.
+fn measured(mut scenario: Scenario, seconds: u64, params: &[(&str, u32)]) -> Report {
+    for (id, value) in params {
+        scenario.system.params.insert((*id).to_owned(), (*value).into());
+    }
+    scenario.duration = Duration::from_secs(seconds);
+    let mut x = Experiment::open_lean(&scenario).unwrap_or_else(|problems| panic!("{problems}"));
+    while !x.advance(x.duration(), u64::MAX).done {}
+    x.report()
+}
+
+/// Table 4 and its neighbours: 99.9th percentiles (ms) with delays of LNKD-SSD. Each waits for so many answers.
+#[test]
+fn latencies_are_those_of_the_paper() {
+    let mut wrong = Vec::new();
+    for (read_share, param, published) in [(1.0, "r", [0.66, 1.63, 4.14]), (0.0, "w", [0.66, 1.63, 4.09])] {
+        for (needed, published) in (1..).zip(published) {
+            let mut scenario = story("pbs-lnkd-ssd");
+            scenario.workload.read_share = read_share;
+            scenario.workload.clients = 40;
+            let latency = measured(scenario, 4, &[(param, needed)]).metrics.latency_ms.expect("answers");
+            println!(
+                "{param} = {needed}: {:.3} ms, published {published}, {} operations",
+                latency.p999, latency.count
+            );
+            if (latency.p999 / published - 1.0).abs() > 0.03 {
+                wrong.push((param, needed, latency.p999, published));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+/// Section 5: the share of reads right after a write that see it, in percent.
+#[test]
+fn reads_after_writes_are_as_stale_as_in_the_paper() {
+    let mut wrong = Vec::new();
+    for (id, seconds, after, published) in [
+        ("pbs-lnkd-ssd", 60, 0, 97.4),
+        ("pbs-lnkd-ssd", 400, 5, 99.999),
+        ("pbs-lnkd-disk", 60, 0, 43.9),
+        ("pbs-ymmr", 400, 0, 89.3),
+        ("pbs-wan", 400, 0, 33.0),
+    ] {
+        let mut scenario = story(id);
+        scenario.workload.think = Distribution::Constant(Duration::from_millis(after));
+        let report = measured(scenario, seconds, &[]);
+        let share = report.metrics.own["sees_own_write"];
+        println!(
+            "{id}, {after} ms after the write: {share:.2} %, published {published}, {} operations",
+            report.metrics.operations.ok
+        );
+        // The last one is printed without decimals.
+        let rounded = if id == "pbs-wan" { 0.5 } else { 0.0 };
+        if (share - published).abs() > 0.7 + rounded {
+            wrong.push((id, after, share, published));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:?}");
+    for id in ["pbs-lnkd-ssd", "pbs-lnkd-disk", "pbs-ymmr", "pbs-wan"] {
+        for quorums in [[("r", 2), ("w", 2)], [("r", 3), ("w", 1)], [("r", 1), ("w", 3)]] {
+            let share = measured(story(id), 10, &quorums).metrics.own["sees_own_write"];
+            assert!(share > 99.999_999, "{id} {quorums:?}: {share}");
+        }
+    }
+}
+
+/// What a story's operations came to, in the order of their answers, and what became of a promise.
+fn told(scenario: &Scenario, promise: &str) -> (String, String) {
+    let x = run_until(scenario, 60);
+    let rows = x.log_around(Some("answer"), 100, 0).rows;
+    let said: Vec<String> = rows.into_iter().map(|row| row.sentence).collect();
+    let verdicts = x.report().verdicts;
+    let row = verdicts.iter().find(|row| row.promise == promise).expect("judged");
+    (said.join("; "), row.verdict.clone())
+}
+
+#[test]
+fn the_stories_come_out_as_they_say() {
+    for (id, promise, wrong, right) in [
+        (
+            "quorum-new-then-old",
+            "linearizable",
+            "c2 read x = 2; c3 read x = 1",
+            "c2 read x = 2; c3 read x = 2",
+        ),
+        (
+            "quorum-fast-clock",
+            "linearizable",
+            "c2 wrote x = 2, acknowledged; c2 read x = 1; c3 read x = 1; c1 read x = 1",
+            "c2 wrote x = 2, acknowledged; c2 read x = 2; c3 read x = 2; c1 read x = 2",
+        ),
+        (
+            "quorum-sloppy",
+            "fresh_reads",
+            "c2 wrote x = 2, acknowledged; c1 read x = 1; c2 read x = 2; c1 read x = 2",
+            "c2 does not know whether it could write x: no answer in time; c1 read x = 1",
+        ),
+    ] {
+        let (said, verdict) = told(&story(id), promise);
+        assert!(said.contains(wrong) && verdict == "never_promised", "{id}: {said}, {verdict}");
+        let (said, verdict) = told(&other(id), promise);
+        assert!(said.contains(right) && verdict == "kept", "{id}, cured: {said}, {verdict}");
+    }
+}

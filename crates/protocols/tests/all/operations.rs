@@ -1,0 +1,153 @@
+//! What clients ask is what the system's record says, and they find whom to ask.
+
+use std::collections::BTreeMap;
+
+use netsplit_protocols::operations::Object;
+use netsplit_protocols::parts::workload::{Arrivals, Workload};
+use netsplit_protocols::registry::{Algorithm, Setup, algorithms};
+use netsplit_sim::NodeId;
+use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::time::{MILLISECOND, SECOND};
+
+use crate::shop;
+
+fn setup(algorithm: &Algorithm, nodes: u32) -> Setup {
+    let latency = Distribution::Constant(MILLISECOND);
+    Setup {
+        seed: 3,
+        nodes,
+        spares: algorithm.spares,
+        settings: Settings::defaults(algorithm.params),
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(latency, Transport::Stream)),
+        zones: Vec::new(),
+        workload: Workload { arrivals: Arrivals::Open, rate: 90.0, keys: 4, ..Workload::default() },
+    }
+}
+
+fn seen(setup: &Setup, algorithm: &Algorithm) -> Vec<Observation> {
+    let mut sim = (algorithm.build)(setup);
+    sim.run(10 * SECOND, u64::MAX);
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    seen
+}
+
+/// How often each function was asked for.
+fn asked(seen: &[Observation]) -> BTreeMap<Function, u64> {
+    let mut counts = BTreeMap::new();
+    for what in seen {
+        if let What::Invoke(operation, _) = what.what {
+            *counts.entry(operation.function).or_default() += 1;
+        }
+    }
+    counts
+}
+
+#[test]
+fn the_workload_asks_what_the_record_declares() {
+    for algorithm in shop::SHOPS {
+        let counts = asked(&seen(&setup(algorithm, 1), algorithm));
+        println!("{}: {counts:?}", algorithm.id);
+        let declared = algorithm.operations[0].functions;
+        assert!(declared.iter().all(|(function, _)| counts[function] > 100), "{counts:?}");
+        assert_eq!(counts.len(), declared.len(), "{}", algorithm.id);
+    }
+}
+
+#[test]
+fn every_system_is_asked_only_what_it_declares() {
+    for algorithm in algorithms() {
+        let mut setup = setup(algorithm, algorithm.nodes.2);
+        setup.network =
+            Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), algorithm.transport));
+        for function in asked(&seen(&setup, algorithm)).into_keys() {
+            let known = netsplit_protocols::operations::of(algorithm.operations, function);
+            assert!(known.is_some(), "{}: {function:?}", algorithm.id);
+        }
+    }
+}
+
+#[test]
+fn a_client_learns_whom_to_ask_for_which_key() {
+    let mut setup = setup(&shop::COUNTER, 4);
+    setup.workload.timeout = 100 * MILLISECOND;
+    let all = seen(&setup, &shop::COUNTER);
+    let mut keys: BTreeMap<(NodeId, u64), Operation> = BTreeMap::new();
+    let mut first: BTreeMap<(NodeId, u64), u64> = BTreeMap::new();
+    let mut began = BTreeMap::new();
+    let mut later = Vec::new();
+    for what in &all {
+        match what.what {
+            What::Invoke(operation, _) => {
+                keys.insert((what.node, operation.number), operation);
+                began.insert((what.node, operation.number), what.time);
+            }
+            What::Complete(number, Outcome::Ok(_), _) => {
+                let key = keys[&(what.node, number)].key;
+                let took = what.time - began[&(what.node, number)];
+                if first.insert((what.node, key), took).is_some() {
+                    later.push(took);
+                }
+            }
+            _ => {}
+        }
+    }
+    // There and back; and once more where the first one asked was another.
+    assert!(later.len() > 500);
+    let slow = later.iter().filter(|took| **took > 2 * MILLISECOND).count();
+    assert!(slow < 10, "{slow} of {} went astray", later.len());
+}
+
+#[test]
+fn a_person_asks_for_what_is_offered_and_nothing_else() {
+    use netsplit_sim::Simulation;
+    let setup = setup(&shop::LOCK, 1);
+    let mut sim = shop::cluster(&setup, &[Object { aside: true, ..Object::LOCKS }, Object::QUEUES]);
+    sim.listen(true);
+    let client = Some(NodeId(1));
+    for (at, function) in [Function::Acquire, Function::Enqueue, Function::Write].into_iter().enumerate() {
+        let args = vec![function as u64, 1, 7, 0, 0];
+        let action = netsplit_sim::node::Action { id: "operation".to_owned(), node: client, args };
+        sim.schedule_action((1 + at as u64) * MILLISECOND, action);
+    }
+    sim.run(10 * MILLISECOND, u64::MAX);
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    let refused = seen.iter().filter(|seen| matches!(seen.what, What::NoEffect(_))).count();
+    let enqueued = seen.iter().filter(|seen| {
+        matches!(seen.what, What::Invoke(Operation { function: Function::Enqueue, value: 7, .. }, _))
+    });
+    assert_eq!((refused, enqueued.count()), (2, 1));
+}
+
+#[test]
+fn what_a_transaction_reads_comes_back_by_its_name() {
+    use netsplit_sim::Simulation;
+    use netsplit_sim::history::Step;
+    let mut setup = setup(&shop::LISTS, 1);
+    setup.settings.set("slips", Value::Bool(false)).expect("declared");
+    let mut sim = shop::cluster(&setup, shop::LISTS.operations);
+    sim.run(2 * SECOND, u64::MAX);
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    let mut asked = BTreeMap::new();
+    let mut reads = 0;
+    for what in seen {
+        match what.what {
+            What::Invoke(operation, _) => drop(asked.insert((what.node, operation.number), operation.value)),
+            What::Complete(number, Outcome::Ok(Some(answer)), _) => {
+                let (steps, answer) =
+                    (sim.core().lists.get(asked[&(what.node, number)]), sim.core().lists.get(answer));
+                let wanted = Step::of(&steps).filter(|step| step.append == 0).count();
+                assert_eq!(Step::seen(&answer).len(), wanted);
+                reads += Step::seen(&answer).iter().filter(|seen| !seen.is_empty()).count();
+            }
+            _ => {}
+        }
+    }
+    assert!(reads > 50, "{reads}");
+}

@@ -1,0 +1,233 @@
+//! Election on a ring under its own assumptions, its exact numbers of messages, and a planted mistake.
+
+use netsplit_protocols::parts::host::Hosted;
+use netsplit_protocols::systems::ring::{self, RING, Server, Watch};
+use netsplit_sim::declare::Value;
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::draw;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Observation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_sim::watch::Watch as _;
+use netsplit_sim::{NodeId, Simulation};
+
+use crate::crashes::{Observer, broken, setup, storm};
+
+/// In so long after the last crash or restart all agree: the ring closes (a wait for each that is left out), a
+/// number that was lost with a node is sent again, and goes round twice.
+const SETTLE: u64 = 6_500 * MILLISECOND;
+
+#[derive(Default)]
+struct Run {
+    watch: Watch,
+    settled: u64,
+    jobs: u64,
+}
+
+impl Observer<Hosted<Server>> for Run {
+    fn after(&mut self, nodes: &[Hosted<Server>], who: NodeId, up: &[bool]) -> Result<(), String> {
+        self.watch.after(nodes, who, up).map_or(Ok(()), |breach| Err(format!("{breach:?}")))
+    }
+    fn settled(&mut self, nodes: &[Hosted<Server>], up: &[bool]) -> Result<(), String> {
+        self.settled += 1;
+        let live: Vec<(usize, &Server)> = nodes
+            .iter()
+            .enumerate()
+            .filter(|(at, _)| up[*at])
+            .filter_map(|(at, n)| Some((at, n.server()?)))
+            .collect();
+        let highest = live.iter().max_by_key(|(_, server)| server.number()).map(|(at, _)| NodeId(*at as u32));
+        match live.iter().find(|(_, server)| server.coordinator != highest || server.participant) {
+            Some((at, server)) => Err(format!(
+                "one coordinator: n{} follows {:?}, the highest is {highest:?}",
+                at + 1,
+                server.coordinator
+            )),
+            None => Ok(()),
+        }
+    }
+}
+
+fn one(seed: u64, how: &'static str) -> Result<Run, String> {
+    let nodes = 2 + (seed % 6) as u32;
+    let mut sim = ring::cluster(&broken(setup(&RING, seed, nodes, 4.0), how));
+    let mut run = Run::default();
+    let aim = |nodes: &[Hosted<Server>]| {
+        nodes.iter().position(|node| node.server().is_some_and(Server::coordinates))
+    };
+    storm(&mut sim, seed, nodes, 30 * SECOND, SETTLE, aim, &mut run)?;
+    let mut seen: Vec<Observation> = Vec::new();
+    sim.drain(&mut seen);
+    run.jobs = seen.iter().filter(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _))).count() as u64;
+    Ok(run)
+}
+
+fn reproduce(seed: u64, why: &str) -> String {
+    format!(
+        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all ring::one_schedule"
+    )
+}
+
+#[test]
+fn the_highest_number_wins_under_a_thousand_schedules_of_crashes() {
+    let (mut elected, mut settled, mut jobs) = (0, 0, 0);
+    for seed in 0..1000 {
+        let run = one(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
+        elected += run.watch.elected;
+        settled += run.settled;
+        jobs += run.jobs;
+    }
+    println!("ring: {elected} coordinators, all agreed {settled} times, {jobs} jobs done");
+    assert!(elected > 8_000 && settled > 3_000 && jobs > 40_000, "{elected} {settled} {jobs}");
+}
+
+#[test]
+fn one_schedule() {
+    if let Some(seed) = std::env::var("NETSPLIT_SEED").ok().and_then(|seed| seed.parse::<u64>().ok())
+        && let Err(why) = one(seed, "none")
+    {
+        panic!("{why}");
+    }
+}
+
+#[test]
+fn a_planted_mistake_is_caught() {
+    let caught: Vec<String> = (0..200).filter_map(|seed| one(seed, "passes_all").err()).collect();
+    println!("ring, passes_all: caught in {} of 200 schedules, first: {:?}", caught.len(), caught.first());
+    assert!(caught.len() >= 20, "{}", caught.len());
+}
+
+/// Crashes that come together, delays that a timeout of 200 ms just covers twice, and up to ten nodes.
+#[test]
+fn all_agree_after_many_crashes_at_once() {
+    let mut agreed = 0;
+    for seed in 0..300 {
+        let word = |what: u64, k: u64| draw::word(draw::join(draw::mix(seed), what), k);
+        let nodes = 2 + (seed % 9) as u32;
+        let mut setup = setup(&RING, seed, nodes, 0.5);
+        let latency = Distribution::Uniform { min: MILLISECOND, max: 97 * MILLISECOND };
+        setup.network = Network::uniform(Profile::new(latency, Transport::Datagram));
+        let mut sim = ring::cluster(&setup);
+        sim.watch(true);
+        for k in 0..12 {
+            for crash in 0..=word(1, k) % u64::from(nodes) {
+                let at = sim.now() + 1 + word(2 + crash, k) % (700 * MILLISECOND);
+                let from = vec![Selector::Node(NodeId(draw::below(word(20 + crash, k), nodes)))];
+                let kind = FaultKind::Crash { host: word(40 + crash, k) & 1 == 0 };
+                let duration = Some(1 + word(60 + crash, k) % (900 * MILLISECOND));
+                sim.schedule_fault(Fault {
+                    at,
+                    duration,
+                    kind,
+                    from,
+                    to: Vec::new(),
+                    message: None,
+                    directed: false,
+                });
+            }
+            sim.run(sim.now() + 14 * SECOND, u64::MAX);
+            let live: Vec<(usize, &Server)> =
+                sim.nodes().iter().enumerate().filter_map(|(at, n)| Some((at, n.server()?))).collect();
+            let highest =
+                live.iter().max_by_key(|(_, server)| server.number()).map(|(at, _)| NodeId(*at as u32));
+            assert!(live.iter().all(|(_, server)| server.coordinator == highest), "seed {seed}, {k}");
+            agreed += live.len();
+        }
+        let mut seen: Vec<Observation> = Vec::new();
+        sim.drain(&mut seen);
+        let breach = seen.iter().find(|o| matches!(o.what, What::Breach(_)));
+        assert!(breach.is_none(), "seed {seed}: {breach:?}");
+    }
+    println!("ring: {agreed} times a node followed the highest");
+}
+
+/// A node is made to follow another one: no mistake on purpose does this, so it is done by hand. It is told once.
+#[test]
+fn who_follows_another_one_is_told_once() {
+    let mut sim = ring::cluster(&setup(&RING, 5, 5, 4.0));
+    sim.watch(true);
+    let told = |sim: &mut netsplit_sim::Cluster<Hosted<Server>>| -> Vec<&'static str> {
+        let mut seen: Vec<Observation> = Vec::new();
+        sim.drain(&mut seen);
+        let breach =
+            |o: Observation| if let What::Breach(breach) = o.what { Some(breach.invariant) } else { None };
+        seen.into_iter().filter_map(breach).collect()
+    };
+    sim.run(20 * SECOND, u64::MAX);
+    assert!(told(&mut sim).is_empty());
+    let Hosted::Server(server) = sim.node_mut(NodeId(1)) else { panic!("a server") };
+    server.coordinator = Some(NodeId(0));
+    sim.run(sim.now() + 100 * MILLISECOND, u64::MAX);
+    assert_eq!(told(&mut sim), ["all_follow"]);
+}
+
+/// The winner crashes while its result is on its way, and the node before it leaves it out before the result gets there:
+/// nobody follows it for ever.
+#[test]
+fn whoever_crashes_as_it_is_elected_is_not_followed() {
+    for (count, from) in [3u32, 5, 8, 12].into_iter().flat_map(|n| (0..30).map(move |from| (n, from))) {
+        let mut setup = setup(&RING, from, count, 0.5);
+        // As slow as a round trip may be that a neighbour's answer is waited for.
+        let (delay, turn) = (90 * MILLISECOND, u64::from(count) * 90 * MILLISECOND);
+        setup.network = Network::uniform(Profile::new(Distribution::Constant(delay), Transport::Datagram));
+        for (id, value) in [("order", Value::Choice("rising")), ("retry", Value::Duration(2 * turn + SECOND))]
+        {
+            setup.settings.set(id, value).expect("declared");
+        }
+        let mut sim = ring::cluster(&setup);
+        let at = turn + from * 40 * MILLISECOND;
+        let (kind, from) = (FaultKind::Crash { host: true }, vec![Selector::Node(NodeId(count - 1))]);
+        sim.schedule_fault(Fault {
+            at,
+            duration: None,
+            kind,
+            from,
+            to: Vec::new(),
+            message: None,
+            directed: false,
+        });
+        sim.run(at + 20 * SECOND, u64::MAX);
+        let live = sim.nodes().iter().filter_map(Hosted::server).take(count as usize - 1);
+        for server in live {
+            assert_eq!(server.coordinator, Some(NodeId(count - 2)), "{count} nodes, crash at {at}");
+        }
+    }
+}
+
+/// Election messages and announcements when all n start.
+fn counted(seed: u64, count: u32, order: &'static str) -> (u64, u64) {
+    let mut setup = setup(&RING, seed, count, 0.01);
+    setup.settings.set("order", Value::Choice(order)).expect("declared");
+    // Links keep the order, as the paper has it: a number that was overtaken by the result would start anew.
+    setup.network.profiles[0].transport = Transport::Stream;
+    let mut sim = ring::cluster(&setup);
+    sim.run(8 * SECOND, u64::MAX);
+    let servers = || sim.nodes().iter().filter_map(Hosted::server);
+    let highest = servers().position(|server| server.number() == count).map(|at| NodeId(at as u32));
+    assert!(servers().all(|server| server.coordinator == highest));
+    (servers().map(|server| server.sent[0]).sum(), servers().map(|server| server.sent[1]).sum())
+}
+
+#[test]
+fn the_numbers_of_messages_are_exact() {
+    for n in 1..=20u64 {
+        // Whatever the delays: they differ from link to link and from seed to seed.
+        for seed in 0..4 {
+            assert_eq!(counted(seed, n as u32, "rising"), (2 * n - 1, n), "best order of {n}");
+            assert_eq!(counted(seed, n as u32, "falling"), (n * (n + 1) / 2, n), "worst order of {n}");
+        }
+    }
+}
+
+/// The mean over all orders is n(1 + 1/2 + … + 1/n).
+#[test]
+fn the_mean_number_of_messages_is_that_of_the_paper() {
+    let (n, runs) = (12u64, 3000u64);
+    let counts: Vec<f64> = (0..runs).map(|seed| counted(seed, n as u32, "shuffled").0 as f64).collect();
+    let mean = counts.iter().sum::<f64>() / runs as f64;
+    let deviation = (counts.iter().map(|c| (c - mean) * (c - mean)).sum::<f64>() / (runs - 1) as f64).sqrt();
+    let expected: f64 = (1..=n).map(|k| n as f64 / k as f64).sum();
+    println!("ring of {n}: {mean:.3} election messages on average, {expected:.3} expected");
+    assert!((mean - expected).abs() < 3.0 * deviation / (runs as f64).sqrt(), "{mean} {expected}");
+}
