@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { CLI, ready, story, suite } from './support.mjs';
 
-const site = suite();
+const site = suite({}, { serviceWorker: true });
 
 const root = (page) => page.locator('[data-hash]').first();
 const hash = (page) => root(page).getAttribute('data-hash');

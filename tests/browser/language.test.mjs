@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { framed, startServer, suite } from './support.mjs';
 
-const site = suite();
+const site = suite({}, { serviceWorker: true });
 let host;
 before(async () => {
   host = await startServer();

@@ -8,7 +8,7 @@ import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { DIST, listen, ready, startServer, suite } from './support.mjs';
 
-const site = suite();
+const site = suite({}, { serviceWorker: true });
 let folder;
 let host;
 before(async () => {

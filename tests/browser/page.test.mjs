@@ -7,7 +7,7 @@ import { BASE, ready, shot, suite } from './support.mjs';
 const site = suite({
   '/lesson.html': `<!doctype html><title>A lesson</title>
     <iframe sandbox="allow-scripts" src="${BASE}" width="800" height="500"></iframe>`,
-});
+}, { serviceWorker: true });
 
 test('the page opens without complaint, soon', async (t) => {
   const { page, errors } = await site.page();

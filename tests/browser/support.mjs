@@ -98,13 +98,23 @@ export async function startServer(extra = {}, policy = POLICY, dist = DIST, open
   return { origin, url: origin + BASE, extra, close };
 }
 
+/** Chromium's features that are switched off. */
+const WITHOUT = [
+  // Each fresh profile would load the address bar's suggestions, two pages that take more work than netsplit does.
+  'WebUIOmniboxPopup', 'WebUIOmniboxAimPopup',
+  // This list replaces Playwright's, which has these.
+  'AimEnabled', 'AvoidCorsURLLoaderRestartOnRedirect', 'AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable', 'HttpsUpgrades', 'LensOverlay', 'MediaRouter', 'NetworkTimeServiceQuerying',
+  'OptimizationHints', 'PaintHolding', 'PreconnectToSearch', 'ThirdPartyStoragePartitioning',
+];
+
 /** A headless Chromium that talks to nobody else. */
 export function startBrowser() {
   assert.ok(CHROME, 'no Chrome or Chromium found: set CHROME to the path of one');
   return chromium.launch({
     executablePath: CHROME,
     args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-      '--disable-component-update', '--disable-sync'],
+      '--disable-component-update', '--disable-sync', `--disable-features=${WITHOUT}`],
   });
 }
 
@@ -134,8 +144,11 @@ export function listen(page) {
   };
 }
 
-/** One server and one browser for the tests of a file; pages are closed after each test. */
-export function suite(extra = {}) {
+/**
+ * One server and one browser for the tests of a file; pages are closed after each test. Pages have their service worker only
+ * with `serviceWorker: true`, because it fetches every file of the site into each fresh profile.
+ */
+export function suite(extra = {}, { serviceWorker = false } = {}) {
   const site = { server: undefined, browser: undefined, contexts: [] };
   before(async () => {
     site.server = await startServer(extra);
@@ -155,6 +168,7 @@ export function suite(extra = {}) {
   site.page = async ({ first = false, story = first, ...options } = {}) => {
     const context = await site.browser.newContext({ viewport: { width: 1440, height: 900 }, ...options });
     site.contexts.push(context);
+    if (!serviceWorker) await context.addInitScript(() => { delete Navigator.prototype.serviceWorker; });
     if (!first) {
       await context.addInitScript(() => {
         try {
