@@ -1,6 +1,6 @@
 //! `cargo xtask test`: every check in turn, all of them even if one fails, and a table of times at the end.
 //!
-//! The page is built beside the lints and the compiling of the native tests: its linker and wasm-opt use one core.
+//! The page is built beside the lints and the native tests: its linker and wasm-opt use one core.
 
 use std::fs::{self, File};
 use std::path::PathBuf;
@@ -79,22 +79,24 @@ pub fn run(quick: bool) -> Outcome {
         systems_are_formatted().map(done)
     });
     steps.step("lints", "cargo clippy, warnings are errors", || {
-        cargo_step(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"]).map(done)
+        // In the tests' profile, so that macros and build scripts are compiled once for both.
+        cargo_step(&["clippy", "--profile", "test", "--workspace", "--all-targets", "--", "-D", "warnings"])
+            .map(done)
     });
     let native = ["test", "--workspace", "--exclude", "xtask", "--no-fail-fast"];
     steps.step("native build", "cargo test --workspace --no-run", || {
         cargo_step(&[&native[..], &["--no-run"]].concat()).map(done)
     });
-    if let Some(beside) = beside {
-        // The tests then have the machine to themselves.
-        steps.step("page", "the rest of cargo xtask build --api", || beside.end().map(done));
-    }
     steps.step("native tests", "cargo test --workspace", || {
         // All of them, so that one run names every test that fails.
         cargo_step(&native)?;
         // In the profile that this tool is already compiled in.
         cargo_step(&["test", "-p", "xtask", "--profile", "xtask"]).map(done)
     });
+    if let Some(beside) = beside {
+        // The browsers then have the machine to themselves.
+        steps.step("page", "the rest of cargo xtask build --api", || beside.end().map(done));
+    }
     if !quick && steps.passed("page") {
         steps.step("size", "what the page weighs", || size::report(true).map(done));
         steps.step("browser tests", "Chromium, driven by node --test", || browser::test().map(raced));
