@@ -93,7 +93,8 @@ pub fn language() -> String {
 
 /// Says in which language the page is.
 pub fn set_language(code: &str) {
-    if let Some(root) = document().document_element() {
+    // Even the same value makes the browser compute all styles again.
+    if let Some(root) = document().document_element().filter(|_| language() != code) {
         let _ = root.set_attribute("lang", code);
     }
 }

@@ -17,8 +17,8 @@ pub fn framed() -> bool {
 
 /// Whether it is in a frame that has no room for all of it.
 pub fn small() -> bool {
-    let (width, height) = viewport();
-    framed() && (width < WORKBENCH.0 || height < WORKBENCH.1)
+    // Asking for the size makes the browser lay out the page.
+    framed().then(viewport).is_some_and(|(width, height)| width < WORKBENCH.0 || height < WORKBENCH.1)
 }
 
 /// Whether the wheel belongs to the page around this one: nobody has clicked here yet.

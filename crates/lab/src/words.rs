@@ -8,23 +8,27 @@ const EMBEDDED: &str = include_str!(concat!(env!("OUT_DIR"), "/words.txt"));
 #[cfg(not(feature = "gallery"))]
 const EMBEDDED: &str = "";
 
-static FILLED: OnceLock<&'static str> = OnceLock::new();
+/// The words that were handed in, and their [`parts`].
+static FILLED: OnceLock<(&str, (&str, &str))> = OnceLock::new();
 
 /// Takes the words of a language, unless some are there already: messages, an empty line, scenarios. Lines that say
 /// anything else are left out.
 pub fn fill(text: &'static str) {
-    FILLED.get_or_init(|| text);
+    FILLED.get_or_init(|| (text, split(text)));
 }
 
 /// All of them, as they were handed in; nothing before.
 #[must_use]
 pub fn all() -> &'static str {
-    FILLED.get().copied().unwrap_or(EMBEDDED)
+    FILLED.get().map_or(EMBEDDED, |(all, _)| all)
 }
 
 /// The messages, and the gallery.
 pub(crate) fn parts() -> (&'static str, &'static str) {
+    FILLED.get().map_or_else(|| split(EMBEDDED), |(_, parts)| *parts)
+}
+
+fn split(text: &str) -> (&str, &str) {
     // Each message ends its own line.
-    let text = all();
     text.find("\n\n").map_or((text, ""), |at| (&text[..=at], &text[at + 2..]))
 }
