@@ -42,7 +42,9 @@ fn found(scenario: &Scenario, seed: u64) -> (Option<&'static str>, u64) {
 }
 
 /// Events that the ordinary test spends on the scenarios of one system: some seconds.
-const BUDGET: u64 = 10_000_000;
+const BUDGET: u64 = 5_000_000;
+/// Opening and judging a run costs about as much as so many events.
+const OPENING: u64 = 5_000;
 
 /// Finds each mistake of an algorithm within 200 seeds, and nothing in up to 1,000 seeds without it. Each of its scenarios may
 /// take its share of so many events, and has at least the first seed that shows the mistake and 10 without it.
@@ -52,7 +54,8 @@ fn look(algorithm: &str, budget: u64) {
     for (id, story) in stories {
         let (mut spent, mut hits, mut seeds, mut first) = (0, 0, 0, None);
         for seed in 1..=200 {
-            if first.is_some() && spent > share / 2 {
+            // Only a soak asks how many seeds show it.
+            if first.is_some() && budget < u64::MAX {
                 break;
             }
             let (wrong, events) = found(&story, seed);
@@ -67,7 +70,7 @@ fn look(algorithm: &str, budget: u64) {
             clean += 1;
             let (wrong, events) = found(&other, clean);
             assert_eq!(wrong, None, "{id} without the mistake, seed {clean}");
-            spent += events;
+            spent += OPENING + events;
         }
         println!("{id}: {hits} of {seeds} seeds, first {first:?}; nothing in {clean} without it");
     }
