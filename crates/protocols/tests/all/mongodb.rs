@@ -1,8 +1,5 @@
 //! A replica set under random faults: what it promises by which concern, what weaker ones lose, and planted mistakes.
 
-#[allow(dead_code, reason = "each test uses a part of it")]
-mod weather;
-
 use std::collections::BTreeSet;
 
 use netsplit_protocols::parts::host::Hosted;
@@ -15,7 +12,8 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::watch::Watch as _;
 use netsplit_sim::{Cluster, NodeId, Simulation};
-use weather::{Clients, Observer, setup, storm, with};
+
+use crate::weather::{Clients, Observer, setup, storm, with};
 
 /// Faults and traffic end here …
 const STORM: Nanos = 15 * SECOND;
