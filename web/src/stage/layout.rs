@@ -6,7 +6,7 @@ use std::f64::consts::{PI, TAU};
 use netsplit_lab::{Frame, NodeFrame};
 use netsplit_raster::Disc;
 
-use super::groups;
+use super::{groups, sides};
 
 /// What the words below nodes at the edges take beside these (px).
 const WORDS: f64 = 36.0;
@@ -70,6 +70,7 @@ pub struct Key {
     kind: String,
     nodes: Vec<(u32, bool, u8, bool)>,
     groups: Vec<Vec<u32>>,
+    sides: Vec<Vec<u32>>,
     ring: bool,
     width: f64,
     height: f64,
@@ -106,6 +107,10 @@ impl Area {
     pub(super) fn height(&self) -> f64 {
         (self.bottom - self.top).max(1.0)
     }
+    /// How many clients fit into one column.
+    pub(super) fn rows(&self) -> usize {
+        (self.height() / 22.0).floor().max(1.0) as usize
+    }
     fn centre(&self) -> (f64, f64) {
         ((self.left + self.right) / 2.0, (self.top + self.bottom) / 2.0)
     }
@@ -117,6 +122,7 @@ pub fn key(frame: &Frame, (width, height): (f64, f64), under: f64) -> Key {
         kind: frame.layout.clone(),
         nodes: frame.nodes.iter().map(|n| (n.id, n.client, n.tier, n.status == "absent")).collect(),
         groups: frame.groups.iter().map(|group| group.nodes.clone()).collect(),
+        sides: sides::of(frame).to_vec(),
         ring: !frame.ring.is_empty(),
         width,
         height,
@@ -131,6 +137,7 @@ impl Key {
         let size = (self.width - width).abs() + (self.height - height).abs();
         size + (self.under - under).abs() < 0.01
             && self.kind == frame.layout
+            && self.sides == sides::of(frame)
             && self.ring != frame.ring.is_empty()
             && self.groups.iter().eq(frame.groups.iter().map(|group| &group.nodes))
             && own.eq(frame.nodes.iter().map(|n| (n.id, n.client, n.tier, n.status == "absent")))
@@ -171,7 +178,7 @@ impl Layout {
         let outside = |n: &&(usize, &NodeFrame)| n.1.client || n.1.body == "client";
         let clients: Vec<usize> = present.iter().filter(outside).map(|n| n.0).collect();
         let servers: Vec<usize> = present.iter().filter(|n| !outside(n)).map(|n| n.0).collect();
-        let mut inner = layout.clients(&clients, area, phone);
+        let mut inner = layout.clients(&clients, &|order| order % 2 == 0, area, phone);
         if present.iter().any(|n| n.1.body == "client" && !n.1.client) {
             // They have words below them.
             (inner.left, inner.right) = (inner.left + WORDS, inner.right - WORDS);
@@ -182,6 +189,7 @@ impl Layout {
             layout.square(&servers, inner);
         } else {
             layout.circle(&servers, inner, phone);
+            sides::follow(&mut layout, frame, &clients, area, phone);
         }
         layout
     }
@@ -212,21 +220,26 @@ impl Layout {
         discs
     }
 
-    /// Clients in columns at both edges, the first at the right; what is left in the middle.
-    fn clients(&mut self, clients: &[usize], area: Area, phone: bool) -> Area {
+    /// Clients in columns at both edges, `right` saying by their order which stand there; what is left in the middle.
+    pub(super) fn clients(
+        &mut self,
+        clients: &[usize],
+        right: &dyn Fn(usize) -> bool,
+        area: Area,
+        phone: bool,
+    ) -> Area {
         if clients.is_empty() {
             return area;
         }
         let half: f64 = if phone { 15.0 } else { 20.0 };
-        let (right, left): (Vec<_>, Vec<_>) = clients.iter().enumerate().partition(|(at, _)| at % 2 == 0);
+        let (right, left): (Vec<_>, Vec<_>) = clients.iter().enumerate().partition(|(at, _)| right(*at));
         let mut inner = area;
         for (column, members) in [(1.0, right), (-1.0, left)] {
             let count = members.len();
             if count == 0 {
                 continue;
             }
-            let rows_max = (area.height() / 22.0).floor().max(1.0) as usize;
-            let columns = count.div_ceil(rows_max);
+            let columns = count.div_ceil(area.rows());
             let rows = count.div_ceil(columns);
             let pitch = area.height() / rows as f64;
             let r = half.min(pitch * 0.42).max(4.0);
@@ -370,6 +383,27 @@ mod tests {
         assert!((loud((1024.0, 464.0), 7) - 2.3).abs() < 0.01);
         assert!(loud((1920.0, 968.0), 7) > 4.0 && loud((1024.0, 464.0), 48) < 1.2);
         assert!((loud((390.0, 200.0), 7) - 1.0).abs() < 1e-9);
+    }
+
+    #[test]
+    fn clients_move_to_their_side_of_a_partition_where_no_line_would_show_it() {
+        let size = (1000.0, 500.0);
+        let mut frame = frame("circle", 5, 4);
+        let (whole, key) = (Layout::new(&frame, size, 0.0), key(&frame, size, 0.0));
+        let mut cut = |side: &[u32]| {
+            let sides = vec![side.to_vec(), (0..9).filter(|id| !side.contains(id)).collect()];
+            frame.partitions = vec![netsplit_lab::PartitionFrame { fault: 0, sides }];
+            assert!(!key.fits(&frame, size, 0.0));
+            Layout::new(&frame, size, 0.0)
+        };
+        let moved = cut(&[0, 1, 5]);
+        assert_eq!(moved.places[..5], whole.places[..5]);
+        assert!(moved.places[5].x < 100.0 && moved.places[6..].iter().all(|place| place.x > 900.0));
+        apart(&moved, "cut");
+        // Left from right, above from below, and servers that no line parts.
+        for side in [&[0, 1, 6, 8][..], &[0, 4, 5, 6], &[0, 2, 5]] {
+            assert_eq!(cut(side), whole, "{side:?}");
+        }
     }
 
     #[test]

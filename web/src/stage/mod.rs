@@ -1,6 +1,6 @@
 //! The stage: a canvas drawn from a [`netsplit_lab::Frame`], outside the virtual DOM.
 //!
-//! - [`layout`], [`tiers`]: where nodes stand, for a frame and a size (plain Rust);
+//! - [`layout`], [`tiers`], `sides`: where nodes stand, for a frame and a size (plain Rust);
 //! - [`camera`]: pan, zoom and moved nodes (plain Rust);
 //! - [`hit`]: what is under a point, and which nodes a line parts (plain Rust);
 //! - [`roam`]: from node to node by arrow keys (plain Rust);
@@ -43,6 +43,7 @@ pub mod messages;
 pub mod nodes;
 mod partition;
 pub mod roam;
+mod sides;
 pub mod spacetime;
 pub mod theme;
 mod tiers;

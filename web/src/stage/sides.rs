@@ -1,0 +1,38 @@
+//! Clients stand on their own side of a partition, so that one line shows who reaches whom.
+
+use netsplit_lab::Frame;
+
+use super::hit;
+use super::layout::{Area, Layout, Place};
+
+/// The two sides of the one partition in force; nothing where there are more of either.
+pub(super) fn of(frame: &Frame) -> &[Vec<u32>] {
+    match frame.partitions.as_slice() {
+        [only] if only.sides.len() == 2 => &only.sides,
+        _ => &[],
+    }
+}
+
+/// Moves clients (positions in the frame) to the other edge where only that lets a line part the sides. Servers stay.
+pub(super) fn follow(layout: &mut Layout, frame: &Frame, clients: &[usize], area: Area, phone: bool) {
+    let [first, second] = of(frame) else { return };
+    // `size` 0 asks of the nodes' centres only, as a line that a hand has drawn does.
+    let parted = |layout: &Layout, size: f64| {
+        let both = first.iter().map(|id| (id, true)).chain(second.iter().map(|id| (id, false)));
+        let places =
+            both.filter_map(|(id, side)| layout.of(*id).map(|at| (Place { r: at.r * size, ..at }, side)));
+        hit::parting_line(&places.collect::<Vec<_>>(), (layout.width, layout.height), layout.under).is_some()
+    };
+    // A lone client leaves no room at the other edge, and many need more than a column.
+    if !(2..=area.rows()).contains(&clients.len()) || parted(layout, 0.0) {
+        return;
+    }
+    for right in [second, first] {
+        let mut moved = layout.clone();
+        moved.clients(clients, &|order| right.contains(&frame.nodes[clients[order]].id), area, phone);
+        if parted(&moved, 1.0) {
+            *layout = moved;
+            return;
+        }
+    }
+}
