@@ -85,6 +85,8 @@ impl App {
         match run {
             Some(run) => drop(self.open(run, false)),
             None => {
+                // The tool of the step before is put away, as it is where a run is opened.
+                self.scene.aim = None;
                 self.begin_step();
                 self.keep_run();
             }

@@ -188,7 +188,8 @@ pub fn tracker(run: &Run, play: &Play, on: &Callback<Msg>) -> El {
         let held = play.reached.is_some() || play.held.get(at) == Some(&true);
         el("li").class(if held { "on" } else { "" }).with(held.then(|| icon("i-check", "i16"))).with(words)
     };
-    let slots: Vec<El> = x.map_or_else(Vec::new, |x| {
+    // They would give the answer away.
+    let slots: Vec<El> = x.filter(|_| !play.locked()).map_or_else(Vec::new, |x| {
         let legend = run.session.as_ref().map_or(&[][..], |session| &session.legend);
         let all = breakpoints::of_specs(x, &goal.when);
         all.iter().map(|point| condition(&point.at, x, legend)).enumerate().map(slot).collect()

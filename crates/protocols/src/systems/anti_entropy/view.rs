@@ -42,7 +42,8 @@ pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
         };
         let copies = me.items.iter().skip(keys.saturating_sub(DRAWN)).map(|(key, item)| Cell {
             label: label(*key, item.value),
-            hue: item.version.node + 1,
+            // Two values of one writer differ as well.
+            hue: 1 + ((item.value ^ (item.value >> 32)) % 60) as u32,
             solid: true,
         });
         view.items.push(Item::Cells("values", copies.collect()));
