@@ -521,7 +521,7 @@ svg-stage = Bei { $at } { $messages ->
 ## What the playback's speed follows, and what clients lived through
 
 pace-quiet = alles ruhig
-pace-silent = niemand fragt etwas
+pace-silent = keine neuen Anfragen
 pace-usual = nichts steht bevor
 pace-awaited = worauf dieser Schritt wartet
 pace-moment = ein Moment der Geschichte
@@ -549,7 +549,12 @@ pace-zk-leads = eine Wahl
 pace-zk-stops-leading = eine Wahl
 pace-zk-lost-leader = eine Wahl
 ending-outage = { $time } lang bekam niemand eine Antwort.
-ending-served = Irgendjemand bekam immer eine Antwort.
+ending-served = { $count ->
+    [0] Keine Anfrage blieb ohne Antwort.
+    [one] Eine Anfrage blieb ohne Antwort.
+   *[other] { $count } Anfragen blieben ohne Antwort.
+}
+ending-contradicted = Manche Antworten widersprachen sich.
 ending-lost = { $count ->
     [0] Nichts, was bestätigt war, ging verloren.
     [one] Ein bestätigter Schreibvorgang ging verloren.

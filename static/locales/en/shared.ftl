@@ -521,7 +521,7 @@ svg-stage = At { $at }, { $messages ->
 ## What the playback's speed follows, and what clients lived through
 
 pace-quiet = quiet
-pace-silent = nobody asks anything
+pace-silent = no new requests
 pace-usual = nothing is ahead
 pace-awaited = what this step waits for
 pace-moment = a moment of the story
@@ -549,7 +549,12 @@ pace-zk-leads = an election
 pace-zk-stops-leading = an election
 pace-zk-lost-leader = an election
 ending-outage = Nobody was served for { $time }.
-ending-served = There was always somebody who was served.
+ending-served = { $count ->
+    [0] No request went unanswered.
+    [one] One request got no answer.
+   *[other] { $count } requests got no answer.
+}
+ending-contradicted = Some answers contradicted others.
 ending-lost = { $count ->
     [0] No acknowledged write was lost.
     [one] One acknowledged write was lost.

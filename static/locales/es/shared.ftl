@@ -521,7 +521,7 @@ svg-stage = A los { $at } hay { $messages ->
 ## What the playback's speed follows, and what clients lived through
 
 pace-quiet = tranquilo
-pace-silent = nadie pide nada
+pace-silent = sin peticiones nuevas
 pace-usual = no viene nada especial
 pace-awaited = lo que este paso espera
 pace-moment = un momento de la historia
@@ -549,7 +549,12 @@ pace-zk-leads = una elección
 pace-zk-stops-leading = una elección
 pace-zk-lost-leader = una elección
 ending-outage = Nadie tuvo servicio durante { $time }.
-ending-served = Siempre hubo alguien con servicio.
+ending-served = { $count ->
+    [0] Ninguna petición quedó sin respuesta.
+    [one] Una petición quedó sin respuesta.
+   *[other] { $count } peticiones quedaron sin respuesta.
+}
+ending-contradicted = Algunas respuestas se contradijeron.
 ending-lost = { $count ->
     [0] No se perdió ninguna escritura confirmada.
     [one] Se perdió una escritura confirmada.

@@ -12,6 +12,8 @@ use crate::text::{decimal, say};
 const USUAL: u64 = 4;
 /// … nor who waits for less than this (ns).
 const SHORT: u64 = 50_000_000;
+/// So many requests in a row that are kept waiting show an outage, whoever asks them.
+const MANY: usize = 8;
 /// So many requests are shown.
 const SHOWN: usize = 160;
 
@@ -29,7 +31,7 @@ pub struct Wait {
 /// What clients lived through from an instant to another.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Ending {
-    /// In a sentence or two.
+    /// In up to three sentences.
     pub sentence: String,
     /// From (ns).
     pub from: u64,
@@ -66,9 +68,9 @@ pub fn span(nanos: u64) -> String {
     }
 }
 
-/// The requests of a run so far, in the order in which they were asked, and how many writes were acknowledged. A client that
-/// crashed waits for nothing.
-fn requests(x: &Experiment, from: u64) -> (Vec<Wait>, u64) {
+/// The requests of a run so far, in the order in which they were asked, the client of each, and how many writes were
+/// acknowledged. A client that crashed waits for nothing.
+fn requests(x: &Experiment, from: u64) -> (Vec<Wait>, Vec<usize>, u64) {
     let (records, end) = (x.history().records(), x.now());
     let mut waits: Vec<Option<Wait>> = vec![None; records.len()];
     let mut acknowledged = 0;
@@ -98,7 +100,9 @@ fn requests(x: &Experiment, from: u64) -> (Vec<Wait>, u64) {
             }
         }
     }
-    (waits.into_iter().flatten().collect(), acknowledged)
+    let asked = records.iter().zip(&waits).filter(|(_, wait)| wait.is_some());
+    let clients = asked.map(|(record, _)| x.recorder.owners[record.process as usize] as usize).collect();
+    (waits.into_iter().flatten().collect(), clients, acknowledged)
 }
 
 /// A wait that is longer than usual (ns): by the median of those that ended well.
@@ -110,9 +114,39 @@ fn long(waits: &[Wait]) -> u64 {
 
 /// When somebody had waited for longer than usual and nobody was served: from, to (ns).
 pub(super) fn outages(x: &Experiment, from: u64) -> Vec<(u64, u64)> {
-    let long = long(&requests(x, from).0);
+    let (waits, clients, _) = requests(x, from);
+    let long = long(&waits);
     let spells = judges::spells(x).into_iter().map(|(begin, end)| (begin.max(from), end));
-    spells.filter(|(begin, end)| *end > begin + long).collect()
+    let lull = lulls(&waits, &clients, long);
+    spells.filter(|(begin, end)| *end > begin + long && !lull(*begin, *end)).collect()
+}
+
+/// Tells whether a time without answers (from, to) may be a mere pause of those who are served: few asked in it, and some
+/// client that asked before and after it was not kept waiting (for more than `long` ns).
+fn lulls(waits: &[Wait], clients: &[usize], long: u64) -> impl Fn(u64, u64) -> bool {
+    // By client: its first request, and its last answer (ns).
+    let mut active = vec![(u64::MAX, 0); clients.iter().max().map_or(0, |last| last + 1)];
+    let (mut kept, mut longest) = (Vec::new(), 0);
+    for (wait, client) in waits.iter().zip(clients) {
+        let (first, last) = &mut active[*client];
+        *first = wait.at.min(*first);
+        if wait.answered {
+            *last = (wait.at + wait.lasted).max(*last);
+        }
+        if !wait.answered || wait.lasted > long {
+            kept.push((*wait, *client));
+            longest = wait.lasted.max(longest);
+        }
+    }
+    move |begin, end| {
+        let before = |time: u64| kept.partition_point(|(wait, _)| wait.at < time);
+        let mut spared: Vec<bool> =
+            active.iter().map(|(first, last)| *first <= begin && *last >= end).collect();
+        for (wait, client) in &kept[before(begin.saturating_sub(longest))..before(end)] {
+            spared[*client] &= wait.at + wait.lasted < begin;
+        }
+        before(end) - before(begin) < MANY && spared.contains(&true)
+    }
 }
 
 /// So many of them: of those that were asked at about the same time the one that waited longest.
@@ -131,7 +165,7 @@ fn shown(waits: Vec<Wait>, from: u64, to: u64) -> Vec<Wait> {
 
 /// From an instant (ns) to the cursor.
 pub(super) fn ending(x: &Experiment, from: u64) -> Ending {
-    let (mut waits, acknowledged) = requests(x, from);
+    let (mut waits, _, acknowledged) = requests(x, from);
     let (long, to) = (long(&waits), x.now());
     waits.retain(|wait| wait.answered || wait.at + wait.lasted < to || wait.lasted > long);
     let mut outage: Option<(u64, u64)> = None;
@@ -144,11 +178,15 @@ pub(super) fn ending(x: &Experiment, from: u64) -> Ending {
         outage.is_some_and(|(begin, end)| wait.at <= end && wait.at + wait.lasted >= begin && wait.lasted > 0)
     };
     let lost = if acknowledged > 0 { judges::lost_writes(x) } else { None };
+    let unanswered = waits.iter().filter(|wait| !wait.answered).count();
     let mut said = vec![match outage {
         Some((begin, end)) => say("ending-outage", &[("time", span(end - begin))]),
-        None => say("ending-served", &[]),
+        None => say("ending-served", &[("count", unanswered.to_string())]),
     }];
     said.extend(lost.map(|lost| say("ending-lost", &[("count", lost.to_string())])));
+    if lost.unwrap_or(0) == 0 && x.violations().iter().any(|(_, time)| *time >= from) {
+        said.push(say("ending-contradicted", &[]));
+    }
     let (first, last) = outage.map_or((from, to), |(begin, end)| {
         let beside = (end - begin) / 3;
         (begin.saturating_sub(beside).max(from), (end + beside).min(to))
@@ -158,7 +196,7 @@ pub(super) fn ending(x: &Experiment, from: u64) -> Ending {
         from,
         to,
         asked: waits.len() as u64,
-        answered: waits.iter().filter(|wait| wait.answered).count() as u64,
+        answered: (waits.len() - unanswered) as u64,
         longest: waits.iter().map(|wait| wait.lasted).max().unwrap_or(0),
         acknowledged,
         lost,

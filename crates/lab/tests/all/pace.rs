@@ -92,6 +92,19 @@ fn clients_lived_through_what_the_run_says() {
 }
 
 #[test]
+fn a_pause_of_those_who_are_served_is_no_outage() {
+    for (id, said) in [
+        ("one-more-shard", "2 requests got no answer."),
+        ("acknowledged-then-gone", "6 requests got no answer. 19 acknowledged writes were lost."),
+        ("drift-apart", "No request went unanswered. Some answers contradicted others."),
+    ] {
+        let ahead = known(&story(id));
+        let end = ahead.ending().expect("known");
+        assert_eq!((end.sentence.as_str(), end.outage), (said, None), "{id}");
+    }
+}
+
+#[test]
 fn a_story_of_which_nothing_comes_is_played_as_any_run() {
     let mut scenario = story("leader-crash");
     let never = serde_json::json!([{ "when": { "event": "synced", "node": "c1" }, "text": "A client is about to write." }]);
