@@ -31,7 +31,7 @@ pub struct Wait {
 /// What clients lived through from an instant to another.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Ending {
-    /// In up to three sentences.
+    /// In a sentence or two.
     pub sentence: String,
     /// From (ns).
     pub from: u64,
@@ -183,9 +183,10 @@ pub(super) fn ending(x: &Experiment, from: u64) -> Ending {
         Some((begin, end)) => say("ending-outage", &[("time", span(end - begin))]),
         None => say("ending-served", &[("count", unanswered.to_string())]),
     }];
-    said.extend(lost.map(|lost| say("ending-lost", &[("count", lost.to_string())])));
     if lost.unwrap_or(0) == 0 && x.violations().iter().any(|(_, time)| *time >= from) {
         said.push(say("ending-contradicted", &[]));
+    } else {
+        said.extend(lost.map(|lost| say("ending-lost", &[("count", lost.to_string())])));
     }
     let (first, last) = outage.map_or((from, to), |(begin, end)| {
         let beside = (end - begin) / 3;
