@@ -82,14 +82,17 @@ for (const theme of ['dark', 'light']) {
     const visitor = await site.open('', { first: true, colorScheme });
     await visitor.page.getByRole('button', { name: 'Slow b4 down' }).waitFor();
     await audit(visitor.page, 'first visit');
+    await visitor.page.close();
     const small = await site.open('', { first: true, colorScheme, ...PHONE });
     await audit(small.page, 'first visit, phone');
+    await small.page.close();
     const embed = await site.open(`?embed=1&scenario=minority-leader&panels=metrics&theme=${theme}`, { viewport: { width: 720, height: 420 } });
     await audit(embed.page, 'embed');
     await embed.page.getByRole('button', { name: 'Faults' }).click();
     await audit(embed.page, 'embed, faults');
     await embed.page.getByRole('button', { name: 'Analysis' }).click();
     await audit(embed.page, 'embed, a panel');
+    await embed.page.close();
     for (const scenario of ['slow-backend', 'one-more-shard', 'acknowledged-then-gone', 'drift-apart']) {
       const { page } = await site.open(`?scenario=${scenario}`, { colorScheme });
       await pause(page);

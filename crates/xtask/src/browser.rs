@@ -111,7 +111,8 @@ fn node_test(folder: &Path, environment: &[(&str, PathBuf)], args: &[String], to
     let reporter = root().join(FOLDER).join("failures.mjs");
     run(command("node")
         .current_dir(folder)
-        .args(["--test", "--test-timeout=900000", "--test-concurrency=1"])
+        // Two files at a time: one waits for its page while the other works. The timeout is for a whole file.
+        .args(["--test", "--test-timeout=1500000", "--test-concurrency=2"])
         .args(["--test-reporter=spec", "--test-reporter-destination=stdout"])
         .arg(format!("--test-reporter={}", reporter.display()))
         .arg(format!("--test-reporter-destination={}", told.display()))
