@@ -304,6 +304,7 @@ test('a whole session by keyboard: choose, run, break, read, share', async () =>
   await tabTo(/^n1\b/);
   // A tool by its key, its target by Enter, and it is put away.
   await page.keyboard.press('c');
+  await page.locator('.palette [data-tool=crash][aria-pressed=true]').waitFor();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Escape');
   await page.waitForFunction(() => /crashed/i.test(document.querySelector('.nodes [data-name=n1]').ariaLabel));

@@ -453,7 +453,12 @@ test('10,000 backends: every one is reached by the arrows, and the picture goes 
   await page.keyboard.press('Enter');
   await page.locator('.ins').getByText(names.at(-1)).first().waitFor();
   // Back to the clients at the other end.
-  for (let at = 0; at < 8; at += 1) await page.keyboard.press('ArrowLeft');
+  for (let at = 0; at < 8; at += 1) {
+    const before = await page.evaluate(() => document.activeElement.dataset.name);
+    if (/^c\d+$/.test(before)) break;
+    await page.keyboard.press('ArrowLeft');
+    await page.waitForFunction((name) => (document.activeElement.dataset.name ?? name) !== name, before);
+  }
   await page.waitForFunction(() => /^c\d+$/.test(document.activeElement.dataset.name ?? ''));
   errors.none();
 });

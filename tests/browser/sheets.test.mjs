@@ -22,7 +22,11 @@ const stopped = (page) => page.locator('.clock small').filter({ hasText: 'paused
 /** Plays until an instant (s), stopped there to the tenth of a second. */
 const until = async (page, seconds) => {
   await page.getByRole('slider', { name: 'Time line' }).focus();
-  while (await time(page) < seconds * 1e9) await page.keyboard.press('Shift+ArrowRight');
+  for (let at = await time(page); at < seconds * 1e9; at = await time(page)) {
+    await page.keyboard.press('Shift+ArrowRight');
+    // Keys that are pressed before the time is shown would go too far.
+    await page.waitForFunction((at) => Number(document.querySelector('[data-time]').dataset.time) > at, at);
+  }
 };
 const select = { pointer: async (page, name) => {
   const box = await page.locator(`.nodes [data-name=${name}]`).boundingBox();
