@@ -57,7 +57,11 @@ async function serve(folder) {
 function watch() {
   const seen = { picture: 0, moves: 0 };
   globalThis.netsplitSeen = seen;
-  const note = (name) => { seen[name] ||= performance.now(); };
+  const note = (name) => {
+    if (seen[name]) return;
+    seen[name] = performance.now();
+    console.debug(`netsplit: ${name}`);
+  };
   const { clearRect } = CanvasRenderingContext2D.prototype;
   CanvasRenderingContext2D.prototype.clearRect = function clear(...args) {
     // Messages are wiped away where they were: this is the second picture.
@@ -85,8 +89,10 @@ async function visit(browser, url, [, bits, latency]) {
   await session.send('Network.emulateNetworkConditions',
     { offline: false, latency, downloadThroughput: speed, uploadThroughput: speed });
   await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
+  // The page tells: to ask it, Playwright would run a large script of its own on the slow processor.
+  const moves = page.waitForEvent('console', { predicate: (said) => said.text() === 'netsplit: moves', timeout: PATIENCE });
   await page.goto(url, { waitUntil: 'commit' });
-  await page.waitForFunction(() => globalThis.netsplitSeen?.moves, undefined, { timeout: PATIENCE });
+  await moves;
   const seen = await page.evaluate(() => globalThis.netsplitSeen);
   const { metrics } = await session.send('Performance.getMetrics');
   const work = metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
