@@ -208,7 +208,7 @@ export function suite(extra = {}, { serviceWorker = false } = {}) {
 export async function ready(page) {
   await page.waitForFunction(() => {
     const app = document.getElementById('app');
-    return app && app.childElementCount > 0 && !app.querySelector('.boot');
+    return app && app.childElementCount > 0 && !document.querySelector('.boot');
   }, undefined, { timeout: 20_000 });
 }
 

@@ -82,6 +82,8 @@ pub(super) struct Glass {
     pub(super) canvases_beside: Canvases,
     pub(super) canvases_aim: Canvases,
     pub(super) read_outs: ReadOuts,
+    /// The entry page's own first picture (`first.html`), while it is there.
+    pub(super) still: Option<Element>,
     /// Sizes of the stage, of the compared run's, and of the clock (px).
     pub(super) stage: (f64, f64),
     pub(super) beside: (f64, f64),
@@ -99,6 +101,7 @@ impl Default for Glass {
             canvases_beside: Canvases::default(),
             canvases_aim: Canvases::default(),
             read_outs: ReadOuts::default(),
+            still: browser::document().query_selector(".boot.first").ok().flatten(),
             stage: (0.0, 0.0),
             beside: (0.0, 0.0),
             clock: (0.0, 0.0),

@@ -188,6 +188,9 @@ impl Component for App {
         let left = browser::kept().and_then(|kept| kept.left);
         let (opening, face) = opening();
         app.ui.face = face;
+        if !browser::is_there(":root[data-first]") {
+            app.unveil();
+        }
         let scenario = opens(&opening, face);
         match opening {
             Opening::Scenario(scenario) => {

@@ -30,7 +30,7 @@ impl App {
         let time = el("footer")
             .class("time")
             .set("aria-label", plain("share-transport"))
-            .with(transport::transport(run, refs, on))
+            .with(transport::transport(run, first, refs, on))
             .with(match (ui.face, ui.slim) {
                 (Face::Story, _) => story::line(run, ui, refs, on),
                 (_, true) => strip::strip(run, ui, refs, on),
@@ -73,7 +73,7 @@ impl App {
             .with(self.main(two, roomy))
             .with(if first { analysis() } else { self.side() })
             .with(time)
-            .with(phone_nav(ui, on));
+            .with((!first).then(|| phone_nav(ui, on)));
         el("div")
             .at(&refs.root)
             .maybe("data-time", session.map(|s| s.now()))
@@ -103,24 +103,25 @@ impl App {
         let other = two.then(|| compare::beside(run, ui, scene, compared, refs, on)).flatten();
         let sheet = |open| sheet::main(run, ui, &self.sheets, self.sweeping.as_ref(), refs, on, open);
         let both = two.then(|| compare::verdict(run, ui, compared, on)).flatten();
-        let told = ui.face == Face::Story;
+        let (first, told) = (ui.face == Face::First, ui.face == Face::Story);
         el("main")
             .class("main")
             .with(ui.presenting.then(|| el("h1").class("sr").with(&run.scenario.title)))
             .with(notes(run, ui, on, false))
             .with(told.then(|| story::told(run)))
             .with(told.then(|| story::end(run, on)).flatten())
-            .with(stage::bar(run, ui, scene, on))
+            .with((!first).then(|| stage::bar(run, ui, scene, on)))
             .with(el("div").class("stages").with(one).with(other))
             .with(roomy.then(|| compare::results(run, compared, true)).flatten())
             .with(ui.sheet.map(sheet))
             .with(ui.in_space_time().then(|| spacetime::diagram(&self.diagram, refs, on)))
             .with(match &ui.lesson {
                 Some(play) => tracker(run, play, on),
+                None if first => fragment(),
                 None => both.unwrap_or_else(|| verdict::verdict(run, ui, on)),
             })
-            .with(stage::palette(run, ui, scene, on))
-            .with((ui.face == Face::First).then(|| first::first(run, on)))
+            .with((!first).then(|| stage::palette(run, ui, scene, on)))
+            .with(first.then(|| first::first(run, on)))
     }
 
     /// The right panel.

@@ -30,6 +30,7 @@ impl App {
         let wall = browser::wall();
         let elapsed = (time - self.wall).clamp(0.0, 250.0);
         (self.wall, self.glass.ratio) = (time, browser::ratio());
+        self.unveil();
         if self.unseen {
             return false;
         }

@@ -31,6 +31,14 @@ impl App {
         }
     }
 
+    /// Takes the entry page's own first picture away. Where `first.js` has it shown, it lies over the page until the
+    /// stage is drawn.
+    pub(super) fn unveil(&mut self) {
+        if let Some(still) = self.glass.still.take() {
+            still.remove();
+        }
+    }
+
     /// What a first screen has itself leaves it as it is: time, its one button, other patterns. Whatever else a person does
     /// opens the workbench around the same run.
     pub(super) fn acted(&mut self, msg: &Msg) {
@@ -102,15 +110,15 @@ impl App {
 
     /// The button of a first screen is tied to the node that it acts on.
     pub(super) fn tie(&self) {
-        let Some(root) = self.refs.root.cast::<Element>().filter(|_| self.ui.face == Face::First) else {
-            return;
-        };
+        // On the page's root the two properties would have every element's style computed anew.
+        let root = self.refs.root.cast::<Element>().filter(|_| self.ui.face == Face::First);
+        let Some(todo) = root.and_then(|root| root.query_selector(".todo").ok().flatten()) else { return };
         let first = First::of(&self.run.scenario);
         let node = first.as_ref().and_then(First::node).and_then(|name| self.run.node(name));
         let place = node.and_then(|node| self.scene.stage.layout.of(node));
         let css = |value: Option<f64>| value.map_or_else(String::new, |value| format!("{value:.1}px"));
-        browser::style(&root, "--tie-x", &css(place.map(|place| place.x + place.r)));
-        browser::style(&root, "--tie-y", &css(place.map(|place| place.y)));
+        browser::style(&todo, "--tie-x", &css(place.map(|place| place.x + place.r)));
+        browser::style(&todo, "--tie-y", &css(place.map(|place| place.y)));
     }
 
     /// "Open in netsplit" leads to the run as it is now; it asks for that just before it is followed.

@@ -71,7 +71,7 @@ fn page() -> El {
     let (refs, on) = (Refs::default(), Callback::noop());
     let time = el("footer")
         .class("time")
-        .with(transport::transport(&run, &refs, &on))
+        .with(transport::transport(&run, true, &refs, &on))
         // Of the time line a first screen shows the line alone.
         .with(el("div").class("strip line-area"))
         .with(first::workbench(&on));

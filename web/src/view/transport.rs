@@ -14,13 +14,14 @@ use crate::model::breaks::Deed;
 use crate::model::format;
 use crate::model::playback::{self, Playback, SLIDER};
 use crate::model::run::{Run, TimeDeed};
+use crate::model::session::Session;
 use crate::model::setting::SetupDeed;
 use crate::model::ui::PageDeed;
 
-/// The row of controls.
-pub fn transport(run: &Run, refs: &Refs, on: &Callback<Msg>) -> El {
+/// The row of controls. A `first` screen has play and the clock alone; they stay who they are when the workbench opens.
+pub fn transport(run: &Run, first: bool, refs: &Refs, on: &Callback<Msg>) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
-    let (playing, guided) = (session.playback.playing, session.guide.is_some());
+    let playing = session.playback.playing;
     let state = plain(if session.goal.is_some() {
         "state-simulating"
     } else if playing {
@@ -37,38 +38,21 @@ pub fn transport(run: &Run, refs: &Refs, on: &Callback<Msg>) -> El {
     } else {
         "state-paused"
     });
-    let button = |class: &'static str, label: &'static str, title: &'static str, msg: Msg| {
-        el("button").class(class).set("aria-label", plain(label)).set("title", plain(title)).sends(on, msg)
-    };
-    let play = if playing {
-        icons::picture("0 0 24 24", "i i20".to_owned())
-            .with(el("path").set("d", "M7.500 6h3v12h-3zM13.500 6h3v12h-3z"))
+    let (label, play) = if playing {
+        let bars = el("path").set("d", "M7.500 6h3v12h-3zM13.500 6h3v12h-3z");
+        ("transport-pause", icons::picture("0 0 24 24", "i i20".to_owned()).with(bars))
     } else {
-        icon("i-play", "i20")
+        ("transport-play", icon("i-play", "i20"))
+    };
+    let goes = |class, label, title, deed: TimeDeed, id| {
+        (!first).then(|| button(class, label, title).sends(on, deed).with(icon(id, "")))
     };
     el("div")
         .class("ctrl")
-        .with(
-            button("btn sq opt", "transport-start", "transport-start", TimeDeed::Seek(0).into())
-                .with(icon("i-restart", "")),
-        )
-        .with(
-            button("btn sq", "transport-back", "transport-back-key", TimeDeed::Step(false).into())
-                .with(icon("i-stepb", "")),
-        )
-        .with(
-            button(
-                "play",
-                if playing { "transport-pause" } else { "transport-play" },
-                "transport-play-key",
-                TimeDeed::Toggle.into(),
-            )
-            .with(play),
-        )
-        .with(
-            button("btn sq", "transport-on", "transport-on-key", TimeDeed::Step(true).into())
-                .with(icon("i-stepf", "")),
-        )
+        .with(goes("btn sq opt", "transport-start", "transport-start", TimeDeed::Seek(0), "i-restart"))
+        .with(goes("btn sq", "transport-back", "transport-back-key", TimeDeed::Step(false), "i-stepb"))
+        .with(button("play", label, "transport-play-key").sends(on, TimeDeed::Toggle).with(play))
+        .with(goes("btn sq", "transport-on", "transport-on-key", TimeDeed::Step(true), "i-stepf"))
         .with(
             el("span")
                 .class("clock")
@@ -76,6 +60,17 @@ pub fn transport(run: &Run, refs: &Refs, on: &Callback<Msg>) -> El {
                 .with(el("span").class("sr").with(format::clock(session.now())))
                 .with(el("small").with(state)),
         )
+        .with((!first).then(|| others(run, session, on)))
+}
+
+fn button(class: &'static str, label: &'static str, title: &'static str) -> El {
+    el("button").class(class).set("aria-label", plain(label)).set("title", plain(title))
+}
+
+/// The controls after the clock.
+fn others(run: &Run, session: &Session, on: &Callback<Msg>) -> El {
+    let guided = session.guide.is_some();
+    fragment()
         .with(guided.then(|| story::pace(run)))
         .with(session.can_last().then(|| {
             let length = say("run-longer", &[("time", format::span(session.duration()))]);
@@ -89,7 +84,8 @@ pub fn transport(run: &Run, refs: &Refs, on: &Callback<Msg>) -> El {
         .with(jump(run, on))
         .with(guided.then(|| story::moments(run, on)).flatten())
         .with(
-            button("btn sq opt", "breaks-title", "breaks-title-key", Deed::Show.into())
+            button("btn sq opt", "breaks-title", "breaks-title-key")
+                .sends(on, Deed::Show)
                 .with(icon("i-break", "")),
         )
         .with(el("span").class("sep opt"))
