@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -20,7 +20,7 @@ const pause = async (page) => {
 
 /** Nothing that axe finds, with what it says about it. */
 const audit = async (page, where) => {
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const violations = await axe(page);
   // Axe takes a link to the glossary, which is a page of its own, for one to a part of this page.
   const leads = ({ id, nodes }) => id === 'skip-link' && nodes.every(({ html }) => html.includes('href="#glossary'));
   const found = violations.filter((violation) => !leads(violation)).map(({ id, help, nodes }) =>
@@ -81,9 +81,11 @@ for (const theme of ['dark', 'light']) {
     const colorScheme = theme;
     const visitor = await site.open('', { first: true, colorScheme });
     await visitor.page.getByRole('button', { name: 'Slow b4 down' }).waitFor();
+    await pause(visitor.page);
     await audit(visitor.page, 'first visit');
     await visitor.page.close();
     const small = await site.open('', { first: true, colorScheme, ...PHONE });
+    await pause(small.page);
     await audit(small.page, 'first visit, phone');
     await small.page.close();
     const embed = await site.open(`?embed=1&scenario=minority-leader&panels=metrics&theme=${theme}`, { viewport: { width: 720, height: 420 } });
@@ -112,6 +114,13 @@ for (const theme of ['dark', 'light']) {
   });
 }
 
+test('axe finds what is wrong, also in a page that it has seen before', async () => {
+  const { page } = await site.open(`${RAFT}&autoplay=0`);
+  assert.deepEqual(await axe(page, { within: ['.time'] }), []);
+  await page.locator('.play').evaluate((play) => ['aria-label', 'title'].forEach((name) => play.removeAttribute(name)));
+  assert.deepEqual((await axe(page, { within: ['.time'] })).map(({ id }) => id), ['button-name']);
+});
+
 test('nothing is cut off at 320 px, at 200 % and in an embed as small as they come', async () => {
   for (const [width, height, where] of [[320, 640, RAFT], [320, 640, ''], [720, 450, RAFT], [720, 450, ''],
     [844, 390, RAFT], [480, 320, '?embed=1&scenario=minority-leader'], [320, 240, '?embed=1&scenario=slow-backend']]) {
@@ -134,6 +143,7 @@ test('targets are large enough: 28 px, and 44 on a phone', async () => {
     }).map((element) => `${element.className} ${element.getAttribute('aria-label') ?? element.textContent.slice(0, 30)} ${element.offsetWidth}x${element.offsetHeight}`), least);
   const wide = await site.open(RAFT);
   assert.deepEqual(await small(wide.page, 28), []);
+  await wide.page.close();
   const phone = await site.open(RAFT, PHONE);
   assert.deepEqual(await small(phone.page, 44), []);
 });

@@ -1,15 +1,15 @@
 // Breakpoints, and what the last event changed in a node: by pointer, by keys, on a phone.
 
-import { AxeBuilder } from '@axe-core/playwright';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { axe } from './axe.mjs';
 import { ready, shot, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const RAFT = '?scenario=minority-leader&autoplay=0&speed=1';
 const audit = async (page, where) => {
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const violations = await axe(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${where}: ${id} ${nodes[0].html.slice(0, 200)}`), []);
 };
 const now = (page) => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
@@ -59,8 +59,7 @@ test('at an instant, on an event, on a number, on a fact: playing stops there, a
   for (const at of [3, 2, 1]) await list(page).getByRole('button', { name: new RegExp(`^Remove breakpoint ${at}`) }).click();
   assert.equal(await page.locator('.brk').count(), 0);
   await form.getByRole('combobox', { name: 'Kind' }).selectOption('fact');
-  const node = await page.locator('.nodes [aria-label*="leader"]').first().getAttribute('data-name').catch(() => 'n1');
-  await form.getByRole('combobox', { name: 'Node' }).selectOption({ label: node ?? 'n1' });
+  await form.getByRole('combobox', { name: 'Node' }).selectOption({ label: 'n1' });
   await form.getByRole('textbox', { name: 'Becomes' }).fill('crashed');
   await form.getByRole('textbox', { name: 'Becomes' }).press('Enter');
   await list(page).getByText(/: state becomes crashed$/).waitFor();

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { ready, suite } from './support.mjs';
 
 const site = suite();
@@ -20,7 +20,7 @@ const node = (page, name) => page.locator(`.nodes button[data-name=${name}]`).cl
 const of = (page, run, name) => page.locator('.half').nth(run).locator(`.nodes button[data-name=${name}]`);
 const two = (page) => page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
 const audit = async (page, where) => {
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const violations = await axe(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${where}: ${id} ${nodes[0].html.slice(0, 200)}`), []);
 };
 

@@ -1,12 +1,12 @@
 // The event log as a list of tens of thousands, of which a few rows are on the page; one selection everywhere.
 
-import { AxeBuilder } from '@axe-core/playwright';
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { axe } from './axe.mjs';
 import { CLI, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -100,7 +100,7 @@ for (const by of ['pointer', 'keys']) {
     await page.locator('.causes button').last().click();
     await page.getByRole('tab', { name: 'Events' }).click();
     await list(page).locator('[aria-selected=true]').waitFor();
-    const { violations } = await new AxeBuilder({ page }).analyze();
+    const violations = await axe(page);
     assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html.slice(0, 200)}`), []);
     errors.none();
   });
@@ -115,7 +115,7 @@ test('on a phone', async () => {
   await list(page).locator('[aria-selected=true]').waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
   await shot(page, 'events-phone');
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const violations = await axe(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html.slice(0, 200)}`), []);
   errors.none();
 });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -126,8 +126,7 @@ test('on a phone all of it is in sight and large enough', async () => {
     await page.getByRole('button', { name: button }).tap();
     await goes(page, where);
   }
-  const found = await new AxeBuilder({ page }).analyze();
-  assert.deepEqual(found.violations.map((one) => one.id), []);
+  assert.deepEqual((await axe(page)).map((one) => one.id), []);
   await page.getByRole('button', { name: 'Open the workbench' }).tap();
   await page.getByRole('navigation', { name: 'Panels' }).waitFor();
   errors.none();
@@ -163,6 +162,8 @@ for (const [colorScheme, viewport] of [
     });
     await page.goto(site.server.url, { waitUntil: 'commit' });
     await page.locator('.still .node').first().waitFor();
+    // After a long wait it has a bar, and is otherwise the same.
+    if (viewport.width === 1280) await page.locator('.first.boot-long').waitFor();
     const before = await seen(page, '.still .node');
     release();
     await ready(page);
@@ -178,6 +179,28 @@ for (const [colorScheme, viewport] of [
     errors.none();
   });
 }
+
+test('the stage is drawn when the first picture goes', async () => {
+  const { page, errors } = await site.page({ first: true });
+  await page.addInitScript(() => {
+    // Asked after each picture: an empty stage for a single one is a flash.
+    globalThis.empty = 0;
+    const after = new MessageChannel();
+    after.port1.onmessage = () => {
+      const canvas = document.querySelector('#app .stage canvas');
+      const drawn = canvas?.getContext('2d').getImageData(4, 4, 1, 1).data[3] > 0;
+      if (canvas && !drawn && !document.querySelector('.still')?.checkVisibility()) globalThis.empty += 1;
+      if (drawn) globalThis.drawn = true;
+      else requestAnimationFrame(() => after.port2.postMessage(0));
+    };
+    after.port2.postMessage(0);
+  });
+  await page.goto(site.server.url);
+  await page.waitForFunction(() => globalThis.drawn);
+  assert.equal(await page.evaluate(() => globalThis.empty), 0);
+  assert.equal(await page.locator('.boot').count(), 0);
+  errors.none(/willReadFrequently/);
+});
 
 test('who opens something else never sees the first picture', async () => {
   for (const [where, first] of [['?scenario=minority-leader', true], ['#gallery', true], ['?embed=1', true], ['', false]]) {

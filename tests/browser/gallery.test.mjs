@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -121,7 +121,7 @@ for (const [name, options] of [['dark', { colorScheme: 'dark' }], ['light', { co
     for (const where of ['', '&find=retries', '&pattern=mistakes']) {
       await page.evaluate((hash) => { location.hash = hash; }, `#gallery${where}`);
       await page.waitForTimeout(300);
-      const { violations } = await new AxeBuilder({ page }).analyze();
+      const violations = await axe(page);
       assert.deepEqual(violations.map(({ id, nodes }) => `${where} ${id} ${nodes[0].html.slice(0, 200)}`), []);
       assert.equal(await page.evaluate(() => document.querySelector('.pages').scrollWidth - innerWidth), 0);
     }

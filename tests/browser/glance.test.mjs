@@ -1,8 +1,8 @@
 // What is read at a glance is not covered, cut or crossed: notes, verdict, the words beside the lanes' marks, the playhead.
 
-import { AxeBuilder } from '@axe-core/playwright';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -57,7 +57,7 @@ for (const [name, options, inside] of [['desktop', {}, '.side'], ['laptop', LAPT
     assert.equal(await page.locator(`${inside} .about-run`).count(), 1);
     assert.deepEqual(await covered(page, '.about-run'), []);
     assert.equal(await page.locator('.toast').count(), 0);
-    const { violations } = await new AxeBuilder({ page }).include('.about-run').analyze();
+    const violations = await axe(page, { within: ['.about-run'] });
     assert.deepEqual(violations.map(({ id }) => id), []);
     await shot(page, `notes-${name}`);
     if (inside === '.side') {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -28,7 +28,7 @@ for (const [name, options] of [['dark', { colorScheme: 'dark' }], ['light', { co
     const { page, errors } = await site.open('#glossary', options);
     await page.locator('.termcard').first().waitFor();
     // "#gallery&find=…" leads to another page, not past something on this one, for which axe takes it.
-    const { violations } = await new AxeBuilder({ page }).disableRules(['skip-link']).analyze();
+    const violations = await axe(page, { without: ['skip-link'] });
     assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html.slice(0, 200)}`), []);
     assert.equal(await page.evaluate(() => document.querySelector('.pages').scrollWidth - innerWidth), 0);
     await shot(page, `glossary-${name}`);

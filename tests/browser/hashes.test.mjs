@@ -41,7 +41,7 @@ async function firstDifference(page, id, most) {
 }
 
 test('the gallery runs the same natively and in Chromium', async (t) => {
-  const { page, errors } = await site.open();
+  const { page, errors } = await site.open('?autoplay=0');
   const ids = await page.evaluate(async (api) => {
     globalThis.labs = await import(api);
     await globalThis.labs.default();
@@ -50,7 +50,7 @@ test('the gallery runs the same natively and in Chromium', async (t) => {
   assert.ok(ids.length >= 10, ids.join());
   let total = 0;
   for (const id of ids) {
-    const [here, there] = [await native(id), await browser(page, id)];
+    const [here, there] = await Promise.all([native(id), browser(page, id)]);
     total += here.events;
     if (here.trace_hash !== there.trace_hash || here.events !== there.events) {
       assert.fail(`${id}: ${await firstDifference(page, id, Math.max(here.events, there.events))}`);

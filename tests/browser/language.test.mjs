@@ -44,6 +44,7 @@ test('its address says it, else the browser; it fetches no other language', asyn
     assert.deepEqual([await spoken(page), fetched], [code, [code]], `${where} ${locale}`);
     assert.equal(await choice(page).inputValue(), code);
     errors.none();
+    await page.close();
   }
 });
 

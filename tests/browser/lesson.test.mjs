@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { framed, ready, shot, suite } from './support.mjs';
 
 const site = suite({ '/host': '' });
@@ -13,7 +13,7 @@ const LESSONS = readdirSync(FOLDER).map((file) => ({
   ...JSON.parse(readFileSync(new URL(file, FOLDER), 'utf8')),
 }));
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
-const axe = async (page) => (await new AxeBuilder({ page }).analyze()).violations.map((found) => `${found.id}: ${found.nodes[0].html.slice(0, 160)}`);
+const audit = async (page) => (await axe(page)).map((found) => `${found.id}: ${found.nodes[0].html.slice(0, 160)}`);
 
 /** A hand that presses with the pointer, or with keys alone. */
 const hand = (page, keys) => async (what) => {
@@ -219,7 +219,7 @@ test('time waits for an answer, tools come one after the other, and a reload fin
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes');
   const panel = page.getByRole('complementary', { name: 'Lesson' });
   await panel.getByText('step 1 of').waitFor();
-  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await audit(page), []);
   await shot(page, 'lesson');
   await page.locator('.play').click();
   await page.getByText('Answer first, then run.').waitFor();
@@ -243,7 +243,7 @@ test('time waits for an answer, tools come one after the other, and a reload fin
 test('the course says what is done, and leads on', async () => {
   const { page, errors } = await site.open('#course');
   await page.getByRole('heading', { name: 'Distributed Systems 101' }).waitFor();
-  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await audit(page), []);
   await shot(page, 'course');
   await page.getByRole('link', { name: 'Begin with lesson 1' }).waitFor();
   await page.locator('[data-scenario=lesson-leader-crashes]').click();

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -21,7 +21,7 @@ test('the right button offers what fits a node, and a link, and it happens', asy
   const menu = page.getByRole('menu', { name: 'n3' });
   await menu.waitFor();
   await shot(page, 'menu');
-  assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations, []);
+  assert.deepEqual(await axe(page), []);
   await menu.getByRole('menuitem', { name: 'Crash', exact: true }).click();
   await down(page, 'n3');
   assert.equal(await page.getByRole('menu').count(), 0);

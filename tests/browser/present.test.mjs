@@ -1,8 +1,8 @@
 // For an audience: stage, verdict and play, and nothing that cannot be read from the last row.
 
-import { AxeBuilder } from '@axe-core/playwright';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -47,7 +47,7 @@ for (const theme of ['dark', 'light']) {
     const buttons = await page.locator('button:visible:not(.nodes button):not(.skip)').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
     assert.deepEqual(buttons, ['Pause']);
     await shot(page, `presenting-${theme}`);
-    const { violations } = await new AxeBuilder({ page }).analyze();
+    const violations = await axe(page);
     assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`), []);
     await page.keyboard.press('Escape');
     await page.locator('.app:not(.presenting)').waitFor();

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { suite } from './support.mjs';
 
 const site = suite();
@@ -27,7 +27,7 @@ test('a setting out of bounds gives way to what was there, and its bounds are sa
   assert.equal(await said(page), words);
   assert.equal(await page.locator('#said').getAttribute('aria-live'), 'polite');
   assert.ok(await focused(nodes));
-  assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations.map((found) => found.id), []);
+  assert.deepEqual((await axe(page)).map((found) => found.id), []);
   // What fits takes the words away.
   await nodes.fill('7');
   await nodes.press('Enter');

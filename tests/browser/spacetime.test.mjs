@@ -1,9 +1,9 @@
 // The space-time diagram: why something happened, by pointer and by keyboard, and what can be saved.
 
-import { AxeBuilder } from '@axe-core/playwright';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { axe } from './axe.mjs';
 import { suite } from './support.mjs';
 
 const site = suite();
@@ -239,7 +239,7 @@ test('axe finds nothing in the diagram and its causes', async () => {
     await shown(page).focus();
     await page.keyboard.press('ArrowLeft');
     await page.locator('.causes li').first().waitFor();
-    const { violations } = await new AxeBuilder({ page }).analyze();
+    const violations = await axe(page);
     assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 120)}`), []);
     errors.none();
   }

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -10,7 +10,7 @@ const STORY = { story: true };
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const now = (page) => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
 const reached = (page, time) => page.waitForFunction((time) => Number(document.querySelector('[data-time]').dataset.time) >= time, time, { timeout: 30_000 });
-const axe = async (page) => (await new AxeBuilder({ page }).analyze()).violations.map((found) => found.id);
+const audit = async (page) => (await axe(page)).map((found) => found.id);
 
 test('a story opens just before its first moment, which comes within five seconds', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
@@ -21,7 +21,7 @@ test('a story opens just before its first moment, which comes within five second
   await told.getByRole('heading', { name: 'About to happen' }).waitFor();
   assert.ok((await told.getByRole('status').innerText()).length > 20);
   assert.equal(await page.getByRole('tab', { name: 'Metrics' }).count(), 0, 'nothing but the story');
-  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await audit(page), []);
   await shot(page, 'story');
   const start = Date.now();
   await page.keyboard.press('Space');
@@ -50,7 +50,7 @@ test('one goes from moment to moment, and the end says what clients lived throug
   // Beside the stage, never over it.
   const [card, stage] = [await end.boundingBox(), await page.locator('.stage').boundingBox()];
   assert.ok(card.x + card.width <= stage.x + 1, JSON.stringify({ card, stage }));
-  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await audit(page), []);
   await shot(page, 'story-end');
   await end.getByRole('button', { name: 'Watch again' }).click();
   await page.locator('.moments').getByText('Moment 1 of 5').waitFor();

@@ -1,12 +1,12 @@
 // The scenario over many seeds: in workers, and where there are none; cancelled; a bar opened as a run.
 
-import { AxeBuilder } from '@axe-core/playwright';
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { writeFileSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { axe } from './axe.mjs';
 import { BASE, CLI, ready, shot, story, suite } from './support.mjs';
 
 const HOST = `<!doctype html><meta charset="utf-8"><title>A sandbox</title>
@@ -17,7 +17,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch:
 const WHERE = '?scenario=split-vote-formula&autoplay=0';
 
 const audit = async (page, where) => {
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const violations = await axe(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${where}: ${id} ${nodes[0].html.slice(0, 200)}`), []);
 };
 const sheet = (page) => page.getByRole('region', { name: 'Sweep over seeds' });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -21,7 +21,7 @@ test('under a pointer: it stays while the pointer is on it, and Escape takes it 
   await said(page).hover();
   await page.waitForTimeout(700);
   assert.equal(await said(page).count(), 1);
-  const { violations } = await new AxeBuilder({ page }).include('.explained').include('.legend').analyze();
+  const violations = await axe(page, { within: ['.explained', '.legend'] });
   assert.deepEqual(violations.map(({ id }) => id), []);
   await shot(page, 'term');
   await page.mouse.move(700, 500);

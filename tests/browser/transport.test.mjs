@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -50,7 +50,7 @@ test('a chart is also a table', async () => {
   assert.ok(await table.getByRole('row').count() > 2);
   assert.match(await table.getByRole('row').nth(1).innerText(), /s\s+[\d.]+\s+[\d.]+/);
   await shot(page, 'table');
-  assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations.map((found) => found.id), []);
+  assert.deepEqual((await axe(page)).map((found) => found.id), []);
   await button.click();
   assert.equal(await table.count(), 0);
   errors.none();
@@ -102,7 +102,7 @@ test('an entry of the event log leads to its moment and its node, by pointer and
   await page.locator('.ev .later').first().waitFor();
   assert.equal(await entries.count(), count);
   await shot(page, 'moment');
-  assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations.map((found) => found.id), []);
+  assert.deepEqual((await axe(page)).map((found) => found.id), []);
   errors.none();
 });
 
@@ -137,7 +137,7 @@ test('the inspector tells memory from disk, own clock from true time, and lives'
   await page.locator('body').press('ArrowRight');
   await panel.getByRole('heading', { name: /^Lives.*2nd life since/ }).waitFor();
   await shot(page, 'lives');
-  assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations.map((found) => found.id), []);
+  assert.deepEqual((await axe(page)).map((found) => found.id), []);
   errors.none();
 });
 

@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
-const audit = async (page) => assert.deepEqual((await new AxeBuilder({ page }).analyze()).violations.map((found) => found.id), []);
+const audit = async (page) => assert.deepEqual((await axe(page)).map((found) => found.id), []);
 const stopped = (page) => page.locator('.clock small').filter({ hasText: 'paused on a violation' }).waitFor({ timeout: 30_000 });
 /** To the first mark on the lane of violations, once the whole run is there. */
 const first = async (page) => {
