@@ -24,7 +24,7 @@ export const POLICY = "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
 /** The built page. */
 export const DIST = resolve(process.env.NETSPLIT_DIST ?? join(here, '../../dist'));
 /** The command line, for comparisons with the page. */
-export const CLI = resolve(process.env.NETSPLIT_CLI ?? join(here, '../../target/debug/netsplit'));
+export const CLI = resolve(process.env.NETSPLIT_CLI ?? join(here, '../../target/whole/netsplit'));
 /** The scenarios of the gallery, as the page has them in a language. */
 export function gallery(lang = 'en') {
   const words = readFileSync(join(DIST, `words-${lang}.txt`), 'utf8');

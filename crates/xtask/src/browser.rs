@@ -54,7 +54,7 @@ fn escape(text: &str) -> String {
 
 /// Every test; the names of those that failed once and passed alone.
 pub fn test() -> Outcome<Vec<String>> {
-    let environment = environment()?;
+    let environment = environment(setup::headless()?)?;
     let folder = root().join(FOLDER);
     judge(&folder, &tests(&folder)?, &environment)
 }
@@ -62,7 +62,7 @@ pub fn test() -> Outcome<Vec<String>> {
 /// The short test in another engine than Chromium's; `environment` says where that is.
 pub fn engine(name: &str, mut environment: Vec<(&'static str, PathBuf)>) -> Outcome<Vec<String>> {
     environment.push(("ENGINE", name.into()));
-    environment.extend(self::environment()?);
+    environment.extend(self::environment(setup::headless()?)?);
     let folder = root().join(FOLDER).join("engines");
     judge(&folder, &tests(&folder)?, &environment)
 }
@@ -123,15 +123,14 @@ fn node_test(folder: &Path, environment: &[(&str, PathBuf)], args: &[String], to
 }
 
 /// What the scripts need: a browser, the page, the command line beside it (tests compare the two).
-fn environment() -> Outcome<[(&'static str, PathBuf); 3]> {
+fn environment(chrome: PathBuf) -> Outcome<[(&'static str, PathBuf); 3]> {
     setup::npm(FOLDER, "the browser driver")?;
-    let chrome = setup::chrome()?;
     Ok([("CHROME", chrome), ("NETSPLIT_DIST", page::dist()), ("NETSPLIT_CLI", cli()?)])
 }
 
-/// Runs a script of the tests' folder with what it needs.
+/// Runs a script of the tests' folder with what it needs. Pictures and benchmarks are made in the whole browser.
 pub fn script(args: &[String]) -> Outcome {
-    let environment = environment()?;
+    let environment = environment(setup::chrome()?)?;
     run(command("node").current_dir(root().join(FOLDER)).args(args).envs(environment))
 }
 

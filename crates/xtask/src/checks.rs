@@ -1,13 +1,15 @@
 //! `cargo xtask test`: every check in turn, all of them even if one fails, and a table of times at the end.
 //!
-//! The page is built beside the lints and the native tests: its linker and wasm-opt use one core.
+//! The page is built and the browsers are installed beside the lints and the native tests: linker, wasm-opt and installer
+//! use one core each.
 
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::Child;
+use std::thread;
 use std::time::Instant;
 
-use crate::{Outcome, browser, cargo, command, page, say, setup, size, target_dir};
+use crate::{Outcome, WHOLE, browser, cargo, command, page, say, setup, size, target_dir};
 
 /// How one step ended.
 enum End {
@@ -63,27 +65,45 @@ impl Steps {
 /// Every check; `quick` leaves out the page.
 pub fn run(quick: bool) -> Outcome {
     setup::components()?;
-    if !quick {
-        // What is missing is found out now, not after twenty minutes.
-        setup::wasm_target()?;
-        setup::npm(page::TOOLS, "wasm-opt")?;
-        setup::npm(browser::FOLDER, "the browser driver")?;
-        setup::chrome()?;
-    }
     let mut steps = Steps(Vec::new());
-    let done = |()| End::Passed;
-    let beside = if quick { None } else { Some(Beside::begin(&["build", "--api"], "page.log")?) };
+    if quick {
+        // The profile that keeps what a change has left alone.
+        native(&mut steps, "test");
+        return steps.report();
+    }
+    // What is missing is found out now, not after twenty minutes.
+    setup::wasm_target()?;
+    setup::npm(page::TOOLS, "wasm-opt")?;
+    let page = Beside::begin(&["build", "--api"], "page.log")?;
+    setup::npm(browser::FOLDER, "the browser driver")?;
+    setup::headless()?;
+    let others = thread::spawn(|| (setup::firefox(), setup::webkit()));
+    native(&mut steps, WHOLE);
+    // The browsers then have the machine to themselves.
+    steps.step("page", "the rest of cargo xtask build --api", || page.end().map(done));
+    let (firefox, webkit) = others.join().map_err(|_| "setting up Firefox and WebKit panicked")?;
+    if steps.passed("page") {
+        steps.step("size", "what the page weighs", || size::report(true).map(done));
+        steps.step("browser tests", "Chromium, driven by node --test", || browser::test().map(raced));
+        steps.step("firefox", "a short visit in Firefox", || engine("firefox", firefox));
+        steps.step("webkit", "a short visit in WebKit, Safari's engine", || engine("webkit", webkit));
+        steps.step("trunk", "trunk build, from the same index.html", trunk);
+    }
+    steps.report()
+}
 
+/// Format, lints and native tests, compiled in this profile.
+fn native(steps: &mut Steps, profile: &str) {
     steps.step("format", "cargo fmt --check", || {
         cargo_step(&["fmt", "--all", "--check"])?;
         systems_are_formatted().map(done)
     });
     steps.step("lints", "cargo clippy, warnings are errors", || {
         // In the tests' profile, so that macros and build scripts are compiled once for both.
-        cargo_step(&["clippy", "--profile", "test", "--workspace", "--all-targets", "--", "-D", "warnings"])
+        cargo_step(&["clippy", "--profile", profile, "--workspace", "--all-targets", "--", "-D", "warnings"])
             .map(done)
     });
-    let native = ["test", "--workspace", "--exclude", "xtask", "--no-fail-fast"];
+    let native = ["test", "--profile", profile, "--workspace", "--exclude", "xtask", "--no-fail-fast"];
     steps.step("native build", "cargo test --workspace --no-run", || {
         cargo_step(&[&native[..], &["--no-run"]].concat()).map(done)
     });
@@ -93,19 +113,6 @@ pub fn run(quick: bool) -> Outcome {
         // In the profile that this tool is already compiled in.
         cargo_step(&["test", "-p", "xtask", "--profile", "xtask"]).map(done)
     });
-    if let Some(beside) = beside {
-        // The browsers then have the machine to themselves.
-        steps.step("page", "the rest of cargo xtask build --api", || beside.end().map(done));
-    }
-    if !quick && steps.passed("page") {
-        steps.step("size", "what the page weighs", || size::report(true).map(done));
-        steps.step("browser tests", "Chromium, driven by node --test", || browser::test().map(raced));
-        steps.step("firefox", "a short visit in Firefox", || engine("firefox", setup::firefox()));
-        steps
-            .step("webkit", "a short visit in WebKit, Safari's engine", || engine("webkit", setup::webkit()));
-        steps.step("trunk", "trunk build, from the same index.html", trunk);
-    }
-    steps.report()
 }
 
 /// This tool once more, at the same time; what it says is told when it has ended.
@@ -132,6 +139,13 @@ impl Beside {
     }
 }
 
+/// It does not outlive a check that has ended early.
+impl Drop for Beside {
+    fn drop(&mut self) {
+        let _ = self.child.kill();
+    }
+}
+
 /// `cargo fmt` does not find the systems: a macro declares their modules.
 fn systems_are_formatted() -> Outcome {
     let folder = crate::root().join("crates/protocols/src/systems");
@@ -149,6 +163,10 @@ fn systems_are_formatted() -> Outcome {
 
 fn cargo_step(args: &[&str]) -> Outcome {
     crate::run(cargo().args(args))
+}
+
+fn done((): ()) -> End {
+    End::Passed
 }
 
 fn raced(tests: Vec<String>) -> End {

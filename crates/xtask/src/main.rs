@@ -238,13 +238,16 @@ fn cargo() -> Command {
     command(&std::env::var("CARGO").unwrap_or_else(|_| "cargo".into()))
 }
 
-/// The `netsplit` command as the native tests have it. The same packages are named as for those: cargo would otherwise
+/// The profile in which the whole check compiles native code (`Cargo.toml`).
+const WHOLE: &str = "whole";
+
+/// The `netsplit` command as the whole check has it. The same packages are named as for its tests: cargo would otherwise
 /// choose other features of the libraries, and compile nearly everything once more.
 fn cli() -> Outcome<PathBuf> {
     let build =
-        ["build", "--quiet", "--profile", "test", "--workspace", "--exclude", "xtask", "--bin", "netsplit"];
+        ["build", "--quiet", "--profile", WHOLE, "--workspace", "--exclude", "xtask", "--bin", "netsplit"];
     run(cargo().args(build))?;
-    Ok(target_dir().join("debug").join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)))
+    Ok(target_dir().join(WHOLE).join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)))
 }
 
 fn command(program: &str) -> Command {

@@ -206,16 +206,13 @@ fn bind(build: Build, package: &str, typescript: bool) -> Outcome<PathBuf> {
 
     if build == Build::Release {
         setup::npm(TOOLS, "wasm-opt")?;
-        say(&format!("{package}: optimising the WebAssembly (wasm-opt -O3)"));
+        say(&format!("{package}: optimising the WebAssembly (wasm-opt)"));
         let wasm = out.join(format!("{package}_bg.wasm"));
         // No feature flags: the module's own section says what the browser has to know.
         let tool = root().join(TOOLS).join("node_modules/binaryen/bin/wasm-opt");
-        let mut options = vec![];
-        // Control flow is written anew (-0.7 % of the compressed size), and nothing lies below the first KiB (-0.6 %).
+        // Higher levels take three times as long for 1.5 % of the compressed size. Nothing lies below the first KiB (-0.6 %).
         // Never `--ignore-implicit-traps`: it moves loads before the test that says whether their address is one.
-        options.extend(["--flatten", "--rereloop", "-O2", "-O3", "--low-memory-unused"]);
-        // No inlining here: rustc has done its own, and more of it only makes the download larger.
-        options.extend(["-ocimfs", "0", "-aimfs", "0", "-fimfs", "0"]);
+        let mut options = vec!["-O1", "--low-memory-unused"];
         // Functions of one type beside each other compress better (-0.6 %).
         options.push("--reorder-functions-by-name");
         options.push(if package == NAME { "-g" } else { "--strip-debug" });

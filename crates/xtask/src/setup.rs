@@ -5,6 +5,9 @@ use std::{env, fs};
 
 use crate::{Outcome, command, output, root, run, say};
 
+/// Debian's package of the fonts in which tests measure the page.
+const FONTS: &str = "fonts-liberation";
+
 /// The WebAssembly target of the toolchain in use.
 pub fn wasm_target() -> Outcome {
     const TARGET: &str = "wasm32-unknown-unknown";
@@ -58,7 +61,7 @@ pub fn chrome() -> Outcome<PathBuf> {
     if let Some(found) = find_chrome() {
         return Ok(found);
     }
-    if debian("Chromium", &["chromium", "fonts-liberation"])?
+    if debian("Chromium", &["chromium", FONTS])?
         && let Some(found) = find_chrome()
     {
         return Ok(found);
@@ -68,6 +71,21 @@ pub fn chrome() -> Outcome<PathBuf> {
          macOS: `brew install --cask google-chrome`\n\
          or set CHROME to the path of one that is elsewhere"
         .into())
+}
+
+/// A Chromium for tests. Its headless shell is the same engine without the browser's own windows, and needs a sixth less
+/// processor time: it is taken where it is there, or where one has to be installed anyway. Otherwise as [`chrome`].
+pub fn headless() -> Outcome<PathBuf> {
+    const SHELL: &str = "chromium-headless-shell";
+    if env::var_os("CHROME").is_some() {
+        return chrome();
+    }
+    let find = || on_path(SHELL).or_else(|| on_path("chrome-headless-shell"));
+    if find().or_else(find_chrome).is_none() {
+        // Not every distribution has it: `chrome` then installs the browser, or says what is missing.
+        let _ = debian("Chromium's headless shell", &[SHELL, FONTS]);
+    }
+    find().map_or_else(chrome, Ok)
 }
 
 /// Firefox, for its short test: `FIREFOX`, else what is on the path or in its usual place, else from Debian's packages.

@@ -8,10 +8,10 @@ use wasmparser::{KnownCustom, Name, Parser, Payload};
 
 use crate::{Outcome, command, output, page, split};
 
-/// What is fetched before a first visit moves, as served by a host that compresses: 0.33 s at 20 Mbit/s, of the 1.5 s that all
+/// What is fetched before a first visit moves, as served by a host that compresses: 0.35 s at 20 Mbit/s, of the 1.5 s that all
 /// of it may take (`cargo xtask start`). The first picture is there before. Each system adds about 4 KB: what it declares, and
 /// its words.
-const PAGE: u64 = 845 * 1000;
+const PAGE: u64 = 865 * 1000;
 /// A system with what it shares with others: at 20 Mbit/s a person who asks for it waits for a tenth of a second.
 const SYSTEM: u64 = 250 * 1000;
 
