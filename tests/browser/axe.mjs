@@ -19,6 +19,10 @@ export async function axe(page, { within, without = [] } = {}) {
   }
   const rules = Object.fromEntries(without.map((id) => [id, { enabled: false }]));
   return page.evaluate(async ({ within, rules }) => {
+    // A colour on its way to another has any contrast.
+    await new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); });
+    const ending = document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().endTime !== Infinity);
+    await Promise.allSettled(ending.map(({ finished }) => finished));
     const { run } = /** @type {{ axe: typeof import('axe-core') }} */ (/** @type {unknown} */ (globalThis)).axe;
     return (await run(within ? { include: within } : document, { rules, resultTypes: ['violations'] })).violations;
   }, { within, rules });

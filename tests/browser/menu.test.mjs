@@ -81,14 +81,13 @@ test('the menu key opens it on the node in focus; arrows walk, Escape gives the 
   await node(page, 'n2').focus();
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menu', { name: 'n2' }).waitFor();
-  const focused = () => page.evaluate(() => document.activeElement.textContent);
-  assert.equal(await focused(), 'Look into it');
+  await page.waitForFunction(() => document.activeElement.textContent === 'Look into it');
   await page.keyboard.press('ArrowDown');
-  const second = await focused();
-  assert.notEqual(second, 'Look into it');
+  await page.waitForFunction(() => document.activeElement.matches('[role=menuitem]') && document.activeElement.textContent !== 'Look into it');
   await page.keyboard.press('Escape');
   await page.waitForFunction(() => document.activeElement.dataset.name === 'n2');
   await page.keyboard.press('Shift+F10');
+  await page.waitForFunction(() => document.activeElement.textContent === 'Look into it');
   await page.getByRole('menuitem', { name: 'Crash', exact: true }).focus();
   await page.keyboard.press('Enter');
   await down(page, 'n2');
