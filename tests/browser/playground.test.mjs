@@ -7,7 +7,7 @@ import test from 'node:test';
 import { promisify } from 'node:util';
 import { CLI, shot, suite } from './support.mjs';
 
-const site = suite();
+const site = suite({}, { traps: true });
 const run = promisify(execFile);
 
 const PATTERNS = [

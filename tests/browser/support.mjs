@@ -108,13 +108,17 @@ const WITHOUT = [
   'OptimizationHints', 'PaintHolding', 'PreconnectToSearch', 'ThirdPartyStoragePartitioning',
 ];
 
-/** A headless Chromium that talks to nobody else. */
-export function startBrowser() {
+/**
+ * A headless Chromium that talks to nobody else. With `traps` WebAssembly compares each address itself: a wrong one is an
+ * error in the whole browser anyway, but would end the page's process in the headless shell.
+ */
+export function startBrowser({ traps = false } = {}) {
   assert.ok(CHROME, 'no Chrome or Chromium found: set CHROME to the path of one');
   return chromium.launch({
     executablePath: CHROME,
     args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-      '--disable-component-update', '--disable-sync', `--disable-features=${WITHOUT}`],
+      '--disable-component-update', '--disable-sync', `--disable-features=${WITHOUT}`,
+      ...(traps ? ['--js-flags=--wasm-enforce-bounds-checks'] : [])],
   });
 }
 
@@ -146,13 +150,14 @@ export function listen(page) {
 
 /**
  * One server and one browser for the tests of a file; pages are closed after each test. Pages have their service worker only
- * with `serviceWorker: true`, because it fetches every file of the site into each fresh profile.
+ * with `serviceWorker: true`, because it fetches every file of the site into each fresh profile. `traps` is that of
+ * `startBrowser`.
  */
-export function suite(extra = {}, { serviceWorker = false } = {}) {
+export function suite(extra = {}, { serviceWorker = false, traps = false } = {}) {
   const site = { server: undefined, browser: undefined, contexts: [] };
   before(async () => {
     site.server = await startServer(extra);
-    site.browser = await startBrowser();
+    site.browser = await startBrowser({ traps });
   });
   afterEach(async () => {
     await Promise.all(site.contexts.splice(0).map((context) => context.close()));
