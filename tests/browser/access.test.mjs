@@ -258,7 +258,9 @@ test('what the page answers to is kept from the browser at once, however busy th
   assert.equal(await key('body', 'Tab'), false);
   assert.equal(await taken('.stage canvas', 'WheelEvent', 'wheel', { deltaY: 3 }), true);
   assert.equal(await taken('.nodes [data-name=n1]', 'MouseEvent', 'contextmenu'), true);
+  await page.waitForFunction(() => document.activeElement.matches('[role=menuitem]'));
   await page.keyboard.press('Escape');
+  await page.getByRole('menu').waitFor({ state: 'detached' });
   // Enter picks the first node, as a click does. From then on it says that these are all.
   await page.keyboard.press('p');
   await page.locator('.bar.aims').waitFor();
