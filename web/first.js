@@ -23,7 +23,7 @@
   const words = { rel: 'preload', as: 'fetch', crossOrigin: '', href: `words-${root.lang}.txt?v=__VERSION__` };
   document.head.append(Object.assign(document.createElement('link'), words));
 
-  // The bar of a page that loads is for a long wait only: without a graphics processor it delays the start by a tenth.
+  // The bar of a page that loads is for a long wait only: without a graphics processor, drawing it delays the start.
   setTimeout(() => document.querySelectorAll('.boot').forEach((frame) => frame.classList.add('boot-long')), 2000);
 
   // What the program will show on a first visit is in the page already. Whoever opens a run of their own, or has been here,
