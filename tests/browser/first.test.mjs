@@ -183,21 +183,19 @@ for (const [colorScheme, viewport] of [
 test('the stage is drawn when the first picture goes', async () => {
   const { page, errors } = await site.page({ first: true });
   await page.addInitScript(() => {
-    // Asked after each picture: an empty stage for a single one is a flash.
-    globalThis.empty = 0;
-    const after = new MessageChannel();
-    after.port1.onmessage = () => {
+    let shown = false;
+    new MutationObserver((_, observer) => {
+      const there = document.querySelector('.still') !== null;
+      shown ||= there;
+      if (there || !shown) return;
+      observer.disconnect();
       const canvas = document.querySelector('#app .stage canvas');
-      const drawn = canvas?.getContext('2d').getImageData(4, 4, 1, 1).data[3] > 0;
-      if (canvas && !drawn && !document.querySelector('.still')?.checkVisibility()) globalThis.empty += 1;
-      if (drawn) globalThis.drawn = true;
-      else requestAnimationFrame(() => after.port2.postMessage(0));
-    };
-    after.port2.postMessage(0);
+      globalThis.gone = { drawn: canvas?.getContext('2d').getImageData(4, 4, 1, 1).data[3] > 0 };
+    }).observe(document, { childList: true, subtree: true });
   });
   await page.goto(site.server.url);
-  await page.waitForFunction(() => globalThis.drawn);
-  assert.equal(await page.evaluate(() => globalThis.empty), 0);
+  await page.waitForFunction(() => globalThis.gone);
+  assert.deepEqual(await page.evaluate(() => globalThis.gone), { drawn: true });
   assert.equal(await page.locator('.boot').count(), 0);
   errors.none(/willReadFrequently/);
 });
