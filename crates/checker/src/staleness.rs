@@ -56,18 +56,15 @@ impl Staleness {
 #[must_use]
 pub fn staleness(records: &[Record], order: &Order) -> Option<Staleness> {
     let list = Operations::of(records).list;
-    // Of each key: the acknowledged versions, newest first, as (place, record, time).
     writers(&list)?;
-    let mut acknowledged: By<Vec<(u32, usize, u64)>> = By::default();
-    for op in &list {
-        let rank = op.deed.wrote().and_then(|value| order.rank(op.key, Some(value)));
-        if let (Some(answer), Some(rank)) = (op.answer, rank) {
-            acknowledged.slot(op.key, Vec::new()).push((rank, answer, op.ended));
-        }
-    }
-    for versions in acknowledged.values_mut() {
-        sort::by_key(versions, |version| u64::MAX - u64::from(version.0));
-    }
+    // The acknowledged versions as (answer, key, place, time), by their answers.
+    let version =
+        |op: &Operation| Some((op.answer?, op.key, order.rank(op.key, Some(op.deed.wrote()?))?, op.ended));
+    let mut coming: Vec<(usize, u64, u32, u64)> = list.iter().filter_map(version).collect();
+    sort::by_key(&mut coming, |(answer, ..)| *answer as u64);
+    let mut coming = coming.into_iter().peekable();
+    // Of each key: those that were acknowledged when the read began, as (place, time), the oldest first.
+    let mut acknowledged: By<Vec<(u32, u64)>> = By::default();
     let mut result = Staleness::default();
     for op in list.iter().filter(|op| op.answer.is_some()) {
         let Some(value) = op.deed.saw() else { continue };
@@ -76,10 +73,13 @@ pub fn staleness(records: &[Record], order: &Order) -> Option<Staleness> {
             continue;
         };
         result.reads += 1;
-        let newer = acknowledged.get(op.key).map_or(&[][..], Vec::as_slice);
-        let newer = newer.iter().take_while(|version| version.0 > rank);
+        while let Some((_, key, place, time)) = coming.next_if(|(answer, ..)| *answer < op.invoke) {
+            let known = acknowledged.slot(key, Vec::new());
+            known.insert(known.partition_point(|(other, _)| *other < place), (place, time));
+        }
+        let known = acknowledged.get(op.key).map_or(&[][..], Vec::as_slice);
         let (mut versions, mut first) = (0, u64::MAX);
-        for (_, _, time) in newer.filter(|(_, answer, _)| *answer < op.invoke) {
+        for (_, time) in known.iter().rev().take_while(|(place, _)| *place > rank) {
             versions += 1;
             first = first.min(*time);
         }

@@ -126,6 +126,46 @@ fn replicas_converge_or_differ() {
     );
 }
 
+/// Operations overlap and end in any order, and the order of versions is another one again.
+#[test]
+fn staleness_is_what_its_definition_says() {
+    let (mut dice, mut stale) = (Dice(5), 0);
+    for _ in 0..300 {
+        let (mut history, mut open, mut values) = (History::new(), Vec::new(), Vec::new());
+        // Writes as (value, end), reads as (invocation, beginning, value).
+        let (mut writes, mut reads) = (Vec::new(), Vec::new());
+        for now in 1..80 {
+            if open.is_empty() || dice.below(2) == 0 {
+                let wrote = (dice.below(2) == 0).then_some(now);
+                let call = wrote.map_or(Call::Read { key: 0 }, |value| Call::Write { key: 0, value });
+                open.push((history.invoke(now, call, now, now), now, wrote));
+                if let Some(value) = wrote {
+                    values.insert(dice.below(values.len() as u64 + 1) as usize, value);
+                }
+                continue;
+            }
+            let (invoke, began, wrote) = open.remove(dice.below(open.len() as u64) as usize);
+            let saw = values.get(dice.below(values.len() as u64 + 1) as usize).copied();
+            history.complete(invoke, Outcome::Ok(saw.filter(|_| wrote.is_none())), now, now);
+            match wrote {
+                Some(value) => writes.push((value, now)),
+                None => reads.push((invoke, began, saw)),
+            }
+        }
+        reads.sort_unstable();
+        let place = |value: Option<u64>| values.iter().position(|known| Some(*known) == value);
+        let defined = reads.iter().filter_map(|(read, began, saw)| {
+            let newer = writes.iter().filter(|(value, end)| end < began && place(Some(*value)) > place(*saw));
+            let time = began - newer.clone().map(|(_, end)| *end).min()?;
+            Some(Stale { read: *read, key: 0, versions: newer.count() as u32, time })
+        });
+        let found = staleness(history.records(), &order(&values)).expect("values are different").stale;
+        assert_eq!(found, defined.collect::<Vec<_>>());
+        stale += found.len();
+    }
+    assert!(stale > 1_000, "{stale}");
+}
+
 /// One log, copies that lag behind it by a known number of versions; and then the same with one fault planted.
 #[test]
 fn lag_is_measured_exactly_and_correct_histories_pass() {
