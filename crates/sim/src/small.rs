@@ -197,7 +197,10 @@ impl<V> Default for Window<V> {
 
 impl<V> Window<V> {
     fn place(&self, number: u64) -> Option<usize> {
-        self.pairs.binary_search_by(|(other, _)| other.cmp(&number)).ok()
+        // Numbers mostly follow one another.
+        let guess = usize::try_from(number.checked_sub(self.pairs.front()?.0)?).ok();
+        let guess = guess.filter(|at| self.pairs.get(*at).is_some_and(|(other, _)| *other == number));
+        guess.or_else(|| self.pairs.binary_search_by(|(other, _)| other.cmp(&number)).ok())
     }
     /// How many there are.
     #[must_use]
@@ -261,6 +264,24 @@ mod tests {
             assert!(ours.from(&key).eq(theirs.range(key..)));
         }
         assert!(ours.iter().eq(theirs.iter()));
+    }
+
+    #[test]
+    fn a_window_behaves_like_a_map() {
+        let (mut ours, mut theirs) = (super::Window::default(), std::collections::BTreeMap::new());
+        let mut word = 1u64;
+        for next in 10..5_000 {
+            word = crate::draw::mix(word);
+            if !word.is_multiple_of(7) {
+                ours.add(next, word);
+                theirs.insert(next, word);
+            }
+            let asked = next + 1 - (word >> 32) % 12;
+            assert_eq!(ours.get(asked), theirs.get(&asked));
+            for number in [asked, next - 10] {
+                assert_eq!(ours.remove(number), theirs.remove(&number));
+            }
+        }
     }
 
     #[test]

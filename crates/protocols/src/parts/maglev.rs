@@ -34,7 +34,9 @@ pub fn table(backends: &[(u32, u64)], name: impl Fn(u32) -> String, size: u32) -
             }
             *due += most;
             while table[*next as usize] != FREE {
-                *next = (*next + *skip) % size;
+                // Both are below the size, so this is their sum modulo the size, without a division.
+                *next += *skip;
+                *next -= if *next >= size { size } else { 0 };
             }
             table[*next as usize] = *number;
             filled += 1;
