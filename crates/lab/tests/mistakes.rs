@@ -24,6 +24,7 @@ fn stories(algorithm: Option<&str>) -> Vec<(&'static str, Scenario)> {
 /// What speaks against a run: the first invariant that it breaks, or what its clients saw; and how many events it took.
 fn found(scenario: &Scenario, seed: u64) -> (Option<&'static str>, u64) {
     let mut x = Experiment::open(&sweep::with_seed(scenario, seed)).expect("it was read");
+    x.keep_no_copies();
     for second in 1.. {
         let until = x.duration().min(second * 1_000_000_000);
         while !x.advance(until, u64::MAX).done {}

@@ -120,6 +120,7 @@ fn no_write_is_said_to_be_gone_that_is_there_in_the_end() {
             continue;
         }
         let mut x = Experiment::open(&scenario).expect("valid");
+        x.keep_no_copies();
         x.seek(x.duration());
         let rows = x.judged(netsplit_lab::judges::BUDGET);
         let Some(row) = rows.iter().find(|row| row.id == "durable" && row.grade != Grade::Undecided) else {

@@ -1,11 +1,11 @@
 //! The messages of validation, as a table: `problems.txt` has documents, each followed by what is wrong with it.
 //!
-//! `BLESS=1 cargo test -p netsplit-scenario --test problems` writes the table anew; read the difference.
-
-mod common;
+//! `BLESS=1 cargo test -p netsplit-scenario --test all problems::` writes the table anew; read the difference.
 
 use netsplit_scenario::read;
 use std::fmt::Write as _;
+
+use crate::common;
 
 #[test]
 fn the_table_of_messages() {

@@ -1,12 +1,12 @@
 //! What is written can be read, and is the same.
 
-mod common;
-
 use netsplit_scenario::*;
 use proptest::collection::{btree_map, vec};
 use proptest::option::of;
 use proptest::prelude::*;
 use serde_json::{Value, json};
+
+use crate::common;
 
 fn duration() -> impl Strategy<Value = Duration> {
     let most = limits::DURATION.0;

@@ -1,13 +1,13 @@
 //! Every link ever made opens for ever. `links-v1.txt` grows; none of its lines may change.
 
-mod common;
-
 use netsplit_scenario::{Decoded, decode, encode};
+
+use crate::common;
 
 #[test]
 fn old_links_open() {
     let catalogue = common::catalogue();
-    let corpus = include_str!("links-v1.txt");
+    let corpus = include_str!("../links-v1.txt");
     let lines: Vec<&str> = corpus.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
     assert!(lines.len() >= 10 && lines.len().is_multiple_of(2));
     for pair in lines.chunks(2) {
@@ -25,7 +25,7 @@ fn old_links_open() {
 #[test]
 fn links_survive_the_post() {
     let catalogue = common::catalogue();
-    let corpus = include_str!("links-v1.txt");
+    let corpus = include_str!("../links-v1.txt");
     for link in corpus.lines().filter(|line| line.starts_with("#s=") || line.starts_with("1.")) {
         let Decoded::Scenario(right) = decode(link, &catalogue) else { panic!("{link}") };
         let bare = link.trim_start_matches("#s=");
@@ -57,7 +57,7 @@ fn links_survive_the_post() {
     }
 }
 
-/// Prints lines for the corpus: `MAKE=file.json cargo test -p netsplit-scenario --test links -- --nocapture`.
+/// Prints lines for the corpus: `MAKE=file.json cargo test -p netsplit-scenario --test all links:: -- --nocapture`.
 #[test]
 fn lines_for_the_corpus() {
     let Some(file) = std::env::var_os("MAKE") else { return };

@@ -1,10 +1,10 @@
 //! Chaos, schemas, and the catalogue's own check.
 
-mod common;
-
 use netsplit_scenario::catalogue::{PresetDecl, PresetValueDecl, RoleCount, RoleDecl};
 use netsplit_scenario::*;
 use serde_json::{Value, json};
+
+use crate::common;
 
 /// SplitMix64's finaliser; good enough to draw with in a test.
 fn draw(entry: u64, occasion: u64) -> u64 {
@@ -160,7 +160,7 @@ fn schemas_name_every_parameter_and_fault() {
         assert!(all["$defs"].get(name).is_some(), "{name}");
     }
     // Every field that the document can have is in it.
-    let rich: serde_json::Value = serde_json::from_str(include_str!("rich.json")).unwrap();
+    let rich: serde_json::Value = serde_json::from_str(include_str!("../rich.json")).unwrap();
     for name in rich.as_object().unwrap().keys() {
         assert!(all["properties"].get(name).is_some(), "{name}");
     }

@@ -1,5 +1,4 @@
 //! A small catalogue for the tests. It must not change: the corpus of links is read with it.
-#![allow(dead_code)]
 
 use netsplit_scenario::catalogue::*;
 use netsplit_scenario::{Duration, Transport, declarations};

@@ -1,14 +1,14 @@
 //! Whatever comes in, there is an answer, and it is bounded.
 
-mod common;
-
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use netsplit_scenario::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-const RICH: &str = include_str!("rich.json");
+use crate::common;
+
+const RICH: &str = include_str!("../rich.json");
 
 fn is_broken(link: &str) -> bool {
     matches!(decode(link, &common::catalogue()), Decoded::Broken(_))
