@@ -11,6 +11,10 @@ const worker = new URL('./worker.js?v=__VERSION__', import.meta.url);
 const { lang } = document.documentElement;
 const words = new URL(`./words-${lang}.txt?v=__VERSION__`, import.meta.url);
 
+// They are read while the program is on its way.
+const none = () => new ArrayBuffer(0);
+globalThis.netsplitWordBytes = fetch(words).then((answer) => (answer.ok ? answer.arrayBuffer() : none())).catch(none);
+
 // What only the pages of their own need: the small pictures of the gallery, and the glossary.
 const cards = new URL('./cards.svg?v=__VERSION__', import.meta.url);
 const glossary = new URL(`./glossary.${lang}.json?v=__VERSION__`, import.meta.url);

@@ -427,16 +427,30 @@ pub fn load_text(what: &str, name: &str, done: impl FnOnce(String) + 'static) {
     load(&program(what, name), done);
 }
 
+/// Loads the page's words; nothing where they are not to be had. The loader may have them already (`netsplitWordBytes`).
+pub fn load_words(done: impl FnOnce(String) + 'static) {
+    match js_sys::Reflect::get(&js_sys::global(), &"netsplitWordBytes".into()).ok().filter(JsValue::is_object)
+    {
+        Some(bytes) => read(&bytes, done),
+        None => load_text("words", &format!("words-{}.txt", language()), done),
+    }
+}
+
+/// The text of bytes that are promised; an empty one where the promise is not kept.
+fn read(bytes: &JsValue, done: impl FnOnce(String) + 'static) {
+    after(bytes, |bytes| {
+        let bytes = bytes.map(|bytes| js_sys::Uint8Array::new(&bytes).to_vec());
+        done(bytes.and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default());
+    });
+}
+
 /// Loads the text at an address; an empty one where it is not to be had.
 pub fn load(address: &str, done: impl FnOnce(String) + 'static) {
     after(window().fetch_with_str(address).as_ref(), move |response| {
         let response = response.and_then(|response| response.dyn_into::<web_sys::Response>().ok());
         // As bytes: a browser's own text would be copied twice more, and there is much of it.
         match response.filter(web_sys::Response::ok).and_then(|response| response.array_buffer().ok()) {
-            Some(bytes) => after(bytes.as_ref(), |bytes| {
-                let bytes = bytes.map(|bytes| js_sys::Uint8Array::new(&bytes).to_vec());
-                done(bytes.and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default());
-            }),
+            Some(bytes) => read(bytes.as_ref(), done),
             None => done(String::new()),
         }
     });

@@ -34,7 +34,7 @@ pub fn run() {
     }
     browser::install_panic_hook();
     browser::arrive();
-    browser::load_text("words", &format!("words-{}.txt", browser::language()), |words| {
+    browser::load_words(|words| {
         language::speak(words);
         language::note();
         browser::set_language(&text::language());
@@ -43,6 +43,13 @@ pub fn run() {
             _ => prepare(),
         }
     });
+}
+
+/// Keeps what a first screen does not need out of its caller's code. A browser compiles a function when it is first called,
+/// all of it, and the optimiser joins a function with its only caller.
+#[inline(never)]
+fn apart<T>(work: impl FnOnce() -> T) -> T {
+    work()
 }
 
 fn prepare() {

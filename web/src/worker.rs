@@ -19,7 +19,7 @@ const SLICE: u64 = 100_000;
 
 /// Whether the program is in a worker.
 pub fn inside() -> bool {
-    js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>().is_ok()
+    web_sys::window().is_none()
 }
 
 /// Serves for as long as the page wants it.

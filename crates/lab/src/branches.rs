@@ -326,11 +326,21 @@ impl Branches {
     /// The document with all branches, the view on the line that is shown.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
-        let shown = self.current().scenario();
+        self.seen_as(&self.current().scenario())
+    }
+
+    /// The same without the cursor of this moment, as [`Experiment::document`].
+    #[must_use]
+    pub fn timeless(&self) -> Scenario {
+        self.seen_as(self.current().document())
+    }
+
+    /// The document with all branches, with the view of another one.
+    fn seen_as(&self, shown: &Scenario) -> Scenario {
         let mut scenario = self.lines[0].document().clone();
         scenario.compare.clone_from(&self.compare);
         scenario.semantics = shown.semantics;
-        scenario.view = shown.view;
+        scenario.view.clone_from(&shown.view);
         let name = |line: &Line| (line.parent.is_some()).then(|| line.name.clone());
         scenario.view.branch = name(&self.lines[self.current]);
         // A line is listed after its parent: it came later.

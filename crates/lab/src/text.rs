@@ -28,7 +28,7 @@ fn find(id: &str) -> Option<&'static str> {
         None if words::all().is_empty() => return None,
         None => LINES.get_or_init(|| {
             let text = words::parts().0;
-            let ends = text.bytes().zip(1u32..).filter(|(byte, _)| *byte == b'\n').map(|(_, next)| next);
+            let ends = text.match_indices('\n').map(|(at, _)| at as u32 + 1);
             (text, std::iter::once(0).chain(ends).collect())
         }),
     };

@@ -29,6 +29,8 @@ pub(crate) fn parts() -> (&'static str, &'static str) {
 }
 
 fn split(text: &str) -> (&str, &str) {
-    // Each message ends its own line.
-    text.find("\n\n").map_or((text, ""), |at| (&text[..=at], &text[at + 2..]))
+    // Each message ends its own line. One character is looked for many bytes at a time, two are not.
+    let empty =
+        text.match_indices('\n').map(|(at, _)| at).find(|at| text.as_bytes().get(at + 1) == Some(&b'\n'));
+    empty.map_or((text, ""), |at| (&text[..=at], &text[at + 2..]))
 }

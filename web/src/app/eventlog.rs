@@ -47,9 +47,6 @@ impl App {
 
     /// It was scrolled. True where other rows are to be made, or a search has not come to its end.
     pub(super) fn log_scrolled(&mut self) -> bool {
-        if self.ui.tab != Tab::Events {
-            return false;
-        }
         let mut more = false;
         if self.scroller.moved.take()
             && let Some((panel, top)) = self.log_place()

@@ -319,7 +319,7 @@ impl App {
         (self.run.changed, self.run.picked) = (None, None);
         self.run.session.iter_mut().for_each(Session::guide_anew);
         if let Some(session) = self.run.session.as_ref() {
-            if self.run.history.note(session.document(), self.run.last_now) {
+            if self.run.history.note(session.timeless(), self.run.last_now) {
                 // What a toast offered to undo is no longer the latest step.
                 self.ui.toast = self.ui.toast.take().filter(|toast| !toast.undo);
             }

@@ -49,6 +49,7 @@ use web_sys::{Element, Event, HtmlCanvasElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
+use crate::apart;
 use crate::browser::{self, Listener, Pictures};
 use crate::frame;
 use crate::model::charts::Charts;
@@ -132,6 +133,8 @@ pub struct App {
     wall: f64,
     panels_at: f64,
     nodes_at: f64,
+    /// When the latest picture's work was done (wall ms).
+    worked_at: f64,
     /// The next picture is to be drawn even if time stands still.
     fresh: bool,
     /// Nobody can see it: time stands still.
@@ -177,6 +180,7 @@ impl Component for App {
             wall: browser::wall(),
             panels_at: 0.0,
             nodes_at: 0.0,
+            worked_at: browser::wall(),
             fresh: true,
             unseen: false,
             entry: browser::kept().map_or_else(browser::new_entry, |kept| kept.entry),
@@ -225,10 +229,10 @@ impl Component for App {
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Picture(time) => self.picture(time),
-            Msg::Due(due) => self.due(due),
+            Msg::Due(due) => apart(|| self.due(due)),
             Msg::Brought(good, waited) => {
                 self.focus.before = browser::document().active_element();
-                self.brought(good, waited.map(|msg| *msg));
+                apart(|| self.brought(good, waited.map(|msg| *msg)));
                 true
             }
             // A finger that is not down has nothing to move.
@@ -237,7 +241,7 @@ impl Component for App {
             {
                 false
             }
-            msg => self.hear(msg),
+            msg => apart(|| self.hear(msg)),
         }
     }
 

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::App;
 use super::glass::LOW;
-use crate::browser;
 use crate::model::face::Face;
 use crate::model::sheets::Sheet;
 use crate::model::ui::{Drawer, PageDeed, Selection, Tab};
@@ -18,6 +17,7 @@ use crate::view::{
     compare, dialogs, embed, events, first, inspector, menu, notes, phone_nav, rail, sheet, side, spacetime,
     stage, story, strip, term, timeline, toast, top, transport, verdict,
 };
+use crate::{apart, browser};
 
 impl App {
     pub(super) fn page(&self) -> Html {
@@ -32,13 +32,13 @@ impl App {
             .set("aria-label", plain("share-transport"))
             .with(transport::transport(run, first, refs, on))
             .with(match (ui.face, ui.slim) {
-                (Face::Story, _) => story::line(run, ui, refs, on),
+                (Face::Story, _) => apart(|| story::line(run, ui, refs, on)),
                 (_, true) => strip::strip(run, ui, refs, on),
-                (_, false) => timeline::timeline(run, ui, &self.compared, refs, on),
+                (_, false) => apart(|| timeline::timeline(run, ui, &self.compared, refs, on)),
             })
             .with(first.then(|| first::workbench(on)));
         let top = match ui.face {
-            Face::Embed => embed::head(run, ui, on),
+            Face::Embed => apart(|| embed::head(run, ui, on)),
             Face::Full | Face::First | Face::Story => top::top(run, ui, on),
         };
         let rail_class = if ui.lies(Drawer::Setup) { "rail open" } else { "rail" };
@@ -56,7 +56,7 @@ impl App {
                     let few = island(self.props(What::Settings(asked)));
                     Some(lesson_settings("section", "h3").with(few))
                 };
-                let words = panel(run, ui, play, settings, refs, on);
+                let words = apart(|| panel(run, ui, play, settings, refs, on));
                 el("aside").class("rail").set("aria-label", say("lesson-name", &[])).with(words)
             }
             None => el("aside").class(rail_class).set("aria-label", plain("label-setup")).with(match first {
@@ -71,9 +71,9 @@ impl App {
             .with(top)
             .with(rail)
             .with(self.main(two, roomy))
-            .with(if first { analysis() } else { self.side() })
+            .with(if first { analysis() } else { apart(|| self.side()) })
             .with(time)
-            .with((!first).then(|| phone_nav(ui, on)));
+            .with((!first).then(|| apart(|| phone_nav(ui, on))));
         el("div")
             .at(&refs.root)
             .maybe("data-time", session.map(|s| s.now()))
@@ -83,8 +83,10 @@ impl App {
             .set("data-playing", session.is_some_and(|s| s.playback.playing))
             .with(el("button").class("skip").sends(on, PageDeed::Skip).with(plain("page-to-stage")))
             .with(body)
-            .with(dialogs::dialog(run, ui, on, &|what| self.props(what)))
-            .with(menu::menu(run, scene, on))
+            .with(
+                ui.dialog.is_some().then(|| apart(|| dialogs::dialog(run, ui, on, &|what| self.props(what)))),
+            )
+            .with(scene.menu.is_some().then(|| apart(|| menu::menu(run, scene, on))))
             .with(fragment().with(term::explainer()))
             .with(toast(ui, on))
             .with(el("div").class("sr").set("aria-live", "polite").with(&ui.speaker.line))
@@ -98,29 +100,30 @@ impl App {
         let Self { run, ui, scene, compared, refs, on, .. } = self;
         let one = el("div")
             .class("half")
-            .with(two.then(|| compare::first(run, ui, on)).flatten())
+            .with(two.then(|| apart(|| compare::first(run, ui, on))).flatten())
             .with(stage::stage(run, ui, scene, refs, on));
-        let other = two.then(|| compare::beside(run, ui, scene, compared, refs, on)).flatten();
-        let sheet = |open| sheet::main(run, ui, &self.sheets, self.sweeping.as_ref(), refs, on, open);
-        let both = two.then(|| compare::verdict(run, ui, compared, on)).flatten();
+        let other = two.then(|| apart(|| compare::beside(run, ui, scene, compared, refs, on))).flatten();
+        let sheet =
+            |open| apart(|| sheet::main(run, ui, &self.sheets, self.sweeping.as_ref(), refs, on, open));
+        let both = two.then(|| apart(|| compare::verdict(run, ui, compared, on))).flatten();
         let (first, told) = (ui.face == Face::First, ui.face == Face::Story);
         el("main")
             .class("main")
             .with(ui.presenting.then(|| el("h1").class("sr").with(&run.scenario.title)))
             .with(notes(run, ui, on, false))
-            .with(told.then(|| story::told(run)))
-            .with(told.then(|| story::end(run, on)).flatten())
-            .with((!first).then(|| stage::bar(run, ui, scene, on)))
+            .with(told.then(|| apart(|| story::told(run))))
+            .with(told.then(|| apart(|| story::end(run, on))).flatten())
+            .with((!first).then(|| apart(|| stage::bar(run, ui, scene, on))))
             .with(el("div").class("stages").with(one).with(other))
-            .with(roomy.then(|| compare::results(run, compared, true)).flatten())
+            .with(roomy.then(|| apart(|| compare::results(run, compared, true))).flatten())
             .with(ui.sheet.map(sheet))
-            .with(ui.in_space_time().then(|| spacetime::diagram(&self.diagram, refs, on)))
+            .with(ui.in_space_time().then(|| apart(|| spacetime::diagram(&self.diagram, refs, on))))
             .with(match &ui.lesson {
-                Some(play) => tracker(run, play, on),
+                Some(play) => apart(|| tracker(run, play, on)),
                 None if first => fragment(),
-                None => both.unwrap_or_else(|| verdict::verdict(run, ui, on)),
+                None => both.unwrap_or_else(|| apart(|| verdict::verdict(run, ui, on))),
             })
-            .with((!first).then(|| stage::palette(run, ui, scene, on)))
+            .with((!first).then(|| apart(|| stage::palette(run, ui, scene, on))))
             .with(first.then(|| first::first(run, on)))
     }
 

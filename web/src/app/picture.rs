@@ -2,19 +2,22 @@
 
 use super::App;
 use super::delays::Due;
-use crate::browser;
 use crate::model::face::Face;
 use crate::model::tool::Aim;
 use crate::model::ui::{Selection, Tab};
 use crate::model::{format, scale};
 use crate::stage::draw::{CROWD, Layers, SHAPES};
 use crate::stage::layout;
+use crate::{apart, browser};
 use netsplit_lab::declared::hues_are_shards;
 
 /// How long the engine may work for one picture (ms).
 const BUDGET: f64 = 6.0;
 /// The same while the run is behind the chosen speed: fewer pictures, but in time.
 const BEHIND: f64 = 20.0;
+/// The time between pictures for which these are meant (ms), and how many times as long work may take where there is more.
+const PICTURE: f64 = 1000.0 / 60.0;
+const STRETCH: f64 = 4.0;
 /// How often the panels are made anew while it plays (ms), and while the run is behind or the stage has a crowd to draw.
 const PANELS: (f64, f64) = (125.0, 850.0);
 
@@ -40,7 +43,10 @@ impl App {
         self.run.last_now = session.now();
         browser::remember(None, self.run.last_now);
         let late = session.playback.late;
-        let budget = if late { BEHIND } else { BUDGET };
+        // While time stands still, work keeps its share of the time however few pictures the device makes.
+        let between = (wall - self.worked_at) / PICTURE;
+        let stretch = if session.playback.playing { 1.0 } else { between.clamp(1.0, STRETCH) };
+        let budget = if late { BEHIND } else { BUDGET * stretch };
         let panels = if late || crowd { PANELS.1 } else { PANELS.0 };
         let moved = session.tick(elapsed, budget, browser::wall);
         let playing = session.playback.playing;
@@ -68,24 +74,31 @@ impl App {
         let resized = self.resized();
         if moved || playing || self.fresh || resized {
             self.paint(wall);
-            if self.fresh || resized {
-                self.paint_aim(wall);
+            if (self.fresh || resized) && self.ui.lesson.is_some() {
+                apart(|| self.paint_aim(wall));
             }
             if self.run.compared() {
-                self.paint_beside(wall);
+                apart(|| self.paint_beside(wall));
             }
         }
         self.fresh = false;
         self.diagram.stale |= resized;
-        let glided = self.diagram_due(wall);
-        self.paint_diagram();
-        let measured = self.measure(budget) | self.sweep_on(budget) | self.go_ahead();
+        let more = self.ui.face != Face::First && apart(|| self.work_aside(wall, budget, stretch));
         let due = (moved && whole && wall - self.panels_at > panels) || stopped || resized;
         if due {
             self.refresh();
         }
-        let scrolled = self.log_scrolled();
-        due || measured || scrolled || glided
+        let scrolled = self.ui.tab == Tab::Events && apart(|| self.log_scrolled());
+        self.worked_at = browser::wall();
+        due || more || scrolled
+    }
+
+    /// What a picture does for what a first screen has not: the diagram, the sheets, the story ahead. True where there is
+    /// more to be shown.
+    fn work_aside(&mut self, wall: f64, budget: f64, stretch: f64) -> bool {
+        let glided = self.diagram_due(wall);
+        self.paint_diagram();
+        glided | self.measure(budget) | self.sweep_on(budget) | self.go_ahead(stretch)
     }
 
     /// There is so much to be drawn that a picture has no time for everything.
@@ -99,7 +112,9 @@ impl App {
         let Some(session) = self.run.session.as_mut() else { return };
         self.panels_at = browser::wall();
         session.show_speed();
-        self.watch_lesson();
+        if self.ui.lesson.is_some() {
+            apart(|| self.watch_lesson());
+        }
         let Some(session) = self.run.session.as_mut() else { return };
         self.ui.slim = slim;
         let mut panels = session.panels(None, (LOG, 0), self.ui.face != Face::First);
@@ -119,16 +134,23 @@ impl App {
         });
         self.run.panels = panels.into();
         self.glance_beside(true);
-        self.refresh_results();
-        self.refresh_sheet();
-        if self.host.is_some() {
-            self.tell_host();
-        }
         // A first screen has no panels.
-        if self.ui.face != Face::First {
-            self.bring_diagram();
-            self.drawn.came = false;
-            self.bring_log();
+        let panelled = self.ui.face != Face::First;
+        if panelled {
+            apart(|| {
+                self.refresh_results();
+                self.refresh_sheet();
+            });
+        }
+        if self.host.is_some() {
+            apart(|| self.tell_host());
+        }
+        if panelled {
+            apart(|| {
+                self.bring_diagram();
+                self.drawn.came = false;
+                self.bring_log();
+            });
         }
         let log = &self.run.panels.log;
         let past = &log.rows[..log.rows.len() - log.later];
@@ -189,11 +211,12 @@ impl App {
             let layers = Layers { below, above, width, height, ratio };
             scene.stage.draw(&layers, &self.run.frame, &session.legend, over);
         }
+        // Before any element moves: to set a canvas's font, the browser computes the styles that have changed.
+        self.read_outs();
         if moved || self.fresh || !self.glass.canvases.placed {
             self.place_buttons(".half:first-child", &self.scene.stage);
             self.tie();
             self.glass.canvases.placed = true;
         }
-        self.read_outs();
     }
 }

@@ -57,14 +57,15 @@ impl App {
         self.ui.slim = self.is_slim();
     }
 
-    /// Lets somebody go ahead of the run, who then knows its pace and its moments. True where more is known.
-    pub(super) fn go_ahead(&mut self) -> bool {
+    /// Lets somebody go ahead of the run, who then knows its pace and its moments. A picture is `stretch` times as long as
+    /// usual. True where more is known.
+    pub(super) fn go_ahead(&mut self, stretch: f64) -> bool {
         let crowd = self.crowd();
         let Some(session) = self.run.session.as_mut().filter(|session| session.wants_guide()) else {
             return false;
         };
-        // On a first visit nothing is ahead; a crowd leaves no time for it.
-        if self.ui.face == Face::First || crowd && session.scenario.moments.is_empty() {
+        // A crowd leaves no time for it.
+        if crowd && session.scenario.moments.is_empty() {
             return false;
         }
         // At a speed by hand the workbench has use for the moments only: more of a long run would take memory.
@@ -72,6 +73,6 @@ impl App {
         if !told && session.guide.as_ref().is_some_and(Guide::found) {
             return false;
         }
-        session.go_ahead(if session.playback.playing { AHEAD.0 } else { AHEAD.1 }, browser::wall)
+        session.go_ahead(if session.playback.playing { AHEAD.0 } else { AHEAD.1 * stretch }, browser::wall)
     }
 }

@@ -94,6 +94,7 @@ pub fn arrive() {
     let comes = window().performance().map(|performance| performance.navigation().type_());
     if comes == Some(web_sys::PerformanceNavigation::TYPE_NAVIGATE)
         && let Ok(history) = window().history()
+        && history.state().is_ok_and(|kept| !kept.is_null())
     {
         let _ = history.replace_state(&JsValue::NULL, "");
     }

@@ -37,16 +37,7 @@ pub struct BadLink {
 
 /// The default scenario.
 pub fn first() -> Scenario {
-    let known = shared();
-    if known.algorithm(FIRST.0, FIRST.1).is_some() {
-        return default_scenario(FIRST.0, FIRST.1);
-    }
-    let found =
-        known.patterns.iter().find_map(|p| p.algorithms.first().map(|a| (p.id.clone(), a.id.clone())));
-    found.map_or_else(
-        || default_scenario(FIRST.0, FIRST.1),
-        |(pattern, algorithm)| default_scenario(&pattern, &algorithm),
-    )
+    default_scenario(FIRST.0, FIRST.1)
 }
 
 /// Whether steps lead through a scenario, a line each. Those of a lesson have the page ([`super::lesson`]).

@@ -26,6 +26,7 @@ use super::guide::{Awaited, Guide};
 use super::playback::{Playback, comfortable};
 use super::setup;
 use super::summary::Operations;
+use crate::apart;
 
 /// Events that run between two looks at the clock.
 const CHUNK: u64 = 512;
@@ -549,6 +550,13 @@ impl Session {
         scenario
     }
 
+    /// The same without the moment, to find which a part of the run is made again.
+    pub fn timeless(&self) -> Scenario {
+        let mut scenario = self.lines.timeless();
+        scenario.view.compare = self.two;
+        scenario
+    }
+
     /// The course of events that is shown, as a document of its own.
     pub fn alone(&self) -> Scenario {
         let mut scenario = self.lines.current().scenario();
@@ -660,8 +668,8 @@ impl Session {
             faults: self.lines.current().faults(),
             bands: self.lines.current().bands(),
             amounts: self.lines.current().amounts(),
-            charts: if charts { self.lines.current().charts() } else { Vec::new() },
-            plots: if charts { self.lines.current().plots() } else { Vec::new() },
+            charts: if charts { apart(|| self.lines.current().charts()) } else { Vec::new() },
+            plots: if charts { apart(|| self.lines.current().plots()) } else { Vec::new() },
             log: self.lines.current().log_around(kind, before, after),
             branches: self.lines.list(),
         }

@@ -1,6 +1,7 @@
 //! The picture: two layers. Below, nodes and links, which in a crowd are drawn only where they changed; above,
 //! messages, sixty times a second.
 
+use crate::apart;
 use crate::model::math;
 use std::f64::consts::TAU;
 
@@ -191,10 +192,10 @@ impl Stage {
             let size = |length: f64| (length * on.ratio).round().max(1.0) as usize;
             self.raster.clear(size(on.width), size(on.height));
             if dots && !strokes {
-                self.dot_messages(frame, legend, over, on.ratio);
+                apart(|| self.dot_messages(frame, legend, over, on.ratio));
             }
             if small {
-                self.dot_nodes(frame, over, on.ratio);
+                apart(|| self.dot_nodes(frame, over, on.ratio));
             }
             let (width, height) = self.raster.size();
             let pixels = Clamped(self.raster.pixels.as_slice());
@@ -204,9 +205,9 @@ impl Stage {
             }
         }
         if strokes {
-            self.draw_traffic(&on.above, frame);
+            apart(|| self.draw_traffic(&on.above, frame));
         } else if dots {
-            self.selected_glyph(&on.above, frame, legend, over);
+            apart(|| self.selected_glyph(&on.above, frame, legend, over));
         } else if mass {
             self.glyphs.clear();
         } else {
@@ -281,12 +282,14 @@ impl Stage {
         on.fill_rect(0.0, 0.0, width, height);
         on.set_line_join("round");
         on.set_line_cap("butt");
-        self.draw_ring(on, frame);
+        if self.layout.ring.is_some() {
+            apart(|| self.draw_ring(on, frame));
+        }
         self.draw_links(on, frame, over);
         self.draw_groups(on, frame, over.shards);
         self.lines.clear();
         for partition in &frame.partitions {
-            if let Some(line) = self.draw_partition(on, frame, partition, over) {
+            if let Some(line) = apart(|| self.draw_partition(on, frame, partition, over)) {
                 self.lines.push((partition.fault, line));
             }
         }
@@ -327,7 +330,7 @@ impl Stage {
             self.saying(on, line, speaker, log);
         }
         if let Some((a, b)) = over.drag {
-            self.draft(on, frame, a, b);
+            apart(|| self.draft(on, frame, a, b));
         }
     }
 

@@ -48,10 +48,11 @@ struct Rail<'a> {
 }
 
 /// The choice of pattern: all that a first visit has of the rail.
-pub fn tabs(catalogue: &Catalogue, pattern: &str, on: &Callback<Msg>) -> El {
-    let tab = |known: &PatternDecl| {
+pub fn tabs(catalogue: &'static Catalogue, pattern: &str, on: &Callback<Msg>) -> El {
+    let tab = |known: &'static PatternDecl| {
         let selected = known.id == pattern;
-        let msg = match known.offered().next() {
+        // Only when it is pressed: an algorithm is declared when somebody looks at it.
+        let choose = move |_| match known.offered().next() {
             Some(first) => Msg::from(SetupDeed::Choose(known.id.clone(), first.id.clone())),
             None => Msg::from(PageDeed::Say(plain("rail-none").to_owned())),
         };
@@ -61,7 +62,7 @@ pub fn tabs(catalogue: &Catalogue, pattern: &str, on: &Callback<Msg>) -> El {
             .set("tabindex", if selected { "0" } else { "-1" })
             .set("title", &known.label)
             .set("data-pattern", &known.id)
-            .sends(on, msg)
+            .on_click(on.reform(choose))
             .with(icon(pattern_icon(&known.id), "i20"))
             .with(known.label.clone())
     };

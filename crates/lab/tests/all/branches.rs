@@ -61,6 +61,11 @@ fn hash_at_the_end(x: &mut Experiment) -> String {
 /// Every line's name and hash at its end, by running each document alone from its start.
 fn alone(all: &Branches) -> Vec<(String, String)> {
     let scenario = all.scenario();
+    let moment = |mut of: Scenario| {
+        of.view.leave_moment();
+        Scenario { semantics: None, ..of }
+    };
+    assert_eq!(moment(all.timeless()), moment(scenario.clone()));
     let main = Scenario { branches: Vec::new(), view: Default::default(), ..scenario.clone() };
     let branch = |name: &str| netsplit_lab::branches::branch_of(&scenario, name).expect("there is one");
     let lines = std::iter::once((String::new(), main))
