@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
-import { ready, suite } from './support.mjs';
+import { ready, skip, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -27,7 +27,7 @@ const audit = async (page, where) => {
 /** So many tenths of a second on, or back. */
 const move = async (page, tenths) => {
   const to = await time(page) + tenths * 1e8;
-  for (let at = 0; at < Math.abs(tenths); at++) await page.keyboard.press(tenths > 0 ? 'Shift+ArrowRight' : 'Shift+ArrowLeft');
+  await skip(page, tenths);
   await timeIs(page, to);
 };
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { shot, suite } from './support.mjs';
+import { shot, skip, suite } from './support.mjs';
 
 const site = suite();
 
@@ -21,7 +21,7 @@ const timesAre = async (page, check, why) => {
 
 test('a block is moved and stretched by the pointer, and undone to the very hash', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
-  for (let at = 0; at < 40; at += 1) await page.locator('body').press('Shift+ArrowRight');
+  await skip(page, 40);
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 5.9e9);
   const first = await times(page);
   const before = await hash(page);

@@ -161,7 +161,7 @@ for (const [colorScheme, viewport] of [
       await route.continue();
     });
     await page.goto(site.server.url, { waitUntil: 'commit' });
-    await page.locator('.still .node').first().waitFor();
+    await page.locator('[data-first] .still .node').first().waitFor();
     // After a long wait it has a bar, and is otherwise the same.
     if (viewport.width === 1280) await page.locator('.first.boot-long').waitFor();
     const before = await seen(page, '.still .node');

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { shot, suite } from './support.mjs';
+import { shot, skip, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -21,13 +21,9 @@ async function to(page, tenths) {
 
 /** So many tenths of a second later. */
 async function later(page, tenths) {
-  const time = () => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
-  const goal = await time() + tenths * 1e8;
-  for (let at = 0; await time() < goal - 1e6; at += 1) {
-    assert.ok(at < tenths + 20, `${await time()} of ${goal}`);
-    await page.keyboard.press('Shift+ArrowRight');
-    await page.waitForTimeout(15);
-  }
+  const goal = Number(await page.locator('[data-time]').first().getAttribute('data-time')) + tenths * 1e8;
+  await skip(page, tenths);
+  await page.waitForFunction((goal) => Number(document.querySelector('[data-time]').dataset.time) >= goal - 1e6, goal);
   // Panels follow some times a second.
   await page.waitForTimeout(500);
 }
@@ -130,6 +126,7 @@ for (const [name, options] of [['desktop', {}], ['laptop', LAPTOP]]) {
       const below = await page.locator('.verdict > div + div p > span').evaluateAll((all) => all.filter((words) => words.scrollHeight > words.clientHeight + 1).map((words) => words.textContent));
       assert.deepEqual(below, [], id);
       errors.none();
+      await page.close();
     }
   });
 }

@@ -73,6 +73,6 @@ test('the page itself reaches the hash of the command line', async () => {
     const shown = (await page.getByRole('dialog').innerText()).match(/\b[0-9a-f]{32}\b/)?.[0];
     assert.equal(shown, (await native(id)).trace_hash, id);
     errors.none();
-    await page.context().close();
+    await page.close();
   }
 });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { framed, ready, shot, suite } from './support.mjs';
+import { framed, ready, shot, skip, suite } from './support.mjs';
 
 const site = suite({ '/host': '' });
 const FOLDER = new URL('../../crates/lab/lessons/', import.meta.url);
@@ -29,11 +29,12 @@ const time = (page) => page.locator('[data-time]').first().getAttribute('data-ti
 const blur = (page) => page.evaluate(() => document.activeElement.blur());
 
 /** Lets so much time pass (ns), tenth of a second by tenth. */
-const wait = async (page, span) => {
+const wait = async (page, keys, span) => {
   if (span < 1e8) return;
   await blur(page);
   const to = await time(page) + span;
-  for (let at = 0; at < span; at += 1e8) await page.keyboard.press('Shift+ArrowRight');
+  if (keys) for (let at = 0; at < span; at += 1e8) await page.keyboard.press('Shift+ArrowRight');
+  else await skip(page, Math.ceil(span / 1e8));
   await page.waitForFunction((to) => Number(document.querySelector('[data-time]').dataset.time) >= to - 1e6, to);
 };
 
@@ -97,7 +98,7 @@ const solve = async (page, keys, { system, heal, faults = [], actions = [] } = {
   const mend = heal ? [{ at: heal, kind: 'heal' }] : [];
   let now = 0;
   for (const deed of [...faults, ...actions, ...mend].toSorted((a, b) => nanos(a.at) - nanos(b.at))) {
-    await wait(page, nanos(deed.at) - now);
+    await wait(page, keys, nanos(deed.at) - now);
     now = nanos(deed.at);
     await does(page, keys, deed);
   }

@@ -30,7 +30,7 @@ test('the right button offers what fits a node, and a link, and it happens', asy
   await page.getByRole('menuitem', { name: 'Restart' }).waitFor();
   assert.equal(await page.getByRole('menuitem', { name: 'Pause' }).count(), 0);
   await page.keyboard.press('Escape');
-  assert.equal(await page.getByRole('menu').count(), 0);
+  await page.getByRole('menu').waitFor({ state: 'detached' });
   // Halfway between two nodes, where no message is.
   const [a, b] = [await middle(page, 'n4'), await middle(page, 'n5')];
   const between = [a[0] * 0.4 + b[0] * 0.6, a[1] * 0.4 + b[1] * 0.6];

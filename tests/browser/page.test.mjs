@@ -10,7 +10,7 @@ const site = suite({
 }, { serviceWorker: true });
 
 test('the page opens without complaint, soon', async (t) => {
-  const { page, errors } = await site.page();
+  const { page, errors } = await site.page({ fluent: true });
   const start = performance.now();
   await page.goto(site.server.url);
   await ready(page);

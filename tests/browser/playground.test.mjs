@@ -360,6 +360,7 @@ test('each way in which a link can be bad is told apart', async () => {
     await visitor.getByRole('contentinfo').getByRole('button', { name: 'Pause' }).waitFor();
     assert.equal(new URL(visitor.url()).search + new URL(visitor.url()).hash, '');
     errors.none();
+    await visitor.close();
   }
   // A whole link can be pasted in its place.
   const { page: visitor } = await site.open(fragment.slice(0, -9));
@@ -407,7 +408,7 @@ test('200 nodes with 2,000 messages in flight play smoothly', async (t) => {
     workload: { clients: 9, mode: 'open', rate: 6000 },
     network: { latency: { kind: 'uniform', min: '80ms', max: '120ms' } },
     view: { speed: 0.05 },
-  }));
+  }), { fluent: true });
   await reach(page, 0.8);
   await page.waitForTimeout(500);
   const frames = await gaps(page);
@@ -430,7 +431,7 @@ test('10,000 backends: every one is reached by the arrows, and the picture goes 
     system: { pattern: 'load_balancing', algorithm: 'round_robin', nodes: 10000 },
     workload: { clients: 20, mode: 'open', rate: 20000 },
     view: { speed: 0.05 },
-  }));
+  }), { fluent: true });
   await reach(page, 0.3);
   const frames = await gaps(page);
   t.diagnostic(`a picture every ${frames[60].toFixed(1)} ms (median), ${frames[114].toFixed(1)} ms (95 %)`);
@@ -474,7 +475,7 @@ test('200 backends at 100,000 requests a second keep up with the clock', async (
       workload: { clients: 50, mode: 'open', rate: 100000 },
       network: { latency: '1ms' },
       view: { speed: 1 },
-    }));
+    }), { fluent: true });
     await reach(page, 0.5);
     const [from, began] = [await now(page), Date.now()];
     await page.waitForTimeout(5000);

@@ -58,7 +58,7 @@ test('every snippet shows the same run in its platform\'s page', async () => {
     assert.ok((await course.page.locator('iframe').boundingBox()).width > 300, name);
     await frame.getByRole('button', { name: 'Play', exact: true }).waitFor();
     course.errors.none();
-    await course.context.close();
+    await course.page.close();
   }
 });
 
@@ -92,6 +92,6 @@ test('an address opens a scenario from another site, or says why not', async () 
   ]) {
     const { page } = await opens(path);
     assert.match(await page.getByRole('alertdialog').innerText(), why, path);
-    await page.context().close();
+    await page.close();
   }
 });

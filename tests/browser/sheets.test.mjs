@@ -227,7 +227,7 @@ test('transactions that contradict each other: an arrow for each reason, by its 
 });
 
 test('the cursor shows the verdict as of its moment, and the run stays fluent', async () => {
-  const { page, errors } = await site.open('?scenario=drift-apart&autoplay=0');
+  const { page, errors } = await site.open('?scenario=drift-apart&autoplay=0', { fluent: true });
   await until(page, 12);
   const count = () => verdict(page).locator('b .short').first().textContent();
   await page.waitForFunction(() => /^\d+ violations$/.test(document.querySelector('.verdict b .short').textContent));

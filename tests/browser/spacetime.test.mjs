@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { suite } from './support.mjs';
+import { skip, suite } from './support.mjs';
 
 const site = suite();
 
@@ -13,7 +13,7 @@ async function open(options) {
   const opened = await site.open('?scenario=minority-leader', options);
   const { page } = opened;
   await page.keyboard.press('Home');
-  for (let at = 0; at < 30; at += 1) await page.keyboard.press('Shift+ArrowRight');
+  await skip(page, 30);
   await page.waitForFunction(() => Number(document.querySelector('[data-time]')?.dataset.time) >= 3e9);
   return opened;
 }
@@ -78,8 +78,7 @@ test('a click selects, a drag moves time, buttons zoom', async () => {
   const count = async () => Number(await shown(page).getAttribute('data-shown'));
   const before = await count();
   await page.getByRole('button', { name: 'More of time' }).click();
-  const more = await count();
-  assert.ok(more > before, `${more} after ${before}`);
+  await page.waitForFunction((before) => Number(document.querySelector('.spacetime').dataset.shown) > before, before);
   const label = await shown(page).getAttribute('aria-label');
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
   await page.mouse.down();

@@ -16,6 +16,7 @@ import { extname, join, normalize, resolve, sep } from 'node:path';
 import { after, afterEach, before } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
+import { profiles, suits } from './profiles.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
@@ -40,6 +41,10 @@ export function story(id) {
 }
 /** Every page as on a machine so many times slower: what only passes on a quick one shows itself. */
 const SLOW = Number(process.env.SLOW ?? 1);
+/** The window, unless a test has another one. */
+const DESKTOP = { width: 1440, height: 900 };
+/** How long pages rest between two pictures (ms); with 0 they draw as many as they can. */
+const REST = Number(process.env.REST ?? 60);
 /** A course site's path: nothing may assume that the page is at the top of its host. */
 export const BASE = '/course/netsplit/';
 
@@ -118,8 +123,29 @@ export function startBrowser({ traps = false } = {}) {
     executablePath: CHROME,
     args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
       '--disable-component-update', '--disable-sync', `--disable-features=${WITHOUT}`,
+      // Tabs of a profile share what is compiled (profiles.mjs).
+      '--process-per-site',
       ...(traps ? ['--js-flags=--wasm-enforce-bounds-checks'] : [])],
   });
+}
+
+/**
+ * In a page: what asks for the next picture gets it only after so long a rest (ms). Without a graphics processor the pictures of
+ * one page that plays take a whole core, and hardly a test looks at each.
+ * @param {number} rest
+ */
+function seldom(rest) {
+  const request = requestAnimationFrame;
+  let due = [];
+  const draw = (time) => {
+    const all = due;
+    due = [];
+    for (const each of all) each(time);
+  };
+  globalThis.requestAnimationFrame = (each) => {
+    if (due.push(each) === 1) setTimeout(() => request(draw), rest);
+    return 0;
+  };
 }
 
 /** Collects everything that a page complains about, frames and workers included. */
@@ -148,6 +174,15 @@ export function listen(page) {
   };
 }
 
+/** In a page: notes something as the page itself does. */
+function note(name) {
+  try {
+    localStorage.setItem(name, '1');
+  } catch {
+    // A sandboxed frame has no storage.
+  }
+}
+
 /**
  * One server and one browser for the tests of a file; pages are closed after each test. Pages have their service worker only
  * with `serviceWorker: true`, because it fetches every file of the site into each fresh profile. `traps` is that of
@@ -155,44 +190,42 @@ export function listen(page) {
  */
 export function suite(extra = {}, { serviceWorker = false, traps = false } = {}) {
   const site = { server: undefined, browser: undefined, contexts: [] };
+  let kept;
+  const fresh = async (options) => {
+    const context = await site.browser.newContext({ viewport: DESKTOP, ...options });
+    if (!serviceWorker) await context.addInitScript(() => { delete Navigator.prototype.serviceWorker; });
+    return context;
+  };
   before(async () => {
     site.server = await startServer(extra);
     site.browser = await startBrowser({ traps });
+    kept = profiles(fresh, site.server.url);
   });
   afterEach(async () => {
-    await Promise.all(site.contexts.splice(0).map((context) => context.close()));
+    await Promise.all([kept.close(), ...site.contexts.splice(0).map((context) => context.close())]);
   });
   after(async () => {
     await site.browser?.close();
     await site.server?.close();
   });
   /**
-   * A new page in a fresh profile, not yet anywhere: somebody who has been here, but with `first: true`, and wants the
-   * workbench around stories, but with `story: true`.
+   * A new page in a profile of its own, not yet anywhere: somebody who has been here, but with `first: true`, and wants the
+   * workbench around stories, but with `story: true`. With `fluent: true` it is as a visitor has it: it draws as many pictures
+   * as it can, and nothing is compiled yet.
    */
-  site.page = async ({ first = false, story = first, ...options } = {}) => {
-    const context = await site.browser.newContext({ viewport: { width: 1440, height: 900 }, ...options });
-    site.contexts.push(context);
-    if (!serviceWorker) await context.addInitScript(() => { delete Navigator.prototype.serviceWorker; });
-    if (!first) {
-      await context.addInitScript(() => {
-        try {
-          localStorage.setItem('netsplit-known', '1');
-        } catch {
-          // A sandboxed frame has no storage.
-        }
-      });
+  site.page = async ({ first = false, story = first, fluent = false, ...options } = {}) => {
+    let page;
+    if (serviceWorker || fluent || !suits(options)) {
+      const context = await fresh(options);
+      site.contexts.push(context);
+      page = await context.newPage();
+    } else {
+      page = await kept.page(options);
     }
-    if (!story) {
-      await context.addInitScript(() => {
-        try {
-          localStorage.setItem('netsplit-workbench', '1');
-        } catch {
-          // Nor has this one.
-        }
-      });
-    }
-    const page = await context.newPage();
+    const context = page.context();
+    if (!fluent && REST > 0) await page.addInitScript(seldom, REST);
+    if (!first) await page.addInitScript(note, 'netsplit-known');
+    if (!story) await page.addInitScript(note, 'netsplit-workbench');
     if (SLOW > 1) {
       const session = await context.newCDPSession(page);
       await session.send('Emulation.setCPUThrottlingRate', { rate: SLOW });
@@ -224,6 +257,15 @@ export async function framed(page) {
   await ready(frame);
   return frame;
 }
+
+/**
+ * Asks for so many tenths of a second on, or back, as Shift and an arrow do. All at once: the page is made anew for the last of
+ * them only.
+ */
+export const skip = (page, tenths) => page.evaluate((tenths) => {
+  const key = { key: tenths > 0 ? 'ArrowRight' : 'ArrowLeft', shiftKey: true, bubbles: true, cancelable: true };
+  for (let at = 0; at < Math.abs(tenths); at += 1) document.body.dispatchEvent(new KeyboardEvent('keydown', key));
+}, tenths);
 
 /** A picture for a person to look at, in tests/browser/shots/. */
 export async function shot(page, name) {

@@ -29,11 +29,12 @@ test('the hash is the same at every speed', async () => {
     await page.waitForFunction((hash) => document.querySelector('[data-hash]').dataset.hash === hash, native.trace_hash, { timeout: 5000 })
       .catch(async () => assert.equal(await page.locator('[data-hash]').getAttribute('data-hash'), native.trace_hash, `speed ${speed}`));
     errors.none();
+    await page.close();
   }
 });
 
 test('a tab that was hidden goes on where it was', async () => {
-  const { page, errors } = await site.page();
+  const { page, errors } = await site.page({ fluent: true });
   // A browser asks for no pictures of a tab that nobody sees, and goes on with the wall's time.
   await page.addInitScript(() => {
     const request = window.requestAnimationFrame.bind(window);
@@ -70,7 +71,7 @@ const LONG = [
 
 for (const [id, change, until] of LONG) {
   test(`memory over a long run of ${id}`, async (t) => {
-    const { page, context, errors } = await site.page();
+    const { page, context, errors } = await site.page({ fluent: true });
     await page.addInitScript(() => {
       const instantiate = WebAssembly.instantiateStreaming;
       WebAssembly.instantiateStreaming = async (...args) => {
