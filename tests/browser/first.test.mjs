@@ -205,6 +205,8 @@ test('who opens something else never sees the first picture', async () => {
     const { page } = await site.page({ first });
     await page.route(/_bg\.wasm/, () => {});
     await page.goto(site.server.url + where, { waitUntil: 'commit' });
+    // Nothing is painted before first.js has run.
+    await page.waitForFunction(() => 'netsplitLanguages' in globalThis);
     await page.locator('.boot-stage').waitFor();
     assert.equal(await page.locator('.still').isVisible(), false, where);
   }

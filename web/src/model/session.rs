@@ -550,7 +550,7 @@ impl Session {
         scenario
     }
 
-    /// The same without the moment, to find which a part of the run is made again.
+    /// The same without the cursor. To find the cursor, a part of the run would be made again.
     pub fn timeless(&self) -> Scenario {
         let mut scenario = self.lines.timeless();
         scenario.view.compare = self.two;
