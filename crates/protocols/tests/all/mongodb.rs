@@ -1,10 +1,11 @@
 //! A replica set under random faults: what it promises by which concern, what weaker ones lose, and planted mistakes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_protocols::parts::host::Hosted;
+use netsplit_protocols::parts::store::Store;
 use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::mongodb::{self, MONGODB, Op, Server, State, Watch};
+use netsplit_protocols::systems::mongodb::{self, MONGODB, Op, OpTime, Server, State, Watch};
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::{Observation, What};
@@ -29,6 +30,8 @@ struct Run {
     clients: Clients,
     /// What the watch says, unless it is expected.
     breaches: Vec<&'static str>,
+    /// The data that each member's oplog comes to, and the oplog's last entry, which names all of it.
+    replayed: BTreeMap<NodeId, (Option<OpTime>, Store)>,
     rollbacks: u64,
     rolled_back: u64,
     lost: u64,
@@ -42,12 +45,15 @@ fn servers(nodes: &[Hosted<Server>]) -> impl Iterator<Item = &Server> {
 impl Observer<Hosted<Server>> for Run {
     fn after(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
         self.breaches.extend(self.watch.after(sim.nodes(), who, up).map(|breach| breach.invariant));
-        match sim.nodes().get(who.index()).and_then(Hosted::server) {
-            Some(server) if server.newest != server.replayed() => {
-                Err(format!("the data of {who:?} is not what its oplog says"))
-            }
-            _ => Ok(()),
+        let Some(server) = sim.nodes().get(who.index()).and_then(Hosted::server) else { return Ok(()) };
+        let (of, replayed) = self.replayed.entry(who).or_default();
+        if *of != Some(server.oplog.last()) || server.newest != *replayed {
+            (*of, *replayed) = (Some(server.oplog.last()), server.replayed());
         }
+        if server.newest != *replayed {
+            return Err(format!("the data of {who:?} is not what its oplog says"));
+        }
+        Ok(())
     }
     fn hear(&mut self, seen: &[Observation]) -> Result<(), String> {
         for o in seen {
