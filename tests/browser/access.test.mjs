@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
+import { painted } from './sparing.mjs';
 import { ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -30,7 +31,7 @@ const audit = async (page, where) => {
 
 /** Nothing is wider than the window, and no control hangs out of it. */
 const fits = async (page, where) => {
-  const found = await page.evaluate(() => {
+  const found = await painted(page, () => page.evaluate(() => {
     const seen = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
     const scrolls = (element) => {
       for (let at = element.parentElement; at; at = at.parentElement) {
@@ -43,10 +44,17 @@ const fits = async (page, where) => {
       return seen(element) && box.width > 0 && !element.closest('.nodes') && !scrolls(element)
         && (box.left < -1 || box.right > innerWidth + 1 || box.top < -1);
     });
-    return { wide: document.documentElement.scrollWidth - innerWidth, out: out.map((element) => element.outerHTML.slice(0, 120)) };
-  });
-  assert.deepEqual(found, { wide: 0, out: [] }, where);
+    const wide = document.documentElement.scrollWidth - innerWidth;
+    return { seen: seen(document.body), wide, out: out.map((element) => element.outerHTML.slice(0, 120)) };
+  }));
+  assert.deepEqual(found, { seen: true, wide: 0, out: [] }, where);
 };
+
+test('the audit finds words that can hardly be read', async () => {
+  const { page } = await site.open('?autoplay=0');
+  await page.locator('h1').evaluate((title) => Object.assign(title.style, { color: '#777', background: '#666' }));
+  assert.deepEqual((await axe(page, { within: ['h1'] })).map(({ id }) => id), ['color-contrast']);
+});
 
 for (const theme of ['dark', 'light']) {
   test(`axe finds nothing: the whole page, ${theme}`, async () => {

@@ -3,6 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { painted } from './sparing.mjs';
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -18,12 +19,12 @@ export async function axe(page, { within, without = [] } = {}) {
     await frame.evaluate(`${SOURCE};axe.configure({ allowedOrigins: ['<unsafe_all_origins>'] })`);
   }
   const rules = Object.fromEntries(without.map((id) => [id, { enabled: false }]));
-  return page.evaluate(async ({ within, rules }) => {
+  return painted(page, () => page.evaluate(async ({ within, rules }) => {
     // A colour on its way to another has any contrast.
     await new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); });
     const ending = document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().endTime !== Infinity);
     await Promise.allSettled(ending.map(({ finished }) => finished));
     const { run } = /** @type {{ axe: typeof import('axe-core') }} */ (/** @type {unknown} */ (globalThis)).axe;
     return (await run(within ? { include: within } : document, { rules, resultTypes: ['violations'] })).violations;
-  }, { within, rules });
+  }, { within, rules }));
 }

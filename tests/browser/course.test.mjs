@@ -224,13 +224,13 @@ test('two runs that differ in a parameter, and in a branch, by keyboard', async 
   await title(`Raft: Main against ${branch}`);
   await page.evaluate(() => document.activeElement.blur());
   // The numbers are those of the playhead, wherever it stands.
-  const counted = page.locator('.numbers .hint').filter({ hasText: 'Counted up to' });
-  const before = await counted.textContent();
-  assert.match(before, /^Counted up to [\d.]+ s\.$/);
+  const counted = (at) => page.locator('.numbers .hint').getByText(`Counted up to ${(at / 1e9).toFixed(2)} s.`).waitFor();
+  const before = await time(page);
+  await counted(before);
   await page.keyboard.press('Shift+ArrowRight');
-  await counted.filter({ hasNotText: before }).waitFor();
+  await counted(before + 1e8);
   await page.keyboard.press('Shift+ArrowLeft');
-  await counted.filter({ hasText: before }).waitFor();
+  await counted(before);
   await page.keyboard.press('Shift+ArrowRight');
   await page.getByRole('button', { name: 'Go there' }).click();
   await page.waitForFunction(() => /both runs are the same/.test(document.querySelector('.toast')?.textContent));

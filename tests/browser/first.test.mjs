@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
-import { ready, shot, suite } from './support.mjs';
+import { drawn, ready, shot, skip, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -25,6 +25,15 @@ const analysis = (page) => page.getByRole('complementary', { name: 'Analysis' })
 /** Waits until the number says where it goes. */
 const goes = (page, where) => page.waitForFunction(
   (where) => document.querySelector('.watch small')?.textContent === where, where, { timeout: 15_000 });
+
+/** Goes on tenth by tenth of a second until it says so: it may for an instant only, which a busy machine has no picture of. */
+async function comes(page, where, tab) {
+  for (let tenths = 0; await page.locator('.watch small').textContent() !== where; tenths += 1) {
+    assert.ok(tenths < 30, `${tab}: not ${where} within 3 s`);
+    await skip(page, 1);
+    await drawn(page);
+  }
+}
 
 /** Waits until the run has gone on for long enough for the number to know what is usual. */
 const usual = (page) => page.waitForFunction(
@@ -50,8 +59,10 @@ test('every pattern opens with one number and one thing to do, and the number an
     }
     await usual(page);
     await goes(page, 'steady');
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.getByRole('button', { name: button }).click();
-    await goes(page, where);
+    await page.getByRole('button', { name: 'Undo it' }).waitFor();
+    await comes(page, where, tab);
     await page.getByRole('button', { name: 'Undo it' }).click();
     await page.getByRole('button', { name: button }).waitFor();
   }

@@ -3,8 +3,9 @@
 //   node frames.mjs            (or `cargo xtask frames`, which builds the page first)
 //
 // Crowds at 100,000 simulated events a second: on one stage, and on two that are compared; a hundred Raft servers; 10,000 nodes
-// that gossip; and Kafka with 50,000 records a second. A picture's time is what the page's main thread worked between two
-// animation frames, from the browser's own trace; what its other threads worked for it is printed beside.
+// that gossip; Kafka with 50,000 records a second; and 200 backends at 100,000 requests a second. A picture's time is what the
+// page's main thread worked between two animation frames, from the browser's own trace; what its other threads worked for it is
+// printed beside.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -85,6 +86,24 @@ const KAFKA = {
   limit: 16,
   scenario: { ...JSON.parse(readFileSync(story('kafka-throughput'), 'utf8')), duration: '10m', moments: [], view: { speed: 1 } },
 };
+
+/** Does the engine keep up with the clock? See the share of real time. */
+const site = (algorithm) => ({
+  name: `200 backends at 100,000 requests a second, ${algorithm}`,
+  nodes: 200,
+  flying: 200,
+  limit: 16,
+  scenario: {
+    version: 1,
+    title: 'A large site',
+    seed: 1,
+    duration: '60s',
+    system: { pattern: 'load_balancing', algorithm, nodes: 200, params: { service: { kind: 'exponential', mean: '1600us' }, balancers: 4 } },
+    workload: { clients: 50, mode: 'open', rate: 100000 },
+    network: { latency: '1ms' },
+    view: { speed: 1 },
+  },
+});
 
 const percentile = (sorted, share) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];
 const ms = (value) => value.toFixed(1).padStart(5);
@@ -217,6 +236,9 @@ if (!process.env.ONLY || process.env.ONLY === 'crowd') {
 if (!process.env.ONLY || process.env.ONLY === 'raft') await measure(browser, server.url, RAFT);
 if (!process.env.ONLY || process.env.ONLY === 'gossip') await measure(browser, server.url, GOSSIP);
 if (!process.env.ONLY || process.env.ONLY === 'kafka') await measure(browser, server.url, KAFKA);
+if (!process.env.ONLY || process.env.ONLY === 'site') {
+  for (const algorithm of ['two_choices', 'least_connections']) await measure(browser, server.url, site(algorithm));
+}
 if (!process.env.ONLY || process.env.ONLY === 'diagram') await diagram(browser, server.url);
 await browser.close();
 await server.close();

@@ -1,14 +1,19 @@
-// One scenario, one hash: the command line, the JavaScript API and the page in Chromium agree on every scenario
-// of the gallery. Where two differ, the first differing event is named.
+// One scenario, one hash: native code and the JavaScript API in Chromium agree on every scenario of the gallery, the page and
+// the command line on one of each pattern. Where two differ, the first differing event is named.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { promisify } from 'node:util';
 import { CLI, suite } from './support.mjs';
 
 const site = suite();
 const run = promisify(execFile);
+
+/** "hash events" of each scenario, by its name. A native test holds every run against these (`lab/tests/all/gallery.rs`). */
+const GOLDEN = new Map(readFileSync(new URL('../../crates/lab/tests/golden.txt', import.meta.url), 'utf8')
+  .trim().split('\n').map((line) => line.split(/ (.*)/, 2)));
 
 async function native(id, events) {
   const limit = events === undefined ? [] : ['--events', String(events)];
@@ -50,9 +55,11 @@ test('the gallery runs the same natively and in Chromium', async (t) => {
   assert.ok(ids.length >= 10, ids.join());
   let total = 0;
   for (const id of ids) {
-    const [here, there] = await Promise.all([native(id), browser(page, id)]);
-    total += here.events;
-    if (here.trace_hash !== there.trace_hash || here.events !== there.events) {
+    const there = await browser(page, id);
+    total += there.events;
+    if (`${there.trace_hash} ${there.events}` !== GOLDEN.get(id)) {
+      const here = await native(id);
+      assert.notEqual(here.trace_hash, there.trace_hash, `${id}: both agree, but golden.txt has another run`);
       assert.fail(`${id}: ${await firstDifference(page, id, Math.max(here.events, there.events))}`);
     }
     // The comparison itself must be able to tell two moments apart.

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
-import { CLI, ready, story, suite } from './support.mjs';
+import { CLI, drawn, ready, story, suite } from './support.mjs';
 
 const site = suite({}, { serviceWorker: true });
 
@@ -21,6 +21,7 @@ test('a crash by hand is still there after a reload, and after going elsewhere a
   await page.keyboard.press('Shift+ArrowRight');
   assert.equal(await faults(page), before + 1);
   await page.waitForTimeout(400);
+  await drawn(page);
   const broken = await hash(page);
   await page.reload();
   await ready(page);
@@ -43,6 +44,7 @@ test('a crash by hand is still there after a reload, and after going elsewhere a
   await page.goBack();
   await page.goBack();
   await hashIs(page, broken);
+  await drawn(page);
   await page.goto('about:blank');
   await page.goBack();
   await ready(page);

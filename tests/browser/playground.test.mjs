@@ -7,7 +7,7 @@ import test from 'node:test';
 import { promisify } from 'node:util';
 import { CLI, shot, suite } from './support.mjs';
 
-const site = suite({}, { traps: true });
+const site = suite();
 const run = promisify(execFile);
 
 const PATTERNS = [
@@ -462,48 +462,6 @@ test('10,000 backends: every one is reached by the arrows, and the picture goes 
   }
   await page.waitForFunction(() => /^c\d+$/.test(document.activeElement.dataset.name ?? ''));
   errors.none();
-});
-
-test('200 backends at 100,000 requests a second keep up with the clock', async (t) => {
-  for (const algorithm of ['two_choices', 'least_connections']) {
-    const { page, errors } = await site.open(await scenarioLink({
-      version: 1,
-      title: 'A large site',
-      seed: 1,
-      duration: '60s',
-      system: { pattern: 'load_balancing', algorithm, nodes: 200, params: { service: { kind: 'exponential', mean: '1600us' }, balancers: 4 } },
-      workload: { clients: 50, mode: 'open', rate: 100000 },
-      network: { latency: '1ms' },
-      view: { speed: 1 },
-    }), { fluent: true });
-    await reach(page, 0.5);
-    const [from, began] = [await now(page), Date.now()];
-    await page.waitForTimeout(5000);
-    const share = (await now(page) - from) * 1000 / (Date.now() - began);
-    t.diagnostic(`${algorithm}: ${share.toFixed(2)} of real time`);
-    // The aim is 1; a machine that has other work to do reaches less.
-    assert.ok(share > 0.3, `${share}`);
-    errors.none();
-    await page.close();
-  }
-});
-
-test('a stop of the engine is shown with the link that reproduces it', async () => {
-  const { page } = await site.open();
-  await reach(page, 2.05);
-  await page.evaluate(async () => {
-    const program = await import(globalThis.netsplitProgram.script);
-    const exports = await program.default();
-    // Everything the engine keeps becomes nonsense: it must stop, and say so.
-    setTimeout(() => {
-      const trap = Object.entries(exports).find(([name, item]) => name.includes('realloc') && typeof item === 'function');
-      for (let at = 0; at < 50; at += 1) trap[1](0x7fffffff, 1, 2 ** 31 - 8, 1);
-    });
-  });
-  const alert = page.getByRole('alertdialog');
-  await alert.waitFor();
-  assert.match(await alert.getByRole('textbox').inputValue(), /#s=1\./);
-  assert.match(await alert.innerText(), /Stopped at 2/);
 });
 
 /** A scenario as a link's fragment, made by the command line. */

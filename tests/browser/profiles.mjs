@@ -7,37 +7,43 @@
 
 /** The options that a page can be given after its profile was made. */
 const LATER = ['viewport', 'colorScheme', 'reducedMotion', 'forcedColors'];
+/** The options by which profiles differ. */
+const DEVICE = ['isMobile', 'hasTouch'];
 
 /** Whether a page with these options can have such a profile. @param {Options} options */
-export const suits = (options) => Object.keys(options).every((name) => LATER.includes(name));
+export const suits = (options) => Object.keys(options).every((name) => LATER.includes(name) || DEVICE.includes(name));
 
 /**
- * @param {() => Promise<import('playwright-core').BrowserContext>} make makes a profile
+ * @param {(device: Options) => Promise<import('playwright-core').BrowserContext>} make makes a profile
  * @param {string} url where the page is
+ * @param {string[]} programs its files of WebAssembly
  */
-export function profiles(make, url) {
-  /** The tabs that hold the program, one for each profile. @type {Page[]} */
-  const holders = [];
+export function profiles(make, url, programs) {
+  /** The tabs that hold the program, one for each profile, and its device. @type {Map<Page, string>} */
+  const holders = new Map();
   /** Those whose profile is being made ready for a page. @type {Set<Page>} */
   const taken = new Set();
   const others = (/** @type {Page} */ holder) => holder.context().pages().filter((page) => page !== holder);
 
-  const hold = async () => {
-    const holder = await (await make()).newPage();
+  const hold = async (/** @type {Options} */ device) => {
+    const holder = await (await make(device)).newPage();
     await holder.goto(`${url}manifest.webmanifest`);
-    await holder.evaluate(async () => {
-      Object.assign(globalThis, { program: await WebAssembly.compileStreaming(fetch('netsplit-web_bg.wasm')) });
-    });
+    await holder.evaluate(async (programs) => {
+      Object.assign(globalThis, { held: await Promise.all(programs.map((file) => WebAssembly.compileStreaming(fetch(file)))) });
+    }, programs);
+    holder.on('crash', () => holders.delete(holder));
     taken.add(holder);
-    holders.push(holder);
+    holders.set(holder, JSON.stringify(device));
     return holder;
   };
 
   return {
     /** A new page in a profile that has no other. @param {Options} options */
-    async page({ viewport, ...media }) {
-      const free = holders.find((holder) => !holder.isClosed() && !taken.has(holder) && others(holder).length === 0);
-      const holder = free ?? await hold();
+    async page({ viewport, isMobile = false, hasTouch = false, ...media }) {
+      const device = { isMobile, hasTouch };
+      const free = [...holders.keys()].find((holder) =>
+        holders.get(holder) === JSON.stringify(device) && !taken.has(holder) && others(holder).length === 0);
+      const holder = free ?? await hold(device);
       taken.add(holder);
       await holder.evaluate(() => localStorage.clear());
       const page = await holder.context().newPage();
@@ -47,6 +53,6 @@ export function profiles(make, url) {
       return page;
     },
     /** Closes all pages. */
-    close: () => Promise.all(holders.flatMap(others).map((page) => page.close())),
+    close: () => Promise.all([...holders.keys()].flatMap(others).map((page) => page.close())),
   };
 }

@@ -45,12 +45,13 @@ test('a platform hears that a lesson is done, and how well', async () => {
   await page.goto(`${site.server.origin}/platform`);
   const frame = await framed(page);
   assert.equal(await page.evaluate(() => known['cmi.core.lesson_status']), 'incomplete');
-  await frame.locator('.chooser select').selectOption('5');
   const panel = frame.getByRole('complementary', { name: 'Lesson' });
   const { steps } = JSON.parse(readFileSync(LESSON, 'utf8')).lesson;
   for (const [at, { question, goal, takeaway }] of steps.entries()) {
     if (at > 0) await panel.getByRole('button', { name: 'Next step' }).click();
     await panel.getByText(`step ${at + 1} of`).waitFor();
+    // A speed by hand ends with its step.
+    await frame.locator('.chooser select').selectOption('5');
     const right = question.answers.findIndex((answer) => answer.right);
     // One first answer is wrong.
     for (const choice of at === 0 ? [right === 0 ? 1 : 0, right] : [right]) {

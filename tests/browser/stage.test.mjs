@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { shot, suite } from './support.mjs';
+import { drawn, shot, suite } from './support.mjs';
 
 const site = suite();
 const AT_REST = '?scenario=minority-leader&autoplay=0';
@@ -115,6 +115,7 @@ test('the line of a partition is drawn, and one end of it dragged elsewhere', as
   const cut = page.locator('button[data-fault="1"]');
   assert.match(await cut.getAttribute('aria-label'), /n1 n2 c2 c4/);
   // Its lower end to the far side of n3, which is with them now.
+  await drawn(page);
   await drag(bottom, [(now.n3[0] + now.n4[0]) / 2, bottom[1]]);
   // The smaller side is named.
   await page.waitForFunction(() => /n4 n5 c1 c3/.test(document.querySelector('button[data-fault="1"]').ariaLabel));

@@ -15,8 +15,8 @@ import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { extname, join, normalize, resolve, sep } from 'node:path';
 import { after, afterEach, before } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { chromium } from 'playwright-core';
 import { profiles, suits } from './profiles.mjs';
+import { painted, seldom, veil } from './sparing.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
@@ -43,7 +43,7 @@ export function story(id) {
 const SLOW = Number(process.env.SLOW ?? 1);
 /** The window, unless a test has another one. */
 const DESKTOP = { width: 1440, height: 900 };
-/** How long pages rest between two pictures (ms); with 0 they draw as many as they can. */
+/** How long pages rest between two pictures (ms); with 0 they draw as many as they can, and all are painted. */
 const REST = Number(process.env.REST ?? 60);
 /** A course site's path: nothing may assume that the page is at the top of its host. */
 export const BASE = '/course/netsplit/';
@@ -117,8 +117,10 @@ const WITHOUT = [
  * A headless Chromium that talks to nobody else. With `traps` WebAssembly compares each address itself: a wrong one is an
  * error in the whole browser anyway, but would end the page's process in the headless shell.
  */
-export function startBrowser({ traps = false } = {}) {
+export async function startBrowser({ traps = false } = {}) {
   assert.ok(CHROME, 'no Chrome or Chromium found: set CHROME to the path of one');
+  // It takes a second to load.
+  const { chromium } = await import('playwright-core');
   return chromium.launch({
     executablePath: CHROME,
     args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
@@ -127,25 +129,6 @@ export function startBrowser({ traps = false } = {}) {
       '--process-per-site',
       ...(traps ? ['--js-flags=--wasm-enforce-bounds-checks'] : [])],
   });
-}
-
-/**
- * In a page: what asks for the next picture gets it only after so long a rest (ms). Without a graphics processor the pictures of
- * one page that plays take a whole core, and hardly a test looks at each.
- * @param {number} rest
- */
-function seldom(rest) {
-  const request = requestAnimationFrame;
-  let due = [];
-  const draw = (time) => {
-    const all = due;
-    due = [];
-    for (const each of all) each(time);
-  };
-  globalThis.requestAnimationFrame = (each) => {
-    if (due.push(each) === 1) setTimeout(() => request(draw), rest);
-    return 0;
-  };
 }
 
 /** Collects everything that a page complains about, frames and workers included. */
@@ -183,47 +166,74 @@ function note(name) {
   }
 }
 
+/** A new profile. Its pages have their service worker only if asked: that fetches every file of the site into each profile. */
+async function profile(browser, options, serviceWorker = false) {
+  const context = await browser.newContext({ viewport: DESKTOP, ...options });
+  if (!serviceWorker) await context.addInitScript(() => { delete Navigator.prototype.serviceWorker; });
+  return context;
+}
+
+/** A server, a browser and the profiles that it keeps. `options` are those of `startBrowser`. */
+async function startRig(options) {
+  const [server, browser] = [await startServer(), await startBrowser(options)];
+  const programs = readdirSync(DIST).filter((file) => file.endsWith('.wasm'));
+  const kept = profiles((device) => profile(browser, device), server.url, programs);
+  return { server, browser, kept, close: () => browser.close().then(server.close) };
+}
+
+/** What the files of this process share, if they do: `rig`, once one has needed it. */
+let shared;
+
+/** From now on the files of this process share one server and one browser. Gives what closes them. */
+export function share() {
+  shared = {};
+  return () => shared.rig?.close();
+}
+
 /**
- * One server and one browser for the tests of a file; pages are closed after each test. Pages have their service worker only
- * with `serviceWorker: true`, because it fetches every file of the site into each fresh profile. `traps` is that of
- * `startBrowser`.
+ * A server and a browser for the tests of a file; pages are closed after each test. `extra` is that of `startServer`, `traps`
+ * that of `startBrowser`. Pages have their service worker only with `serviceWorker: true`.
  */
 export function suite(extra = {}, { serviceWorker = false, traps = false } = {}) {
-  const site = { server: undefined, browser: undefined, contexts: [] };
-  let kept;
-  const fresh = async (options) => {
-    const context = await site.browser.newContext({ viewport: DESKTOP, ...options });
-    if (!serviceWorker) await context.addInitScript(() => { delete Navigator.prototype.serviceWorker; });
-    return context;
-  };
+  const site = { server: undefined };
+  const contexts = [];
+  const own = traps || !shared;
+  let rig;
   before(async () => {
-    site.server = await startServer(extra);
-    site.browser = await startBrowser({ traps });
-    kept = profiles(fresh, site.server.url);
+    if (!own && !shared.rig?.browser.isConnected()) {
+      await shared.rig?.close();
+      shared.rig = await startRig();
+    }
+    rig = own ? await startRig({ traps }) : shared.rig;
+    site.server = rig.server;
+    Object.assign(site.server.extra, extra);
   });
   afterEach(async () => {
-    await Promise.all([kept.close(), ...site.contexts.splice(0).map((context) => context.close())]);
+    await Promise.all([rig.kept.close(), ...contexts.splice(0).map((context) => context.close())]);
   });
   after(async () => {
-    await site.browser?.close();
-    await site.server?.close();
+    if (own) await rig?.close();
+    else for (const path of Object.keys(rig.server.extra)) delete rig.server.extra[path];
   });
   /**
    * A new page in a profile of its own, not yet anywhere: somebody who has been here, but with `first: true`, and wants the
    * workbench around stories, but with `story: true`. With `fluent: true` it is as a visitor has it: it draws as many pictures
-   * as it can, and nothing is compiled yet.
+   * as it can, they are painted, and nothing is compiled yet.
    */
   site.page = async ({ first = false, story = first, fluent = false, ...options } = {}) => {
     let page;
     if (serviceWorker || fluent || !suits(options)) {
-      const context = await fresh(options);
-      site.contexts.push(context);
+      const context = await profile(rig.browser, options, serviceWorker);
+      contexts.push(context);
       page = await context.newPage();
     } else {
-      page = await kept.page(options);
+      page = await rig.kept.page(options);
     }
     const context = page.context();
-    if (!fluent && REST > 0) await page.addInitScript(seldom, REST);
+    if (!fluent && REST > 0) {
+      await page.addInitScript(seldom, REST);
+      await page.addInitScript(veil);
+    }
     if (!first) await page.addInitScript(note, 'netsplit-known');
     if (!story) await page.addInitScript(note, 'netsplit-workbench');
     if (SLOW > 1) {
@@ -258,6 +268,9 @@ export async function framed(page) {
   return frame;
 }
 
+/** Waits until the page has drawn what was done to it: a pointer hits only what is drawn. */
+export const drawn = (page) => page.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
+
 /**
  * Asks for so many tenths of a second on, or back, as Shift and an arrow do. All at once: the page is made anew for the last of
  * them only.
@@ -271,5 +284,5 @@ export const skip = (page, tenths) => page.evaluate((tenths) => {
 export async function shot(page, name) {
   const folder = join(here, 'shots');
   mkdirSync(folder, { recursive: true });
-  await page.screenshot({ path: join(folder, `${name}.png`) });
+  await painted(page, () => page.screenshot({ path: join(folder, `${name}.png`) }));
 }
