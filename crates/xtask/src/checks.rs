@@ -1,15 +1,18 @@
 //! `cargo xtask test`: every check in turn, all of them even if one fails, and a table of times at the end.
 //!
-//! The page is built and the browsers are installed beside the lints and the native tests: linker, wasm-opt and installer
+//! The page is built and the browsers are installed beside the native build and tests: linker, wasm-opt and installer
 //! use one core each.
 
 use std::fs::{self, File};
 use std::path::PathBuf;
-use std::process::Child;
+use std::process::{Child, Command};
 use std::thread;
 use std::time::Instant;
 
-use crate::{Outcome, WHOLE, browser, cargo, command, page, say, setup, size, target_dir};
+use crate::{Outcome, PRODUCT, WHOLE, browser, cargo, command, lints, page, say, setup, size, target_dir};
+
+/// For cargo: this tool, in the profile that it is already compiled in.
+const TOOL: [&str; 4] = ["-p", "xtask", "--profile", "xtask"];
 
 /// How one step ended.
 enum End {
@@ -33,11 +36,21 @@ impl Steps {
         self.0.push((name, start.elapsed().as_secs_f64(), end));
     }
 
+    /// Two rows of steps at the same time, each of which keeps only one core busy.
+    fn side_by_side(&mut self, one: impl FnOnce(&mut Self) + Send, other: impl FnOnce(&mut Self)) {
+        let mut beside = Self(Vec::new());
+        thread::scope(|scope| {
+            scope.spawn(|| one(&mut beside));
+            other(self);
+        });
+        self.0.append(&mut beside.0);
+    }
+
     fn passed(&self, name: &str) -> bool {
         self.0.iter().any(|(step, _, end)| *step == name && matches!(end, End::Passed))
     }
 
-    fn report(&self) -> Outcome {
+    fn report(&self, start: Instant) -> Outcome {
         println!("\nstep             seconds  result");
         for (name, seconds, end) in &self.0 {
             let result = match end {
@@ -48,7 +61,7 @@ impl Steps {
             };
             println!("{name:<15} {seconds:>8.1}  {result}");
         }
-        println!("{:<15} {:>8.1}", "in all", self.0.iter().map(|(_, seconds, _)| seconds).sum::<f64>());
+        println!("{:<15} {:>8.1}", "in all", start.elapsed().as_secs_f64());
         for (_, _, end) in &self.0 {
             if let End::Raced(tests) = end {
                 println!("\nraces to mend (failed among others, passed alone):");
@@ -64,12 +77,12 @@ impl Steps {
 
 /// Every check; `quick` leaves out the page.
 pub fn run(quick: bool) -> Outcome {
+    let start = Instant::now();
     setup::components()?;
     let mut steps = Steps(Vec::new());
     if quick {
-        // The profile that keeps what a change has left alone.
-        native(&mut steps, "test");
-        return steps.report();
+        changed(&mut steps);
+        return steps.report(start);
     }
     // What is missing is found out now, not after twenty minutes.
     setup::wasm_target()?;
@@ -78,40 +91,60 @@ pub fn run(quick: bool) -> Outcome {
     setup::npm(browser::FOLDER, "the browser driver")?;
     setup::headless()?;
     let others = thread::spawn(|| (setup::firefox(), setup::webkit()));
-    native(&mut steps, WHOLE);
+    whole(&mut steps);
     // The browsers then have the machine to themselves.
     steps.step("page", "the rest of cargo xtask build --api", || page.end().map(done));
     let (firefox, webkit) = others.join().map_err(|_| "setting up Firefox and WebKit panicked")?;
     if steps.passed("page") {
-        steps.step("size", "what the page weighs", || size::report(true).map(done));
-        steps.step("browser tests", "Chromium, driven by node --test", || browser::test().map(raced));
-        steps.step("firefox", "a short visit in Firefox", || engine("firefox", firefox));
-        steps.step("webkit", "a short visit in WebKit, Safari's engine", || engine("webkit", webkit));
+        steps.step("browser tests", "Chromium, driven by Node's test runner", || browser::test().map(raced));
+        steps.side_by_side(
+            |steps| steps.step("size", "what the page weighs", || size::report(true).map(done)),
+            |steps| {
+                steps.step("firefox", "a short visit in Firefox", || engine("firefox", firefox));
+                steps.step("webkit", "a short visit in WebKit, Safari's engine", || engine("webkit", webkit));
+            },
+        );
         steps.step("trunk", "trunk build, from the same index.html", trunk);
     }
-    steps.report()
+    steps.report(start)
 }
 
-/// Format, lints and native tests, compiled in this profile.
-fn native(steps: &mut Steps, profile: &str) {
-    steps.step("format", "cargo fmt --check", || {
-        cargo_step(&["fmt", "--all", "--check"])?;
-        systems_are_formatted().map(done)
-    });
+/// Format, lints and native tests, in the profile that keeps what a change has left alone.
+fn changed(steps: &mut Steps) {
+    format(steps);
     steps.step("lints", "cargo clippy, warnings are errors", || {
         // In the tests' profile, so that macros and build scripts are compiled once for both.
-        cargo_step(&["clippy", "--profile", profile, "--workspace", "--all-targets", "--", "-D", "warnings"])
-            .map(done)
+        let clippy = ["clippy", "--profile", "test", "--workspace", "--all-targets", "--", "-D", "warnings"];
+        crate::run(cargo().args(clippy)).map(done)
     });
-    let native = ["test", "--profile", profile, "--workspace", "--exclude", "xtask", "--no-fail-fast"];
     steps.step("native build", "cargo test --workspace --no-run", || {
-        cargo_step(&[&native[..], &["--no-run"]].concat()).map(done)
+        crate::run(cargo().args(["test", "--no-run"]).args(PRODUCT)).map(done)
     });
+    native_tests(steps, cargo, "test");
+}
+
+/// The same from nothing. Clippy is the compiler, so all code is read once.
+fn whole(steps: &mut Steps) {
+    format(steps);
+    steps.step("build and lints", "Clippy compiles everything, warnings are errors", || {
+        let product = lints::build(&[&["--profile", WHOLE, "--all-targets"], &PRODUCT[..]].concat());
+        product.and(lints::build(&[&["--tests"], &TOOL[..]].concat())).map(done)
+    });
+    native_tests(steps, lints::cargo, WHOLE);
+}
+
+fn format(steps: &mut Steps) {
+    steps.step("format", "cargo fmt --check", || {
+        crate::run(cargo().args(["fmt", "--all", "--check"]))?;
+        systems_are_formatted().map(done)
+    });
+}
+
+fn native_tests(steps: &mut Steps, cargo: fn() -> Command, profile: &str) {
     steps.step("native tests", "cargo test --workspace", || {
         // All of them, so that one run names every test that fails.
-        cargo_step(&native)?;
-        // In the profile that this tool is already compiled in.
-        cargo_step(&["test", "-p", "xtask", "--profile", "xtask"]).map(done)
+        crate::run(cargo().args(["test", "--profile", profile, "--no-fail-fast"]).args(PRODUCT))?;
+        crate::run(cargo().arg("test").args(TOOL)).map(done)
     });
 }
 
@@ -159,10 +192,6 @@ fn systems_are_formatted() -> Outcome {
     }
     files.sort();
     crate::run(crate::command("rustfmt").args(["--edition", "2024", "--check"]).args(files))
-}
-
-fn cargo_step(args: &[&str]) -> Outcome {
-    crate::run(cargo().args(args))
 }
 
 fn done((): ()) -> End {

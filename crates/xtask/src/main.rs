@@ -17,6 +17,7 @@ mod cards;
 mod checks;
 mod html;
 mod languages;
+mod lints;
 mod page;
 mod preview;
 mod scenarios;
@@ -240,13 +241,13 @@ fn cargo() -> Command {
 
 /// The profile in which the whole check compiles native code (`Cargo.toml`).
 const WHOLE: &str = "whole";
+/// For cargo: all packages but this tool.
+const PRODUCT: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 
 /// The `netsplit` command as the whole check has it. The same packages are named as for its tests: cargo would otherwise
 /// choose other features of the libraries, and compile nearly everything once more.
 fn cli() -> Outcome<PathBuf> {
-    let build =
-        ["build", "--quiet", "--profile", WHOLE, "--workspace", "--exclude", "xtask", "--bin", "netsplit"];
-    run(cargo().args(build))?;
+    run(lints::cargo().args(["build", "--quiet", "--profile", WHOLE, "--bin", "netsplit"]).args(PRODUCT))?;
     Ok(target_dir().join(WHOLE).join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)))
 }
 
