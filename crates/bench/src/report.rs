@@ -16,7 +16,7 @@ struct Aim {
 }
 
 const AIMS: [Aim; 4] = [
-    Aim { row: NETSPLIT, than: Some(SIMCORE), least: [Some(2.0), Some(2.0), Some(1.5)] },
+    Aim { row: NETSPLIT, than: Some(SIMCORE), least: [Some(2.0); 3] },
     Aim { row: NETSPLIT, than: Some(BARE), least: [Some(0.5); 3] },
     Aim { row: NETSPLIT_WASM, than: Some(NETSPLIT), least: [Some(0.5); 3] },
     Aim { row: NETSPLIT_WASM, than: None, least: [Some(5.0), None, Some(5.0)] },

@@ -58,15 +58,19 @@ pub enum Distribution {
 /// On its own, as nearly every arrival and service time is one.
 ///
 /// Only whole nanoseconds count, so the quick logarithm gives the same span as the exact one unless the span is close to
-/// where rounding tips. Those cases, one in 512, and means above four seconds take the exact one.
+/// where rounding tips. Those cases, one in 1,024, and means above four seconds take the exact one.
 fn exponential(mean: Nanos, word: u64) -> Nanos {
-    /// Parts of a nanosecond. The error stays below one of them.
-    const PARTS: i64 = 1024;
+    /// Parts of a nanosecond. The error stays below half of one.
+    const PARTS: u64 = 1024;
     const _: () = assert!(u32::MAX as f64 * math::QUICK_LN_ERROR * (PARTS as f64) < 0.5);
-    if let Ok(mean) = u32::try_from(mean) {
-        let parts = (f64::from(mean) * -PARTS as f64 * math::quick_ln(draw::unit(word))) as i64 + PARTS / 2;
-        if (parts + 1) & (PARTS - 1) > 1 {
-            return parts as Nanos / PARTS as Nanos;
+    /// Added to a number below 2⁵², it leaves the nearest whole one in the low bits of the sum.
+    const WHOLE: f64 = (1u64 << 52) as f64;
+    if mean <= u32::MAX.into() {
+        let scale = (mean as i64 * -(PARTS as i64)) as f64;
+        let sum = scale * math::quick_ln(draw::unit(word)) + (WHOLE + (PARTS / 2) as f64);
+        let parts = sum.to_bits() - WHOLE.to_bits();
+        if !parts.is_multiple_of(PARTS) {
+            return parts / PARTS;
         }
     }
     exact_exponential(mean, word)

@@ -133,6 +133,16 @@ impl Network {
         })
     }
 
+    /// The latency of all links (ns), where that is one constant.
+    pub(crate) fn constant(&self) -> Option<Nanos> {
+        match self.profiles.first()?.latency {
+            Distribution::Constant(latency) if self.by_zone.is_empty() && self.by_link.is_empty() => {
+                Some(latency)
+            }
+            _ => None,
+        }
+    }
+
     /// The profile of a link between nodes of these zones.
     #[must_use]
     #[inline]

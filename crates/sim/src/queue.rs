@@ -2,14 +2,13 @@
 //! there are many, [`ring`] has those that are due soon, and the heap only the rest.
 //!
 //! After a pop the heap's root stays until the next push replaces it: most events schedule one successor, and one
-//! sift instead of two is what that costs.
+//! sift instead of two is what that costs. Among few events, one message is kept beside the heap and needs no sift at all.
 
+mod heap;
 mod ring;
 
-use std::cmp::Reverse;
-use std::collections::BinaryHeap;
-
 use crate::time::Nanos;
+use heap::Heap;
 use ring::Ring;
 
 /// Bits of a slot in a key.
@@ -18,6 +17,8 @@ pub(crate) const SLOT_BITS: u32 = 24;
 pub const MAX_PENDING: usize = (1 << SLOT_BITS) - 1;
 /// So many keys in the heap are few.
 const FEW: usize = 64;
+/// Stands for no key, and comes after all.
+const NOTHING: u128 = u128::MAX;
 
 /// Order within an instant: faults and actions first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,11 +32,14 @@ pub enum Class {
 /// The queue.
 #[derive(Clone, Debug)]
 pub struct Queue {
-    heap: BinaryHeap<Reverse<u128>>,
+    heap: Heap,
     root_is_spent: bool,
+    /// One key that is not in the heap, while there are few; [`NOTHING`] where there is none.
+    soon: u128,
     /// The ring is in use.
     many: bool,
-    sequence: u64,
+    /// The low half of the last event's key, without its slot: class and sequence.
+    last: u64,
     /// With more keys than this in the heap the ring is fitted to them.
     most: usize,
     /// So many more keys may go past the ring before it is fitted anew.
@@ -45,8 +49,17 @@ pub struct Queue {
 
 impl Default for Queue {
     fn default() -> Self {
-        let (heap, ring) = (BinaryHeap::new(), Ring::default());
-        Self { heap, root_is_spent: false, many: false, sequence: 0, most: FEW, patience: 0, ring }
+        let (heap, ring) = (Heap::default(), Ring::default());
+        Self {
+            heap,
+            root_is_spent: false,
+            soon: NOTHING,
+            many: false,
+            last: key_of(0, Class::Event, 0, 0) as u64,
+            most: FEW,
+            patience: 0,
+            ring,
+        }
     }
 }
 
@@ -67,16 +80,41 @@ fn key_of(time: Nanos, class: Class, place: u64, slot: u32) -> u128 {
 }
 
 impl Queue {
+    /// The key of an event that comes after all others of its instant that are scheduled already.
+    #[inline(always)]
+    fn next_key(&mut self, time: Nanos, slot: u32) -> u128 {
+        self.last += 1 << SLOT_BITS;
+        (u128::from(time) << 64) | u128::from(self.last | u64::from(slot))
+    }
+
     /// Schedules an event after all others of its instant that are scheduled already.
     #[inline(always)]
     pub fn push(&mut self, time: Nanos, slot: u32) {
-        self.sequence += 1;
-        let key = key_of(time, Class::Event, self.sequence, slot);
+        let key = self.next_key(time, slot);
         if self.many {
             self.push_to_ring(key);
         } else {
             self.insert(key);
         }
+    }
+
+    /// The same for an event that is likely to come before most others, as a message does before timeouts. One of them is
+    /// kept beside the heap, to whose top it would have to climb.
+    #[inline(always)]
+    pub fn push_soon(&mut self, time: Nanos, slot: u32) {
+        let key = self.next_key(time, slot);
+        if self.many {
+            self.push_to_ring(key);
+        } else if self.soon == NOTHING {
+            self.soon = key;
+        } else {
+            self.insert_apart(key);
+        }
+    }
+
+    #[inline(never)]
+    fn insert_apart(&mut self, key: u128) {
+        self.insert(key);
     }
 
     #[inline(never)]
@@ -98,8 +136,8 @@ impl Queue {
     /// Schedules an event before those of its instant that are not yet scheduled this way, and after the
     /// instant's faults: what waited for something goes on in the order in which it waited.
     pub fn push_first(&mut self, time: Nanos, slot: u32) {
-        self.sequence += 1;
-        let place = (1 << 38) + (self.sequence & ((1 << 38) - 1));
+        self.last += 1 << SLOT_BITS;
+        let place = (1 << 38) + ((self.last >> SLOT_BITS) & ((1 << 38) - 1));
         self.insert(key_of(time, Class::Schedule, place, slot));
     }
 
@@ -107,18 +145,16 @@ impl Queue {
     fn insert(&mut self, key: u128) {
         if self.root_is_spent {
             self.root_is_spent = false;
-            if let Some(mut root) = self.heap.peek_mut() {
-                *root = Reverse(key);
-                return;
-            }
+            self.heap.replace_top(key);
+        } else {
+            self.grow(key);
         }
-        self.grow(key);
     }
 
     #[inline(never)]
     fn grow(&mut self, key: u128) {
-        self.heap.push(Reverse(key));
-        if self.heap.len() > self.most {
+        self.heap.push(key);
+        if self.heap.keys().len() > self.most {
             self.fit_ring();
         }
     }
@@ -129,22 +165,24 @@ impl Queue {
     fn fit_ring(&mut self) {
         self.settle();
         self.empty_ring();
-        let count = self.heap.len();
+        if self.soon != NOTHING {
+            self.heap.push(std::mem::replace(&mut self.soon, NOTHING));
+        }
+        let count = self.heap.keys().len();
         self.many = count > FEW;
         (self.most, self.patience) = if self.many { (usize::MAX, 4 * count) } else { (FEW, 0) };
-        let now = time_of(self.top());
-        let bits = |key: &Reverse<u128>| u64::BITS - (time_of(key.0) - now).leading_zeros();
+        let now = time_of(self.heap.top());
+        let bits = |key: &u128| u64::BITS - (time_of(*key) - now).leading_zeros();
         if self.many {
-            let mean = self.heap.iter().map(bits).sum::<u32>() / count as u32;
+            let mean = self.heap.keys().iter().map(bits).sum::<u32>() / count as u32;
             self.ring.open(now, mean, count);
-            self.heap
-                .retain(|Reverse(key)| (*key as u64) >> 63 != Class::Event as u64 || !self.ring.add(*key));
+            self.heap.retain(|key| (key as u64) >> 63 != Class::Event as u64 || !self.ring.add(key));
         }
     }
 
     fn empty_ring(&mut self) {
-        while self.ring.first != u128::MAX {
-            self.heap.push(Reverse(self.ring.take()));
+        while self.ring.first != NOTHING {
+            self.heap.push(self.ring.take());
         }
     }
 
@@ -164,30 +202,27 @@ impl Queue {
         }
     }
 
-    /// The first key of the heap; `u128::MAX` where there is none.
-    #[inline]
-    fn top(&self) -> u128 {
-        self.heap.peek().map_or(u128::MAX, |Reverse(key)| *key)
-    }
-
     /// The next event's (time, slot) if it is due at or before `until`; it is taken off.
     #[inline]
     pub fn pop(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
         self.settle();
-        if self.many && self.ring.first < self.top() {
-            return self.pop_from_ring(until);
+        match self.heap.keys().first() {
+            Some(&top) if top < self.soon && !(self.many && self.ring.first < top) => {
+                self.root_is_spent = time_of(top) <= until;
+                self.root_is_spent.then_some((time_of(top), slot_of(top)))
+            }
+            _ if self.many => self.pop_from_ring(until),
+            _ if self.soon == NOTHING || time_of(self.soon) > until => None,
+            _ => {
+                let key = std::mem::replace(&mut self.soon, NOTHING);
+                Some((time_of(key), slot_of(key)))
+            }
         }
-        let Reverse(key) = *self.heap.peek()?;
-        if time_of(key) > until {
-            return None;
-        }
-        self.root_is_spent = true;
-        Some((time_of(key), slot_of(key)))
     }
 
     #[inline(never)]
     fn pop_from_ring(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
-        if time_of(self.ring.first) > until {
+        if self.ring.first == NOTHING || time_of(self.ring.first) > until {
             return None;
         }
         let key = self.ring.take();
@@ -198,13 +233,13 @@ impl Queue {
     #[must_use]
     pub fn next_time(&mut self) -> Option<Nanos> {
         self.settle();
-        let key = self.top().min(self.ring.first);
-        (key != u128::MAX).then(|| time_of(key))
+        let key = self.heap.top().min(self.ring.first).min(self.soon);
+        (key != NOTHING).then(|| time_of(key))
     }
 
     /// About how many bytes a copy takes.
     pub(crate) fn footprint(&self) -> usize {
-        self.heap.len() * size_of::<u128>() + self.ring.footprint()
+        size_of_val(self.heap.keys()) + self.ring.footprint()
     }
 }
 
@@ -239,7 +274,9 @@ mod tests {
                     queue.push_first(time, slot);
                     expected.insert((time, 0, sequence), slot);
                 } else {
-                    queue.push(time, slot);
+                    (if (word >> 12) % 2 == 0 { Queue::push } else { Queue::push_soon })(
+                        &mut queue, time, slot,
+                    );
                     expected.insert((time, 1, sequence), slot);
                 }
             } else {

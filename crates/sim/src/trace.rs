@@ -38,8 +38,8 @@ pub struct Record {
     pub node: u32,
     /// The other node (sender of a message), or `u32::MAX`.
     pub peer: u32,
-    /// How many events ago its cause was, and one more; 0 for none.
-    back: u32,
+    /// The low half of its cause's number; 0 for none.
+    cause: u32,
     /// What.
     pub kind: Kind,
     /// Kind of message.
@@ -48,7 +48,7 @@ pub struct Record {
 
 impl Record {
     const BLANK: Self =
-        Self { event: 0, time: 0, sent: 0, node: NONE, peer: NONE, back: 0, kind: Kind::Start, label: 0 };
+        Self { event: 0, time: 0, sent: 0, node: NONE, peer: NONE, cause: 0, kind: Kind::Start, label: 0 };
 
     /// A record of this event.
     #[inline]
@@ -59,7 +59,7 @@ impl Record {
             sent: body.sent,
             node: body.node,
             peer: body.peer,
-            back: if body.cause == 0 { 0 } else { (event - body.cause + 1) as u32 },
+            cause: body.cause as u32,
             kind,
             label: body.label,
         }
@@ -68,7 +68,7 @@ impl Record {
     /// Number of the event that caused this one, 0 for none.
     #[must_use]
     pub fn cause(&self) -> u64 {
-        if self.back == 0 { 0 } else { self.event + 1 - u64::from(self.back) }
+        if self.cause == 0 { 0 } else { self.event - u64::from((self.event as u32).wrapping_sub(self.cause)) }
     }
 }
 
@@ -78,7 +78,7 @@ pub struct Ring {
     /// Grows up to `size`; what is not yet written is blank.
     records: Vec<Record>,
     size: usize,
-    /// Where the next record goes: there is always room.
+    /// Where the next record goes.
     next: usize,
     /// Whether the records from `next` on are the oldest ones, not blank.
     full: bool,
@@ -93,11 +93,11 @@ impl Ring {
 
     #[inline]
     pub(crate) fn push(&mut self, record: Record) {
-        self.records[self.next] = record;
-        self.next += 1;
-        if self.next == self.records.len() {
+        if self.next >= self.records.len() {
             self.make_room();
         }
+        self.records[self.next] = record;
+        self.next += 1;
     }
 
     #[cold]

@@ -77,6 +77,27 @@ fn same_seed_same_run_and_a_fork_goes_on_alike() {
     assert_ne!(a.trace_hash(), other.trace_hash());
 }
 
+/// A constant latency has a short way of its own through the engine.
+#[test]
+fn a_constant_latency_is_a_range_of_one_value() {
+    let run = |latency| {
+        let mut profile = uniform(Datagram);
+        profile.latency = latency;
+        // Those who pass messages on often send several at one instant, to others and to themselves.
+        let mut sim = cluster(1, profile, &vec![Habit::Pass(6); 6]);
+        sim.schedule_fault(fault(300, Some(50), FaultKind::Pause, 1));
+        let mut names = Vec::new();
+        for step in 1..100 {
+            sim.run(step * 10 * MILLISECOND, u64::MAX);
+            names.extend(sim.core().in_flight().map(|it| (it.from, it.to, it.sent, it.at, it.count)));
+        }
+        (sim.trace_hash(), names)
+    };
+    let constant = run(Distribution::Constant(MILLISECOND));
+    assert!(constant.1.iter().any(|(.., count)| *count > 0));
+    assert!(constant == run(Distribution::Uniform { min: MILLISECOND, max: MILLISECOND }));
+}
+
 #[test]
 fn streams_keep_order_and_lose_nothing_under_loss_and_a_cut() {
     let mut profile = uniform(Stream);

@@ -19,6 +19,8 @@ mod lives;
 mod population;
 mod schedule;
 
+use std::ops::ControlFlow;
+
 use crate::core::{Body, Core, Due, NodeMeta};
 use crate::fault::{Entry, Fault};
 use crate::history::Observation;
@@ -144,40 +146,43 @@ impl<N: Node> Cluster<N> {
 
     /// Runs one event; false where nothing of the run happened (cancelled, parked, lost).
     #[inline]
-    fn dispatch(&mut self, slot: u32) -> bool {
-        match self.core.bodies[slot as usize].due {
-            Due::Message => self.arrive(slot),
-            Due::Timer => self.fire(slot, Kind::Timer),
-            Due::Served => self.serve(slot),
-            _ => self.dispatch_other(slot),
-        }
+    fn dispatch(&mut self, mut slot: u32) -> bool {
+        let Body { due, node, peer, .. } = self.core.bodies[slot as usize];
+        let kind = match due {
+            Due::Message => return self.arrive(slot, node, NodeId(peer)),
+            Due::Timer => Kind::Timer,
+            Due::Served => return self.serve(slot, node, NodeId(peer)),
+            _ => match self.dispatch_other(slot) {
+                ControlFlow::Break(happened) => return happened,
+                ControlFlow::Continue(work) => {
+                    slot = work;
+                    Kind::Served
+                }
+            },
+        };
+        self.fire(slot, node, kind)
     }
 
+    /// Runs a rare event, or gives the slot of the work that is done: that goes the way of a timer, also where the node is paused.
     #[inline(never)]
-    fn dispatch_other(&mut self, slot: u32) -> bool {
-        let body = &self.core.bodies[slot as usize];
+    fn dispatch_other(&mut self, slot: u32) -> ControlFlow<bool, u32> {
+        let body = self.core.bodies[slot as usize];
         match body.due {
-            Due::Work => self.fire(slot, Kind::Served),
-            // The work that is done goes the way of any other, also where the node is paused.
-            Due::Tick => match self.core.end_shared(slot, body.node) {
-                Some(done) => self.dispatch_other(done),
-                None => false,
-            },
-            _ => {
-                let body = *body;
-                self.world().rare(slot, body)
+            Due::Work => ControlFlow::Continue(slot),
+            Due::Tick => {
+                self.core.end_shared(slot, body.node).map_or(ControlFlow::Break(false), ControlFlow::Continue)
             }
+            _ => ControlFlow::Break(self.world().rare(slot, body)),
         }
     }
 
     /// A timer fires, or work that the node began itself is done.
-    fn fire(&mut self, slot: u32, kind: Kind) -> bool {
-        if !self.core.alive(slot) {
+    #[inline(always)]
+    fn fire(&mut self, slot: u32, node: u32, kind: Kind) -> bool {
+        if !self.core.fire(slot, kind) {
             return false;
         }
-        let (node, _) = self.core.record_slot(kind, slot);
         let payload = std::mem::replace(&mut self.nodes.payloads[slot as usize], Payload::None);
-        self.core.release(slot);
         if let Payload::Timer(timer) = payload {
             self.nodes.with(&mut self.core, node, |node, _, ctx| node.timer(timer, ctx));
         }
@@ -185,13 +190,11 @@ impl<N: Node> Cluster<N> {
     }
 
     #[inline]
-    fn arrive(&mut self, slot: u32) -> bool {
+    fn arrive(&mut self, slot: u32, node: u32, from: NodeId) -> bool {
         let before = self.core.events;
-        if !self.core.admit(slot) {
+        if !self.core.arrive(slot) {
             return self.core.events != before;
         }
-        let (node, peer) = self.core.record_slot(Kind::Arrive, slot);
-        let from = NodeId(peer);
         let demand = match &self.nodes.payloads[slot as usize] {
             Payload::Message(message) => self.nodes.states[node as usize].demand(from, message),
             _ => 0,
@@ -209,16 +212,12 @@ impl<N: Node> Cluster<N> {
         true
     }
 
-    fn serve(&mut self, slot: u32) -> bool {
-        if !self.core.alive(slot) {
+    fn serve(&mut self, slot: u32, node: u32, from: NodeId) -> bool {
+        if !self.core.serve(slot, NodeId(node)) {
             return false;
         }
-        let (node, peer) = self.core.record_slot(Kind::Served, slot);
-        let message = self.nodes.take_message(slot);
-        self.core.release(slot);
-        self.core.end_work(NodeId(node));
-        if let Some(message) = message {
-            self.nodes.with(&mut self.core, node, |node, _, ctx| node.receive(NodeId(peer), message, ctx));
+        if let Some(message) = self.nodes.take_message(slot) {
+            self.nodes.with(&mut self.core, node, |node, _, ctx| node.receive(from, message, ctx));
         }
         true
     }

@@ -5,6 +5,7 @@ mod clock;
 mod disk;
 mod effects;
 mod share;
+mod steps;
 mod wire;
 mod workers;
 
@@ -287,6 +288,8 @@ pub struct Core {
     pub(crate) effects: Vec<Effect>,
     /// All that any link does to messages now is to delay them.
     pub(crate) plain: bool,
+    /// The latency of all links (ns), where that is one constant.
+    constant: Option<Nanos>,
     /// By sender, then by receiver.
     pub(crate) streams: Vec<Map<u32, Stream>>,
     /// When a link with a bandwidth is free again.
@@ -350,6 +353,7 @@ impl Core {
             copies: Vec::new(),
             effects: Vec::new(),
             plain: network.is_plain(),
+            constant: network.constant(),
             network: Arc::new(network),
             thin: Map::new(),
             overflowed: false,
@@ -358,19 +362,28 @@ impl Core {
     }
 
     /// Whether a node's own event still belongs to its life and may run now.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn alive(&mut self, slot: u32) -> bool {
         let body = &self.bodies[slot as usize];
         let state = &self.nodes[body.node as usize];
-        if body.life != state.life || !state.up {
-            self.release(slot);
-            return false;
+        if body.life == state.life && state.up && !state.paused() {
+            return true;
         }
-        if state.paused() {
+        self.put_aside(slot);
+        false
+    }
+
+    /// What is not [`Core::alive`] waits at its paused node, or is gone with its node's life.
+    #[cold]
+    #[inline(never)]
+    fn put_aside(&mut self, slot: u32) {
+        let body = &self.bodies[slot as usize];
+        let state = &self.nodes[body.node as usize];
+        if body.life == state.life && state.up {
             self.gear[body.node as usize].parked.push(slot);
-            return false;
+        } else {
+            self.release(slot);
         }
-        true
     }
 
     /// What a node can read about itself.
@@ -471,12 +484,12 @@ impl Core {
 
     /// The timer itself goes under the same slot.
     pub(crate) fn set_timer(&mut self, node: NodeId, delay: Nanos) -> TimerId {
-        let slot = self.allocate();
-        let at = self.now.saturating_add(self.true_span(node, delay));
         let life = self.nodes[node.index()].life;
-        let cause = self.events;
+        let at = self.now.saturating_add(self.true_span(node, delay));
+        let (slot, cause) = (self.allocate(), self.events);
+        let stamp = self.bodies[slot as usize].stamp;
         self.enqueue(slot, at, Body { due: Due::Timer, node: node.0, life, cause, ..Body::BLANK });
-        TimerId { slot, stamp: self.bodies[slot as usize].stamp }
+        TimerId { slot, stamp }
     }
 
     pub(crate) fn cancel(&mut self, timer: TimerId) {
@@ -496,17 +509,6 @@ impl Core {
         self.events += 1;
         self.hash.event(self.now, kind, body.node, body.peer, body.digest);
         self.trace.push(Record::new(self.events, self.now, kind, body));
-    }
-
-    /// Records the event in a slot; gives its node and peer.
-    #[inline]
-    pub(crate) fn record_slot(&mut self, kind: Kind, slot: u32) -> (u32, u32) {
-        self.events += 1;
-        let b = &self.bodies[slot as usize];
-        let (node, peer) = (b.node, b.peer);
-        self.hash.event(self.now, kind, node, peer, b.digest);
-        self.trace.push(Record::new(self.events, self.now, kind, b));
-        (node, peer)
     }
 
     pub(crate) fn observe(&mut self, node: NodeId, what: What) {

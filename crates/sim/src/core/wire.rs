@@ -2,7 +2,6 @@
 
 use super::effects::Work;
 use super::{Body, Core, Due, NONE};
-use crate::distribution::Distribution;
 use crate::draw;
 use crate::history::What;
 use crate::network::Transport;
@@ -118,10 +117,12 @@ impl Core {
 
     /// Puts a message on the wire: its kind, its digest, its size in bytes. Gives its slot.
     pub(crate) fn send(&mut self, from: NodeId, to: NodeId, label: u8, digest: u64, bytes: u32) -> u32 {
-        let slot = self.allocate();
-        let now = self.now;
+        let (slot, now) = (self.free, self.now);
+        let Some(body) = self.bodies.get_mut(slot as usize) else {
+            return self.send_in_new_slot(from, to, label, digest, bytes);
+        };
+        self.free = body.next;
         // What only a stream needs is set with care.
-        let body = &mut self.bodies[slot as usize];
         body.due = Due::Message;
         body.label = label;
         body.copy = 0;
@@ -133,49 +134,70 @@ impl Core {
         body.sent = now;
         body.digest = digest;
         body.cause = self.events;
-        let mut at = now;
-        if from != to {
+        let sender = &mut self.nodes[from.index()];
+        let Some(latency) = self.constant.filter(|_| self.plain && from != to && sender.sent_at != now)
+        else {
+            return self.depart(slot, from, to, bytes);
+        };
+        // The node's first message of this instant, and nothing to be drawn.
+        (sender.sent_at, sender.first_to) = (now, to.0);
+        self.ears[to.index()].heard_at = now;
+        body.at = now.saturating_add(latency);
+        self.queue.push_soon(body.at, slot);
+        slot
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn send_in_new_slot(&mut self, from: NodeId, to: NodeId, label: u8, digest: u64, bytes: u32) -> u32 {
+        self.free = self.add_slot();
+        self.bodies[self.free as usize].next = NONE;
+        self.send(from, to, label, digest, bytes)
+    }
+
+    /// The message in a slot leaves; gives the slot.
+    #[inline(never)]
+    fn depart(&mut self, slot: u32, from: NodeId, to: NodeId, bytes: u32) -> u32 {
+        let now = self.now;
+        let (count, latency) = if from == to {
+            if self.plain { (0, 0) } else { self.within(from, self.bodies[slot as usize].label) }
+        } else {
             let count = self.count_within_instant(from, to);
             let (f, t) = (from.index(), to.index());
+            let pair = draw::join(self.nodes[f].wire, self.ears[t].wire);
+            let word = draw::word(pair, now.wrapping_add(u64::from(count).rotate_left(48)));
             let profile = if self.network.by_zone.is_empty() && self.network.by_link.is_empty() {
                 &self.network.profiles[0]
             } else {
                 self.network.profile(from.0, to.0, self.meta[f].zone, self.meta[t].zone)
             };
-            let latency = match profile.latency {
-                Distribution::Constant(latency) if self.plain => latency,
-                _ => {
-                    let pair = draw::join(self.nodes[f].wire, self.ears[t].wire);
-                    let word = draw::word(pair, now.wrapping_add(u64::from(count).rotate_left(48)));
-                    if !self.plain {
-                        let latency = profile.takes(label, word);
-                        self.bodies[slot as usize].count = count;
-                        self.send_with_care(slot, bytes, word, latency);
-                        return slot;
-                    }
-                    profile.latency.sample(word)
-                }
-            };
-            self.bodies[slot as usize].count = count;
-            at = now.saturating_add(latency);
-        } else if !self.plain {
-            at = now.saturating_add(self.within(slot, from, label));
-        }
-        self.schedule(slot, at);
+            if !self.plain {
+                let body = &mut self.bodies[slot as usize];
+                body.count = count;
+                let latency = profile.takes(body.label, word);
+                self.send_with_care(slot, bytes, word, latency);
+                return slot;
+            }
+            (count, profile.latency.sample(word))
+        };
+        let at = now.saturating_add(latency);
+        let body = &mut self.bodies[slot as usize];
+        (body.count, body.at) = (count, at);
+        self.queue.push_soon(at, slot);
         slot
     }
 
-    /// How long a message from a node to itself takes (ns): no time, unless its kind has a latency of its own.
-    fn within(&mut self, slot: u32, node: NodeId, label: u8) -> Nanos {
+    /// A message from a node to itself: its count within the instant, and how long it takes (ns). That is no time, unless its kind
+    /// has a latency of its own.
+    fn within(&mut self, node: NodeId, label: u8) -> (u32, Nanos) {
         if self.network.profiles[0].own.iter().all(|own| own.kind != label) {
-            return 0;
+            return (0, 0);
         }
         let count = self.count_within_instant(node, node);
-        self.bodies[slot as usize].count = count;
         let wire = self.nodes[node.index()].wire;
         let word =
             draw::word(draw::join(wire, wire), self.now.wrapping_add(u64::from(count).rotate_left(48)));
-        self.network.profiles[0].takes(label, word)
+        (count, self.network.profiles[0].takes(label, word))
     }
 
     /// The message in this slot, if it is under way, belongs to a connection that its sender closes after this span.
@@ -249,8 +271,8 @@ impl Core {
             body.aux = 0;
             stream.sent += 1;
             stream.last_at = stream.last_at.max(at);
-            let at = stream.last_at;
-            self.schedule(slot, at);
+            body.at = stream.last_at;
+            self.queue.push_soon(body.at, slot);
             return;
         }
         if cut || (c.loss > 0.0 && draw::chance(draw::word(word, 1), c.loss)) {
@@ -287,21 +309,18 @@ impl Core {
         self.tell(NodeId(body.peer), What::Lost(NodeId(body.node), body.label));
     }
 
+    /// Whether nothing can be in the way of a message that is due.
+    #[inline(always)]
+    pub(super) fn is_in_order(&self, slot: u32) -> bool {
+        let body = &self.bodies[slot as usize];
+        let state = &self.nodes[body.node as usize];
+        !body.stream && self.effects.is_empty() && state.up && !state.paused()
+    }
+
     /// Whether a message that is due may be handed over now. Otherwise it was dealt with: lost, refused, or
     /// scheduled anew.
     #[inline]
-    pub(crate) fn admit(&mut self, slot: u32) -> bool {
-        let body = &self.bodies[slot as usize];
-        let state = &self.nodes[body.node as usize];
-        if !body.stream && self.effects.is_empty() && state.up && !state.paused() {
-            return true;
-        }
-        let body = self.bodies[slot as usize];
-        self.admit_with_care(slot, &body)
-    }
-
-    #[inline(never)]
-    fn admit_with_care(&mut self, slot: u32, body: &Body) -> bool {
+    pub(super) fn admit(&mut self, slot: u32, body: &Body) -> bool {
         let (from, to) = (NodeId(body.peer), NodeId(body.node));
         let key = (body.peer, body.node);
         let cut = self.is_cut(from, to);

@@ -21,7 +21,8 @@ impl Core {
         body.cause = self.events;
         body.aux = demand;
         if free {
-            self.start_work(slot);
+            self.nodes[at].busy += 1;
+            self.start_work(slot, NodeId(at as u32));
         } else {
             self.queue_work(slot, NodeId(at as u32));
         }
@@ -29,21 +30,22 @@ impl Core {
     }
 
     /// A worker is done with a message; it begins with the next one that waits.
-    pub(crate) fn end_work(&mut self, node: NodeId) {
-        self.nodes[node.index()].busy -= 1;
-        if let Some(next) = self.next_work(node) {
-            self.start_work(next);
+    #[inline(always)]
+    pub(super) fn end_work(&mut self, node: NodeId) {
+        match self.next_work(node) {
+            Some(next) => self.start_work(next, node),
+            None => self.nodes[node.index()].busy -= 1,
         }
     }
 
-    fn start_work(&mut self, slot: u32) {
+    /// A worker that is counted as busy begins with a message.
+    #[inline(always)]
+    fn start_work(&mut self, slot: u32, node: NodeId) {
+        let life = self.nodes[node.index()].life;
+        let at = self.now.saturating_add(self.slowed(node, self.bodies[slot as usize].aux));
         let body = &mut self.bodies[slot as usize];
-        let (node, demand) = (NodeId(body.node), body.aux);
-        let state = &mut self.nodes[node.index()];
-        state.busy += 1;
-        body.life = state.life;
-        let at = self.now.saturating_add(self.slowed(node, demand));
-        self.schedule(slot, at);
+        (body.life, body.at) = (life, at);
+        self.queue.push(at, slot);
     }
 
     /// How long work takes that begins now and has a processor of its own.
@@ -58,8 +60,10 @@ impl Core {
     }
 
     /// Work that waits at a node's processor: the next one's handle.
+    #[inline(always)]
     pub(crate) fn next_work(&mut self, node: NodeId) -> Option<u32> {
-        if self.nodes[node.index()].queued == 0 {
+        let state = &mut self.nodes[node.index()];
+        if state.queued == 0 {
             return None;
         }
         let gear = &mut self.gear[node.index()];
@@ -71,7 +75,7 @@ impl Core {
         if gear.queue_head == NONE {
             gear.queue_tail = NONE;
         }
-        self.nodes[node.index()].queued -= 1;
+        state.queued -= 1;
         Some(slot)
     }
 

@@ -57,7 +57,7 @@ impl Ring {
     }
 
     /// Adds a key; false where it is out of reach, or its pile too high.
-    #[inline]
+    #[inline(always)]
     pub(super) fn add(&mut self, key: u128) -> bool {
         if time_of(key).wrapping_sub(self.now) >= self.reach {
             return false;
@@ -103,7 +103,7 @@ impl Ring {
     }
 
     /// Takes the first key out; there must be one.
-    #[inline]
+    #[inline(always)]
     pub(super) fn take(&mut self) -> u128 {
         let key = self.first;
         self.now = time_of(key);
