@@ -21,7 +21,7 @@ const [claims, ...files] = process.argv.slice(2);
 /** Whether no other lane has this file. @param {string} file */
 function claim(file) {
   try {
-    writeFileSync(join(claims, file), '', { flag: 'wx' });
+    writeFileSync(join(claims, `${file}.taken`), '', { flag: 'wx' });
     return true;
   } catch (error) {
     if (/** @type {NodeJS.ErrnoException} */ (error).code === 'EEXIST') return false;
