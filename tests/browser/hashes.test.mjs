@@ -1,5 +1,5 @@
 // One scenario, one hash: native code and the JavaScript API in Chromium agree on every scenario of the gallery, the page and
-// the command line on one of each pattern. Where two differ, the first differing event is named.
+// the command line on five of them. Where two differ, the first differing event is named.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

@@ -38,7 +38,7 @@ pub struct Record {
     pub node: u32,
     /// The other node (sender of a message), or `u32::MAX`.
     pub peer: u32,
-    /// The low half of its cause's number; 0 for none.
+    /// The low half of its cause's number; 0 for none. A run ends long before that number has 32 bits.
     cause: u32,
     /// What.
     pub kind: Kind,

@@ -244,8 +244,8 @@ const WHOLE: &str = "whole";
 /// For cargo: all packages but this tool.
 const PRODUCT: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 
-/// The `netsplit` command as the whole check has it. The same packages are named as for its tests: cargo would otherwise
-/// choose other features of the libraries, and compile nearly everything once more.
+/// The `netsplit` command as the whole check has it. Compiler and packages are those of its tests: with others cargo
+/// would compile nearly everything once more.
 fn cli() -> Outcome<PathBuf> {
     run(lints::cargo().args(["build", "--quiet", "--profile", WHOLE, "--bin", "netsplit"]).args(PRODUCT))?;
     Ok(target_dir().join(WHOLE).join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)))

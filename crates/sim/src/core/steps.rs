@@ -1,4 +1,5 @@
-//! The core's part of the three events that nearly all are. Each has one caller, the cluster's loop, and is compiled into it.
+//! The core's part of the three most frequent events: a timer fires, a message arrives, a worker is done. Each has one caller,
+//! the cluster's loop, and is compiled into it.
 
 use super::Core;
 use crate::node::NodeId;
