@@ -17,11 +17,13 @@ impl Default for Digest {
 impl Digest {
     /// Empty.
     #[must_use]
+    #[inline]
     pub const fn new() -> Self {
         Self(0x9e37_79b9_7f4a_7c15)
     }
     /// Adds one word.
     #[must_use]
+    #[inline]
     pub const fn add(self, word: u64) -> Self {
         let x = (self.0 ^ word).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         Self(x ^ (x >> 29) ^ self.0.rotate_left(31))
@@ -34,6 +36,7 @@ impl Digest {
     }
     /// The digest.
     #[must_use]
+    #[inline]
     pub const fn end(self) -> u64 {
         draw::mix(self.0)
     }
@@ -51,18 +54,23 @@ impl Hasher for Feed {
             self.0 = self.0.add(u64::from_le_bytes(word));
         }
     }
+    #[inline]
     fn write_u8(&mut self, word: u8) {
         self.0 = self.0.add(u64::from(word));
     }
+    #[inline]
     fn write_u32(&mut self, word: u32) {
         self.0 = self.0.add(u64::from(word));
     }
+    #[inline]
     fn write_u64(&mut self, word: u64) {
         self.0 = self.0.add(word);
     }
+    #[inline]
     fn write_usize(&mut self, word: usize) {
         self.0 = self.0.add(word as u64);
     }
+    #[inline]
     fn write_isize(&mut self, word: isize) {
         self.0 = self.0.add(word as i64 as u64);
     }

@@ -1,8 +1,8 @@
 //! The event queue. Order is (time, class, sequence); the slot comes along. A binary heap has the 16-byte keys; where
 //! there are many, [`ring`] has those that are due soon, and the heap only the rest.
 //!
-//! After a pop the heap's root stays until the next push replaces it: most events schedule one successor, and one
-//! sift instead of two is what that costs. Among few events, one message is kept beside the heap and needs no sift at all.
+//! Among few events the heap's root stays after a pop until the next push replaces it: most events schedule one successor,
+//! and one sift instead of two is what that costs. One message is kept beside the heap and needs no sift at all.
 
 mod heap;
 mod ring;
@@ -19,6 +19,8 @@ pub const MAX_PENDING: usize = (1 << SLOT_BITS) - 1;
 const FEW: usize = 64;
 /// Stands for no key, and comes after all.
 const NOTHING: u128 = u128::MAX;
+/// The same, in a place that takes none.
+const CLOSED: u128 = NOTHING - 1;
 
 /// Order within an instant: faults and actions first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,15 +31,24 @@ pub enum Class {
     Event = 1,
 }
 
+/// Where the keys are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum State {
+    /// Few, in the heap.
+    Whole,
+    /// The same, but the heap's root has been popped.
+    Spent,
+    /// Many, in the ring and the heap.
+    Many,
+}
+
 /// The queue.
 #[derive(Clone, Debug)]
 pub struct Queue {
     heap: Heap,
-    root_is_spent: bool,
-    /// One key that is not in the heap, while there are few; [`NOTHING`] where there is none.
+    state: State,
+    /// One key that is not in the heap, or [`NOTHING`]; [`CLOSED`] among many.
     soon: u128,
-    /// The ring is in use.
-    many: bool,
     /// The low half of the last event's key, without its slot: class and sequence.
     last: u64,
     /// With more keys than this in the heap the ring is fitted to them.
@@ -52,9 +63,8 @@ impl Default for Queue {
         let (heap, ring) = (Heap::default(), Ring::default());
         Self {
             heap,
-            root_is_spent: false,
+            state: State::Whole,
             soon: NOTHING,
-            many: false,
             last: key_of(0, Class::Event, 0, 0) as u64,
             most: FEW,
             patience: 0,
@@ -71,6 +81,12 @@ const fn time_of(key: u128) -> Nanos {
 #[inline]
 const fn slot_of(key: u128) -> u32 {
     (key as u32) & ((1 << SLOT_BITS) - 1)
+}
+
+/// Whether it is [`NOTHING`]. The low half says so: no slot has all its bits set.
+#[inline]
+const fn is_nothing(key: u128) -> bool {
+    key as u64 == NOTHING as u64
 }
 
 #[inline]
@@ -91,10 +107,10 @@ impl Queue {
     #[inline(always)]
     pub fn push(&mut self, time: Nanos, slot: u32) {
         let key = self.next_key(time, slot);
-        if self.many {
-            self.push_to_ring(key);
+        if self.state == State::Spent {
+            self.replace_root(key);
         } else {
-            self.insert(key);
+            self.add(key);
         }
     }
 
@@ -103,23 +119,18 @@ impl Queue {
     #[inline(always)]
     pub fn push_soon(&mut self, time: Nanos, slot: u32) {
         let key = self.next_key(time, slot);
-        if self.many {
-            self.push_to_ring(key);
-        } else if self.soon == NOTHING {
+        if is_nothing(self.soon) {
             self.soon = key;
         } else {
-            self.insert_apart(key);
+            self.add(key);
         }
     }
 
     #[inline(never)]
-    fn insert_apart(&mut self, key: u128) {
-        self.insert(key);
-    }
-
-    #[inline(never)]
-    fn push_to_ring(&mut self, key: u128) {
-        if !self.ring.add(key) {
+    fn add(&mut self, key: u128) {
+        if self.state != State::Many {
+            self.insert(key);
+        } else if !self.ring.add(key) {
             self.insert(key);
             self.patience -= 1;
             if self.patience == 0 {
@@ -141,63 +152,64 @@ impl Queue {
         self.insert(key_of(time, Class::Schedule, place, slot));
     }
 
-    #[inline(always)]
-    fn insert(&mut self, key: u128) {
-        if self.root_is_spent {
-            self.root_is_spent = false;
-            self.heap.replace_top(key);
-        } else {
-            self.grow(key);
-        }
-    }
-
+    /// Puts a key into the heap.
     #[inline(never)]
-    fn grow(&mut self, key: u128) {
+    fn insert(&mut self, key: u128) {
+        if self.state == State::Spent {
+            return self.replace_root(key);
+        }
         self.heap.push(key);
         if self.heap.keys().len() > self.most {
             self.fit_ring();
         }
     }
 
+    #[inline(always)]
+    fn replace_root(&mut self, key: u128) {
+        self.state = State::Whole;
+        self.heap.replace_top(key);
+    }
+
     /// Fits the ring to what is pending now, and moves to it what is within its reach.
     #[cold]
     #[inline(never)]
     fn fit_ring(&mut self) {
-        self.settle();
-        self.empty_ring();
-        if self.soon != NOTHING {
-            self.heap.push(std::mem::replace(&mut self.soon, NOTHING));
-        }
+        self.gather();
         let count = self.heap.keys().len();
-        self.many = count > FEW;
-        (self.most, self.patience) = if self.many { (usize::MAX, 4 * count) } else { (FEW, 0) };
+        (self.most, self.patience) = (FEW, 0);
         let now = time_of(self.heap.top());
         let bits = |key: &u128| u64::BITS - (time_of(*key) - now).leading_zeros();
-        if self.many {
+        if count > FEW {
+            (self.state, self.soon, self.most, self.patience) = (State::Many, CLOSED, usize::MAX, 4 * count);
             let mean = self.heap.keys().iter().map(bits).sum::<u32>() / count as u32;
             self.ring.open(now, mean, count);
             self.heap.retain(|key| (key as u64) >> 63 != Class::Event as u64 || !self.ring.add(key));
         }
     }
 
-    fn empty_ring(&mut self) {
+    /// Moves all keys to the heap.
+    fn gather(&mut self) {
+        self.settle();
         while self.ring.first != NOTHING {
             self.heap.push(self.ring.take());
         }
+        if self.soon < CLOSED {
+            self.heap.push(self.soon);
+        }
+        (self.state, self.soon) = (State::Whole, NOTHING);
     }
 
     /// Does without the ring from now on: slots are no longer unique.
     #[cold]
     pub(crate) fn overflow(&mut self) {
-        self.settle();
-        self.empty_ring();
-        (self.many, self.most) = (false, usize::MAX);
+        self.gather();
+        self.most = usize::MAX;
     }
 
     #[inline]
     fn settle(&mut self) {
-        if self.root_is_spent {
-            self.root_is_spent = false;
+        if self.state == State::Spent {
+            self.state = State::Whole;
             self.heap.pop();
         }
     }
@@ -205,27 +217,42 @@ impl Queue {
     /// The next event's (time, slot) if it is due at or before `until`; it is taken off.
     #[inline]
     pub fn pop(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
-        self.settle();
-        match self.heap.keys().first() {
-            Some(&top) if top < self.soon && !(self.many && self.ring.first < top) => {
-                self.root_is_spent = time_of(top) <= until;
-                self.root_is_spent.then_some((time_of(top), slot_of(top)))
+        if self.state == State::Whole { self.pop_of_few(until) } else { self.pop_apart(until) }
+    }
+
+    #[inline(always)]
+    fn pop_of_few(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
+        let key = match self.heap.keys().first() {
+            Some(&top) if top < self.soon => {
+                if time_of(top) > until {
+                    return None;
+                }
+                self.state = State::Spent;
+                top
             }
-            _ if self.many => self.pop_from_ring(until),
-            _ if self.soon == NOTHING || time_of(self.soon) > until => None,
-            _ => {
-                let key = std::mem::replace(&mut self.soon, NOTHING);
-                Some((time_of(key), slot_of(key)))
-            }
-        }
+            _ if is_nothing(self.soon) || time_of(self.soon) > until => return None,
+            _ => std::mem::replace(&mut self.soon, NOTHING),
+        };
+        Some((time_of(key), slot_of(key)))
     }
 
     #[inline(never)]
-    fn pop_from_ring(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
-        if self.ring.first == NOTHING || time_of(self.ring.first) > until {
-            return None;
+    fn pop_apart(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
+        if self.state == State::Spent {
+            self.settle();
+            return self.pop_of_few(until);
         }
-        let key = self.ring.take();
+        let key = match self.heap.keys().first() {
+            Some(&top) if top < self.ring.first => {
+                if time_of(top) > until {
+                    return None;
+                }
+                self.heap.pop();
+                top
+            }
+            _ if is_nothing(self.ring.first) || time_of(self.ring.first) > until => return None,
+            _ => self.ring.take(),
+        };
         Some((time_of(key), slot_of(key)))
     }
 
@@ -234,7 +261,7 @@ impl Queue {
     pub fn next_time(&mut self) -> Option<Nanos> {
         self.settle();
         let key = self.heap.top().min(self.ring.first).min(self.soon);
-        (key != NOTHING).then(|| time_of(key))
+        (key < CLOSED).then(|| time_of(key))
     }
 
     /// About how many bytes a copy takes.
@@ -295,7 +322,7 @@ mod tests {
                 }
             }
             if step == 75_000 {
-                assert!(queue.many);
+                assert_eq!(queue.state, State::Many);
                 queue = queue.clone();
             }
         }

@@ -93,21 +93,24 @@ impl Ring {
 
     #[inline]
     pub(crate) fn push(&mut self, record: Record) {
-        if self.next >= self.records.len() {
-            self.make_room();
+        let next = self.next;
+        self.next = next + 1;
+        match self.records.get_mut(next) {
+            Some(place) => *place = record,
+            None => *self.make_room(next) = record,
         }
-        self.records[self.next] = record;
-        self.next += 1;
     }
 
+    /// The place of the record after so many: a new one, or that of the oldest.
     #[cold]
     #[inline(never)]
-    fn make_room(&mut self) {
-        if self.next < self.size {
-            self.records.resize((2 * self.next).max(64).min(self.size), Record::BLANK);
+    fn make_room(&mut self, held: usize) -> &mut Record {
+        if held < self.size {
+            self.records.resize((2 * held).max(64).min(self.size), Record::BLANK);
         } else {
-            (self.next, self.full) = (0, true);
+            (self.next, self.full) = (1, true);
         }
+        &mut self.records[self.next - 1]
     }
 
     /// Newer and older ones.

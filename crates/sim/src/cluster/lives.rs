@@ -86,6 +86,7 @@ impl World<'_> {
         }
         state.absent = false;
         state.up = true;
+        state.derive(&self.core.effects);
         state.silent = false;
         state.key = draw::join(state.wire, u64::from(state.life) + 1);
         state.born = self.core.gear[at].clock.local(self.core.now);
@@ -111,6 +112,7 @@ impl World<'_> {
         self.core.drop_shared(node);
         let state = &mut self.core.nodes[at];
         state.up = false;
+        state.derive(&self.core.effects);
         state.silent = silent;
         state.life += 1;
         // A node that schedules its own work reports both.

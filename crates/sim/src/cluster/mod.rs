@@ -132,6 +132,7 @@ impl<N: Node> Cluster<N> {
         let meta = &mut std::sync::Arc::make_mut(&mut self.core.meta)[node.index()];
         (meta.workers, meta.queue_limit) = (workers, queue_limit);
         self.core.nodes[node.index()].workers = workers;
+        self.core.gear[node.index()].queue_limit = queue_limit;
     }
 
     /// What a node's disk holds durably.
@@ -191,20 +192,18 @@ impl<N: Node> Cluster<N> {
 
     #[inline]
     fn arrive(&mut self, slot: u32, node: u32, from: NodeId) -> bool {
-        let before = self.core.events;
-        if !self.core.arrive(slot) {
-            return self.core.events != before;
+        if let ControlFlow::Break(happened) = self.core.arrive(slot) {
+            return happened;
         }
         let demand = match &self.nodes.payloads[slot as usize] {
             Payload::Message(message) => self.nodes.states[node as usize].demand(from, message),
             _ => 0,
         };
-        if demand > 0 && self.core.take_on(slot, demand) {
+        if demand > 0 && self.core.take_on(slot, NodeId(node), demand) {
             return true;
         }
-        let message = self.nodes.take_message(slot);
         self.core.release(slot);
-        if let Some(message) = message {
+        if let Some(message) = self.nodes.take_message(slot) {
             self.nodes.with(&mut self.core, node, |node, _, ctx| {
                 if demand == 0 { node.receive(from, message, ctx) } else { node.overflow(from, message, ctx) }
             });
@@ -223,30 +222,35 @@ impl<N: Node> Cluster<N> {
     }
 }
 
+/// Nothing more is due up to this instant: time goes on to it.
+#[inline(never)]
+fn rest(core: &mut Core, until: Nanos) -> Stop {
+    if until != Nanos::MAX {
+        core.now = core.now.max(until);
+    }
+    if core.queue.next_time().is_none() { Stop::Idle } else { Stop::Time }
+}
+
 impl<N: Node> Simulation for Cluster<N> {
     fn run(&mut self, until: Nanos, max_events: u64) -> Stop {
-        let mut left = max_events;
-        loop {
-            if left == 0 {
-                return Stop::Events;
-            }
-            let Some((time, slot)) = self.core.queue.pop(until) else {
-                if until != Nanos::MAX {
-                    self.core.now = self.core.now.max(until);
+        for _ in (0..max_events).rev() {
+            loop {
+                let Some((time, slot)) = self.core.queue.pop(until) else {
+                    return rest(&mut self.core, until);
+                };
+                self.core.now = time;
+                if self.dispatch(slot) {
+                    break;
                 }
-                return if self.core.queue.next_time().is_none() { Stop::Idle } else { Stop::Time };
-            };
-            self.core.now = time;
-            if self.dispatch(slot) {
-                left -= 1;
-                if self.core.events.is_multiple_of(CHECKPOINT) {
-                    self.nodes.hash_states(&mut self.core.hash);
-                    if self.core.overflowed {
-                        return Stop::Limit;
-                    }
+            }
+            if self.core.events.is_multiple_of(CHECKPOINT) {
+                self.nodes.hash_states(&mut self.core.hash);
+                if self.core.overflowed {
+                    return Stop::Limit;
                 }
             }
         }
+        Stop::Events
     }
 
     fn core(&self) -> &Core {

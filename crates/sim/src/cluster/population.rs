@@ -66,20 +66,21 @@ struct Outbox<'a, N: Node> {
     pending: &'a mut Vec<<N::Disk as Storage>::Write>,
 }
 
-impl<N: Node> Outbox<'_, N> {
+impl<M, T> Payload<M, T> {
     /// Where the payload of a slot goes. (Handed over as an argument, a payload would be copied through the stack.)
     #[inline]
-    fn place(&mut self, slot: u32) -> &mut Payload<N::Message, N::Timer> {
-        if slot as usize >= self.payloads.len() {
-            Self::make_room(self.payloads, slot);
+    fn place(payloads: &mut Vec<Self>, slot: u32) -> &mut Self {
+        if (slot as usize) < payloads.len() {
+            return &mut payloads[slot as usize];
         }
-        &mut self.payloads[slot as usize]
+        Self::make_room(payloads, slot)
     }
 
     #[cold]
     #[inline(never)]
-    fn make_room(payloads: &mut Vec<Payload<N::Message, N::Timer>>, slot: u32) {
+    fn make_room(payloads: &mut Vec<Self>, slot: u32) -> &mut Self {
         payloads.resize_with(slot as usize + 1, || Payload::None);
+        &mut payloads[slot as usize]
     }
 }
 
@@ -87,12 +88,12 @@ impl<N: Node> Sink<N::Message, N::Timer, <N::Disk as Storage>::Write> for Outbox
     #[inline]
     fn send(&mut self, core: &mut Core, from: NodeId, to: NodeId, message: N::Message) -> u32 {
         let slot = core.send(from, to, message.kind(), message.digest(), message.bytes());
-        *self.place(slot) = Payload::Message(message);
+        *Payload::place(self.payloads, slot) = Payload::Message(message);
         slot
     }
     #[inline]
     fn timer(&mut self, slot: u32, timer: N::Timer) {
-        *self.place(slot) = Payload::Timer(timer);
+        *Payload::place(self.payloads, slot) = Payload::Timer(timer);
     }
     fn write(&mut self, write: <N::Disk as Storage>::Write) {
         self.pending.push(write);
@@ -210,10 +211,7 @@ impl<N: Node> Population for Nodes<N> {
 
     fn copy_payload(&mut self, from: u32, to: u32) {
         let payload = self.payloads[from as usize].clone();
-        if to as usize >= self.payloads.len() {
-            self.payloads.resize_with(to as usize + 1, || Payload::None);
-        }
-        self.payloads[to as usize] = payload;
+        *Payload::place(&mut self.payloads, to) = payload;
     }
 
     fn drop_payload(&mut self, slot: u32) {

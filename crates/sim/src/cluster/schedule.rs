@@ -167,14 +167,13 @@ impl World<'_> {
                     _ => false,
                 }
             }
-            (_, Some(node)) if self.core.nodes.get(node.index()).is_some_and(|n| n.up && !n.paused()) => {
+            (_, Some(node)) if self.core.nodes.get(node.index()).is_some_and(|n| n.awake) => {
                 self.nodes.act(self.core, node.0, action)
             }
             (_, None) => {
                 let mut done = false;
                 for node in 0..self.core.nodes.len() as u32 {
-                    let state = &self.core.nodes[node as usize];
-                    if !done && state.up && !state.paused() {
+                    if !done && self.core.nodes[node as usize].awake {
                         done = self.nodes.act(self.core, node, action);
                     }
                 }

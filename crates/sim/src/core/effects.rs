@@ -156,11 +156,13 @@ impl Core {
             effects.push(self.on_links(fault, work));
         }
         self.plain = effects.is_empty() && self.network.is_plain();
+        self.constant = self.network.constant().filter(|_| self.plain);
         self.effects = effects;
         self.traffic = traffic;
         for at in 0..count {
             self.set_slow(at as u32, slow[at]);
             let (node, gear) = (&mut self.nodes[at], &mut self.gear[at]);
+            node.derive(&self.effects);
             node.full = full[at];
             gear.clock.offset = offset[at] + gear.clock.jumped;
             gear.clock.set_rate(self.now, (ppm[at] * 1000.0) as i64);

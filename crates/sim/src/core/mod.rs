@@ -93,6 +93,10 @@ pub struct NodeState {
     pub full: bool,
     /// Its clock shows the true time and its work is not slowed: nobody has to ask its [`Gear`].
     pub(crate) steady: bool,
+    /// Running, and not paused.
+    pub(crate) awake: bool,
+    /// Awake, and no fault is on any link.
+    pub(crate) open: bool,
     /// Lives begun before this one.
     pub life: u32,
     pub(crate) pauses: u16,
@@ -121,6 +125,12 @@ impl NodeState {
     pub fn paused(&self) -> bool {
         self.pauses > 0
     }
+
+    /// Derives what each event asks of it, after a life or a fault has begun or ended. `effects` are those on links.
+    pub(crate) fn derive(&mut self, effects: &[Effect]) {
+        self.awake = self.up && !self.paused();
+        self.open = self.awake && effects.is_empty();
+    }
 }
 
 /// What a message needs of its receiver when it is sent. It lies apart from the rest, so that the ears of thousands of nodes
@@ -129,7 +139,7 @@ impl NodeState {
 pub(crate) struct Ear {
     /// Draws for a link hang on those of both its ends.
     pub wire: u64,
-    /// When somebody last sent to it.
+    /// When it last came into a list of receivers ([`Gear::sent_to`]).
     pub heard_at: Nanos,
 }
 
@@ -140,6 +150,8 @@ pub(crate) struct Gear {
     pub disk: disk::Device,
     /// Work takes so many times as long.
     pub slow: f64,
+    /// As in [`NodeMeta`].
+    pub queue_limit: u32,
     pub queue_head: u32,
     pub queue_tail: u32,
     /// From the first work that shares cores on.
@@ -151,11 +163,12 @@ pub(crate) struct Gear {
 }
 
 impl Gear {
-    fn new() -> Self {
+    fn new(meta: &NodeMeta) -> Self {
         Self {
             clock: clock::Clock::default(),
             disk: disk::Device::default(),
             slow: 1.0,
+            queue_limit: meta.queue_limit,
             queue_head: NONE,
             queue_tail: NONE,
             sharing: None,
@@ -210,6 +223,7 @@ pub(crate) struct Body {
     pub epoch: u32,
     pub place: u32,
     pub sent: Nanos,
+    /// When a message or a sync is due; not kept for timers and workers.
     pub at: Nanos,
     pub digest: u64,
     pub cause: u64,
@@ -288,7 +302,7 @@ pub struct Core {
     pub(crate) effects: Vec<Effect>,
     /// All that any link does to messages now is to delay them.
     pub(crate) plain: bool,
-    /// The latency of all links (ns), where that is one constant.
+    /// The latency of all links (ns), while they are plain and that is one constant.
     constant: Option<Nanos>,
     /// By sender, then by receiver.
     pub(crate) streams: Vec<Map<u32, Stream>>,
@@ -319,6 +333,8 @@ impl Core {
                 stalled: false,
                 full: false,
                 steady: true,
+                awake: false,
+                open: false,
                 crashes: 0,
                 pauses: 0,
                 workers: meta.workers,
@@ -333,7 +349,7 @@ impl Core {
             now: 0,
             events: 0,
             streams: vec![Map::new(); nodes.len()],
-            gear: vec![Gear::new(); nodes.len()],
+            gear: meta.iter().map(Gear::new).collect(),
             nodes,
             ears,
             meta: Arc::new(meta),
@@ -353,7 +369,7 @@ impl Core {
             copies: Vec::new(),
             effects: Vec::new(),
             plain: network.is_plain(),
-            constant: network.constant(),
+            constant: network.constant().filter(|_| network.is_plain()),
             network: Arc::new(network),
             thin: Map::new(),
             overflowed: false,
@@ -366,7 +382,7 @@ impl Core {
     pub(crate) fn alive(&mut self, slot: u32) -> bool {
         let body = &self.bodies[slot as usize];
         let state = &self.nodes[body.node as usize];
-        if body.life == state.life && state.up && !state.paused() {
+        if body.life == state.life && state.awake {
             return true;
         }
         self.put_aside(slot);
@@ -484,6 +500,27 @@ impl Core {
 
     /// The timer itself goes under the same slot.
     pub(crate) fn set_timer(&mut self, node: NodeId, delay: Nanos) -> TimerId {
+        let (slot, state) = (self.free, &self.nodes[node.index()]);
+        let body = self.bodies.get_mut(slot as usize);
+        let Some(body) = body.filter(|_| state.steady) else { return self.set_timer_with_care(node, delay) };
+        self.free = body.next;
+        // All that the trace and the hash read of it.
+        body.due = Due::Timer;
+        body.label = 0;
+        body.node = node.0;
+        body.peer = NONE;
+        body.life = state.life;
+        body.sent = 0;
+        body.digest = 0;
+        body.cause = self.events;
+        let id = TimerId { slot, stamp: body.stamp };
+        self.queue.push(self.now.saturating_add(delay), slot);
+        id
+    }
+
+    /// The same in a new slot, or by a clock that may drift.
+    #[inline(never)]
+    fn set_timer_with_care(&mut self, node: NodeId, delay: Nanos) -> TimerId {
         let life = self.nodes[node.index()].life;
         let at = self.now.saturating_add(self.true_span(node, delay));
         let (slot, cause) = (self.allocate(), self.events);

@@ -1,6 +1,8 @@
 //! The core's part of the three most frequent events: a timer fires, a message arrives, a worker is done. Each has one caller,
 //! the cluster's loop, and is compiled into it.
 
+use std::ops::ControlFlow;
+
 use super::Core;
 use crate::node::NodeId;
 use crate::trace::{Kind, Record};
@@ -16,24 +18,24 @@ impl Core {
         true
     }
 
-    /// A message arrives; its slot is still taken. False where it is lost, or has to wait.
+    /// A message is due. Breaks where it is lost or has to wait, with whether that was an event of the run.
     #[inline(always)]
-    pub(crate) fn arrive(&mut self, slot: u32) -> bool {
+    pub(crate) fn arrive(&mut self, slot: u32) -> ControlFlow<bool> {
         if !self.is_in_order(slot) {
             return self.arrive_with_care(slot);
         }
         self.record_slot(Kind::Arrive, slot);
-        true
+        ControlFlow::Continue(())
     }
 
     #[inline(never)]
-    fn arrive_with_care(&mut self, slot: u32) -> bool {
-        let body = self.bodies[slot as usize];
+    fn arrive_with_care(&mut self, slot: u32) -> ControlFlow<bool> {
+        let (body, before) = (self.bodies[slot as usize], self.events);
         if !self.admit(slot, &body) {
-            return false;
+            return ControlFlow::Break(self.events != before);
         }
         self.record_slot(Kind::Arrive, slot);
-        true
+        ControlFlow::Continue(())
     }
 
     /// A worker of this node is done with a message; its slot is free then. False where that does not happen now.

@@ -92,30 +92,32 @@ impl Core {
     #[inline]
     fn count_within_instant(&mut self, from: NodeId, to: NodeId) -> u32 {
         let now = self.now;
-        let heard = std::mem::replace(&mut self.ears[to.index()].heard_at, now);
         let sender = &mut self.nodes[from.index()];
         if sender.sent_at != now {
             sender.sent_at = now;
             sender.first_to = to.0;
             return 0;
         }
-        self.count_again(from, to, heard == now)
+        self.count_again(from, to)
     }
 
     #[inline(never)]
-    fn count_again(&mut self, from: NodeId, to: NodeId, heard: bool) -> u32 {
+    fn count_again(&mut self, from: NodeId, to: NodeId) -> u32 {
         let sent_to = &mut self.gear[from.index()].sent_to;
         let first = std::mem::replace(&mut self.nodes[from.index()].first_to, NONE);
         if first != NONE {
             sent_to.clear();
             sent_to.push(first);
+            self.ears[first as usize].heard_at = self.now;
         }
+        let heard = std::mem::replace(&mut self.ears[to.index()].heard_at, self.now) == self.now;
         let count = if heard { sent_to.iter().filter(|n| **n == to.0).count() as u32 } else { 0 };
         sent_to.push(to.0);
         count
     }
 
     /// Puts a message on the wire: its kind, its digest, its size in bytes. Gives its slot.
+    #[inline]
     pub(crate) fn send(&mut self, from: NodeId, to: NodeId, label: u8, digest: u64, bytes: u32) -> u32 {
         let (slot, now) = (self.free, self.now);
         let Some(body) = self.bodies.get_mut(slot as usize) else {
@@ -135,13 +137,11 @@ impl Core {
         body.digest = digest;
         body.cause = self.events;
         let sender = &mut self.nodes[from.index()];
-        let Some(latency) = self.constant.filter(|_| self.plain && from != to && sender.sent_at != now)
-        else {
+        let Some(latency) = self.constant.filter(|_| from != to && sender.sent_at != now) else {
             return self.depart(slot, from, to, bytes);
         };
         // The node's first message of this instant, and nothing to be drawn.
         (sender.sent_at, sender.first_to) = (now, to.0);
-        self.ears[to.index()].heard_at = now;
         body.at = now.saturating_add(latency);
         self.queue.push_soon(body.at, slot);
         slot
@@ -313,8 +313,7 @@ impl Core {
     #[inline(always)]
     pub(super) fn is_in_order(&self, slot: u32) -> bool {
         let body = &self.bodies[slot as usize];
-        let state = &self.nodes[body.node as usize];
-        !body.stream && self.effects.is_empty() && state.up && !state.paused()
+        self.nodes[body.node as usize].open && !body.stream
     }
 
     /// Whether a message that is due may be handed over now. Otherwise it was dealt with: lost, refused, or

@@ -1,30 +1,30 @@
 //! Nodes' workers, and the messages that wait for them.
 
-use super::{Core, Due, NONE};
+use super::{Body, Core, Due, Gear, NONE, NodeState};
 use crate::node::NodeId;
 use crate::time::{Nanos, nanos_from_f64};
 
 impl Core {
     /// A message that costs work has arrived: a worker begins with it, or it waits. False where the queue is full.
-    pub(crate) fn take_on(&mut self, slot: u32, demand: Nanos) -> bool {
-        let body = &mut self.bodies[slot as usize];
-        let at = body.node as usize;
-        let state = &self.nodes[at];
+    #[inline]
+    pub(crate) fn take_on(&mut self, slot: u32, node: NodeId, demand: Nanos) -> bool {
+        let (state, gear) = (&mut self.nodes[node.index()], &mut self.gear[node.index()]);
         let free = state.workers == 0 || state.busy < state.workers;
-        if !free {
-            let limit = self.meta[at].queue_limit;
-            if limit > 0 && state.queued >= limit {
-                return false;
-            }
+        if !free && gear.queue_limit > 0 && state.queued >= gear.queue_limit {
+            return false;
         }
-        body.due = Due::Served;
-        body.cause = self.events;
-        body.aux = demand;
+        let body = &mut self.bodies[slot as usize];
+        (body.due, body.cause, body.aux) = (Due::Served, self.events, demand);
         if free {
-            self.nodes[at].busy += 1;
-            self.start_work(slot, NodeId(at as u32));
-        } else {
-            self.queue_work(slot, NodeId(at as u32));
+            state.busy += 1;
+            self.queue.push(begin(body, state, gear, self.now), slot);
+            return true;
+        }
+        state.queued += 1;
+        body.next = NONE;
+        match self.bodies.get_mut(std::mem::replace(&mut gear.queue_tail, slot) as usize) {
+            Some(last) => last.next = slot,
+            None => gear.queue_head = slot,
         }
         true
     }
@@ -32,63 +32,48 @@ impl Core {
     /// A worker is done with a message; it begins with the next one that waits.
     #[inline(always)]
     pub(super) fn end_work(&mut self, node: NodeId) {
-        match self.next_work(node) {
-            Some(next) => self.start_work(next, node),
-            None => self.nodes[node.index()].busy -= 1,
+        let (state, gear) = (&mut self.nodes[node.index()], &mut self.gear[node.index()]);
+        match next(&mut self.bodies, state, gear) {
+            Some((slot, body)) => self.queue.push(begin(body, state, gear, self.now), slot),
+            None => state.busy -= 1,
         }
-    }
-
-    /// A worker that is counted as busy begins with a message.
-    #[inline(always)]
-    fn start_work(&mut self, slot: u32, node: NodeId) {
-        let life = self.nodes[node.index()].life;
-        let at = self.now.saturating_add(self.slowed(node, self.bodies[slot as usize].aux));
-        let body = &mut self.bodies[slot as usize];
-        (body.life, body.at) = (life, at);
-        self.queue.push(at, slot);
     }
 
     /// How long work takes that begins now and has a processor of its own.
     #[inline]
     pub(crate) fn slowed(&self, node: NodeId, demand: Nanos) -> Nanos {
-        // Where nothing slows it, whole nanoseconds stay whole.
-        if self.nodes[node.index()].steady {
-            return demand;
-        }
-        let gear = &self.gear[node.index()];
-        if gear.is_slowed() { nanos_from_f64(demand as f64 * gear.slow) } else { demand }
+        slowed(&self.nodes[node.index()], &self.gear[node.index()], demand)
     }
 
-    /// Work that waits at a node's processor: the next one's handle.
-    #[inline(always)]
+    /// Takes the next work that waits at a node's processor; gives its slot.
     pub(crate) fn next_work(&mut self, node: NodeId) -> Option<u32> {
-        let state = &mut self.nodes[node.index()];
-        if state.queued == 0 {
-            return None;
-        }
-        let gear = &mut self.gear[node.index()];
-        let slot = gear.queue_head;
-        if slot == NONE {
-            return None;
-        }
-        gear.queue_head = self.bodies[slot as usize].next;
-        if gear.queue_head == NONE {
-            gear.queue_tail = NONE;
-        }
-        state.queued -= 1;
-        Some(slot)
+        next(&mut self.bodies, &mut self.nodes[node.index()], &mut self.gear[node.index()])
+            .map(|(slot, _)| slot)
     }
+}
 
-    /// Adds work to a node's queue.
-    fn queue_work(&mut self, slot: u32, node: NodeId) {
-        self.bodies[slot as usize].next = NONE;
-        self.nodes[node.index()].queued += 1;
-        let gear = &mut self.gear[node.index()];
-        let tail = std::mem::replace(&mut gear.queue_tail, slot);
-        if tail == NONE {
-            gear.queue_head = slot;
-        } else {
-            self.bodies[tail as usize].next = slot;
-        }
+/// A worker begins with a message; gives the instant at which it is done.
+#[inline(always)]
+fn begin(body: &mut Body, state: &NodeState, gear: &Gear, now: Nanos) -> Nanos {
+    body.life = state.life;
+    now.saturating_add(slowed(state, gear, body.aux))
+}
+
+#[inline(always)]
+fn slowed(state: &NodeState, gear: &Gear, demand: Nanos) -> Nanos {
+    // Where nothing slows it, whole nanoseconds stay whole.
+    if state.steady || !gear.is_slowed() { demand } else { nanos_from_f64(demand as f64 * gear.slow) }
+}
+
+/// Takes the first message out of a node's queue: its slot and its body.
+#[inline(always)]
+fn next<'a>(bodies: &'a mut [Body], state: &mut NodeState, gear: &mut Gear) -> Option<(u32, &'a mut Body)> {
+    let slot = gear.queue_head;
+    let body = bodies.get_mut(slot as usize).filter(|_| state.queued > 0)?;
+    gear.queue_head = body.next;
+    if body.next == NONE {
+        gear.queue_tail = NONE;
     }
+    state.queued -= 1;
+    Some((slot, body))
 }

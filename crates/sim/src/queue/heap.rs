@@ -39,7 +39,16 @@ impl Heap {
 
     /// Puts a key in the place of the least one; there must be one.
     #[inline]
-    pub(super) fn replace_top(&mut self, mut key: u128) {
+    pub(super) fn replace_top(&mut self, key: u128) {
+        match &mut self.0[..] {
+            [top, only] => (*top, *only) = ordered(key, *only),
+            [top] => *top = key,
+            _ => self.sink(key),
+        }
+    }
+
+    #[inline(never)]
+    fn sink(&mut self, mut key: u128) {
         let keys = &mut self.0[..];
         let mut at = 0;
         // Down to the bottom: once the key has its place, each child is put back where it was.
