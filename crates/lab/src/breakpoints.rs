@@ -148,11 +148,12 @@ fn fact(x: &Experiment, node: u32, label: &str) -> Option<String> {
     if label == "state" && !state.up {
         return Some("crashed".to_owned());
     }
-    let view = x.world.observe(NodeId(node), Detail::Full);
+    // It is asked after each of the node's events.
+    let view = |detail| x.world.observe(NodeId(node), detail);
     match label {
-        "state" => Some(text::in_english(view.role)),
-        "caption" => Some(text::label(&view.caption)),
-        _ => view.items.into_iter().find_map(|item| match item {
+        "state" => Some(text::in_english(view(Detail::Dot).role)),
+        "caption" => Some(text::label(&view(Detail::Full).caption)),
+        _ => view(Detail::Full).items.into_iter().find_map(|item| match item {
             Item::Fact(known, value) if text::in_english(known) == label => Some(value),
             _ => None,
         }),

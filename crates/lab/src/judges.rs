@@ -114,27 +114,35 @@ const STRONGER: [(&str, &[&str]); 7] = [
 /// All rows, as of the cursor; each judge may take so many steps, and says "undecided" where they do not do.
 #[must_use]
 pub fn rows(x: &Experiment, steps: u64) -> Vec<Row> {
-    some(x, steps, false)
+    some(x, steps, false, None)
 }
 
 /// The rows about what the algorithm itself says something about, and the invariants that broke.
 #[must_use]
 pub fn declared(x: &Experiment, steps: u64) -> Vec<Row> {
-    some(x, steps, true)
+    some(x, steps, true, None)
+}
+
+/// One of [`rows`], by the id of its model, promise or invariant; nobody else judges.
+#[must_use]
+pub fn row(x: &Experiment, id: &str, steps: u64) -> Option<Row> {
+    some(x, steps, false, Some(id)).into_iter().find(|row| row.id == id)
 }
 
 /// What became of one of the algorithm's promises; nothing while there is nothing to judge.
 pub(crate) fn grade(x: &Experiment, promise: &str, steps: u64) -> Option<Grade> {
-    declared(x, steps).into_iter().find(|row| row.id == promise).map(|row| row.grade)
+    some(x, steps, true, Some(promise)).into_iter().find(|row| row.id == promise).map(|row| row.grade)
 }
 
-fn some(x: &Experiment, steps: u64, only_declared: bool) -> Vec<Row> {
+/// With `only`, models and promises that have no part in that row are not judged.
+fn some(x: &Experiment, steps: u64, only_declared: bool, only: Option<&str>) -> Vec<Row> {
+    let wanted = |id: &str| only.is_none_or(|only| only == id);
     let promises = (x.algorithm.promises)(&x.settings);
     let mut rows: Vec<Row> = Vec::new();
     let models = models::Models::of(x);
     for model in models::ALL {
         let declared = promises.iter().find(|promise| promise.id == model);
-        if only_declared && declared.is_none() {
+        if !wanted(model) || only_declared && declared.is_none() {
             continue;
         }
         let Some(found) = together(models.judge(model, steps), objects(x, model, steps)) else { continue };
@@ -144,7 +152,8 @@ fn some(x: &Experiment, steps: u64, only_declared: bool) -> Vec<Row> {
         rows.push(graded(x, model, aspect, by.or(declared), found));
     }
     for promise in &promises {
-        if !rows.iter().any(|row| row.id == promise.id) {
+        let with_weaker = !only_declared && promise.id == Object::LISTS.promise;
+        if (wanted(promise.id) || with_weaker) && !rows.iter().any(|row| row.id == promise.id) {
             let said = match promise.aspect {
                 Aspect::Liveness => liveness::answered(x, promise.assuming).map(|found| {
                     let excused = found.excused || verdict::slow(x, promise);
@@ -159,7 +168,7 @@ fn some(x: &Experiment, steps: u64, only_declared: bool) -> Vec<Row> {
             };
             let found = said.unwrap_or_else(unknown);
             rows.push(graded(x, promise.id, promise.aspect, Some(promise), found));
-            if !only_declared && promise.id == Object::LISTS.promise {
+            if with_weaker {
                 rows.extend(weaker(x, promise));
             }
         }

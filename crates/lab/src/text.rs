@@ -114,23 +114,29 @@ pub fn in_english(id: &str) -> String {
 }
 
 /// What nodes show of themselves: each name in English, and in another language that is spoken.
-fn names() -> impl Iterator<Item = (&'static str, String)> {
-    words::parts().0.lines().filter_map(|line| {
+fn names() -> &'static [(&'static str, String)] {
+    static NAMES: OnceLock<Vec<(&str, String)>> = OnceLock::new();
+    let name = |line: &'static str| {
         let (id, english) = line.split_once('\0')?;
         Some((english, known(id.strip_suffix(".en")?)?))
-    })
+    };
+    // Nothing is kept of words that have not come yet.
+    if words::all().is_empty() {
+        return &[];
+    }
+    NAMES.get_or_init(|| words::parts().0.lines().filter_map(name).collect())
 }
 
 /// What the page calls something that a document names in English ("Leader").
 #[must_use]
 pub fn from_english(named: &str) -> String {
-    names().find(|(english, _)| *english == named).map_or_else(|| named.to_owned(), |(_, own)| own)
+    names().iter().find(|(english, _)| *english == named).map_or(named, |(_, own)| own).to_owned()
 }
 
 /// What documents call something that the page names in its own language.
 #[must_use]
 pub fn to_english(named: &str) -> String {
-    names().find(|(_, own)| own == named).map_or(named, |(english, _)| english).to_owned()
+    names().iter().find(|(_, own)| own == named).map_or(named, |(english, _)| english).to_owned()
 }
 
 /// What is wrong with a document, or with what was asked of a run.

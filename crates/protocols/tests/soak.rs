@@ -28,6 +28,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::{Observation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::Detail;
 use netsplit_sim::{NodeId, draw};
 
 /// Chaos reigns until here; every fault it makes ends …
@@ -135,6 +136,13 @@ fn one(algorithm: &Algorithm, seed: u64) -> Result<Ledger, String> {
     let mut ledger = Ledger::default();
     let mut seen = Vec::new();
     sim.run(STORM / 2 + draw::word(draw::mix(seed), 9) % SECOND, u64::MAX);
+    // A breakpoint on a node's state looks at no more than its dot.
+    for node in (0..sim.core().nodes.len() as u32).map(NodeId) {
+        let roles = [Detail::Dot, Detail::Full].map(|detail| sim.observe(node, detail).role);
+        if roles[0] != roles[1] {
+            return Err(format!("node {} has the roles {roles:?}, by how closely one looks", node.0));
+        }
+    }
     let mut copy = sim.fork();
     sim.run(END, u64::MAX);
     copy.run(END, u64::MAX);

@@ -122,10 +122,8 @@ fn no_write_is_said_to_be_gone_that_is_there_in_the_end() {
         let mut x = Experiment::open(&scenario).expect("valid");
         x.keep_no_copies();
         x.seek(x.duration());
-        let rows = x.judged(netsplit_lab::judges::BUDGET);
-        let Some(row) = rows.iter().find(|row| row.id == "durable" && row.grade != Grade::Undecided) else {
-            continue;
-        };
+        let row = netsplit_lab::judges::row(&x, "durable", netsplit_lab::judges::BUDGET);
+        let Some(row) = row.filter(|row| row.grade != Grade::Undecided) else { continue };
         let told: usize = lost(&x).iter().map(|gone| count(&gone.sentence)).sum();
         // With a mistake on purpose, what was lost may come back for a while.
         let mistake = entry.id.starts_with("broken-") && row.number > 0;
