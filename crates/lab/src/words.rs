@@ -3,10 +3,9 @@
 
 use std::sync::OnceLock;
 
-#[cfg(feature = "gallery")]
-const EMBEDDED: &str = include_str!(concat!(env!("OUT_DIR"), "/words.txt"));
-#[cfg(not(feature = "gallery"))]
-const EMBEDDED: &str = "";
+/// The English words, for [`fill`]. Without the feature `gallery` they are part of a program only if it names them.
+pub const ENGLISH: &str = include_str!(concat!(env!("OUT_DIR"), "/words.txt"));
+const EMBEDDED: &str = if cfg!(feature = "gallery") { ENGLISH } else { "" };
 
 /// The words that were handed in, and their [`parts`].
 static FILLED: OnceLock<(&str, (&str, &str))> = OnceLock::new();

@@ -7,7 +7,7 @@
 )]
 
 use netsplit_lab::scenario::{self, Action, Decoded, Fault, Problems, Scenario};
-use netsplit_lab::{Experiment, causes, changes, declared, export, gallery, spacetime};
+use netsplit_lab::{Experiment, causes, changes, declared, export, gallery, spacetime, words};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
@@ -61,6 +61,11 @@ mod types {
 }
 
 use types::*;
+
+#[wasm_bindgen(start, private)]
+fn start() {
+    words::fill(words::ENGLISH);
+}
 
 fn out<T: JsCast>(value: &impl Serialize) -> Result<T, JsError> {
     let value = value.serialize(&Serializer::json_compatible())?;

@@ -153,9 +153,9 @@ fn compile(build: Build, package: &str) -> Outcome {
     }
     cargo.env(RUSTFLAGS, flags);
     cargo.args(["build", "--target", "wasm32-unknown-unknown", "--profile", build.profile()]);
-    if package == NAME {
-        cargo.args(["-p", package]);
-    } else {
+    cargo.args(["-p", NAME]);
+    if package != NAME {
+        // Beside the page, its libraries have the page's features and are not compiled anew.
         cargo.args(["-p", package, "--lib"]);
     }
     run(&mut cargo)
@@ -215,6 +215,8 @@ fn bind(build: Build, package: &str, typescript: bool) -> Outcome<PathBuf> {
         let mut options = vec!["-O1", "--low-memory-unused"];
         // Functions of one type beside each other compress better (-0.6 %).
         options.push("--reorder-functions-by-name");
+        // A fifth of its time. The splitting validates the page, and the tests run the API.
+        options.push("--no-validation");
         options.push(if package == NAME { "-g" } else { "--strip-debug" });
         run(command("node").arg(tool).args(options).arg(&wasm).arg("-o").arg(&wasm))?;
         if package == NAME {
