@@ -8,13 +8,17 @@ use serde_json::Value;
 use crate::{Outcome, command, output};
 
 /// Clippy's compiler.
-const DRIVER: &str = "clippy-driver";
+pub const DRIVER: &str = "clippy-driver";
 
 /// A cargo that compiles the workspace's crates with Clippy, where that is installed. No lint stops it.
 pub fn cargo() -> Command {
     let mut cargo = crate::cargo();
     if output(command(DRIVER).arg("--version")).is_ok() {
-        cargo.env("RUSTC_WORKSPACE_WRAPPER", DRIVER).env("CLIPPY_ARGS", "--cap-lints=warn");
+        // The program of this tool's tests is no wrapper.
+        let tool = std::env::current_exe().ok().filter(|_| !cfg!(test));
+        cargo
+            .env("RUSTC_WORKSPACE_WRAPPER", tool.unwrap_or_else(|| DRIVER.into()))
+            .env("CLIPPY_ARGS", "--cap-lints=warn");
     }
     cargo
 }

@@ -9,12 +9,14 @@
 //! - [`cards`]: the small pictures of the gallery
 //! - [`preview`]: what chats and search engines show of a page
 //! - [`checks`]: `test`, and its table of times
+//! - [`lints`] and [`compiler`]: how the whole check compiles
 //! - [`browser`]: the tests in a real browser
 //! - [`size`]: what the WebAssembly weighs, and which algorithm weighs how much
 
 mod browser;
 mod cards;
 mod checks;
+mod compiler;
 mod html;
 mod languages;
 mod lints;
@@ -55,6 +57,9 @@ cargo xtask COMMAND
 
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
+    if compiler::is_called(&args) {
+        return compiler::run(&args);
+    }
     let outcome = match args.split_first() {
         Some((command, rest)) => dispatch(command, rest),
         None => Err(USAGE.into()),

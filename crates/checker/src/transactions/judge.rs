@@ -115,7 +115,6 @@ impl Versions<'_> {
             why(*from, to, *kind).map(|why| Link { from: *from, to, why })
         };
         let mut links: Vec<Link> = path.iter().zip(after).filter_map(link).collect();
-        debug_assert_eq!(links.len(), path.len(), "each edge has a reason");
         let begin = path[0].0;
         if end != begin {
             links.push(Link { from: end, to: begin, why: Why::RealTime });

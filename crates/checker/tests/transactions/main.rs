@@ -5,13 +5,24 @@ mod orders;
 mod theory;
 
 use drawn::{Draws, Op, Shape, draw, grow, show};
-use netsplit_checker::transactions::{Found, Keys, Kind, Level, Live, Object, Order, Outcome, Steps, judge};
+use netsplit_checker::transactions::{
+    Found, Keys, Kind, Level, Live, Object, Order, Outcome, Steps, Witness, judge,
+};
 
 const HISTORIES: u32 = 100_000;
 const STEPS: u64 = 1_000_000;
 
+/// What the checker finds. Each cycle that it shows must be whole, with a reason for every edge.
 fn judged(ops: &[Op], object: Object, keys: Keys) -> Found {
-    judge(grow(ops, object, &mut |_, _| {}).history(), keys, STEPS)
+    let found = judge(grow(ops, object, &mut |_, _| {}).history(), keys, STEPS);
+    for witness in found.anomalies.values().flat_map(|cases| &cases.witnesses) {
+        if let Witness::Cycle(links) = witness {
+            let mut pairs = links.iter().zip(links.iter().cycle().skip(1));
+            let whole = !links.is_empty() && pairs.all(|(link, next)| link.to == next.from);
+            assert!(whole, "{}\n{witness:#?}", show(ops));
+        }
+    }
+    found
 }
 
 /// Whether some order of all transactions explains everything, without further order, with that of each process, and with

@@ -121,7 +121,7 @@ impl Experiment {
         self.forget_the_future();
         self.scenario = changed;
         self.timeline = self.resolve();
-        debug_assert!(self.timeline[..self.pushed].iter().all(|item| item.at <= self.now()));
+        assert!(self.timeline[..self.pushed].iter().all(|item| item.at <= self.now()));
         Ok(())
     }
 

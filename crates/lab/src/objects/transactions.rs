@@ -255,7 +255,7 @@ impl Transactions {
 
 impl Kept for Transactions {
     fn begin(&mut self, history: &History, record: usize) {
-        debug_assert!(is_one(history.call(&history.records()[record])));
+        assert!(is_one(history.call(&history.records()[record])));
         self.told.take(history, record);
         self.records.push(record);
     }

@@ -1,5 +1,6 @@
 //! The crate's tests from outside, in one program: it is linked once, and tests of different files run side by side.
-//! Two stand apart: `languages.rs` changes the language of its whole process, and `cargo xtask soak` runs `mistakes.rs`.
+//! Three stand apart: `languages.rs` changes the language of its whole process, `memory.rs` its allocator, and
+//! `cargo xtask soak` runs `mistakes.rs`.
 
 mod branches;
 mod breaches;

@@ -4,7 +4,7 @@
 use netsplit_lab::compare::Pair;
 use netsplit_lab::metrics::Latency;
 use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
-use netsplit_lab::{Experiment, Report, declared, default_scenario, judges, link, report, sweep};
+use netsplit_lab::{Experiment, Report, declared, default_scenario, link, sweep};
 use serde_json::json;
 
 const SECOND: u64 = 1_000_000_000;
@@ -178,51 +178,4 @@ fn a_violation_in_the_warm_up_is_one() {
     scenario.workload.warm_up = Duration(scenario.duration.0 - 1);
     assert_eq!(verdicts(&scenario), before);
     assert!(before.iter().any(|verdict| verdict.number > 0));
-}
-
-/// The most bytes that were taken at once on the way to the end of a run.
-fn most_bytes(run: impl FnOnce()) -> u64 {
-    allocation_counter::measure(run).bytes_max
-}
-
-#[test]
-fn a_sweep_forgets_what_it_has_counted() {
-    let mut scenario = balanced("round_robin");
-    (scenario.duration, scenario.workload.rate) = (Duration::from_secs(100), 1000.0);
-    let bytes = most_bytes(|| drop(sweep::one(&scenario, 1)));
-    assert!(bytes < 4 << 20, "{bytes} bytes for 100,000 requests");
-}
-
-#[test]
-fn who_only_goes_forward_keeps_no_old_worlds() {
-    let mut scenario = default_scenario("leader_election", "raft");
-    scenario.duration = Duration::from_secs(100);
-    (scenario.workload.mode, scenario.workload.read_share) = (Mode::Open, 0.0);
-    let mut x = Experiment::open(&scenario).expect("valid");
-    x.keep_no_copies();
-    let bytes = most_bytes(|| x.seek(100 * SECOND));
-    assert!(bytes < 10 << 20, "{bytes} bytes for 10,000 replicated writes");
-    // Going back works all the same.
-    let report = x.report();
-    x.seek(3 * SECOND);
-    x.seek(100 * SECOND);
-    assert_eq!(x.report(), report);
-}
-
-#[test]
-fn a_long_run_is_judged_in_little_memory() {
-    let mut scenario = default_scenario("leader_election", "raft");
-    scenario.duration = Duration::from_secs(5);
-    (scenario.workload.mode, scenario.workload.read_share) = (Mode::Open, 0.0);
-    scenario.workload.rate = 2000.0;
-    let mut x = Experiment::open(&scenario).expect("valid");
-    x.keep_no_copies();
-    x.seek(5 * SECOND);
-    let mut verdicts = Vec::new();
-    let bytes = most_bytes(|| verdicts = report::verdicts(&x, judges::BUDGET));
-    println!("{bytes} bytes");
-    assert!(bytes < 10 << 20, "{bytes} bytes for 10,000 replicated writes");
-    // Whoever can be explained in real time can be explained without it.
-    let kept = |id: &str| verdicts.iter().any(|verdict| verdict.promise == id && verdict.verdict == "kept");
-    assert!(kept("linearizable") && kept("sequential") && kept("read_your_writes"));
 }
