@@ -22,7 +22,7 @@ use systems::{SYSTEMS, System};
 
 const USAGE: &str = "usage: netsplit-bench [--quick] [--only NAME]... [--json FILE]
 
-  --quick       short rounds: rougher numbers in a few seconds
+  --quick       few rounds: rougher numbers in a few seconds
   --only NAME   only rows whose name contains NAME
   --json FILE   write the numbers there as well
 ";
@@ -52,11 +52,12 @@ fn main() -> ExitCode {
 }
 
 fn options(mut args: impl Iterator<Item = String>) -> Result<Option<Options>, String> {
-    let mut options = Options { effort: Effort { rounds: 5, turn: 0.4 }, only: Vec::new(), json: None };
+    let mut options =
+        Options { effort: Effort { rounds: 101, turn: 0.02, runs: 5 }, only: Vec::new(), json: None };
     while let Some(arg) = args.next() {
         let mut value = || args.next().ok_or_else(|| format!("{arg} needs a value"));
         match arg.as_str() {
-            "--quick" => options.effort = Effort { rounds: 3, turn: 0.06 },
+            "--quick" => options.effort = Effort { rounds: 9, turn: 0.02, runs: 3 },
             "--only" => options.only.push(value()?),
             "--json" => options.json = Some(value()?),
             "--help" | "-h" => return Ok(None),
@@ -84,9 +85,8 @@ fn run(options: &Options) -> Result<(), String> {
     if !outcomes.is_empty() {
         report::print_outcomes(&outcomes);
     }
-    let rounds = options.effort.rounds;
     let systems: Vec<(&System, f64)> =
-        systems.into_iter().map(|system| (system, system.speed(rounds))).collect();
+        systems.into_iter().map(|system| (system, system.speed(options.effort.runs))).collect();
     report::print_systems(&systems);
     if let Some(path) = &options.json {
         let text = format!("{:#}\n", report::json(&scores, &outcomes, &systems));

@@ -39,22 +39,20 @@ impl Outcome {
 
 /// Every aim whose rows were measured.
 pub fn outcomes(scores: &[Score]) -> Vec<Outcome> {
-    let speed = |row: &str, workload: Workload| {
-        let score = scores.iter().find(|score| score.name == row)?;
-        score.speeds[workload as usize].as_ref().ok().copied()
-    };
+    let score = |row: &str| scores.iter().find(|score| score.name == row);
     let mut all = Vec::new();
     for aim in &AIMS {
         for workload in Workload::ALL {
             let Some(least) = aim.least[workload as usize] else { continue };
-            let Some(is) = speed(aim.row, workload) else { continue };
+            let Some(own) = score(aim.row) else { continue };
             let (what, is, unit) = match aim.than {
-                None => (aim.row.to_owned(), is, " M/s"),
+                None => (aim.row.to_owned(), own.speed(workload).ok(), " M/s"),
                 Some(other) => {
-                    let Some(base) = speed(other, workload) else { continue };
-                    (format!("{} / {other}", aim.row), is / base, "x")
+                    let is = score(other).and_then(|other| own.beside(other, workload));
+                    (format!("{} / {other}", aim.row), is, "x")
                 }
             };
+            let Some(is) = is else { continue };
             all.push(Outcome { what, workload, is, least, unit });
         }
     }
@@ -63,14 +61,14 @@ pub fn outcomes(scores: &[Score]) -> Vec<Outcome> {
 
 /// Prints the table.
 pub fn print_table(scores: &[Score]) {
-    println!("Millions of events per processor-second, best round\n");
+    println!("Millions of events per processor-second, median round\n");
     print!("{:18}", "");
     Workload::ALL.iter().for_each(|workload| print!("{:>14}", workload.title()));
     println!();
     for score in scores {
         print!("{:18}", score.name);
-        for speed in &score.speeds {
-            match speed {
+        for workload in Workload::ALL {
+            match score.speed(workload) {
                 Ok(speed) => print!("{speed:>14.2}"),
                 Err(_) => print!("{:>14}", "-"),
             }
@@ -78,7 +76,7 @@ pub fn print_table(scores: &[Score]) {
         println!();
     }
     for score in scores {
-        if let Some(reason) = score.speeds.iter().find_map(|speed| speed.as_ref().err()) {
+        if let Some(reason) = score.rounds.iter().find_map(|rounds| rounds.as_ref().err()) {
             println!("{}: skipped, {reason}", score.name);
         }
     }
@@ -112,8 +110,9 @@ pub fn json(scores: &[Score], outcomes: &[Outcome], systems: &[(&System, f64)]) 
     let rows: Map<String, Value> = scores
         .iter()
         .map(|score| {
-            let speeds = Workload::ALL.iter().zip(&score.speeds).map(|(workload, speed)| {
-                let value = speed.as_ref().map_or_else(|reason| json!({ "skipped": reason }), |s| json!(s));
+            let speeds = Workload::ALL.into_iter().map(|workload| {
+                let value =
+                    score.speed(workload).map_or_else(|reason| json!({ "skipped": reason }), |s| json!(s));
                 (workload.title().to_owned(), value)
             });
             (score.name.to_owned(), Value::Object(speeds.collect()))
