@@ -57,7 +57,7 @@ impl<N: Node> Bench<N> {
     fn step(&mut self, handle: impl FnOnce(&mut N, &N::Disk, &mut Ctx<'_, N>)) -> Done<N::Message, N::Timer> {
         let Cluster { core, nodes } = &mut self.cluster;
         let (before, _) = core.writes(self.me);
-        nodes.with(core, self.me.0, handle);
+        nodes.with_disk(core, self.me.0, handle);
         let mut done = Done {
             sent: Vec::new(),
             set: Vec::new(),

@@ -185,7 +185,7 @@ impl<N: Node> Cluster<N> {
         }
         let payload = std::mem::replace(&mut self.nodes.payloads[slot as usize], Payload::None);
         if let Payload::Timer(timer) = payload {
-            self.nodes.with(&mut self.core, node, |node, _, ctx| node.timer(timer, ctx));
+            self.nodes.with(&mut self.core, node, |node, ctx| node.timer(timer, ctx));
         }
         true
     }
@@ -204,7 +204,7 @@ impl<N: Node> Cluster<N> {
         }
         self.core.release(slot);
         if let Some(message) = self.nodes.take_message(slot) {
-            self.nodes.with(&mut self.core, node, |node, _, ctx| {
+            self.nodes.with(&mut self.core, node, |node, ctx| {
                 if demand == 0 { node.receive(from, message, ctx) } else { node.overflow(from, message, ctx) }
             });
         }
@@ -216,7 +216,7 @@ impl<N: Node> Cluster<N> {
             return false;
         }
         if let Some(message) = self.nodes.take_message(slot) {
-            self.nodes.with(&mut self.core, node, |node, _, ctx| node.receive(from, message, ctx));
+            self.nodes.with(&mut self.core, node, |node, ctx| node.receive(from, message, ctx));
         }
         true
     }

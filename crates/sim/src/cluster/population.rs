@@ -63,7 +63,8 @@ pub(super) trait Population {
 
 struct Outbox<'a, N: Node> {
     payloads: &'a mut Vec<Payload<N::Message, N::Timer>>,
-    pending: &'a mut Vec<<N::Disk as Storage>::Write>,
+    disks: &'a mut Vec<DiskState<N::Disk>>,
+    me: usize,
 }
 
 impl<M, T> Payload<M, T> {
@@ -96,7 +97,7 @@ impl<N: Node> Sink<N::Message, N::Timer, <N::Disk as Storage>::Write> for Outbox
         *Payload::place(self.payloads, slot) = Payload::Timer(timer);
     }
     fn write(&mut self, write: <N::Disk as Storage>::Write) {
-        self.pending.push(write);
+        self.disks[self.me].pending.push(write);
     }
 }
 
@@ -116,23 +117,29 @@ impl<N: Node> Nodes<N> {
 
     /// Lets a node handle something, then does what the network duplicated.
     #[inline]
-    pub(super) fn with(
-        &mut self,
-        core: &mut Core,
-        node: u32,
-        handle: impl FnOnce(&mut N, &N::Disk, &mut Ctx<'_, N>),
-    ) {
+    pub(super) fn with(&mut self, core: &mut Core, node: u32, handle: impl FnOnce(&mut N, &mut Ctx<'_, N>)) {
         let at = node as usize;
-        let disk = &mut self.disks[at];
-        let mut outbox = Outbox::<N> { payloads: &mut self.payloads, pending: &mut disk.pending };
+        let mut outbox = Outbox::<N> { payloads: &mut self.payloads, disks: &mut self.disks, me: at };
         let mut context = Context { core: &mut *core, sink: &mut outbox, me: NodeId(node), scope: 0 };
-        handle(&mut self.states[at], &disk.durable, &mut context);
+        handle(&mut self.states[at], &mut context);
         if !core.copies.is_empty() {
             self.copy_duplicates(core);
         }
         if N::Watch::ACTIVE && core.watching {
             self.look(core, node);
         }
+    }
+
+    /// The same for a node that reads what is durable on its disk.
+    pub(super) fn with_disk(
+        &mut self,
+        core: &mut Core,
+        node: u32,
+        handle: impl FnOnce(&mut N, &N::Disk, &mut Ctx<'_, N>),
+    ) {
+        let durable = std::mem::take(&mut self.disks[node as usize].durable);
+        self.with(core, node, |state, ctx| handle(state, &durable, ctx));
+        self.disks[node as usize].durable = durable;
     }
 
     /// Lets the watch look at what a node did. What it finds is observed whether anybody listens to notes or not.
@@ -167,7 +174,7 @@ impl<N: Node> Nodes<N> {
 impl<N: Node> Population for Nodes<N> {
     fn start(&mut self, core: &mut Core, node: u32) {
         self.up[node as usize] = true;
-        self.with(core, node, |state, disk, ctx| state.start(disk, ctx));
+        self.with_disk(core, node, |state, disk, ctx| state.start(disk, ctx));
     }
 
     fn forget(&mut self, node: u32) {
@@ -192,20 +199,20 @@ impl<N: Node> Population for Nodes<N> {
     }
 
     fn synced(&mut self, core: &mut Core, node: u32, ticket: u64) {
-        self.with(core, node, |state, _, ctx| state.synced(ticket, ctx));
+        self.with(core, node, |state, ctx| state.synced(ticket, ctx));
     }
 
     fn connection_lost(&mut self, core: &mut Core, node: u32, peer: NodeId) {
-        self.with(core, node, |state, _, ctx| state.connection_lost(peer, ctx));
+        self.with(core, node, |state, ctx| state.connection_lost(peer, ctx));
     }
 
     fn environment(&mut self, core: &mut Core, node: u32) {
-        self.with(core, node, |state, _, ctx| state.environment(ctx));
+        self.with(core, node, |state, ctx| state.environment(ctx));
     }
 
     fn act(&mut self, core: &mut Core, node: u32, action: &Action) -> bool {
         let mut done = false;
-        self.with(core, node, |state, _, ctx| done = state.act(action, ctx));
+        self.with(core, node, |state, ctx| done = state.act(action, ctx));
         done
     }
 
@@ -249,6 +256,8 @@ impl<N: Node> Population for Nodes<N> {
             + self.watch.heap()
     }
 
+    // In the cluster's loop its constants would take registers from every event.
+    #[inline(never)]
     fn hash_states(&self, hash: &mut Hash) {
         self.states.iter().for_each(|state| hash.word(state.digest()));
     }

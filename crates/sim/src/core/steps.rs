@@ -3,9 +3,9 @@
 
 use std::ops::ControlFlow;
 
-use super::Core;
+use super::{Body, Core};
 use crate::node::NodeId;
-use crate::trace::{Kind, Record};
+use crate::trace::Kind;
 
 impl Core {
     /// A timer fires, or work that the node began itself is done; its slot is free then. False where that does not happen now.
@@ -14,7 +14,10 @@ impl Core {
         if !self.alive(slot) {
             return false;
         }
-        self.record_last(kind, slot);
+        // No message belongs to it, so that most of what is hashed and recorded is known beforehand.
+        let Body { node, cause, .. } = self.bodies[slot as usize];
+        self.release(slot);
+        self.record(kind, &Body { node, cause, ..Body::BLANK });
         true
     }
 
@@ -24,7 +27,8 @@ impl Core {
         if !self.is_in_order(slot) {
             return self.arrive_with_care(slot);
         }
-        self.record_slot(Kind::Arrive, slot);
+        let body = self.bodies[slot as usize];
+        self.record(Kind::Arrive, &body);
         ControlFlow::Continue(())
     }
 
@@ -34,7 +38,7 @@ impl Core {
         if !self.admit(slot, &body) {
             return ControlFlow::Break(self.events != before);
         }
-        self.record_slot(Kind::Arrive, slot);
+        self.record(Kind::Arrive, &body);
         ControlFlow::Continue(())
     }
 
@@ -44,32 +48,10 @@ impl Core {
         if !self.alive(slot) {
             return false;
         }
-        self.record_last(Kind::Served, slot);
+        let body = self.bodies[slot as usize];
+        self.release(slot);
+        self.record(Kind::Served, &body);
         self.end_work(node);
         true
-    }
-
-    /// Records the event that is in a slot.
-    #[inline(always)]
-    fn record_slot(&mut self, kind: Kind, slot: u32) {
-        let record = self.count(kind, slot);
-        self.trace.push(record);
-    }
-
-    /// The same, and the slot is free then.
-    #[inline(always)]
-    fn record_last(&mut self, kind: Kind, slot: u32) {
-        let record = self.count(kind, slot);
-        self.release(slot);
-        self.trace.push(record);
-    }
-
-    /// Counts and hashes the event that is in a slot; gives its record.
-    #[inline(always)]
-    fn count(&mut self, kind: Kind, slot: u32) -> Record {
-        let body = &self.bodies[slot as usize];
-        self.events += 1;
-        self.hash.event(self.now, kind, body.node, body.peer, body.digest);
-        Record::new(self.events, self.now, kind, body)
     }
 }
