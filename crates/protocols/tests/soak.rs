@@ -17,10 +17,12 @@ mod zookeeper_schedules;
 mod zookeeper_world;
 
 use std::collections::BTreeMap;
+use std::sync::Mutex;
+use std::thread;
 use std::time::{Duration, Instant};
 
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::{Algorithm, PATTERNS, Setup};
+use netsplit_protocols::registry::{self, Algorithm, Setup};
 use netsplit_sim::chaos::{self, Chaos};
 use netsplit_sim::declare::Condition;
 use netsplit_sim::declare::Settings;
@@ -162,33 +164,43 @@ fn one(algorithm: &Algorithm, seed: u64) -> Result<Ledger, String> {
     Ok(ledger)
 }
 
-#[test]
-fn every_algorithm_survives_chaos() {
+/// One run after the other, until the time is over.
+fn survives(algorithm: &Algorithm) {
     let budget = Duration::from_secs_f64(seconds());
     let first: u64 = std::env::var("NETSPLIT_SEED").ok().and_then(|seed| seed.parse().ok()).unwrap_or(0);
-    for pattern in &PATTERNS {
-        for algorithm in pattern.algorithms() {
-            let (mut runs, mut total) = (0, Ledger::default());
-            let start = Instant::now();
-            while runs < 4 || start.elapsed() < budget {
-                let seed = first + runs;
-                let ledger = one(algorithm, seed).unwrap_or_else(|why| {
-                    panic!("{}: {why}\n  reproduce: NETSPLIT_SEED={seed} cargo xtask soak 0", algorithm.id)
-                });
-                runs += 1;
-                total.answered += ledger.answered;
-                total.failed += ledger.failed;
-                total.answered_in_calm += ledger.answered_in_calm;
-            }
-            println!(
-                "{:24} {runs:>6} runs: {} answered, {} failed, {} answered after the storm",
-                algorithm.id, total.answered, total.failed, total.answered_in_calm
-            );
-            // An algorithm that does nothing breaks nothing, either.
-            assert!(total.answered > 100 * runs, "{}: {} answered", algorithm.id, total.answered);
-            assert!(total.answered_in_calm > 40 * runs, "{}: silent after the storm", algorithm.id);
-        }
+    let (mut runs, mut total) = (0, Ledger::default());
+    let start = Instant::now();
+    while runs < 4 || start.elapsed() < budget {
+        let seed = first + runs;
+        let ledger = one(algorithm, seed).unwrap_or_else(|why| {
+            panic!("{}: {why}\n  reproduce: NETSPLIT_SEED={seed} cargo xtask soak 0", algorithm.id)
+        });
+        runs += 1;
+        total.answered += ledger.answered;
+        total.failed += ledger.failed;
+        total.answered_in_calm += ledger.answered_in_calm;
     }
+    println!(
+        "{:24} {runs:>6} runs: {} answered, {} failed, {} answered after the storm",
+        algorithm.id, total.answered, total.failed, total.answered_in_calm
+    );
+    // An algorithm that does nothing breaks nothing, either.
+    assert!(total.answered > 100 * runs, "{}: {} answered", algorithm.id, total.answered);
+    assert!(total.answered_in_calm > 40 * runs, "{}: silent after the storm", algorithm.id);
+}
+
+#[test]
+fn every_algorithm_survives_chaos() {
+    let open = Mutex::new(registry::algorithms().collect::<Vec<_>>());
+    thread::scope(|scope| {
+        for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
+            scope.spawn(|| {
+                while let Some(algorithm) = { open.lock().expect("nobody panics with it").pop() } {
+                    survives(algorithm);
+                }
+            });
+        }
+    });
 }
 
 #[test]
