@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { framed, startServer, suite } from './support.mjs';
 
-const site = suite({}, { serviceWorker: true });
+const site = suite();
 let host;
 before(async () => {
   host = await startServer();
@@ -37,7 +37,7 @@ test('its address says it, else the browser; it fetches no other language', asyn
     ['', 'de-AT', 'de'],
     ['', 'fr-FR', 'en'],
   ]) {
-    const { page, errors } = await site.page({ locale });
+    const { page, errors } = await site.page({ locale, serviceWorker: true });
     const fetched = listen(page);
     await page.goto(site.server.url + where);
     await page.locator('[data-hash]').waitFor();
@@ -56,7 +56,7 @@ test('a language that is not known is named, and the browser asks for another', 
 });
 
 test('by hand it changes, is kept, and the run stays where it is', async () => {
-  const { page, errors } = await site.open(`?${RUN}`, { locale: 'en-US' });
+  const { page, errors } = await site.open(`?${RUN}`, { serviceWorker: true });
   const heading = page.getByRole('heading', { level: 1 }).first();
   const english = await heading.textContent();
   await page.getByRole('slider', { name: 'Time line' }).press('ArrowRight');
@@ -76,7 +76,7 @@ test('by hand it changes, is kept, and the run stays where it is', async () => {
 });
 
 test('who gets a link reads it in their own language', async () => {
-  const { page: sender } = await site.open(`?${RUN}`, { locale: 'en-US' });
+  const { page: sender } = await site.open(`?${RUN}`);
   await sender.getByRole('button', { name: 'Share' }).first().click();
   const link = await sender.locator('#share-link').inputValue();
   assert.doesNotMatch(link, /lang=/);
@@ -90,7 +90,7 @@ test('who gets a link reads it in their own language', async () => {
 });
 
 test('a first screen stays one, at its instant', async () => {
-  const { page, errors } = await site.open('', { first: true, locale: 'en-US' });
+  const { page, errors } = await site.open('', { first: true, serviceWorker: true });
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 1e9);
   await Promise.all([page.waitForEvent('load'), choice(page).selectOption('es')]);
   await page.locator('.hello').waitFor();
@@ -108,7 +108,7 @@ test('the first picture has its words before the program is there', async () => 
 });
 
 test('numbers are written as the language does, and both forms can be typed', async () => {
-  const { page, errors } = await site.open('?lang=de&first=0&autoplay=0', { locale: 'en-US' });
+  const { page, errors } = await site.open('?lang=de&first=0&autoplay=0');
   assert.match(await page.locator('.clock').first().textContent(), /\d,\d{3}/);
   const field = page.locator('.prow', { hasText: 'Heartbeat' }).locator('input[type=text]');
   for (const [typed, shown] of [['41,5', '41,5'], ['60', '60'], ['41.5', '41,5']]) {
@@ -123,7 +123,7 @@ test('numbers are written as the language does, and both forms can be typed', as
 });
 
 test('an embed has the language of its element', async () => {
-  const { page, errors } = await site.page({ locale: 'en-US' });
+  const { page, errors } = await site.page();
   await page.goto(`${host.origin}/element`);
   assert.equal(await spoken(await framed(page)), 'de');
   errors.none();

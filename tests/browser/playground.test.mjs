@@ -385,20 +385,8 @@ test('a scenario that cannot run names each fault with its path', async () => {
   assert.match(refused, /surprise/);
 });
 
-/** The times between 120 pictures in a row (ms), the shortest first. */
-const gaps = (page) => page.evaluate(() => new Promise((done) => {
-  const seen = [];
-  let last = performance.now();
-  const tick = (time) => {
-    seen.push(time - last);
-    last = time;
-    if (seen.length < 120) requestAnimationFrame(tick);
-    else done(seen.sort((a, b) => a - b));
-  };
-  requestAnimationFrame(tick);
-}));
-
-test('200 nodes with 2,000 messages in flight play smoothly', async (t) => {
+// How long their pictures take is for `cargo xtask frames` to say.
+test('200 nodes with 2,000 messages in flight play', async () => {
   const { page, errors } = await site.open(await scenarioLink({
     version: 1,
     title: 'A crowd',
@@ -408,21 +396,17 @@ test('200 nodes with 2,000 messages in flight play smoothly', async (t) => {
     workload: { clients: 9, mode: 'open', rate: 6000 },
     network: { latency: { kind: 'uniform', min: '80ms', max: '120ms' } },
     view: { speed: 0.05 },
-  }), { fluent: true });
+  }));
   await reach(page, 0.8);
   await page.waitForTimeout(500);
-  const frames = await gaps(page);
   const verdict = await page.getByRole('region', { name: 'Verdict' }).innerText();
   const flying = Number(verdict.match(/([\d,]+) messages on the way/)?.[1].replaceAll(',', ''));
-  t.diagnostic(`${flying} messages in flight; a picture every ${frames[60].toFixed(1)} ms (median), ${frames[108].toFixed(1)} ms (90 %)`);
   assert.ok(flying >= 1900, `${flying} messages`);
   await shot(page, 'crowd');
-  // The aim is 16.7 ms, 60 pictures a second; a loaded machine without a graphics card gets more.
-  assert.ok(frames[60] < 100, `median ${frames[60]} ms`);
   errors.none();
 });
 
-test('10,000 backends: every one is reached by the arrows, and the picture goes on', async (t) => {
+test('10,000 backends: every one is reached by the arrows, and the picture goes on', async () => {
   const { page, errors } = await site.open(await scenarioLink({
     version: 1,
     title: 'Ten thousand',
@@ -431,11 +415,8 @@ test('10,000 backends: every one is reached by the arrows, and the picture goes 
     system: { pattern: 'load_balancing', algorithm: 'round_robin', nodes: 10000 },
     workload: { clients: 20, mode: 'open', rate: 20000 },
     view: { speed: 0.05 },
-  }), { fluent: true });
+  }));
   await reach(page, 0.3);
-  const frames = await gaps(page);
-  t.diagnostic(`a picture every ${frames[60].toFixed(1)} ms (median), ${frames[114].toFixed(1)} ms (95 %)`);
-  assert.ok(frames[60] < 100, `median ${frames[60]} ms`);
   // Not every node has a button, but the arrows lead to each.
   assert.ok(await page.locator('.nodes button').count() < 300);
   await page.locator('.nodes [tabindex="0"]').focus();

@@ -8,10 +8,16 @@
 /** The options that a page can be given after its profile was made. */
 const LATER = ['viewport', 'colorScheme', 'reducedMotion', 'forcedColors'];
 /** The options by which profiles differ. */
-const DEVICE = ['isMobile', 'hasTouch'];
+const DEVICE = ['isMobile', 'hasTouch', 'deviceScaleFactor'];
 
 /** Whether a page with these options can have such a profile. @param {Options} options */
 export const suits = (options) => Object.keys(options).every((name) => LATER.includes(name) || DEVICE.includes(name));
+
+/** In a page: empties its storage, and opens a tab that does not know of it. */
+function openTab() {
+  localStorage.clear();
+  /** @type {Window} */ (open()).opener = null;
+}
 
 /**
  * @param {(device: Options) => Promise<import('playwright-core').BrowserContext>} make makes a profile
@@ -39,14 +45,14 @@ export function profiles(make, url, programs) {
 
   return {
     /** A new page in a profile that has no other. @param {Options} options */
-    async page({ viewport, isMobile = false, hasTouch = false, ...media }) {
-      const device = { isMobile, hasTouch };
+    async page({ viewport, isMobile = false, hasTouch = false, deviceScaleFactor = 1, ...media }) {
+      const device = { isMobile, hasTouch, deviceScaleFactor };
       const free = [...holders.keys()].find((holder) =>
         holders.get(holder) === JSON.stringify(device) && !taken.has(holder) && others(holder).length === 0);
       const holder = free ?? await hold(device);
       taken.add(holder);
-      await holder.evaluate(() => localStorage.clear());
-      const page = await holder.context().newPage();
+      // For any other new tab the browser would start a process, and end it when the tab goes to the page.
+      const [page] = await Promise.all([holder.waitForEvent('popup'), holder.evaluate(openTab)]);
       taken.delete(holder);
       if (viewport) await page.setViewportSize(viewport);
       if (Object.keys(media).length > 0) await page.emulateMedia(media);

@@ -192,9 +192,9 @@ export function share() {
 
 /**
  * A server and a browser for the tests of a file; pages are closed after each test. `extra` is that of `startServer`, `traps`
- * that of `startBrowser`. Pages have their service worker only with `serviceWorker: true`.
+ * that of `startBrowser`. Pages have their service worker only with `serviceWorker: true`, here or each for itself.
  */
-export function suite(extra = {}, { serviceWorker = false, traps = false } = {}) {
+export function suite(extra = {}, { serviceWorker: offline = false, traps = false } = {}) {
   const site = { server: undefined };
   const contexts = [];
   const own = traps || !shared;
@@ -220,7 +220,7 @@ export function suite(extra = {}, { serviceWorker = false, traps = false } = {})
    * workbench around stories, but with `story: true`. With `fluent: true` it is as a visitor has it: it draws as many pictures
    * as it can, they are painted, and nothing is compiled yet.
    */
-  site.page = async ({ first = false, story = first, fluent = false, ...options } = {}) => {
+  site.page = async ({ first = false, story = first, fluent = false, serviceWorker = offline, ...options } = {}) => {
     let page;
     if (serviceWorker || fluent || !suits(options)) {
       const context = await profile(rig.browser, options, serviceWorker);

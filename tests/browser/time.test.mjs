@@ -6,6 +6,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { veil } from './sparing.mjs';
 import { CLI, story, suite } from './support.mjs';
 
 const site = suite();
@@ -72,6 +73,8 @@ const LONG = [
 for (const [id, change, until] of LONG) {
   test(`memory over a long run of ${id}`, async (t) => {
     const { page, context, errors } = await site.page({ fluent: true });
+    // What the browser paints takes none of the page's memory.
+    await page.addInitScript(veil);
     await page.addInitScript(() => {
       const instantiate = WebAssembly.instantiateStreaming;
       WebAssembly.instantiateStreaming = async (...args) => {
