@@ -69,7 +69,7 @@ impl From<String> for Arg {
     }
 }
 
-/// How much a face wants to know.
+/// How much a face wants to know. A node has the same role at each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Detail {
     /// Role, mark and hue only.

@@ -6,7 +6,7 @@ use std::process::{Command, ExitCode};
 
 use crate::lints::DRIVER;
 
-/// With less inlining the crates compile in 0.85 of the time, and their tests take 1.04.
+/// With less inlining the crates compile in 0.85 of the time; tests take a twentieth longer, some a sixth.
 const LESS_INLINING: &str = "-Cllvm-args=-inline-threshold=50 -inlinehint-threshold=100";
 /// Packages whose tests spend their time in libraries. To optimise the tests would take longer than it saves.
 const PLAIN_TESTS: [&str; 1] = ["netsplit-lab"];
