@@ -1,13 +1,22 @@
-//! This tool between cargo and the compiler, in the whole check. A profile has one setting for all of a package; here the
-//! tests of a package can have another than its library.
+//! This tool between cargo and the compiler, in the whole check. It says what a profile cannot: which of LLVM's passes run,
+//! and that the tests of a package are compiled otherwise than its library.
 
 use std::path::Path;
 use std::process::{Command, ExitCode};
 
 use crate::lints::DRIVER;
 
-/// With less inlining the crates compile in 0.85 of the time; tests take a twentieth longer, some a sixth.
-const LESS_INLINING: &str = "-Cllvm-args=-inline-threshold=50 -inlinehint-threshold=100";
+/// In place of LLVM's usual passes: small functions are inlined, what they leave is tidied, and loops stay as they are written.
+/// The systems then compile in 0.64 of the time, and their tests take a tenth longer.
+const FEW_PASSES: &[&str] = &[
+    "-Cno-prepopulate-passes",
+    "-Cpasses=globaldce,function(lower-expect,simplifycfg,sroa),\
+     cgscc(inline,function-attrs,function(sroa,early-cse,instcombine<no-verify-fixpoint>,simplifycfg,memcpyopt)),\
+     globaldce,function(gvn,dse,sroa,simplifycfg)",
+    "-Cllvm-args=-inline-threshold=50 -inlinehint-threshold=100 -enable-noalias-to-md-conversion=false",
+];
+/// The engine's library has all passes: it is small, and every test spends its time there.
+const ENGINE: &str = "netsplit-sim";
 /// Packages whose tests spend their time in libraries. To optimise the tests would take longer than it saves.
 const PLAIN_TESTS: [&str; 1] = ["netsplit-lab"];
 
@@ -29,11 +38,17 @@ pub fn run(args: &[String]) -> ExitCode {
     }
 }
 
-/// What is added to cargo's arguments.
-fn flags(package: &str, args: &[String]) -> Option<&'static str> {
+/// What is added to cargo's arguments. Cargo names no level for what it does not optimise.
+fn flags(package: &str, args: &[String]) -> &'static [&'static str] {
     let has = |start: &str| args.iter().any(|arg| arg.starts_with(start));
-    let plain = has("--test") && PLAIN_TESTS.contains(&package);
-    has("opt-level=").then_some(if plain { "-Copt-level=0" } else { LESS_INLINING })
+    let test = has("--test");
+    if !has("opt-level=") || (package == ENGINE && !test) {
+        &[]
+    } else if test && PLAIN_TESTS.contains(&package) {
+        &["-Copt-level=0"]
+    } else {
+        FEW_PASSES
+    }
 }
 
 #[cfg(test)]
@@ -53,9 +68,10 @@ mod tests {
     #[test]
     fn a_library_stays_optimised_where_its_tests_are_not() {
         let of = |package, line| flags(package, &words(line));
-        assert_eq!(of("netsplit-lab", "rustc -C opt-level=2 --test"), Some("-Copt-level=0"));
-        assert_eq!(of("netsplit-lab", "rustc -C opt-level=2"), Some(LESS_INLINING));
-        assert_eq!(of("netsplit-protocols", "rustc -C opt-level=2 --test"), Some(LESS_INLINING));
-        assert_eq!(of("netsplit-lab", "rustc -vV"), None);
+        assert_eq!(of("netsplit-lab", "rustc -C opt-level=2 --test"), ["-Copt-level=0"]);
+        assert_eq!(of("netsplit-lab", "rustc -C opt-level=2"), FEW_PASSES);
+        assert_eq!(of("netsplit-protocols", "rustc -C opt-level=2 --test"), FEW_PASSES);
+        assert!(of("netsplit-sim", "rustc -C opt-level=2").is_empty());
+        assert!(of("netsplit-lab", "rustc -vV").is_empty());
     }
 }
