@@ -134,8 +134,10 @@ test('on a phone all of it is in sight and large enough', async () => {
     }
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= 390), tab);
     await usual(page);
+    await page.getByRole('button', { name: 'Pause', exact: true }).tap();
     await page.getByRole('button', { name: button }).tap();
-    await goes(page, where);
+    await page.getByRole('button', { name: 'Undo it' }).waitFor();
+    await comes(page, where, tab);
   }
   assert.deepEqual((await axe(page)).map((one) => one.id), []);
   await page.getByRole('button', { name: 'Open the workbench' }).tap();

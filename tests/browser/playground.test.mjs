@@ -19,7 +19,7 @@ const PATTERNS = [
 ];
 
 /** The cursor in seconds. */
-const now = async (page) => Number(await page.getByRole('slider', { name: 'Time line' }).getAttribute('aria-valuenow'));
+const now = async (page) => Number(await page.locator('[aria-label="Time line"]').getAttribute('aria-valuenow'));
 
 /** Waits until the cursor is at or after an instant. */
 const reach = (page, seconds) => page.waitForFunction((least) =>
@@ -30,20 +30,29 @@ const pause = async (page) => {
   if (await button.count()) await button.click();
 };
 
-/** How many pixels of the stage are not its background, in a coarse picture. */
-const ink = (page) => page.evaluate(() => {
+/** A coarse picture of the stage: how many pixels are not its background, and a number that changes with any of them. */
+const picture = (page) => page.evaluate(() => {
   const canvas = document.querySelector('.stage canvas');
   const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d', { willReadFrequently: true });
   copy.drawImage(canvas, 0, 0);
   const { data } = copy.getImageData(0, 0, canvas.width, canvas.height);
-  let count = 0;
+  let [ink, mark] = [0, 0];
   for (let at = 0; at < data.length; at += 44) {
-    count += Math.abs(data[at] - data[0]) + Math.abs(data[at + 1] - data[1]) + Math.abs(data[at + 2] - data[2]) > 24;
+    ink += Math.abs(data[at] - data[0]) + Math.abs(data[at + 1] - data[1]) + Math.abs(data[at + 2] - data[2]) > 24;
+    mark = (Math.imul(mark, 31) + data[at] + data[at + 1] + data[at + 2]) | 0;
   }
-  return count;
+  return { ink, mark };
 });
 
-const picture = (page) => page.evaluate(() => document.querySelector('.stage canvas').toDataURL());
+/** Waits until the picture is another one. It may stand still for a while: no message need be on its way. */
+async function moves(page, name) {
+  const [began, first] = [await now(page), await picture(page)];
+  assert.ok(first.ink > 500, `${name}: something is drawn`);
+  for (let at = began; (await picture(page)).mark === first.mark; at = await now(page)) {
+    assert.ok(at < began + 3, `${name}: the picture moves`);
+    await reach(page, at + 0.02);
+  }
+}
 
 /** Clicks a node on the stage; its button is there for the keyboard, the canvas hears the pointer. */
 const click = async (page, name) => {
@@ -85,13 +94,8 @@ for (const [tab, first, algorithms] of PATTERNS) {
       await picker.selectOption(name);
       // The run before stays until the new one's part of the program is there.
       if ((await picker.inputValue()) !== old) await page.waitForFunction((was) => Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) < was, was);
-      await reach(page, 1);
-      const before = [await now(page), await picture(page)];
-      await page.getByRole('combobox', { name: 'Speed' }).or(page.getByRole('slider', { name: 'Speed' })).first().focus();
-      await page.waitForFunction((since) =>
-        Number(document.querySelector('[aria-label="Time line"]').getAttribute('aria-valuenow')) > since + 0.1, before[0]);
-      assert.notEqual(await picture(page), before[1], `${name}: the picture moves`);
-      assert.ok(await ink(page) > 500, `${name}: something is drawn`);
+      await reach(page, 0.2);
+      await moves(page, name);
       const slider = page.getByRole('slider', { name: 'Time line' });
       await slider.focus();
       await slider.press('PageUp');
