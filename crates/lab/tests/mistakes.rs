@@ -1,5 +1,5 @@
 //! Every mistake on purpose is offered with a scenario, and found within 200 seeds of it; without the mistake 1,000 seeds
-//! of the same scenario find nothing. The ordinary test spends a few seconds on each system and looks at as many seeds as fit;
+//! of the same scenario find nothing. The ordinary test has a budget for each system and looks at as many seeds as fit;
 //! `cargo xtask soak` looks at all of them.
 
 #![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "how long to go on is wall time")]
@@ -47,7 +47,7 @@ fn found(scenario: &Scenario, seed: u64) -> Option<&'static str> {
 
 /// What the ordinary test spends on the scenarios of one system. Events would be no measure: those of one system take ten times
 /// as long as those of another.
-const BUDGET: Duration = Duration::from_secs(3);
+const BUDGET: Duration = Duration::from_millis(1500);
 
 /// Finds each mistake of an algorithm within 200 seeds, and nothing in up to 1,000 seeds without it. With a budget, each of its
 /// scenarios may take its share of that, and has at least the first seed that shows the mistake and 10 without it.

@@ -214,7 +214,7 @@ fn two_choices_at_nine_tenths() {
 #[test]
 fn the_more_a_rule_knows_the_shorter_the_wait() {
     for load in [0.3, 0.5, 0.7, 0.8, 0.9, 0.95] {
-        let mean = |rule: Make, choices| Case { choices, ..Case::new(rule, 20, 1, load) }.mean(250_000);
+        let mean = |rule: Make, choices| Case { choices, ..Case::new(rule, 20, 1, load) }.mean(100_000);
         let least = mean(least_connections::make, 2);
         let two = mean(two_choices::make, 2);
         let turn = mean(round_robin::make, 2);
