@@ -144,10 +144,9 @@ test('it follows ?theme=, else it is light, as pages are that declare nothing', 
   assert.equal(await ground(system.frame), 'rgb(12, 14, 16)');
   await system.page.emulateMedia({ colorScheme: 'light' });
   assert.equal(await ground(system.frame), 'rgb(255, 255, 255)');
-  const pixel = () => system.frame.evaluate(() =>
-    [...document.querySelector('.stage canvas').getContext('2d').getImageData(4, 4, 1, 1).data].join());
-  await system.page.waitForTimeout(200);
-  assert.equal(await pixel(), '255,255,255,255', 'the canvas as well');
+  // The canvas as well, with its next picture.
+  await system.frame.waitForFunction(() =>
+    document.querySelector('.stage canvas').getContext('2d').getImageData(4, 4, 1, 1).data.join() === '255,255,255,255');
 });
 
 test('wishes that are not understood are named on the console and do nothing', async () => {
