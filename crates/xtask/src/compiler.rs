@@ -7,7 +7,7 @@ use std::process::{Command, ExitCode};
 use crate::lints::DRIVER;
 
 /// In place of LLVM's usual passes: small functions are inlined, what they leave is tidied, and loops stay as they are written.
-/// The systems then compile in 0.64 of the time, and their tests take a tenth longer.
+/// The systems then compile in 0.64 of the time, and their tests take a tenth to a fifth longer.
 const FEW_PASSES: &[&str] = &[
     "-Cno-prepopulate-passes",
     "-Cpasses=globaldce,function(lower-expect,simplifycfg,sroa),\
