@@ -8,10 +8,11 @@ use wasmparser::{KnownCustom, Name, Parser, Payload};
 
 use crate::{Outcome, command, output, page, split};
 
-/// What is fetched before a first visit moves, as served by a host that compresses: 0.35 s at 20 Mbit/s, of the 1.5 s that all
-/// of it may take (`cargo xtask start`). The first picture is there before. Each system adds about 4 KB: what it declares, and
-/// its words.
-const PAGE: u64 = 865 * 1000;
+/// What is fetched before a first visit moves, as served by a host that compresses, but for [`DECLARED`]. Together they take
+/// 0.35 s at 20 Mbit/s, of the 1.5 s that the start may take (`cargo xtask start`). The first picture is there before.
+const PAGE: u64 = 741 * 1000;
+/// What each system that is fetched later may add to the page: its record. So a new system needs no new limit.
+const DECLARED: u64 = 4 * 1000;
 /// A system with what it shares with others: at 20 Mbit/s a person who asks for it waits for a tenth of a second.
 const SYSTEM: u64 = 250 * 1000;
 
@@ -20,8 +21,9 @@ const ROWS: usize = 40;
 
 /// Prints the tables; over a limit is an error if `strict`.
 pub fn report(strict: bool) -> Outcome {
-    let mut rows = vec![("page".to_owned(), weigh(&page::dist_wasm())?, PAGE)];
     let parts = page::dist_parts()?;
+    let systems = parts.iter().filter(|(name, _)| name != split::SHARED).count() as u64;
+    let mut rows = vec![("page".to_owned(), weigh(&page::dist_wasm())?, PAGE + systems * DECLARED)];
     let shared = parts.iter().find(|(name, _)| name == split::SHARED);
     let (_, file) = shared.ok_or("the page's WebAssembly is in one piece")?;
     let [.., shared] = weigh(file)?;
