@@ -195,6 +195,22 @@ fn who_waits_in_vain_is_counted_and_excused_by_faults_alone() {
 }
 
 #[test]
+fn a_row_that_is_asked_for_alone_is_the_one_among_all() {
+    let mut broken = 0;
+    for id in ["acknowledged-then-gone", "broken-acceptor-forgets", "broken-two-phase-early", "fast-clock"] {
+        let entry = gallery().iter().find(|entry| entry.id == id).expect("it is in the gallery");
+        let x = run(&scenario::read(entry.json, &netsplit_lab::catalogue()).expect("valid"));
+        let rows = judges::rows(&x, BUDGET);
+        for one in &rows {
+            assert_eq!(judges::row(&x, &one.id, BUDGET), Some(row(&rows, &one.id)), "{id}");
+        }
+        assert_eq!(judges::row(&x, "no_such_promise", BUDGET), None);
+        broken += rows.iter().filter(|row| row.number > 0).count();
+    }
+    assert!(broken >= 4, "rows that found something are among them: {broken}");
+}
+
+#[test]
 fn every_judge_has_words() {
     let models = ["linearizable", "sequential", "fresh-reads", "lost-updates", "durable", "eventual"];
     let guarantees = ["read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"];
