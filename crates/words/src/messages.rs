@@ -57,7 +57,7 @@ fn is_label(id: &str, english: &str) -> bool {
     /// Most letters of such a name.
     const LONGEST: usize = 30;
     /// Other things that have short names.
-    const OTHERS: [&str; 14] = [
+    const OTHERS: [&str; 15] = [
         "param",
         "series",
         "lane",
@@ -72,6 +72,7 @@ fn is_label(id: &str, english: &str) -> bool {
         "message",
         "problem",
         "kind",
+        "phrase",
     ];
     let other = |part: &str| OTHERS.contains(&part);
     english.len() <= LONGEST

@@ -182,13 +182,13 @@ fn kinds_of_message_with_plain_names_have_one_in_each_language() {
     let names: std::collections::BTreeSet<&String> = all.flat_map(|algorithm| &algorithm.messages).collect();
     for code in netsplit_words::languages(&root).expect("the folder of the locales") {
         let words = netsplit_words::gather(&root, &code).expect("its files can be read");
-        let lacks = |name: &&&String| {
-            code != netsplit_words::ENGLISH
-                && name.split([' ', ',']).any(plain)
-                && words.say(&format!("{}{}", netsplit_words::messages::KIND, slug(name))).is_none()
-        };
-        let missing: Vec<&&String> = names.iter().filter(lacks).collect();
-        assert!(missing.is_empty(), "{code}: no name for {missing:?}");
+        let missing: Vec<String> = names
+            .iter()
+            .filter(|name| code != netsplit_words::ENGLISH && name.split([' ', ',']).any(plain))
+            .map(|name| format!("{}{}", netsplit_words::messages::KIND, slug(name)))
+            .filter(|id| words.say(id).is_none())
+            .collect();
+        assert!(missing.is_empty(), "the system's {code}.ftl lacks {missing:?}");
     }
 }
 
@@ -233,5 +233,6 @@ fn what_nodes_show_has_messages() {
         }
         x.bands().iter().for_each(|band| look(entry.id, &band.label));
     }
-    assert!(missing.is_empty(), "in no phrases.ftl:\n{}", missing.into_iter().collect::<Vec<_>>().join("\n"));
+    let missing: Vec<String> = missing.into_iter().collect();
+    assert!(missing.is_empty(), "the system's en.ftl lacks these phrases:\n{}", missing.join("\n"));
 }

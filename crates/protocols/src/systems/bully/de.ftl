@@ -30,3 +30,9 @@ invariant-bully-highest = Regel des Höchsten
 breach-bully-apart = { $node } folgt nicht { $highest }, dem höchsten Knoten, obwohl lange niemand abgestürzt oder gestartet ist
 breach-bully-highest = { $node } koordiniert, obwohl { $higher } höher ist und die ganze Zeit lief
 members-bully = Jeder Knoten kennt alle anderen von Anfang an, also kommt später keiner dazu.
+
+kind-coordinator = Koordinator
+kind-follows = Folgt
+
+phrase-asks = fragt
+phrase-was-answered = hat Antwort

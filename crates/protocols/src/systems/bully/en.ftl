@@ -30,3 +30,6 @@ invariant-bully-highest = rule of the highest
 breach-bully-apart = { $node } does not follow { $highest }, the highest node, long after anybody crashed or started
 breach-bully-highest = { $node } coordinates though { $higher } is higher and was up all the while
 members-bully = Every node knows all others from the start, so none joins later.
+
+phrase-asks = asks
+phrase-was-answered = was answered

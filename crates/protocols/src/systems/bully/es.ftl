@@ -30,3 +30,9 @@ invariant-bully-highest = manda el más alto
 breach-bully-apart = { $node } no sigue a { $highest }, el nodo más alto, mucho después de la última caída o arranque
 breach-bully-highest = { $node } coordina aunque { $higher } es más alto y estuvo activo todo el tiempo
 members-bully = Cada nodo conoce a todos los demás desde el principio, así que no entra ninguno después.
+
+kind-coordinator = Coordinador
+kind-follows = Sigue
+
+phrase-asks = pregunta
+phrase-was-answered = tiene respuesta

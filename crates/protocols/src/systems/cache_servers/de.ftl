@@ -59,3 +59,9 @@ cache-writes = Schreibvorgänge
 cache-hash = Hash
 cache-way-computes = Ein Client berechnet das selbst, aus dem Schlüssel und seiner Liste der Server.
 cache-way-asks = Er fragt { $server }, und wenn dort kein Wert ist, die Datenbank.
+
+kind-deleted = Gelöscht
+kind-server-list = Serverliste
+kind-updated = Geändert
+
+phrase-x-writes = { $a } geschrieben

@@ -62,3 +62,9 @@ cache-writes = escrituras
 cache-hash = hash
 cache-way-computes = Un cliente lo calcula él mismo, con la clave y su lista de servidores.
 cache-way-asks = Pregunta a { $server }, y a la base de datos si ese no tiene valor.
+
+kind-deleted = Borrado
+kind-server-list = Lista de servidores
+kind-updated = Actualizado
+
+phrase-x-writes = { $a } escrituras

@@ -151,3 +151,23 @@ invariant-reads-meet-writes = Lesen findet neue Werte
 invariant-reads-go-on = Lesen geht nie zurück
 cassandra-breach-missed = { $node } liest { $seen } aus { $key }, obwohl { $known } vorher bestätigt war und neuer ist
 cassandra-breach-back = { $node } liest { $seen } aus { $key }, obwohl { $known } schon gelesen wurde und neuer ist
+
+kind-digest-request = Digest-Anfrage
+kind-digest-response = Digest-Antwort
+kind-echo-reply = Echo-Antwort
+kind-hint-response = Hint-Antwort
+kind-mutation-response = Mutation-Antwort
+kind-paxos-commit-response = Antwort auf Paxos Commit
+kind-paxos-refusal = Paxos: abgelehnt
+kind-prepare-repair = Reparatur vorbereiten
+kind-read-repair-response = Antwort auf Read Repair
+kind-read-response = Read-Antwort
+kind-repair-prepared = Reparatur vorbereitet
+kind-stream-received = Stream angekommen
+kind-stream-request = Stream-Anfrage
+kind-sync-request = Abgleich anfordern
+kind-sync-response = Antwort auf den Abgleich
+kind-validation-request = Prüfung anfordern
+
+phrase-x-nodes = { $a } Knoten
+phrase-transaction-ballot-x = Transaktion, Ballot { $a }

@@ -151,3 +151,6 @@ invariant-reads-meet-writes = reads that meet writes
 invariant-reads-go-on = reads that never go back
 cassandra-breach-missed = { $node } reads { $seen } from { $key }, though { $known } was acknowledged before and is newer
 cassandra-breach-back = { $node } reads { $seen } from { $key }, though { $known } was read before and is newer
+
+phrase-x-nodes = { $a } nodes
+phrase-transaction-ballot-x = transaction, ballot { $a }

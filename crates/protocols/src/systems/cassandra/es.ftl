@@ -151,3 +151,23 @@ invariant-reads-meet-writes = las lecturas encuentran las escrituras
 invariant-reads-go-on = las lecturas nunca vuelven atrás
 cassandra-breach-missed = { $node } lee { $seen } de { $key }, aunque { $known } se confirmó antes y es más nuevo
 cassandra-breach-back = { $node } lee { $seen } de { $key }, aunque { $known } se leyó antes y es más nuevo
+
+kind-digest-request = Petición de digest
+kind-digest-response = Respuesta con digest
+kind-echo-reply = Respuesta a Echo
+kind-hint-response = Respuesta a Hint
+kind-mutation-response = Respuesta a Mutation
+kind-paxos-commit-response = Respuesta a Paxos commit
+kind-paxos-refusal = Paxos: rechazado
+kind-prepare-repair = Preparar reparación
+kind-read-repair-response = Respuesta a read repair
+kind-read-response = Respuesta a Read
+kind-repair-prepared = Reparación preparada
+kind-stream-received = Stream recibido
+kind-stream-request = Petición de stream
+kind-sync-request = Petición de sincronización
+kind-sync-response = Respuesta de sincronización
+kind-validation-request = Petición de validación
+
+phrase-x-nodes = { $a } nodos
+phrase-transaction-ballot-x = transacción, ballot { $a }

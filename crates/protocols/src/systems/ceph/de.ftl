@@ -102,3 +102,21 @@ invariant-all-copies = Alles auf allen Kopien
 invariant-whole-log = Primarys kennen alles
 breach-ceph-copies = { $osd } fehlt in Gruppe { $group } etwas, das bestätigt ist
 breach-ceph-log = { $osd } bedient Gruppe { $group } und kennt etwas nicht, das bestätigt ist
+
+kind-osd-ping-reply = osd_ping-Antwort
+kind-pg-scan-digest = Digest zu pg_scan
+
+phrase-rack-x = Rack { $a }
+phrase-host-x = Host { $a }
+phrase-weight-x = Gewicht { $a }
+phrase-x-objects = { $a } Objekte
+phrase-replica = Replikat
+phrase-x-leads-x = { $a }, führt { $b }
+phrase-x-objects-x = { $a } Objekte, { $b }
+phrase-up-in = läuft, drin
+phrase-up-out = läuft, draußen
+phrase-down-in = unten, drin
+phrase-down-out = unten, draußen
+phrase-peering-x-objects-x = Peering, { $a } Objekte, { $b }
+phrase-replica-x-objects-x = Replikat, { $a } Objekte, { $b }
+phrase-stray-x-objects-x = verwaist, { $a } Objekte, { $b }

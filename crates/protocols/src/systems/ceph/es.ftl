@@ -102,3 +102,21 @@ invariant-all-copies = escrituras en todas las copias
 invariant-whole-log = los primarios conocen todas las escrituras
 breach-ceph-copies = a { $osd } le falta una escritura del grupo { $group } que está confirmada
 breach-ceph-log = { $osd } atiende el grupo { $group }, y no conoce una escritura que está confirmada
+
+kind-osd-ping-reply = Respuesta a osd_ping
+kind-pg-scan-digest = Digest de pg_scan
+
+phrase-rack-x = rack { $a }
+phrase-host-x = host { $a }
+phrase-weight-x = peso { $a }
+phrase-x-objects = { $a } objetos
+phrase-replica = réplica
+phrase-x-leads-x = { $a }, lidera { $b }
+phrase-x-objects-x = { $a } objetos, { $b }
+phrase-up-in = en marcha, dentro
+phrase-up-out = en marcha, fuera
+phrase-down-in = caído, dentro
+phrase-down-out = caído, fuera
+phrase-peering-x-objects-x = peering, { $a } objetos, { $b }
+phrase-replica-x-objects-x = réplica, { $a } objetos, { $b }
+phrase-stray-x-objects-x = huérfano, { $a } objetos, { $b }

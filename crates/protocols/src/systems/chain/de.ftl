@@ -52,3 +52,10 @@ invariant-chain-kept = Bestätigtes auf allen Platten
 breach-chain-history = { $node } und { $other } haben bis Nummer { $number } Verschiedenes committet
 breach-chain-kept = { $node } bestätigt Schreibvorgang { $number }, den { $other } nicht auf der Platte hat
 members-chain = Ein Server, der neu startet, hängt sich von selbst ans Ende der Kette. Andere kennt der Master nicht.
+
+kind-chain = Kette
+kind-copy = Kopie
+kind-request-passed-on = Anfrage weitergegeben
+kind-resume = Weiter
+kind-version = Version
+kind-version-query = Frage nach der Version

@@ -52,3 +52,10 @@ invariant-chain-kept = escrituras en todos los discos
 breach-chain-history = { $node } y { $other } han comprometido escrituras distintas hasta el número { $number }
 breach-chain-kept = { $node } confirma la escritura { $number } aunque { $other } no la tiene en disco
 members-chain = Un servidor que arranca de nuevo entra solo al final de la cadena; el master no conoce a otros.
+
+kind-chain = Cadena
+kind-copy = Copia
+kind-request-passed-on = Petición pasada
+kind-resume = Reanudar
+kind-version = Versión
+kind-version-query = Consulta de versión

@@ -43,3 +43,12 @@ ring-way-any = Ein Client fragt irgendeinen Knoten. Alle kennen den Ring.
 ring-way-owner = Wer gefragt wird, schickt die Anfrage weiter an { $owner }, dessen Punkt im Uhrzeigersinn der nächste ist.
 ring-requests = Anfragen
 ring-orphans = Verwaiste Schlüssel
+
+kind-forwarded-request = Weitergeleitete Anfrage
+kind-hand-over = Übergabe
+kind-handed-over = Übergeben
+kind-new-map = Neue Karte
+kind-range-copy = Kopie eines Bereichs
+kind-who-leaves = Wer geht
+
+phrase-x-shards = { $a } Shards

@@ -43,3 +43,5 @@ ring-way-any = A client asks any node. All of them know the ring.
 ring-way-owner = Whoever is asked sends the request on to { $owner }, whose point is the next one clockwise.
 ring-requests = requests
 ring-orphans = orphans
+
+phrase-x-shards = { $a } shards

@@ -43,3 +43,12 @@ ring-way-any = Un cliente pregunta a cualquier nodo. Todos conocen el anillo.
 ring-way-owner = El nodo preguntado reenvía la petición a { $owner }, cuyo punto es el siguiente en sentido horario.
 ring-requests = peticiones
 ring-orphans = huérfanas
+
+kind-forwarded-request = Petición reenviada
+kind-hand-over = Entrega
+kind-handed-over = Entregado
+kind-new-map = Mapa nuevo
+kind-range-copy = Copia de un rango
+kind-who-leaves = Quién se va
+
+phrase-x-shards = { $a } shards

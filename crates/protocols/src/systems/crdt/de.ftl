@@ -91,3 +91,13 @@ members-crdt-text = Jede Änderung ist nach ihrem Standort benannt, und alle Sta
 members-crdt-counter = Jede Änderung ist nach ihrem Standort benannt, und alle Standorte kennen einander von Anfang an.
 members-crdt-set = Jede Änderung ist nach ihrem Standort benannt, und alle Standorte kennen einander von Anfang an.
 members-crdt-register = Jede Änderung ist nach ihrem Standort benannt, und alle Standorte kennen einander von Anfang an.
+
+kind-delta-ack = Ack des Deltas
+kind-operation = Operation
+kind-operation-ack = Ack der Operation
+kind-state = Zustand
+
+phrase-empty = leer
+phrase-x-things = { $a } Dinge
+phrase-x-update-x = { $a }, Änderung { $b }
+phrase-x-update-x-erased = { $a }, Änderung { $b }, gelöscht

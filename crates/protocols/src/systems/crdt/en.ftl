@@ -91,3 +91,8 @@ members-crdt-text = Each update is named after its site, and all sites know each
 members-crdt-counter = Each update is named after its site, and all sites know each other from the start.
 members-crdt-set = Each update is named after its site, and all sites know each other from the start.
 members-crdt-register = Each update is named after its site, and all sites know each other from the start.
+
+phrase-empty = empty
+phrase-x-things = { $a } things
+phrase-x-update-x = { $a }, update { $b }
+phrase-x-update-x-erased = { $a }, update { $b }, erased

@@ -91,3 +91,13 @@ members-crdt-text = Cada actualización lleva el nombre de su sitio, y todos los
 members-crdt-counter = Cada actualización lleva el nombre de su sitio, y todos los sitios se conocen desde el principio.
 members-crdt-set = Cada actualización lleva el nombre de su sitio, y todos los sitios se conocen desde el principio.
 members-crdt-register = Cada actualización lleva el nombre de su sitio, y todos los sitios se conocen desde el principio.
+
+kind-delta-ack = Ack del delta
+kind-operation = Operación
+kind-operation-ack = Ack de la operación
+kind-state = Estado
+
+phrase-empty = vacío
+phrase-x-things = { $a } cosas
+phrase-x-update-x = { $a }, cambio { $b }
+phrase-x-update-x-erased = { $a }, cambio { $b }, borrado

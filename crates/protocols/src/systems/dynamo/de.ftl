@@ -109,3 +109,24 @@ dynamo-breach-missed = beim Lesen von { $key } fehlt, was vorher bestätigt war:
 dynamo-breach-sibling = eine Version von { $key } ist vergessen, und keine übrige kennt sie
 dynamo-breach-hint = das Replikat von { $key } mit Hint ist gelöscht, und { $node } hat es nicht
 dynamo-breach-gone = kein Knoten hat mehr, was zu { $key } bestätigt war: { $items }
+
+kind-alive = Lebt
+kind-confirm-transfer = Übertragung bestätigen
+kind-connected = Verbunden
+kind-get-response = get-Antwort
+kind-handoff-received = Handoff angekommen
+kind-merkle-leaves = Merkle-Blätter
+kind-offer-partition = Partition anbieten
+kind-partition-received = Partition angekommen
+kind-put-response = put-Antwort
+kind-read-replica = Replikat lesen
+kind-replica-s-versions = Versionen des Replikats
+kind-replica-written = Replikat geschrieben
+kind-retry = Neuer Versuch
+kind-synchronize = Abgleichen
+kind-transfer-partition = Partition übertragen
+kind-write-replica = Replikat schreiben
+
+phrase-x-versions = { $a } Versionen
+phrase-x-carts = { $a } Warenkörbe
+phrase-does-not-answer = antwortet nicht

@@ -109,3 +109,7 @@ dynamo-breach-missed = a read of { $key } misses a write that was acknowledged b
 dynamo-breach-sibling = a version of { $key } is forgotten, and nothing that is kept knows it
 dynamo-breach-hint = the hinted replica of { $key } is deleted, and { $node } does not have it
 dynamo-breach-gone = no node has a write to { $key } any more that was acknowledged: { $items }
+
+phrase-x-versions = { $a } versions
+phrase-x-carts = { $a } carts
+phrase-does-not-answer = does not answer

@@ -109,3 +109,24 @@ dynamo-breach-missed = una lectura de { $key } se pierde una escritura confirmad
 dynamo-breach-sibling = se ha olvidado una versión de { $key }, y nada de lo que se guarda la conoce
 dynamo-breach-hint = se ha borrado la réplica con hint de { $key }, y { $node } no la tiene
 dynamo-breach-gone = ningún nodo tiene ya una escritura en { $key } que se confirmó: { $items }
+
+kind-alive = Vivo
+kind-confirm-transfer = Confirmar transferencia
+kind-connected = Conectado
+kind-get-response = Respuesta a get
+kind-handoff-received = Handoff recibido
+kind-merkle-leaves = Hojas de Merkle
+kind-offer-partition = Ofrecer partición
+kind-partition-received = Partición recibida
+kind-put-response = Respuesta a put
+kind-read-replica = Leer réplica
+kind-replica-s-versions = Versiones de la réplica
+kind-replica-written = Réplica escrita
+kind-retry = Reintento
+kind-synchronize = Sincronizar
+kind-transfer-partition = Transferir partición
+kind-write-replica = Escribir réplica
+
+phrase-x-versions = { $a } versiones
+phrase-x-carts = { $a } carritos
+phrase-does-not-answer = no responde

@@ -85,3 +85,15 @@ breach-epidemics-asleep = { $node } hat eine Todesurkunde für { $key }, die wei
 invariant-deleted-stays = Gelöschtes bleibt gelöscht
 breach-epidemics-deleted = { $node } hat { $key } wieder, obwohl er wusste, dass es gelöscht ist
 members-epidemics = Jeder Standort hat von Anfang an die Liste aller anderen, also kommt später keiner dazu.
+
+kind-busy = Beschäftigt
+kind-exchange = Austausch
+kind-feedback = Rückmeldung
+kind-mail = Direkte Post
+kind-rumors = Gerüchte
+kind-versions = Versionen
+
+phrase-deleted-at-x-ms-by-x-sleeps = gelöscht bei { $a } ms von { $b }, schläft
+phrase-deleted-at-x-ms-by-x-spreads-it-x-in-vain = gelöscht bei { $a } ms von { $b }, verbreitet es, { $c } vergeblich
+phrase-x-at-x-ms-by-x-sleeps = { $a } bei { $b } ms von { $c }, schläft
+phrase-x-at-x-ms-by-x-spreads-it-x-in-vain = { $a } bei { $b } ms von { $c }, verbreitet es, { $d } vergeblich

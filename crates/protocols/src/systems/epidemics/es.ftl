@@ -85,3 +85,15 @@ breach-epidemics-asleep = { $node } tiene un certificado de defunción de { $key
 invariant-deleted-stays = lo borrado sigue borrado
 breach-epidemics-deleted = { $node } tiene { $key } otra vez, aunque sabía que estaba borrada
 members-epidemics = Cada sitio tiene la lista de todos los demás desde el principio, así que no entra ninguno después.
+
+kind-busy = Ocupado
+kind-exchange = Intercambio
+kind-feedback = Respuesta
+kind-mail = Correo directo
+kind-rumors = Rumores
+kind-versions = Versiones
+
+phrase-deleted-at-x-ms-by-x-sleeps = borrado a los { $a } ms por { $b }, duerme
+phrase-deleted-at-x-ms-by-x-spreads-it-x-in-vain = borrado a los { $a } ms por { $b }, lo difunde, { $c } en vano
+phrase-x-at-x-ms-by-x-sleeps = { $a } a los { $b } ms por { $c }, duerme
+phrase-x-at-x-ms-by-x-spreads-it-x-in-vain = { $a } a los { $b } ms por { $c }, lo difunde, { $d } en vano

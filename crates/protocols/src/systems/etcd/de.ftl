@@ -79,3 +79,10 @@ etcd-breach-stale = Linearisierbarkeit verletzt: { $node } antwortete beim Lesen
 etcd-breach-early = Leases verletzt: Lease { $revision } wurde als abgelaufen widerrufen, obwohl der Leader { $node } noch Zeit für sie hatte
 etcd-breach-watch = Watch verletzt: { $node } hat nicht oder nicht richtig erfahren, was sich bei Revision { $revision } geändert hat
 members-etcd = etcd kann seine Mitglieder ändern. Dieses Modell behält die ersten.
+
+kind-forwarded-keep-alive = Weitergeleitetes Keep-alive
+kind-forwarded-proposal = Weitergeleiteter Vorschlag
+kind-lease-keep-alive = Keep-alive der Lease
+kind-lease-or-transaction = Lease oder Transaktion
+kind-readindex-request = ReadIndex-Anfrage
+kind-watch-events = Ereignisse des Watch

@@ -79,3 +79,10 @@ etcd-breach-stale = Linealizabilidad rota: { $node } respondió a una lectura de
 etcd-breach-early = Leases rotos: el lease { $revision } se revocó por vencido cuando a { $node }, el líder, aún le quedaba tiempo para él
 etcd-breach-watch = Watch roto: a { $node } no le contaron lo que cambió en la revisión { $revision }, o no como fue
 members-etcd = etcd puede cambiar sus miembros; este modelo conserva los primeros.
+
+kind-forwarded-keep-alive = Keep-alive reenviado
+kind-forwarded-proposal = Propuesta reenviada
+kind-lease-keep-alive = Keep-alive del lease
+kind-lease-or-transaction = Lease o transacción
+kind-readindex-request = Petición de ReadIndex
+kind-watch-events = Eventos del watch

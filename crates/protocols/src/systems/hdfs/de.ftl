@@ -63,3 +63,24 @@ invariant-pipeline-full = Volle Pipelines
 invariant-last-replica = Das letzte Replikat bleibt
 breach-hdfs-pipeline = { $node } hat Block { $block } nicht vollständig, obwohl dessen letztes Paket bestätigt ist
 breach-hdfs-last = { $node } hat das einzige Replikat von Block { $block } gelöscht
+
+kind-block-data = Blockdaten
+kind-block-report = Blockbericht
+kind-epoch-accepted = Epoche angenommen
+kind-epoch-refused = Epoche abgelehnt
+kind-error-ack = Ack mit Fehler
+kind-is-a-standby = Ist Standby
+kind-journaled = Im Journal
+kind-journalnode-reply = Antwort des JournalNode
+kind-packet = Paket
+kind-part-of-a-replica = Teil eines Replikats
+kind-pipeline-stands = Pipeline steht
+kind-promised-epoch = Versprochene Epoche
+kind-recovery-prepared = Wiederherstellung vorbereitet
+kind-replica = Replikat
+kind-return = Rückgabe
+kind-transfer-ack = Ack der Übertragung
+
+phrase-x-blocks = { $a } Blöcke
+phrase-stale = veraltet
+phrase-block-x = Block { $a }

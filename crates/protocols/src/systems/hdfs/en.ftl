@@ -63,3 +63,7 @@ invariant-pipeline-full = full pipelines
 invariant-last-replica = last replicas stay
 breach-hdfs-pipeline = { $node } has not got all of block { $block }, whose last packet is acknowledged
 breach-hdfs-last = { $node } has deleted the only replica of block { $block }
+
+phrase-x-blocks = { $a } blocks
+phrase-stale = stale
+phrase-block-x = block { $a }

@@ -63,3 +63,24 @@ invariant-pipeline-full = pipelines completos
 invariant-last-replica = las últimas réplicas se quedan
 breach-hdfs-pipeline = { $node } no ha recibido todo el bloque { $block }, cuyo último paquete está confirmado
 breach-hdfs-last = { $node } ha borrado la única réplica del bloque { $block }
+
+kind-block-data = Datos del bloque
+kind-block-report = Informe de bloques
+kind-epoch-accepted = Época aceptada
+kind-epoch-refused = Época rechazada
+kind-error-ack = Ack de error
+kind-is-a-standby = Es standby
+kind-journaled = En el journal
+kind-journalnode-reply = Respuesta del JournalNode
+kind-packet = Paquete
+kind-part-of-a-replica = Parte de una réplica
+kind-pipeline-stands = Pipeline lista
+kind-promised-epoch = Época prometida
+kind-recovery-prepared = Recuperación preparada
+kind-replica = Réplica
+kind-return = Retorno
+kind-transfer-ack = Ack de transferencia
+
+phrase-x-blocks = { $a } bloques
+phrase-stale = obsoleto
+phrase-block-x = bloque { $a }

@@ -174,3 +174,16 @@ breach-kafka-no-result = the record at offset { $offset } of { $partition } has 
 breach-kafka-uncommitted = { $node } has got a result of { $writer }, at offset { $offset }, whose transaction is not committed
 breach-kafka-part = { $node } has got a result of { $writer }, at offset { $offset }, and does not get others of the same transaction yet
 breach-kafka-leaders = { $node } leads { $partition } in epoch { $epoch }, as { $other } does
+
+phrase-x-processed = { $a } processed
+phrase-x-leads = { $a } leads
+phrase-joins = joins
+phrase-x-reads-x = { $a } reads { $b }
+phrase-nobody-reads = nobody reads
+phrase-no-leader = no leader
+phrase-not-known-yet = not known yet
+phrase-at-x-has-up-to-x = at { $a }, has up to { $b }
+phrase-works = works
+phrase-follows-x-committed-of-x = follows { $a } committed of { $b }
+phrase-leads-in-sync-x-committed-of-x = leads, in sync { $a } committed of { $b }
+phrase-x-leads-in-sync-x = { $a } leads, in sync { $b }

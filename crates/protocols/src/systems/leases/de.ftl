@@ -64,3 +64,15 @@ breach-lease-fenced = nahm etwas mit Token { $token } an, nach einem mit Token {
 breach-lease-token = Token { $token } für { $holder }, das { $other } schon hatte oder das nicht über dem letzten liegt
 breach-lease-holders = { $count } Worker glauben zugleich, dass sie die Lease halten
 members-leases = Lock-Dienst und Worker bleiben die ganze Zeit dieselben.
+
+kind-acquire = Lease anfordern
+kind-document = Dokument
+kind-fenced = Durch Fencing abgewiesen
+kind-granted = Gewährt
+kind-load = Laden
+kind-renew = Verlängern
+kind-stored = Gespeichert
+kind-value = Wert
+
+phrase-token-x = Token { $a }
+phrase-x-token-x = { $a }, Token { $b }

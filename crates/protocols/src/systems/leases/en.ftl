@@ -64,3 +64,6 @@ breach-lease-fenced = accepted a write with token { $token } after one with toke
 breach-lease-token = token { $token } for { $holder }, which { $other } had or which is not above the last one
 breach-lease-holders = { $count } workers believe at once that they hold the lease
 members-leases = Lock service and workers are the same throughout.
+
+phrase-token-x = token { $a }
+phrase-x-token-x = { $a }, token { $b }

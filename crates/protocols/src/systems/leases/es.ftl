@@ -64,3 +64,15 @@ breach-lease-fenced = aceptó una escritura con el token { $token } después de 
 breach-lease-token = token { $token } para { $holder }, que ya lo tuvo { $other } o que no supera al último
 breach-lease-holders = { $count } workers creen a la vez que tienen el lease
 members-leases = El servicio de locks y los workers son los mismos todo el tiempo.
+
+kind-acquire = Pedir el lease
+kind-document = Documento
+kind-fenced = Rechazado por fencing
+kind-granted = Concedido
+kind-load = Cargar
+kind-renew = Renovar
+kind-stored = Guardado
+kind-value = Valor
+
+phrase-token-x = token { $a }
+phrase-x-token-x = { $a }, token { $b }

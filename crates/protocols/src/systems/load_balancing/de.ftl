@@ -309,3 +309,10 @@ breach-lb-open = { $node } zählt bei { $backend } { $counted ->
     [one] { $counted } offene Anfrage
    *[other] { $counted } offene Anfragen
  }, unterwegs sind aber { $under_way }
+
+kind-forward = Weitergeleitete Anfrage
+kind-idle = Untätig
+kind-probe = Sonde
+kind-probe-answer = Antwort auf die Sonde
+kind-register = Anmeldung
+kind-view = Sicht

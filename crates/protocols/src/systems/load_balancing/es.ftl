@@ -312,3 +312,10 @@ breach-lb-open = { $node } cuenta { $counted ->
     [one] { $counted } petición abierta
    *[other] { $counted } peticiones abiertas
  } en { $backend }, donde hay { $under_way } en curso
+
+kind-forward = Petición reenviada
+kind-idle = Inactivo
+kind-probe = Sondeo
+kind-probe-answer = Respuesta al sondeo
+kind-register = Registro
+kind-view = Vista

@@ -71,3 +71,17 @@ invariant-living-are-known = Lebende sind bekannt
 breach-membership-living = { $node } hält { $other } noch immer für tot, dabei läuft es
 breach-membership-dead = { $node } hält { $other } noch immer für lebendig, dabei ist es ausgefallen
 members-membership = Jedes Mitglied hat von Anfang an die Liste aller anderen, also kommt später keins dazu.
+
+kind-members = Mitglieder
+kind-ping-request = Bitte um ein Ping
+
+phrase-all-alive = alle am Leben
+phrase-suspect = verdächtig
+phrase-x-suspect = { $a } verdächtig
+phrase-x-dead = { $a } tot
+phrase-a-living-one-is-taken-for-dead = ein Lebender gilt als tot
+phrase-a-failure-is-not-noticed = ein Ausfall bleibt unbemerkt
+phrase-as-it-is = wie es ist
+phrase-alive-incarnation-x = lebt, Inkarnation { $a }
+phrase-suspect-incarnation-x = verdächtig, Inkarnation { $a }
+phrase-dead-incarnation-x = tot, Inkarnation { $a }

@@ -71,3 +71,14 @@ invariant-living-are-known = living members are known
 breach-membership-living = { $node } still takes { $other } for dead, which is up
 breach-membership-dead = { $node } still takes { $other } for alive, which is down
 members-membership = Each member has the list of all others from the start, so none joins later.
+
+phrase-all-alive = all alive
+phrase-suspect = suspect
+phrase-x-suspect = { $a } suspect
+phrase-x-dead = { $a } dead
+phrase-a-living-one-is-taken-for-dead = a living one is taken for dead
+phrase-a-failure-is-not-noticed = a failure is not noticed
+phrase-as-it-is = as it is
+phrase-alive-incarnation-x = alive, incarnation { $a }
+phrase-suspect-incarnation-x = suspect, incarnation { $a }
+phrase-dead-incarnation-x = dead, incarnation { $a }

@@ -71,3 +71,17 @@ invariant-living-are-known = los vivos cuentan como vivos
 breach-membership-living = { $node } sigue dando por muerto a { $other }, que está activo
 breach-membership-dead = { $node } sigue dando por vivo a { $other }, que está caído
 members-membership = Cada miembro tiene la lista de todos los demás desde el principio, así que no entra ninguno después.
+
+kind-members = Miembros
+kind-ping-request = Petición de ping
+
+phrase-all-alive = todos vivos
+phrase-suspect = sospechoso
+phrase-x-suspect = { $a } sospechosos
+phrase-x-dead = { $a } muertos
+phrase-a-living-one-is-taken-for-dead = a uno vivo se le da por muerto
+phrase-a-failure-is-not-noticed = un fallo pasa inadvertido
+phrase-as-it-is = como es
+phrase-alive-incarnation-x = vivo, encarnación { $a }
+phrase-suspect-incarnation-x = sospechoso, encarnación { $a }
+phrase-dead-incarnation-x = muerto, encarnación { $a }

@@ -233,3 +233,11 @@ invariant-own-stays = only copies are deleted
 sharded-breach-moved = { $node } has got a range without the latest { $key }
 sharded-breach-swept = { $node } deleted documents from { $from } on, which are its own
 sharded-breach-owners = { $node } and { $other } both answer for keys from { $from } on
+
+phrase-map-x = map { $a }
+phrase-not-reachable = not reachable
+phrase-new-primary = new primary
+phrase-about-the-cluster = about the cluster
+phrase-x-applied-x-on-disk = { $a } applied, { $b } on disk
+phrase-initiating-set = initiating set
+phrase-linearizable-read = linearizable read

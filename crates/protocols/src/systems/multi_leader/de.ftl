@@ -48,3 +48,6 @@ breach-no-write-dropped = { $node } verwirft einen bestätigten Wert für einen,
 breach-replaced-stays-away = { $node } gibt eine Version für eine auf, die sie ersetzt hatte
 breach-taken-once = { $node } übernimmt eine Änderung, die er schon hatte
 members-multi-leader = Alle Standorte kennen einander von Anfang an, also kommt später keiner dazu.
+
+phrase-sites-differ = Standorte weichen ab
+phrase-x-of-x-at-x-ms = { $a } von { $b } bei { $c } ms

@@ -48,3 +48,6 @@ breach-no-write-dropped = { $node } drops an acknowledged write for one that had
 breach-replaced-stays-away = { $node } gives up a version for one that it had replaced
 breach-taken-once = { $node } takes over a change that it has had before
 members-multi-leader = All sites know each other from the start, so none joins later.
+
+phrase-sites-differ = sites differ
+phrase-x-of-x-at-x-ms = { $a } of { $b } at { $c } ms

@@ -48,3 +48,6 @@ breach-no-write-dropped = { $node } descarta una escritura confirmada por otra q
 breach-replaced-stays-away = { $node } deja una versión por otra que ella había reemplazado
 breach-taken-once = { $node } toma un cambio que ya había tenido
 members-multi-leader = Todos los sitios se conocen desde el principio, así que no entra ninguno después.
+
+phrase-sites-differ = los sitios difieren
+phrase-x-of-x-at-x-ms = { $a } de { $b } a los { $c } ms

@@ -18,3 +18,5 @@ multi-paxos-series-order-lost = Befehle, die vor späteren verloren gingen
 multi-paxos-promise-primary-order = Ein Befehl eines Leaders wird nur entschieden, wenn es auch alle davor sind.
 multi-paxos-promise-live = Ein Leader setzt sich durch, und Anfragen werden beantwortet.
 members-multi-paxos = Ein Beschluss kann die Server ändern. Dieses Modell behält die ersten.
+
+phrase-x-round-x = { $a }, Runde { $b }

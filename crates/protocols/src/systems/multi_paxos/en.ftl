@@ -18,3 +18,5 @@ multi-paxos-series-order-lost = Commands lost before later ones
 multi-paxos-promise-primary-order = Of one leader's commands none is decided unless all before it are.
 multi-paxos-promise-live = Some leader stands and requests are answered.
 members-multi-paxos = Its servers can be changed by a decree; this model keeps the first ones.
+
+phrase-x-round-x = { $a }, round { $b }

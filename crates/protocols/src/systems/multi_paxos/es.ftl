@@ -18,3 +18,5 @@ multi-paxos-series-order-lost = Comandos perdidos antes de otros posteriores
 multi-paxos-promise-primary-order = De los comandos de un líder no se decide ninguno si no se deciden todos los anteriores.
 multi-paxos-promise-live = Algún líder se mantiene y las peticiones reciben respuesta.
 members-multi-paxos = Sus servidores se pueden cambiar por decreto; este modelo conserva los primeros.
+
+phrase-x-round-x = { $a }, ronda { $b }

@@ -29,3 +29,8 @@ decree-accepted = angenommen in Runde
 decree-preempted = abgelehnte Runden
 decree-waiting = wartende Befehle
 members-paxos = Bei einem einzelnen Beschluss bleiben die Server die ganze Zeit dieselben.
+
+kind-decided = Entschieden
+
+phrase-decree-x = Beschluss { $a }
+phrase-x-decree-x-round-x = { $a }, Beschluss { $b }, Runde { $c }

@@ -29,3 +29,6 @@ decree-accepted = accepted in ballot
 decree-preempted = ballots refused
 decree-waiting = commands waiting
 members-paxos = A single decree has the same servers throughout.
+
+phrase-decree-x = decree { $a }
+phrase-x-decree-x-round-x = { $a }, decree { $b }, round { $c }

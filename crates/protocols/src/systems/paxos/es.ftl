@@ -29,3 +29,8 @@ decree-accepted = aceptado en la ronda
 decree-preempted = rondas rechazadas
 decree-waiting = comandos en espera
 members-paxos = Un solo decreto tiene los mismos servidores todo el tiempo.
+
+kind-decided = Decidido
+
+phrase-decree-x = decreto { $a }
+phrase-x-decree-x-round-x = { $a }, decreto { $b }, ronda { $c }

@@ -56,3 +56,6 @@ quorum-returned = hat { $key } an { $home } übergeben
 invariant-tags-rise = Versionsnummern steigen
 breach-quorum-write = { $node } hat { $key } mit einer kleineren Versionsnummer geschrieben, als es schon gab: das wird niemand je sehen
 breach-quorum-read = { $node } liest eine ältere Version von { $key }, als schon jemand gelesen oder geschrieben hatte
+
+phrase-x-of-x-have-it = { $a } von { $b } haben es
+phrase-x-tag-x-by-x = { $a }, Tag { $b } von { $c }

@@ -56,3 +56,6 @@ quorum-returned = has handed { $key } over to { $home }
 invariant-tags-rise = rising tags
 breach-quorum-write = { $node } has written { $key } with a tag below one that was there before: nobody will see this write
 breach-quorum-read = { $node } reads an older version of { $key } than somebody had read or written before
+
+phrase-x-of-x-have-it = { $a } of { $b } have it
+phrase-x-tag-x-by-x = { $a }, tag { $b } by { $c }

@@ -56,3 +56,6 @@ quorum-returned = ha entregado { $key } a { $home }
 invariant-tags-rise = etiquetas que suben
 breach-quorum-write = { $node } ha escrito { $key } con una etiqueta menor que otra que ya existía: nadie verá esta escritura
 breach-quorum-read = { $node } lee una versión de { $key } más vieja que la que alguien ya había leído o escrito
+
+phrase-x-of-x-have-it = { $a } de { $b } lo tienen
+phrase-x-tag-x-by-x = { $a }, etiqueta { $b } de { $c }

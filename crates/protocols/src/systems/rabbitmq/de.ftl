@@ -142,3 +142,14 @@ breach-rabbitmq-order = eine Nachricht wird nach einer späteren mit demselben S
 breach-rabbitmq-letter = Dead Letter { $place } hat seine Queue verlassen und ist in keiner anderen
 breach-rabbitmq-prefetch = ein Consumer bekommt Nachricht { $place } über sein Prefetch hinaus
 breach-rabbitmq-two = { $node } bekommt Nachricht { $place }, die { $other } hat
+
+kind-credit = Guthaben
+kind-node-heartbeat = Heartbeat eines Knotens
+kind-queue-command = Befehl der Queue
+kind-queue-commands-done = Befehle der Queue erledigt
+kind-resource-alarm = Ressourcenalarm
+
+phrase-silent = stumm
+phrase-not-connected = nicht verbunden
+phrase-x-of-x-at-x = { $a } von { $b } bei { $c }
+phrase-x-ready = { $a } bereit

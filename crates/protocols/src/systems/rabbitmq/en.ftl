@@ -142,3 +142,8 @@ breach-rabbitmq-order = a message is delivered after a later one with the same k
 breach-rabbitmq-letter = dead letter { $place } has left its queue, and is in no other
 breach-rabbitmq-prefetch = a consumer gets message { $place } beyond its prefetch
 breach-rabbitmq-two = { $node } gets message { $place }, which { $other } has
+
+phrase-silent = silent
+phrase-not-connected = not connected
+phrase-x-of-x-at-x = { $a } of { $b } at { $c }
+phrase-x-ready = { $a } ready

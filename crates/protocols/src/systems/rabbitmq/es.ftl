@@ -142,3 +142,14 @@ breach-rabbitmq-order = un mensaje se entrega tras uno posterior con la misma cl
 breach-rabbitmq-letter = el dead letter { $place } ha salido de su cola, y no está en ninguna otra
 breach-rabbitmq-prefetch = un consumidor recibe el mensaje { $place } más allá de su prefetch
 breach-rabbitmq-two = { $node } recibe el mensaje { $place }, que tiene { $other }
+
+kind-credit = Crédito
+kind-node-heartbeat = Heartbeat de un nodo
+kind-queue-command = Comando de la cola
+kind-queue-commands-done = Comandos de la cola hechos
+kind-resource-alarm = Alarma de recursos
+
+phrase-silent = callado
+phrase-not-connected = sin conexión
+phrase-x-of-x-at-x = { $a } de { $b } en { $c }
+phrase-x-ready = { $a } listos

@@ -91,3 +91,14 @@ redis-cli-stops = redis-cli hört auf und lässt Slot { $slot } offen
 redis-cli-moved = umgezogene Slots
 redis-breach-owners = { $one } und { $other } besitzen beide Slot { $slot } in Epoche { $epoch }
 redis-breach-places = { $key } liegt bei { $source } und bei { $target }
+
+kind-cluster-getkeysinslot-answer = Antwort auf CLUSTER GETKEYSINSLOT
+kind-cluster-nodes-answer = Antwort auf CLUSTER NODES
+kind-ok-or-err = OK oder ERR
+kind-replicated-command = Replizierter Befehl
+kind-replication-ping = PING der Replikation
+kind-restore-answer = RESTORE-Antwort
+
+phrase-copies-x = kopiert { $a }
+phrase-no-slots = keine Slots
+phrase-x-slot-x = { $a }, Slot { $b }

@@ -91,3 +91,7 @@ redis-cli-stops = redis-cli stops, and leaves slot { $slot } open
 redis-cli-moved = slots moved
 redis-breach-owners = { $one } and { $other } both own slot { $slot } under epoch { $epoch }
 redis-breach-places = { $key } is at { $source } and at { $target }
+
+phrase-copies-x = copies { $a }
+phrase-no-slots = no slots
+phrase-x-slot-x = { $a }, slot { $b }

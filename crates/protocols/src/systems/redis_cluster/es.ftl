@@ -91,3 +91,14 @@ redis-cli-stops = redis-cli se para, y deja abierto el slot { $slot }
 redis-cli-moved = slots movidos
 redis-breach-owners = { $one } y { $other } son los dos dueños del slot { $slot } en la época { $epoch }
 redis-breach-places = { $key } está en { $source } y en { $target }
+
+kind-cluster-getkeysinslot-answer = Respuesta a CLUSTER GETKEYSINSLOT
+kind-cluster-nodes-answer = Respuesta a CLUSTER NODES
+kind-ok-or-err = OK o ERR
+kind-replicated-command = Comando replicado
+kind-replication-ping = PING de replicación
+kind-restore-answer = Respuesta a RESTORE
+
+phrase-copies-x = copia { $a }
+phrase-no-slots = sin slots
+phrase-x-slot-x = { $a }, slot { $b }

@@ -38,3 +38,9 @@ breach-ring-apart = { $node } folgt nicht { $highest }, der die höchste Nummer 
 breach-ring-highest = { $node } koordiniert, obwohl { $higher } eine höhere Nummer hat und die ganze Zeit im Ring war
 breach-ring-passed = { $node } gab { $other } weiter, obwohl seine eigene Nummer { $number } höher ist
 members-ring = Die Reihenfolge im Ring steht von Anfang an fest, also kommt später keiner dazu.
+
+kind-elected = Gewählt
+kind-here = Hier
+
+phrase-number-x = Nummer { $a }
+phrase-x-number-x = { $a }, Nummer { $b }

@@ -38,3 +38,6 @@ breach-ring-apart = { $node } does not follow { $highest }, which has the highes
 breach-ring-highest = { $node } coordinates though { $higher } has a higher number and was in the ring all the while
 breach-ring-passed = { $node } passed on { $other }, and its own number { $number } is higher
 members-ring = The order of the ring is set from the start, so none joins later.
+
+phrase-number-x = number { $a }
+phrase-x-number-x = { $a }, number { $b }

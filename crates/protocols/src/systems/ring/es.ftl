@@ -38,3 +38,9 @@ breach-ring-apart = { $node } no sigue a { $highest }, que tiene el número más
 breach-ring-highest = { $node } coordina aunque { $higher } tiene un número más alto y estuvo en el anillo todo el tiempo
 breach-ring-passed = { $node } pasó el { $other }, y su propio número { $number } es más alto
 members-ring = El orden del anillo está fijado desde el principio, así que no entra ninguno después.
+
+kind-elected = Elegido
+kind-here = Aquí
+
+phrase-number-x = número { $a }
+phrase-x-number-x = { $a }, número { $b }

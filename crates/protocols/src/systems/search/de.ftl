@@ -74,3 +74,8 @@ search-breach-odd = beantwortet eine Suche nach { $query } mit anderen Dokumente
 search-breach-lacks = beantwortet eine Suche nach { $query } ohne { $count } der besten Treffer: Shard { $shards } fehlt
 invariant-best-hits = beste Treffer der genannten Shards
 invariant-all-hits = beste Treffer aller Shards
+
+kind-begun = Begonnen
+kind-dropped = Verworfen
+kind-hits = Treffer
+kind-second-copy = Zweite Kopie

@@ -74,3 +74,8 @@ search-breach-odd = responde a una búsqueda de { $query } con otros documentos 
 search-breach-lacks = responde a una búsqueda de { $query } sin { $count } de los mejores resultados: falta el shard { $shards }
 invariant-best-hits = mejores resultados de los shards nombrados
 invariant-all-hits = mejores resultados de todos los shards
+
+kind-begun = Empezado
+kind-dropped = Descartado
+kind-hits = Resultados
+kind-second-copy = Segunda copia

@@ -159,3 +159,9 @@ failover = fragt, wer als Nächster führt
 members-single-leader = Alle Server kennen einander von Anfang an, also kommt später keiner dazu.
 members-async-primary-backup = Wer von wem übernimmt, steht von Anfang an fest, also kommt später keiner dazu.
 members-sync-primary-backup = Wer von wem übernimmt, steht von Anfang an fest, also kommt später keiner dazu.
+
+kind-position = Position
+kind-replicate = Replikation
+kind-who-leads- = Wer führt?
+
+phrase-none-any-more = keine mehr

@@ -159,3 +159,5 @@ failover = asks who leads next
 members-single-leader = All servers know each other from the start, so none joins later.
 members-async-primary-backup = Who takes over from whom is set from the start, so none joins later.
 members-sync-primary-backup = Who takes over from whom is set from the start, so none joins later.
+
+phrase-none-any-more = none any more

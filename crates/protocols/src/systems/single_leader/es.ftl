@@ -159,3 +159,9 @@ failover = pregunta quién lidera ahora
 members-single-leader = Todos los servidores se conocen desde el principio, así que no entra ninguno después.
 members-async-primary-backup = Quién releva a quién está fijado desde el principio, así que no entra ninguno después.
 members-sync-primary-backup = Quién releva a quién está fijado desde el principio, así que no entra ninguno después.
+
+kind-position = Posición
+kind-replicate = Replicación
+kind-who-leads- = ¿Quién lidera?
+
+phrase-none-any-more = ya ninguna

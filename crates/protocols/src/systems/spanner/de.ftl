@@ -73,3 +73,23 @@ invariant-same-outcome = Überall derselbe Ausgang
 breach-timestamps-rise = Gruppe { $group } gibt { $txn } die Zeit { $time } und hatte schon { $last } vergeben
 breach-snapshot-final = Gruppe { $group } schreibt { $txn } auf den Stand von { $time }, wo schon jemand gelesen hat
 breach-same-outcome = { $txn } endet in Gruppe { $group } anders als sonst
+
+kind-aborted = Abgebrochen
+kind-ask-for-a-lease = Bitte um eine Lease
+kind-ask-for-safe-time = Frage nach der sicheren Zeit
+kind-committed = Committet
+kind-keep-alive = Keep-alive
+kind-lease-vote = Stimme für eine Lease
+kind-locking-read = Lesen mit Sperre
+kind-prepared = Vorbereitet
+kind-release-the-vote = Stimme freigeben
+kind-safe-time = Sichere Zeit
+kind-snapshot-read = Lesen im Snapshot
+kind-values = Werte
+
+phrase-asks-what-became-of-it = fragt, was daraus wurde
+phrase-x-for-its-time = { $a } auf ihre Zeit
+phrase-x-for-x = { $a } für { $b }
+phrase-leads-safe-up-to-x-s = führt, sicher bis { $a } s
+phrase-safe-up-to-x-s = sicher bis { $a } s
+phrase-reads-as-of-x-s = liest den Stand von { $a } s

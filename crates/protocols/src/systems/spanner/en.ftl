@@ -73,3 +73,10 @@ invariant-same-outcome = the same outcome everywhere
 breach-timestamps-rise = group { $group } gives { $txn } the time { $time }, and had already given { $last }
 breach-snapshot-final = group { $group } writes { $txn } as of { $time }, where somebody has already read
 breach-same-outcome = { $txn } ends otherwise in group { $group } than elsewhere
+
+phrase-asks-what-became-of-it = asks what became of it
+phrase-x-for-its-time = { $a } for its time
+phrase-x-for-x = { $a } for { $b }
+phrase-leads-safe-up-to-x-s = leads, safe up to { $a } s
+phrase-safe-up-to-x-s = safe up to { $a } s
+phrase-reads-as-of-x-s = reads as of { $a } s

@@ -73,3 +73,23 @@ invariant-same-outcome = el mismo resultado en todas partes
 breach-timestamps-rise = el grupo { $group } da a { $txn } la hora { $time }, y ya había dado { $last }
 breach-snapshot-final = el grupo { $group } escribe { $txn } con fecha { $time }, donde alguien ya ha leído
 breach-same-outcome = { $txn } termina en el grupo { $group } de otra forma que en los demás
+
+kind-aborted = Abortado
+kind-ask-for-a-lease = Petición de lease
+kind-ask-for-safe-time = Pregunta por el tiempo seguro
+kind-committed = Confirmado
+kind-keep-alive = Keep-alive
+kind-lease-vote = Voto para un lease
+kind-locking-read = Lectura con bloqueo
+kind-prepared = Preparado
+kind-release-the-vote = Liberar el voto
+kind-safe-time = Tiempo seguro
+kind-snapshot-read = Lectura de snapshot
+kind-values = Valores
+
+phrase-asks-what-became-of-it = pregunta qué fue de ella
+phrase-x-for-its-time = { $a } por su instante
+phrase-x-for-x = { $a } por { $b }
+phrase-leads-safe-up-to-x-s = lidera, seguro hasta { $a } s
+phrase-safe-up-to-x-s = seguro hasta { $a } s
+phrase-reads-as-of-x-s = lee el estado de { $a } s

@@ -37,3 +37,12 @@ invariant-one-outcome = Nur ein Ausgang
 invariant-commit-kept = Ein Commit bleibt
 breach-one-outcome = { $node } soll { $txn } committen und hat es schon abgebrochen
 breach-commit-kept = { $node } soll { $txn } committen und weiß nichts davon
+
+kind-acknowledge = Bestätigung
+kind-release = Freigabe
+kind-vote-no = Stimme: nein
+kind-vote-yes = Stimme: ja
+
+phrase-x-accounts = { $a } Konten
+phrase-x-committed = { $a } committet
+phrase-no-open-commit = kein offener Commit

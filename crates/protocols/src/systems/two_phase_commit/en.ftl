@@ -37,3 +37,7 @@ invariant-one-outcome = one outcome
 invariant-commit-kept = commits are kept
 breach-one-outcome = { $node } is told to commit { $txn }, which it has aborted
 breach-commit-kept = { $node } is told to commit { $txn }, and knows nothing of it
+
+phrase-x-accounts = { $a } accounts
+phrase-x-committed = { $a } committed
+phrase-no-open-commit = no open commit

@@ -37,3 +37,12 @@ invariant-one-outcome = un solo resultado
 invariant-commit-kept = los commits se conservan
 breach-one-outcome = a { $node } le dicen que haga commit de { $txn }, que ya ha abortado
 breach-commit-kept = a { $node } le dicen que haga commit de { $txn }, y no sabe nada de ella
+
+kind-acknowledge = Confirmación
+kind-release = Liberación
+kind-vote-no = Voto: no
+kind-vote-yes = Voto: sí
+
+phrase-x-accounts = { $a } cuentas
+phrase-x-committed = { $a } confirmadas
+phrase-no-open-commit = ningún commit abierto

@@ -118,3 +118,10 @@ zk-breach-watch = { $node } hörte von einem späteren Zustand, bevor er hörte,
 zk-breach-served = { $node } antwortete einem Client aus einem älteren Zustand, als der schon gesehen hatte
 chart-zk-sessions = Sessions
 members-zookeeper = ZooKeeper kann sein Ensemble ändern. Dieses Modell behält das erste.
+
+kind-close = Schließen
+kind-notification = Benachrichtigung
+kind-session-ping = Ping der Sitzung
+kind-session-reply = Sitzungsantwort
+kind-session-request = Sitzungsanfrage
+kind-watch-event = Ereignis des Watch

@@ -118,3 +118,10 @@ zk-breach-watch = { $node } supo de un estado posterior antes de saber que el hi
 zk-breach-served = { $node } respondió a un cliente con un estado más viejo que el que este había visto
 chart-zk-sessions = Sesiones
 members-zookeeper = ZooKeeper puede cambiar su conjunto de servidores; este modelo conserva el primero.
+
+kind-close = Cierre
+kind-notification = Notificación
+kind-session-ping = Ping de sesión
+kind-session-reply = Respuesta de sesión
+kind-session-request = Petición de sesión
+kind-watch-event = Evento del watch
