@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 use crate::{Outcome, cli, command, page, root, run, say, setup};
 
@@ -84,6 +84,10 @@ fn judge(name: &str, folder: &Path, environment: &[(&str, PathBuf)]) -> Outcome<
         // A test of this very tool is no part of a test run of Node's.
         node.current_dir(folder).env_remove("NODE_TEST_CONTEXT").envs(environment.iter().cloned());
         node.args(["--test-reporter=spec", "--test-reporter-destination=stdout"]);
+        // What such a test has fail on purpose would read like a failure of the check.
+        if cfg!(test) {
+            node.stdout(Stdio::null());
+        }
         node
     };
     let files = tests(folder)?;
