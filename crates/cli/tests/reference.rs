@@ -6,8 +6,7 @@ use netsplit_lab::declared;
 use netsplit_lab::scenario::{Catalogue, ParamDecl, ParamKind, schema};
 
 /// What ends the part that is written by hand, and says how the rest is made.
-const MARK: &str =
-    "<!-- Made from the declarations: NETSPLIT_DOCS=write cargo test -p netsplit-cli --test reference -->\n";
+const MARK: &str = "<!-- Made from the declarations by `cargo xtask renew` -->\n";
 
 /// A text as a cell of a table.
 fn cell(text: &str) -> String {
@@ -121,6 +120,6 @@ fn the_reference_is_that_of_this_version() {
     if std::env::var_os("NETSPLIT_DOCS").is_some_and(|what| what == "write") {
         std::fs::write(path, [by_hand, MARK, &now].concat()).expect("it can be written");
     } else {
-        assert!(made == now, "docs/scenario.md is out of date; this renews it:\n{MARK}");
+        assert!(made == now, "docs/scenario.md is out of date: `cargo xtask renew` writes it");
     }
 }

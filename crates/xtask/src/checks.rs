@@ -9,7 +9,9 @@ use std::process::{Child, Command};
 use std::thread;
 use std::time::Instant;
 
-use crate::{Outcome, PRODUCT, WHOLE, browser, cargo, command, lints, page, say, setup, size, target_dir};
+use crate::{
+    Outcome, PRODUCT, WHOLE, browser, cargo, command, lints, page, renew, say, setup, size, target_dir,
+};
 
 /// For cargo: this tool, in the profile that it is already compiled in.
 const TOOL: [&str; 4] = ["-p", "xtask", "--profile", "xtask"];
@@ -134,9 +136,8 @@ fn whole(steps: &mut Steps) {
 }
 
 fn format(steps: &mut Steps) {
-    steps.step("format", "cargo fmt --check", || {
-        crate::run(cargo().args(["fmt", "--all", "--check"]))?;
-        systems_are_formatted().map(done)
+    steps.step("format", "rustfmt --check", || {
+        renew::format(&["--check"]).map(done).map_err(|error| format!("`cargo xtask fmt` formats: {error}"))
     });
 }
 
@@ -177,21 +178,6 @@ impl Drop for Beside {
     fn drop(&mut self) {
         let _ = self.child.kill();
     }
-}
-
-/// `cargo fmt` does not find the systems: a macro declares their modules.
-fn systems_are_formatted() -> Outcome {
-    let folder = crate::root().join("crates/protocols/src/systems");
-    let trouble = |error: std::io::Error| format!("{}: {error}", folder.display());
-    let mut files = Vec::new();
-    for entry in std::fs::read_dir(&folder).map_err(trouble)? {
-        let file = entry.map_err(trouble)?.path().join("mod.rs");
-        if file.is_file() {
-            files.push(file);
-        }
-    }
-    files.sort();
-    crate::run(crate::command("rustfmt").args(["--edition", "2024", "--check"]).args(files))
 }
 
 fn done((): ()) -> End {

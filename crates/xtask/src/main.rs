@@ -9,6 +9,7 @@
 //! - [`cards`]: the small pictures of the gallery
 //! - [`preview`]: what chats and search engines show of a page
 //! - [`checks`]: `test`, and its table of times
+//! - [`renew`]: the format, and the records that are made from all systems
 //! - [`lints`] and [`compiler`]: how the whole check compiles
 //! - [`browser`]: the tests in a real browser
 //! - [`size`]: what the WebAssembly weighs, and which algorithm weighs how much
@@ -22,6 +23,7 @@ mod languages;
 mod lints;
 mod page;
 mod preview;
+mod renew;
 mod scenarios;
 mod setup;
 mod size;
@@ -42,6 +44,8 @@ cargo xtask COMMAND
                                  where it will be, for previews of links to it, with a picture of each scenario)
   gallery FOLDER                 the page's files of all languages and scenarios (Trunk asks for them)
   test [--quick]                 every check; --quick: format, lints and native tests only
+  fmt                            format all code, the systems' included
+  renew                          the same, then write what is made from all systems: trace hashes, names, docs/scenario.md
   bench [ARGS]                   the engine's speed beside other simulators'
   frames                         what a picture costs in the browser: 200 nodes with 5,000 messages, 1,000 with 10,000,
                                  100 Raft nodes with clients, 10,000 gossiping nodes, Kafka with 50,000 records a second
@@ -103,6 +107,14 @@ fn dispatch(command: &str, args: &[String]) -> Outcome {
             let quick = flags.take("--quick");
             flags.done()?;
             checks::run(quick)
+        }
+        "fmt" => {
+            flags.done()?;
+            renew::format(&[])
+        }
+        "renew" => {
+            flags.done()?;
+            renew::all()
         }
         "gallery" => {
             let staging = std::env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);

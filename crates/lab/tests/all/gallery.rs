@@ -1,7 +1,7 @@
 //! Every scenario of the gallery is valid, runs, and gives the trace that it always gave.
 //!
-//! `NETSPLIT_BLESS=1 cargo test -p netsplit-lab --test all gallery::` writes the hashes anew; where one of an existing
-//! scenario changes, a semantics number has to rise with it.
+//! `cargo xtask renew` writes the hashes anew (`NETSPLIT_BLESS=1`); where one of an existing scenario changes, a semantics
+//! number has to rise with it.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -74,7 +74,7 @@ fn the_gallery_runs_as_it_always_did() {
         return;
     }
     let differ: Vec<&String> = lines.keys().filter(|id| known.get(*id) != lines.get(*id)).collect();
-    assert!(differ.is_empty(), "these differ from tests/golden.txt: {differ:?}\n{table}");
+    assert!(differ.is_empty(), "not as in tests/golden.txt (`cargo xtask renew` writes it): {differ:?}");
     assert_eq!(known.len(), lines.len(), "tests/golden.txt has scenarios that are gone");
 }
 

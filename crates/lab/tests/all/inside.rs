@@ -135,5 +135,9 @@ fn no_disk_looks_empty_after_a_crash() {
             }
         }
     }
-    assert!(empty.is_empty(), "{empty:#?}");
+    assert!(
+        empty.is_empty(),
+        "these have written to their disks, so `observe` has to give them a `caption` and an item from what `recall` read: \
+         {empty:#?}"
+    );
 }

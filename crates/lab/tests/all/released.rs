@@ -73,7 +73,7 @@ fn no_name_that_was_accepted_is_refused() {
         let text: String = names.iter().map(|name| format!("{name}\n")).collect();
         std::fs::write(file, text).expect("the test's folder is writable");
     } else {
-        assert!(new.is_empty(), "not in the list of names yet (NETSPLIT_BLESS=1 adds them): {new:#?}");
+        assert!(new.is_empty(), "not in the list of names yet (`cargo xtask renew` adds them): {new:#?}");
     }
 }
 

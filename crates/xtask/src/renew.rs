@@ -1,0 +1,45 @@
+//! What a command writes into the repository, so that nobody does it by hand: the format, and the records of all systems.
+
+use std::fs;
+
+use crate::{Outcome, PRODUCT, cargo, command, root, run, say};
+
+/// The tests that hold a record against the code, and write it where they are told to: trace hashes, the names that documents
+/// may have, `docs/scenario.md`.
+const WRITERS: [&str; 3] = [
+    "the_gallery_runs_as_it_always_did",
+    "no_name_that_was_accepted_is_refused",
+    "the_reference_is_that_of_this_version",
+];
+
+/// Runs rustfmt on all code, with these flags. `cargo fmt` alone does not find the systems: a macro declares their modules.
+pub fn format(flags: &[&str]) -> Outcome {
+    run(cargo().args(["fmt", "--all"]).args(flags))?;
+    let folder = root().join("crates/protocols/src/systems");
+    let trouble = |error: std::io::Error| format!("{}: {error}", folder.display());
+    let mut files = Vec::new();
+    for entry in fs::read_dir(&folder).map_err(trouble)? {
+        let file = entry.map_err(trouble)?.path().join("mod.rs");
+        if file.is_file() {
+            files.push(file);
+        }
+    }
+    files.sort();
+    run(command("rustfmt").args(["--edition", "2024"]).args(flags).args(files))
+}
+
+/// Formats, then writes the records. Packages and profile are those of `test --quick`, which so compiles none of it again.
+pub fn all() -> Outcome {
+    format(&[])?;
+    say("renew: trace hashes, accepted names, docs/scenario.md");
+    run(cargo()
+        .args(["test", "--no-fail-fast", "--test", "all", "--test", "reference"])
+        .args(PRODUCT)
+        .arg("--")
+        .args(WRITERS)
+        .envs([("NETSPLIT_BLESS", "1"), ("NETSPLIT_DOCS", "write")]))?;
+    say(
+        "renew: read `git diff`. Where the hash of a released scenario has changed, a semantics number has to rise",
+    );
+    Ok(())
+}
