@@ -96,7 +96,8 @@ fn arguments(text: &str) -> BTreeSet<&str> {
 }
 
 fn table<'a>(sources: impl Iterator<Item = &'a PathBuf>) -> Result<BTreeMap<String, String>, String> {
-    let mut table: BTreeMap<String, String> = BTreeMap::new();
+    let mut table: BTreeMap<String, (String, &Path)> = BTreeMap::new();
+    let mut clashes = Vec::new();
     for path in sources {
         let source = read(path)?;
         let resource = fluent_syntax::parser::parse(source.as_str())
@@ -112,13 +113,18 @@ fn table<'a>(sources: impl Iterator<Item = &'a PathBuf>) -> Result<BTreeMap<Stri
                 if text.contains(['\n', '\0']) {
                     return Err(format!("{}: {id} is longer than a line", path.display()));
                 }
-                if table.insert(id.clone(), text.clone()).is_some_and(|other| other != text) {
-                    return Err(format!("{}: {id} is defined twice and differs", path.display()));
+                let (first, from) = table.entry(id.clone()).or_insert_with(|| (text.clone(), path));
+                if *first != text {
+                    let (from, path) = (from.display(), path.display());
+                    clashes.push(format!("{id} is {first:?} in {from}, and {text:?} in {path}"));
                 }
             }
         }
     }
-    Ok(table)
+    if !clashes.is_empty() {
+        return Err(format!("an id has one text; rename one, or use the same words: {}", clashes.join("; ")));
+    }
+    Ok(table.into_iter().map(|(id, (text, _))| (id, text)).collect())
 }
 
 fn text(pattern: &Pattern<&str>) -> Result<String, String> {

@@ -17,10 +17,22 @@ fn nothing_is_missing_in_any_language() {
     let all = languages(&root()).expect("the folder of the locales");
     assert!(all.first().is_some_and(|first| first == ENGLISH) && all.len() >= 3, "{all:?}");
     let english = gather(&root(), ENGLISH).expect("English");
-    for code in all {
-        let words = gather(&root(), &code).expect("its files can be read");
-        assert_eq!((&words.missing[..], &words.wrong[..]), (&[][..], &[][..]), "{code}");
-        assert_eq!(words.say("language"), Some(&*code));
+    // All languages at once: a translator reads one list.
+    let said: Vec<_> = all.iter().map(|code| (code, gather(&root(), code))).collect();
+    let mut wrong = Vec::new();
+    for (code, words) in &said {
+        match words {
+            Ok(words) => {
+                wrong.extend(words.missing.iter().map(|id| format!("{code} lacks {id}")));
+                wrong.extend(words.wrong.iter().map(|why| format!("{code}: {why}")));
+            }
+            Err(why) => wrong.push(why.clone()),
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    for (code, words) in said {
+        let words = words.expect("its files can be read");
+        assert_eq!(words.say("language"), Some(code.as_str()));
         let only_here = |line: &&str| line.contains(".en\0") || line.starts_with(KIND);
         let own = words.messages.lines().filter(|line| !only_here(line));
         assert_eq!(own.count(), english.messages.lines().count(), "{code}");
@@ -28,14 +40,29 @@ fn nothing_is_missing_in_any_language() {
     }
 }
 
+fn write(path: &Path, text: &str) {
+    fs::create_dir_all(path.parent().expect("a folder")).expect("it can be made");
+    fs::write(path, text).expect("it can be written");
+}
+
+#[test]
+fn each_id_with_two_texts_is_named_with_both_files() {
+    let folder = std::env::temp_dir().join(format!("netsplit-clashes-{}", std::process::id()));
+    write(&folder.join("static/locales/en/shared.ftl"), "one = One\ntwo = Two\nsame = Same\n");
+    write(&folder.join("crates/protocols/src/systems/a/en.ftl"), "one = First\ntwo = Second\nsame = Same\n");
+    write(&folder.join("crates/lab/lessons/lesson-a.json"), "{}");
+    let why = gather(&folder, ENGLISH).expect_err("two ids clash");
+    fs::remove_dir_all(&folder).expect("it is there");
+    for part in ["one is \"First\"", "\"One\"", "two is \"Second\"", "en.ftl", "shared.ftl"] {
+        assert!(why.contains(part), "{part}: {why}");
+    }
+    assert!(!why.contains("Same"), "{why}");
+}
+
 #[test]
 fn a_text_that_is_missing_or_has_other_arguments_is_named() {
     let folder = std::env::temp_dir().join(format!("netsplit-words-{}", std::process::id()));
-    let put = |path: &str, text: &str| {
-        let path = folder.join(path);
-        fs::create_dir_all(path.parent().expect("a folder")).expect("it can be made");
-        fs::write(path, text).expect("it can be written");
-    };
+    let put = |path: &str, text: &str| write(&folder.join(path), text);
     put("static/locales/en/shared.ftl", "one = { $count } here\ntwo = Two\nthree = Three\n");
     put("static/locales/xx/shared.ftl", "one = { $number } da\ntwo = Zwei\nfour = Vier\n");
     put("crates/lab/lessons/lesson-a.json", r#"{"title": "A lesson", "seed": 1, "notes": "Some notes"}"#);
