@@ -223,7 +223,7 @@ mod tests {
                 wrong.push(format!("{}: {taken} bytes, said {said}", scenario.system.algorithm));
             }
         }
-        assert!(wrong.is_empty(), "{wrong:?}");
+        assert!(wrong.is_empty(), "`Node::heap` has to say what a node and its disk take: {wrong:?}");
     }
 
     #[test]

@@ -68,7 +68,7 @@ fn what_is_said_to_do_nothing_does_nothing_and_all_else_does_something() {
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "the record's `uses` says otherwise:\n{}", wrong.join("\n"));
 }
 
 #[test]
