@@ -10,9 +10,10 @@ use crate::{Outcome, command, output, page, split};
 
 /// What is fetched before a first visit moves, as served by a host that compresses, but for [`DECLARED`]. Together they take
 /// 0.35 s at 20 Mbit/s, of the 1.5 s that the start may take (`cargo xtask start`). The first picture is there before.
-const PAGE: u64 = 741 * 1000;
-/// What each system that is fetched later may add to the page: its record. So a new system needs no new limit.
-const DECLARED: u64 = 4 * 1000;
+const PAGE: u64 = 803 * 1000;
+/// What each system that is fetched later may add to the page: its record, 1.3 KB with five parameters. So a new
+/// system needs no new limit.
+const DECLARED: u64 = 2 * 1000;
 /// A system with what it shares with others: at 20 Mbit/s a person who asks for it waits for a tenth of a second.
 const SYSTEM: u64 = 250 * 1000;
 
