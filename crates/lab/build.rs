@@ -6,7 +6,7 @@ use std::{env, fs};
 fn main() {
     let root = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("set by cargo")).join("../..");
     let out = PathBuf::from(env::var("OUT_DIR").expect("set by cargo"));
-    for source in ["crates/protocols/src", "crates/lab/lessons", "static/locales"] {
+    for source in ["crates/protocols", "crates/lab/lessons", "static/locales"] {
         println!("cargo:rerun-if-changed={}", root.join(source).display());
     }
     let words = netsplit_words::gather(&root, netsplit_words::ENGLISH).unwrap_or_else(|why| panic!("{why}"));

@@ -35,7 +35,7 @@ export function gallery(lang = 'en') {
 /** The file of a scenario of the gallery; it is in its system's folder.
  * @param {string} id */
 export function story(id) {
-  const systems = resolve(join(here, '../../crates/protocols/src/systems'));
+  const systems = resolve(join(here, '../../crates/protocols/systems'));
   const files = readdirSync(systems).map((system) => join(systems, system, 'stories', `${id}.json`));
   return files.find((file) => existsSync(file)) ?? assert.fail(`no scenario is named ${id}`);
 }

@@ -348,7 +348,9 @@ mod tests {
 
     #[test]
     fn series_of_one_chart_can_be_drawn_as_one() {
-        for algorithm in PATTERNS.iter().flat_map(|pattern| pattern.algorithms()) {
+        for algorithm in
+            PATTERNS.iter().flat_map(|pattern| netsplit_protocols::registry::algorithms_of(pattern))
+        {
             for series in algorithm.series {
                 let taken = |id: &str| ["throughput", "latency", "queues"].contains(&id);
                 assert!(!taken(series.id) && !taken(series.chart), "{}: {}", algorithm.id, series.id);
@@ -396,7 +398,7 @@ mod tests {
     #[test]
     fn the_time_line_has_at_most_four_lanes() {
         for pattern in &PATTERNS {
-            for algorithm in pattern.algorithms() {
+            for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
                 let experiment = Experiment::open(&Scenario::new(pattern.id, algorithm.id)).expect("valid");
                 let lanes = 1 + experiment.lanes().len() + experiment.amounts().len();
                 assert!(lanes <= 4, "{}: {lanes}", algorithm.id);

@@ -60,8 +60,7 @@ pub fn shared() -> &'static Catalogue {
             .map(|pattern| PatternDecl {
                 id: pattern.id.to_owned(),
                 label: called::pattern(pattern.id),
-                algorithms: pattern
-                    .algorithms()
+                algorithms: netsplit_protocols::registry::algorithms_of(pattern)
                     .map(|known| {
                         LazyAlgorithm::new(known.id, || algorithm(known)).with_names(|| product_names(known))
                     })
@@ -413,7 +412,7 @@ mod tests {
     fn every_number_has_a_name() {
         let mut nameless = std::collections::BTreeSet::new();
         for pattern in &registry::PATTERNS {
-            for algorithm in pattern.algorithms() {
+            for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
                 let scenario = default_scenario(pattern.id, algorithm.id);
                 let mut x = crate::Experiment::open(&scenario).expect("valid");
                 x.seek(2_000_000_000);
@@ -427,8 +426,12 @@ mod tests {
     #[test]
     fn presets_speak_of_parameters_that_some_algorithm_has() {
         for pattern in &registry::PATTERNS {
-            let has = |id| pattern.algorithms().any(|a| a.params.iter().any(|param| param.id == id));
-            let presets = pattern.algorithms().flat_map(|algorithm| algorithm.presets);
+            let has = |id| {
+                netsplit_protocols::registry::algorithms_of(pattern)
+                    .any(|a| a.params.iter().any(|param| param.id == id))
+            };
+            let presets =
+                netsplit_protocols::registry::algorithms_of(pattern).flat_map(|algorithm| algorithm.presets);
             for value in presets.flat_map(|preset| preset.values) {
                 assert!(has(value.param), "{}: {}", pattern.id, value.param);
             }

@@ -199,7 +199,8 @@ mod tests {
     #[test]
     fn what_a_copy_takes_is_known() {
         let each = netsplit_protocols::registry::PATTERNS.iter().flat_map(|pattern| {
-            pattern.algorithms().map(|algorithm| crate::default_scenario(pattern.id, algorithm.id))
+            netsplit_protocols::registry::algorithms_of(pattern)
+                .map(|algorithm| crate::default_scenario(pattern.id, algorithm.id))
         });
         // A crowd: backends by the hundred, and thousands of requests on the way.
         let crowds = ["two_choices", "maglev", "least_connections"].map(|algorithm| {

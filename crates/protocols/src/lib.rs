@@ -1,11 +1,13 @@
-//! The systems, and the parts that they share.
+//! Every system that netsplit simulates, behind one dependency.
 //!
-//! A new system is a folder in [`systems`] and one line in its table. [`registry`] has the types of what it says about
-//! itself, [`aliases`] its products' names for settings, [`declare`] the short ways to say it, [`parts`] what several systems are made of.
+//! - [`systems`] lists the systems. Each is a crate of its own, so they compile in parallel.
+//! - [`registry`] finds an algorithm by its id.
+//! - [`parts`] holds the building blocks that systems share, and explains how to write one.
 
-pub mod aliases;
-pub mod declare;
+mod compat;
 pub mod operations;
-pub mod parts;
 pub mod registry;
 pub mod systems;
+
+pub use netsplit_parts as parts;
+pub use netsplit_parts::{aliases, choices, declare, measures, messages, parameters, roles};

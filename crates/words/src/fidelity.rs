@@ -18,7 +18,7 @@ pub const LISTS: [&str; 3] = ["sources", "assumptions", "omissions"];
 /// # Errors
 /// A system has no `fidelity.json`, or one of its fields is missing, empty or unknown.
 pub fn gather(root: &Path) -> Result<Map<String, Value>, String> {
-    let systems = root.join("crates/protocols/src/systems");
+    let systems = root.join("crates/protocols/systems");
     let entries = fs::read_dir(&systems).map_err(|error| format!("{}: {error}", systems.display()))?;
     let mut folders: Vec<_> =
         entries.filter_map(|entry| Some(entry.ok()?.path())).filter(|path| path.is_dir()).collect();

@@ -64,7 +64,7 @@ pub fn languages(root: &Path) -> Result<Vec<String>, String> {
 /// A file cannot be read, or does not say what its kind of file has to say.
 pub fn gather(root: &Path, code: &str) -> Result<Language, String> {
     let mut files = Vec::new();
-    for folder in ["crates/protocols/src", "crates/lab/lessons", "static/locales"] {
+    for folder in ["crates/protocols", "crates/lab/lessons", "static/locales"] {
         files_in(&root.join(folder), &mut files)?;
     }
     files.sort();

@@ -12,16 +12,19 @@ use crate::read;
 /// Precedes a literal that is directly the label of a fact.
 const FACT_MARK: char = '!';
 
+/// Modules of `netsplit-parts` that describe systems, and so add nothing to what a node shows.
+const NOT_PARTS: [&str; 6] = ["aliases", "compat", "declare", "lib", "operations", "record"];
+
 /// One line for each system: its folder's name, then the literals of that folder and of the shared parts that it uses, separated
 /// by tabs. A literal that is the first argument of `Item::Fact` also appears with a leading `!`.
 ///
 /// # Errors
 /// A folder or a file cannot be read.
 pub fn gather(root: &Path) -> Result<String, String> {
-    let source = root.join("crates/protocols/src");
-    let parts = modules(&source.join("parts"), &["tests"])?;
+    let source = root.join("crates/protocols");
+    let parts = modules(&source.join("parts/src"), &["tests"])?;
     // Many systems use a constant of the Raft or Paxos part without showing its roles, which are in its `show` module.
-    let parts_without_views = modules(&source.join("parts"), &["tests", "show"])?;
+    let parts_without_views = modules(&source.join("parts/src"), &["tests", "show"])?;
     let mut out = String::new();
     for (folder, code) in modules(&source.join("systems"), &["tests"])? {
         let parts = if code.contains("show::") { &parts } else { &parts_without_views };
@@ -45,7 +48,7 @@ fn modules(folder: &Path, skipped: &[&str]) -> Result<BTreeMap<String, String>, 
     for path in entries(folder)? {
         let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         let code = code(&path, skipped)?;
-        if name != "mod" && !code.is_empty() {
+        if !NOT_PARTS.contains(&name.as_str()) && !code.is_empty() {
             modules.insert(name, code);
         }
     }

@@ -49,7 +49,7 @@ fn write(path: &Path, text: &str) {
 fn each_id_with_two_texts_is_named_with_both_files() {
     let folder = std::env::temp_dir().join(format!("netsplit-clashes-{}", std::process::id()));
     write(&folder.join("static/locales/en/shared.ftl"), "one = One\ntwo = Two\nsame = Same\n");
-    write(&folder.join("crates/protocols/src/systems/a/en.ftl"), "one = First\ntwo = Second\nsame = Same\n");
+    write(&folder.join("crates/protocols/systems/a/en.ftl"), "one = First\ntwo = Second\nsame = Same\n");
     write(&folder.join("crates/lab/lessons/lesson-a.json"), "{}");
     let why = gather(&folder, ENGLISH).expect_err("two ids clash");
     fs::remove_dir_all(&folder).expect("it is there");
@@ -66,11 +66,8 @@ fn a_text_that_is_missing_or_has_other_arguments_is_named() {
     put("static/locales/en/shared.ftl", "one = { $count } here\ntwo = Two\nthree = Three\n");
     put("static/locales/xx/shared.ftl", "one = { $number } da\ntwo = Zwei\nfour = Vier\n");
     put("crates/lab/lessons/lesson-a.json", r#"{"title": "A lesson", "seed": 1, "notes": "Some notes"}"#);
-    put(
-        "crates/protocols/src/systems/a/stories/b.json",
-        r#"{"title": "A story", "moments": [{"at": "1 s"}]}"#,
-    );
-    put("crates/protocols/src/systems/a/xx.json", r#"{"b": {"title": "Eine Geschichte"}, "c": {}}"#);
+    put("crates/protocols/systems/a/stories/b.json", r#"{"title": "A story", "moments": [{"at": "1 s"}]}"#);
+    put("crates/protocols/systems/a/xx.json", r#"{"b": {"title": "Eine Geschichte"}, "c": {}}"#);
     let words = gather(&folder, "xx").expect("it can be read");
     fs::remove_dir_all(&folder).expect("it is there");
     assert_eq!(words.missing, ["three", "lesson-a/title", "lesson-a/notes"]);

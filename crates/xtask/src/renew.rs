@@ -1,7 +1,5 @@
 //! What a command writes into the repository, so that nobody does it by hand: the format, and the records of all systems.
 
-use std::fs;
-
 use crate::{Outcome, PRODUCT, cargo, command, root, run, say};
 
 /// The tests that hold a record against the code, and write it where they are told to: trace hashes, the names that documents
@@ -13,21 +11,11 @@ const WRITERS: [&str; 4] = [
     "the_fidelity_page_is_up_to_date",
 ];
 
-/// Runs rustfmt on all code, with these flags. `cargo fmt` alone does not find the systems: a macro declares their modules.
+/// Runs rustfmt with these flags on the workspace and on the fuzz targets, which have a workspace of their own.
 pub fn format(flags: &[&str]) -> Outcome {
     run(cargo().args(["fmt", "--all"]).args(flags))?;
-    let folder = root().join("crates/protocols/src/systems");
-    let trouble = |error: std::io::Error| format!("{}: {error}", folder.display());
-    let mut files = Vec::new();
-    for entry in fs::read_dir(&folder).map_err(trouble)? {
-        let file = entry.map_err(trouble)?.path().join("mod.rs");
-        if file.is_file() {
-            files.push(file);
-        }
-    }
-    files.sort();
     let fuzz_targets = root().join("crates/scenario/fuzz/fuzz_targets");
-    files.extend(["document.rs", "history.rs", "link.rs"].map(|name| fuzz_targets.join(name)));
+    let files = ["document.rs", "history.rs", "link.rs"].map(|name| fuzz_targets.join(name));
     run(command("rustfmt").args(["--edition", "2024"]).args(flags).args(files))
 }
 

@@ -108,7 +108,7 @@ pub fn played() -> Outcome<String> {
     let starts = fs::read_to_string(root().join("web/starts.txt")).map_err(trouble)?;
     let id = starts.lines().next().and_then(|line| line.split_once(' ')).map(|(_, id)| id.to_owned());
     let id = id.ok_or("web/starts.txt names no scenario")?;
-    for file in stories(&root().join("crates/protocols/src/systems")).map_err(trouble)? {
+    for file in stories(&root().join("crates/protocols/systems")).map_err(trouble)? {
         let system = file.ancestors().nth(2).and_then(Path::file_name);
         if let Some(system) = system.filter(|_| file.file_stem().is_some_and(|name| *name == *id)) {
             return Ok(system.to_string_lossy().into_owned());

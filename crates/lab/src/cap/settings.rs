@@ -108,7 +108,9 @@ fn candidates(x: &Experiment, here: &Scenario) -> Vec<(String, Scenario)> {
     // Sharding is about many keys, not about what one of them promises.
     let others = PATTERNS.iter().filter(|pattern| !own(pattern) && pattern.id != "sharding");
     let patterns = PATTERNS.iter().filter(own).chain(others);
-    for (pattern, algorithm) in patterns.flat_map(|pattern| pattern.algorithms().map(move |a| (pattern, a))) {
+    for (pattern, algorithm) in patterns
+        .flat_map(|pattern| netsplit_protocols::registry::algorithms_of(pattern).map(move |a| (pattern, a)))
+    {
         // Faults and clients name nodes, and clients have to ask the same.
         let prefixes =
             |algorithm: &Algorithm| algorithm.roles.iter().map(|role| role.prefix).collect::<Vec<_>>();

@@ -48,7 +48,7 @@ struct Form<S: Specification> {
 
 /// Whether this program can judge such objects. The page has to be fetched, and so has only what some system offers.
 pub(super) const fn has(model: Model) -> bool {
-    !cfg!(target_arch = "wasm32") || model.is_offered()
+    !cfg!(target_arch = "wasm32") || netsplit_protocols::operations::is_offered(model)
 }
 
 /// What is kept of the objects of this model.

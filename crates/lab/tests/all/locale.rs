@@ -33,7 +33,7 @@ fn literals<'a>(source: &'a str, before: &str) -> Vec<&'a str> {
 #[test]
 fn no_message_is_missing() {
     let mut files = Vec::new();
-    let protocols = Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols/src");
+    let protocols = Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols");
     sources(&protocols, "rs", &mut files);
     let mut missing = Vec::new();
     for (path, source) in &files {
@@ -85,9 +85,9 @@ fn every_system_says_why_no_server_comes_by_hand() {
 fn names_of_invariants_are_those_of_invariants() {
     let mut files = Vec::new();
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    sources(&root.join("crates/protocols/src"), "rs", &mut files);
+    sources(&root.join("crates/protocols"), "rs", &mut files);
     let mut locales = Vec::new();
-    sources(&root.join("crates/protocols/src"), "ftl", &mut locales);
+    sources(&root.join("crates/protocols"), "ftl", &mut locales);
     locales.retain(|(path, _)| path.ends_with("en.ftl"));
     let mut names = 0;
     for (path, messages) in &locales {

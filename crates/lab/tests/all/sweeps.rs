@@ -22,7 +22,7 @@ fn swept(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
 #[test]
 fn verdicts_are_those_of_whole_runs() {
     for pattern in &PATTERNS {
-        for algorithm in pattern.algorithms() {
+        for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
             let mut scenario = default_scenario(pattern.id, algorithm.id);
             scenario.duration = Duration::from_secs(6);
             let mut cut = Fault::new(Duration::from_secs(2), "partition");

@@ -7,7 +7,7 @@
 use super::module::Module;
 
 /// What stands before a system's folder in a function's name.
-const FOLDER: &str = "netsplit_protocols::systems::";
+const FOLDER: &str = "netsplit_system_";
 /// The part that comes with that of every system.
 pub const SHARED: &str = "shared";
 /// Longest body (bytes) of a function that calls nothing and is the page's whosever it is.
@@ -114,20 +114,15 @@ mod tests {
 
     #[test]
     fn a_function_is_the_only_system_s_that_it_mentions() {
+        assert_eq!(owner("netsplit_system_consistent_hashing::build"), Some("consistent_hashing"));
         assert_eq!(
-            owner("netsplit_protocols::systems::consistent_hashing::build"),
-            Some("consistent_hashing")
-        );
-        assert_eq!(
-            owner(
-                "<netsplit_sim::Cluster<netsplit_protocols::parts::host::Hosted<netsplit_protocols::systems::ping::Node>>>::run"
-            ),
+            owner("<netsplit_sim::Cluster<netsplit_parts::host::Hosted<netsplit_system_ping::Node>>>::run"),
             Some("ping")
         );
         for nobody in [
             "core::fmt::write",
-            "netsplit_protocols::parts::raft::Replica",
-            "f::<netsplit_protocols::systems::ping::A, netsplit_protocols::systems::ring::B>",
+            "netsplit_parts::raft::Replica",
+            "f::<netsplit_system_ping::A, netsplit_system_ring::B>",
         ] {
             assert_eq!(owner(nobody), None, "{nobody}");
         }
@@ -188,13 +183,13 @@ mod tests {
         let bytes = module(&[
             ("main", &[1], false),
             ("netsplit_lab::open", &[], false),
-            ("netsplit_protocols::systems::raft::run", &[1, 5, 6], true),
-            ("netsplit_protocols::systems::etcd::run", &[6], true),
-            ("netsplit_protocols::systems::load_balancing::run", &[7], true),
+            ("netsplit_system_raft::run", &[1, 5, 6], true),
+            ("netsplit_system_etcd::run", &[6], true),
+            ("netsplit_system_load_balancing::run", &[7], true),
             ("core::sort", &[], false),
-            ("netsplit_protocols::parts::raft::Replica::append", &[8], false),
-            ("netsplit_protocols::parts::calm::wait", &[], false),
-            ("netsplit_protocols::systems::raft::commit", &[], false),
+            ("netsplit_parts::raft::Replica::append", &[8], false),
+            ("netsplit_parts::calm::wait", &[], false),
+            ("netsplit_system_raft::commit", &[], false),
             ("netsplit_lab::hear", &[], true),
         ]);
         let plan = Plan::of(&Module::read(&bytes).unwrap(), "load_balancing");

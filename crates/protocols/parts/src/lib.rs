@@ -1,0 +1,30 @@
+//! What several algorithms share. Parts know no system.
+
+pub mod aliases;
+pub mod calm;
+pub mod chunked;
+pub mod client;
+mod compat;
+pub mod corpus;
+pub mod deadlines;
+pub mod declare;
+pub mod declared;
+pub mod durable;
+pub mod elections;
+pub mod hashing;
+pub mod host;
+pub mod keyhash;
+pub mod maglev;
+pub mod merkle;
+pub mod operations;
+pub mod paxos;
+pub mod placing;
+pub mod raft;
+pub mod record;
+pub mod slab;
+pub mod split;
+pub mod store;
+pub mod switches;
+pub mod truetime;
+pub mod words;
+pub mod workload;

@@ -1,0 +1,51 @@
+//! The table of systems.
+//!
+//! Each system is a crate in `crates/protocols/systems/` that exports its [`Algorithm`] records as `RECORDS`. Only this table
+//! and this crate's `Cargo.toml` name it. Systems never depend on each other; shared code belongs in [`crate::parts`].
+
+use netsplit_parts::record::Algorithm;
+
+macro_rules! systems {
+    ($($folder:ident: $krate:ident,)*) => {
+        $(pub use $krate as $folder;)*
+        /// The records of every system. The first algorithm of a pattern is that pattern's default.
+        pub static SYSTEMS: &[&[&Algorithm]] = &[$($folder::RECORDS),*];
+        /// The folder name of every system, in the same order as [`SYSTEMS`].
+        pub static FOLDERS: &[&str] = &[$(stringify!($folder)),*];
+    };
+}
+
+systems! {
+    load_balancing: netsplit_system_load_balancing,
+    consistent_hashing: netsplit_system_consistent_hashing,
+    cache_servers: netsplit_system_cache_servers,
+    redis_cluster: netsplit_system_redis_cluster,
+    search: netsplit_system_search,
+    ceph: netsplit_system_ceph,
+    single_leader: netsplit_system_single_leader,
+    multi_leader: netsplit_system_multi_leader,
+    chain: netsplit_system_chain,
+    hdfs: netsplit_system_hdfs,
+    kafka: netsplit_system_kafka,
+    rabbitmq: netsplit_system_rabbitmq,
+    mongodb: netsplit_system_mongodb,
+    cassandra: netsplit_system_cassandra,
+    two_phase_commit: netsplit_system_two_phase_commit,
+    quorum_registers: netsplit_system_quorum_registers,
+    spanner: netsplit_system_spanner,
+    raft: netsplit_system_raft,
+    etcd: netsplit_system_etcd,
+    zookeeper: netsplit_system_zookeeper,
+    paxos: netsplit_system_paxos,
+    multi_paxos: netsplit_system_multi_paxos,
+    leases: netsplit_system_leases,
+    bully: netsplit_system_bully,
+    ring: netsplit_system_ring,
+    anti_entropy: netsplit_system_anti_entropy,
+    dynamo: netsplit_system_dynamo,
+    epidemics: netsplit_system_epidemics,
+    crdt: netsplit_system_crdt,
+    dynamodb: netsplit_system_dynamodb,
+    membership: netsplit_system_membership,
+    ping: netsplit_system_ping,
+}

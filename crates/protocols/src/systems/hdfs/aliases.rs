@@ -1,6 +1,0 @@
-//! The names of these settings in HDFS.
-
-use crate::aliases::{Alias, alias};
-
-pub(super) const ALIASES: &[Alias] =
-    &[alias("dfs.replication", "replication"), alias("dfs.namenode.replication.max-streams", "streams")];

@@ -1,6 +1,0 @@
-//! The names of these settings in MySQL.
-
-use crate::aliases::{Alias, alias};
-
-pub(super) const ALIASES: &[Alias] =
-    &[alias("SOURCE_CONNECT_RETRY", "again").unit("s"), alias("replica_net_timeout", "silence").unit("s")];

@@ -1,0 +1,111 @@
+//! Anti-entropy with last-writer-wins: any node answers at once, and pairs of nodes reconcile from time to time.
+//!
+//! Each node regularly picks another one at random, and both resolve their differences (push-pull). A version is the accepting node's
+//! wall clock time and its number. The higher version wins, whatever the real order of the writes, and nothing warns a client whose
+//! acknowledged write loses.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod protocol;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::Simulation;
+use netsplit_sim::declare::{Aspect, Condition, Layout, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+
+pub use protocol::{Gossip, Held, Replica, Version};
+
+use netsplit_parts::client::{REQUESTS, Route};
+use netsplit_parts::declare::{joined, span};
+use netsplit_parts::host::build_hosted;
+use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Uses};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&ANTI_ENTROPY];
+
+/// Anti-entropy with last-writer-wins.
+pub static ANTI_ENTROPY: Algorithm = Algorithm {
+    id: "anti_entropy_lww",
+    semantics: 2,
+    pattern: EVENTUAL_CONSISTENCY,
+    also: &[REPLICATION],
+    nodes: (2, 100, 5),
+    params: Config::TABLE,
+    messages: &joined::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
+    layout: Layout::Graph,
+    series: view::Measured::SERIES,
+    lanes: &[("agreement", "")],
+    transport: Transport::Datagram,
+    uses: |_| Uses { clock: true, ..Uses::DATA },
+    promises,
+    build,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a replica.
+    pub struct Config {
+        interval: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        sync: Distribution = DISK,
+        service: Nanos = WORK,
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// What arrives last wins, whatever its timestamp.
+        LastArrival = "last_arrival",
+    }
+}
+
+fn promises(_: &Settings) -> Vec<Promise> {
+    vec![
+        Promise {
+            id: "eventual",
+            aspect: Aspect::Consistency,
+            promised: true,
+            assuming: &[Condition::WritesStop, Condition::AllReachable],
+            sentence: "",
+        },
+        Promise {
+            id: "linearizable",
+            aspect: Aspect::Consistency,
+            promised: false,
+            assuming: &[],
+            sentence: "",
+        },
+        Promise {
+            id: "available",
+            aspect: Aspect::Liveness,
+            promised: true,
+            assuming: &[Condition::OneReachable],
+            sentence: "",
+        },
+    ]
+}
+
+fn build(setup: &Setup) -> Box<dyn Simulation> {
+    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let servers = nodes.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        meta.sync = config.sync.clone();
+        let peers: Arc<[NodeId]> = nodes.iter().copied().filter(|peer| peer != me).collect();
+        (meta, Replica::new(config, peers))
+    });
+    build_hosted(setup, servers.collect(), nodes.clone(), Route::Session, 1)
+}

@@ -1,0 +1,266 @@
+//! What replicas hold, what they say to each other, and what each of them does.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::{self, Digest};
+use netsplit_sim::draw::{self, Purpose};
+use netsplit_sim::history::{Cause, Function};
+use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId, Storage};
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Arg, Detail, NodeView, Text};
+
+use super::{Config, Mistake, view};
+use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::host::Envelope;
+use netsplit_parts::messages;
+
+const PARTNER: Purpose = Purpose::named("anti_entropy.partner");
+
+/// Who wrote when, by the clock of the node that accepted the write.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Version {
+    /// That node's wall clock (ns).
+    pub time: Nanos,
+    /// That node: breaks ties.
+    pub node: u32,
+}
+
+/// What a key holds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Held {
+    /// Its version.
+    pub version: Version,
+    /// Its value.
+    pub value: u64,
+}
+
+messages! {
+    /// What replicas say to each other.
+    pub enum Gossip {
+        /// Versions of all keys of the sender.
+        Digest(Arc<[(u64, Version)]>): Gossip Hexagon,
+        /// Newer items for the receiver, and keys of which the sender wants the receiver's newer ones.
+        Repair(Arc<[(u64, Held)]>, Arc<[u64]>): Data Pill,
+    } by hand
+}
+
+impl Message for Gossip {
+    fn kind(&self) -> u8 {
+        self.place()
+    }
+    /// As runs had it before messages had digests by themselves.
+    fn digest(&self) -> u64 {
+        match self {
+            Self::Digest(keys) => {
+                Digest::new().all(keys.iter().flat_map(|(k, v)| [*k, v.time, u64::from(v.node)])).end()
+            }
+            Self::Repair(items, wishes) => Digest::new()
+                .all(items.iter().flat_map(|(k, i)| [*k, i.version.time, u64::from(i.version.node), i.value]))
+                .all(wishes.iter().copied())
+                .end(),
+        }
+    }
+    fn bytes(&self) -> u32 {
+        match self {
+            Self::Digest(keys) => 32 + 20 * keys.len() as u32,
+            Self::Repair(items, wishes) => 32 + 64 * items.len() as u32 + 8 * wishes.len() as u32,
+        }
+    }
+}
+
+/// What is on disk.
+#[derive(Clone, Debug, Default)]
+pub struct Disk(Map<u64, Held>);
+
+impl Storage for Disk {
+    type Write = (u64, Held);
+    fn apply(&mut self, (key, item): (u64, Held)) {
+        self.0.insert(key, item);
+    }
+}
+
+/// Time to reconcile.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Reconcile;
+
+/// A replica.
+#[derive(Clone, Debug)]
+pub struct Replica {
+    config: Arc<Config>,
+    peers: Arc<[NodeId]>,
+    pub(super) items: Map<u64, Held>,
+    pub(super) rounds: u64,
+    ticket: u64,
+    waiting: Map<u64, Request>,
+    pub(super) discarded: u64,
+    /// What the latest message replaced: keys, and the versions that they had.
+    pub(super) replaced: Vec<(u64, Version)>,
+}
+
+impl Replica {
+    pub(super) fn new(config: Config, peers: Arc<[NodeId]>) -> Self {
+        Self {
+            config: Arc::new(config),
+            peers,
+            items: Map::new(),
+            rounds: 0,
+            ticket: 0,
+            waiting: Map::new(),
+            discarded: 0,
+            replaced: Vec::new(),
+        }
+    }
+
+    /// What it holds.
+    #[must_use]
+    pub fn items(&self) -> &Map<u64, Held> {
+        &self.items
+    }
+
+    /// Takes an item if its version is higher and the disk has room; what loses is gone.
+    fn merge(&mut self, key: u64, item: Held, ctx: &mut Ctx<'_, Self>) -> bool {
+        let kept = self.items.get(&key).map(|kept| kept.version);
+        if kept.is_some_and(|kept| kept == item.version || self.stays(kept, item.version)) {
+            return false;
+        }
+        // A later round offers the item again if the disk is full now.
+        if ctx.write((key, item)).is_err() {
+            return false;
+        }
+        self.items.insert(key, item);
+        self.replaced.extend(kept.map(|kept| (key, kept)));
+        true
+    }
+
+    /// Whether the version of a key stays where another one arrives.
+    fn stays(&self, kept: Version, other: Version) -> bool {
+        kept > other && self.config.broken != Mistake::LastArrival
+    }
+
+    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+        let op = request.operation;
+        match op.function {
+            Function::Read | Function::Call => {
+                let value = self.items.get(&op.key).map(|item| item.value);
+                reply(&request, Answer::Ok(value), ctx);
+            }
+            Function::Write if ctx.disk_is_full() => reply(&request, Answer::Refused(Cause::Error), ctx),
+            Function::Write => {
+                let version = Version { time: ctx.clock(), node: ctx.me().0 };
+                let item = Held { version, value: op.value };
+                if !self.merge(op.key, item, ctx) {
+                    self.discarded += 1;
+                    let kept = self.items.get(&op.key).map_or(0, |kept| kept.version.time);
+                    ctx.notable(|| {
+                        Text::new("lww-discards")
+                            .with("client", request.client)
+                            .with("key", op.key)
+                            .with("clock", Arg::Time(version.time))
+                            .with("kept", Arg::Time(kept))
+                    });
+                }
+                self.ticket += 1;
+                self.waiting.insert(self.ticket, request);
+                ctx.sync(self.ticket);
+            }
+            _ => reply(&request, Answer::Refused(Cause::Unavailable), ctx),
+        }
+    }
+
+    fn gossip(&mut self, from: NodeId, message: &Gossip, ctx: &mut Ctx<'_, Self>) {
+        match message {
+            Gossip::Digest(theirs) => {
+                // A digest is in the order of its keys.
+                let has =
+                    |key: &u64| theirs.binary_search_by_key(key, |(key, _)| *key).map(|at| theirs[at].1);
+                let newer =
+                    self.items.iter().filter(|(key, item)| !has(key).is_ok_and(|v| v >= item.version));
+                let newer: Vec<(u64, Held)> = newer.map(|(key, item)| (*key, *item)).collect();
+                let wishes = theirs
+                    .iter()
+                    .filter(|(key, version)| self.items.get(key).is_none_or(|item| item.version < *version));
+                let wishes: Vec<u64> = wishes.map(|(key, _)| *key).collect();
+                if !newer.is_empty() || !wishes.is_empty() {
+                    ctx.send(from, Envelope::Server(Gossip::Repair(newer.into(), wishes.into())));
+                }
+            }
+            Gossip::Repair(items, wishes) => {
+                let taken = items.iter().filter(|(key, item)| self.merge(*key, *item, ctx)).count() as u64;
+                if taken > 0 {
+                    self.ticket += 1;
+                    ctx.sync(self.ticket);
+                    ctx.note(|| Text::new("anti-entropy-repaired").with("count", taken).with("peer", from));
+                }
+                let wanted: Vec<(u64, Held)> =
+                    wishes.iter().filter_map(|key| self.items.get(key).map(|item| (*key, *item))).collect();
+                if !wanted.is_empty() {
+                    ctx.send(from, Envelope::Server(Gossip::Repair(wanted.into(), Arc::new([]))));
+                }
+            }
+        }
+    }
+}
+
+fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Replica>) {
+    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
+    ctx.send(request.client, ClientMessage::Reply(reply).into());
+}
+
+impl Node for Replica {
+    type Message = Envelope<Gossip>;
+    type Timer = Reconcile;
+    type Disk = Disk;
+    type Watch = super::watch::Watch;
+
+    fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
+        self.recall(disk);
+        // Rounds start apart, as machines do.
+        let first = ctx.draw(PARTNER, u64::MAX) % self.config.interval.max(1);
+        ctx.set_timer(first, Reconcile);
+    }
+
+    fn recall(&mut self, disk: &Disk) -> bool {
+        self.items = disk.0.clone();
+        true
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Gossip>, ctx: &mut Ctx<'_, Self>) {
+        self.replaced.clear();
+        match message {
+            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Server(message) => self.gossip(from, &message, ctx),
+        }
+    }
+
+    fn timer(&mut self, _: Reconcile, ctx: &mut Ctx<'_, Self>) {
+        self.rounds += 1;
+        if !self.peers.is_empty() {
+            let at = draw::below(ctx.draw(PARTNER, self.rounds), self.peers.len() as u32);
+            let versions: Vec<(u64, Version)> = self.items.iter().map(|(k, i)| (*k, i.version)).collect();
+            ctx.send(self.peers[at as usize], Envelope::Server(Gossip::Digest(versions.into())));
+        }
+        ctx.set_timer(self.config.interval, Reconcile);
+    }
+
+    fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
+        let later = self.waiting.split_off(&(ticket + 1));
+        for (_, request) in std::mem::replace(&mut self.waiting, later) {
+            reply(&request, Answer::Ok(None), ctx);
+        }
+    }
+
+    fn demand(&self, _: NodeId, _: &Envelope<Gossip>) -> Nanos {
+        self.config.service
+    }
+
+    fn digest(&self) -> u64 {
+        let words = self.items.iter().flat_map(|(k, i)| [*k, i.version.time, i.value]);
+        digest::of(&[Digest::new().all(words).end(), self.rounds, self.waiting.len() as u64])
+    }
+
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        view::replica(self, look, detail)
+    }
+}

@@ -1,0 +1,96 @@
+//! What a replica shows of itself, and what all of them together hold.
+
+use netsplit_sim::node::Look;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, NodeView};
+
+use super::protocol::{Replica, Version};
+use netsplit_parts::declare::gauge;
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all replicas.
+    pub struct Measured {
+        /// Keys of which not all have the same version.
+        divergent_keys: gauge(),
+        /// Writes that lost to a higher timestamp where they arrived.
+        discarded: gauge(),
+    }
+}
+
+/// So many keys of a replica are handed to the stage, which has room for fewer.
+const DRAWN: usize = 9;
+
+/// What a replica shows.
+pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Ring, "role-replica");
+    let newest = me.items.values().map(|item| item.version).max().unwrap_or_default();
+    view.hue = newest.node + 1;
+    if detail == Detail::Dot {
+        return view;
+    }
+    let keys = me.items.len();
+    view.caption = format!("{keys} key{}", if keys == 1 { "" } else { "s" });
+    if detail == Detail::Card && keys > 0 {
+        // The last ones are drawn, and a value while there is only one.
+        let label = |key, value| match keys {
+            1 => format!("{}={}", words::key(key), words::value(value)),
+            _ => words::key(key),
+        };
+        let copies = me.items.iter().skip(keys.saturating_sub(DRAWN)).map(|(key, item)| Cell {
+            label: label(*key, item.value),
+            // Two values of one writer differ as well.
+            hue: 1 + ((item.value ^ (item.value >> 32)) % 60) as u32,
+            solid: true,
+        });
+        view.items.push(Item::Cells("values", copies.collect()));
+    }
+    if look.up {
+        view.items.push(Item::Fact("lww-rounds", me.rounds.to_string()));
+        view.items.push(Item::Fact("lww-lost-here", me.discarded.to_string()));
+    }
+    if detail == Detail::Full {
+        let rows = me.items.iter().map(|(key, item)| {
+            let ms = item.version.time / MILLISECOND;
+            let value = words::value(item.value);
+            (
+                words::key(*key),
+                format!("{value} at {ms} ms by n{}", item.version.node + 1),
+                item.version.node + 1,
+            )
+        });
+        view.items.push(Item::Table("values", rows.collect()));
+    }
+    view
+}
+
+impl Overview for Replica {
+    fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
+        let mut keys: Map<u64, (Version, bool, usize)> = Map::new();
+        for (_, server) in servers {
+            for (key, item) in server.items.iter() {
+                let entry = keys.slot(*key, || (item.version, true, 0));
+                entry.1 &= entry.0 == item.version;
+                entry.2 += 1;
+            }
+        }
+        let differ = keys.values().filter(|(_, same, count)| !same || *count < servers.len()).count();
+        let discarded: u64 = servers.iter().map(|(_, server)| server.discarded).sum();
+        let label = if differ == 0 { "all agree".to_owned() } else { "replicas differ".to_owned() };
+        ClusterView {
+            bands: vec![("agreement", label, if differ == 0 { 3 } else { 2 })],
+            values: Measured { divergent_keys: differ as f64, discarded: discarded as f64 }.values(),
+            ..ClusterView::default()
+        }
+    }
+
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+        let holds = |(_, server): &(usize, &Self)| {
+            server.items.iter().map(|(key, item)| (*key, item.value)).collect()
+        };
+        Data { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+    }
+}

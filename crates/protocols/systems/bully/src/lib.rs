@@ -1,0 +1,110 @@
+//! The bully algorithm: the running node with the highest number coordinates.
+//!
+//! A node that misses the coordinator sends Election to every higher node. A higher node answers and holds its own election. A node
+//! that gets no answer sends Coordinator to every lower node. A restarted node holds an election, and so displaces a lower
+//! coordinator. With `Check`, the coordinator periodically asks all other nodes whom they follow.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod message;
+mod server;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{Promise, Settings};
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use message::Bully;
+pub use server::{Phase, Server};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, JOBS, Route};
+use netsplit_parts::declare::{joined, span};
+use netsplit_parts::elections::synchronous;
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
+use netsplit_parts::switches::WORK;
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&BULLY];
+
+/// The bully algorithm.
+pub static BULLY: Algorithm = Algorithm {
+    id: "bully",
+    pattern: LEADER_ELECTION,
+    semantics: 2,
+    params: Config::TABLE,
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    operations: &[Object::WORK],
+    messages: &joined::<{ JOBS.len() + Bully::KINDS.len() }>(&[JOBS, Bully::KINDS]),
+    series: server::Measured::SERIES,
+    lanes: &[("coordinators", "")],
+    transport: Transport::Datagram,
+    uses: |_| Uses::WORK,
+    promises,
+    invariants: &[
+        Invariant::all_of("one_coordinator", "all_follow"),
+        Invariant::of("one_coordinator", "bully_highest"),
+    ],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a node.
+    pub struct Config {
+        check: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        patience: Nanos = span(SECOND, MILLISECOND, 3600 * SECOND),
+        timeout: Nanos = span(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        service: Nanos = WORK,
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// Whoever holds an election announces itself at once.
+        NoWait = "no_wait",
+    }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    // Whoever is asked less often than it loses patience takes a coordinator for crashed that is not.
+    let config = Config::of(settings);
+    let promised = config.patience >= config.check + config.timeout;
+    let mut promises = PROMISES.to_vec();
+    for promise in &mut promises {
+        promise.promised = promised;
+    }
+    promises
+}
+
+static PROMISES: [Promise; 2] = synchronous("");
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let nodes = servers.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        (meta, Server::new(Arc::new(config), *me, setup.nodes))
+    });
+    let clients =
+        ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader).asking(BULLY.operations);
+    hosted_cluster(setup, nodes.collect(), clients, 1)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,147 @@
+//! A cache server: it has values in its memory, and gives leases to who has to fetch one.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::node::{Action, Ctx, Look, NodeId};
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Detail, NodeView, Text};
+
+use super::database::Disk;
+use super::message::{Cached, Row};
+use super::{Member, Plan, Timer, hash, view};
+use netsplit_parts::declare::Role;
+use netsplit_parts::host::Envelope;
+
+/// A cache server.
+#[derive(Clone, Debug)]
+pub struct Cache {
+    plan: Arc<Plan>,
+    pub(super) me: NodeId,
+    /// By key: the value, and the number of the write that made it.
+    pub(super) items: Map<u64, Row>,
+    /// Keys that somebody is fetching, with their lease.
+    leases: Map<u64, u64>,
+    next: u64,
+    /// Of each key the latest write of which it was told.
+    pub(super) deleted: Map<u64, u64>,
+    /// The key that the latest event set.
+    pub(super) set: Option<u64>,
+    pub(super) hits: u64,
+    pub(super) misses: u64,
+    /// It serves no longer.
+    pub(super) left: bool,
+}
+
+impl Cache {
+    pub(super) fn new(plan: Arc<Plan>, me: NodeId) -> Self {
+        Self {
+            plan,
+            me,
+            items: Map::new(),
+            leases: Map::new(),
+            next: 0,
+            deleted: Map::new(),
+            set: None,
+            hits: 0,
+            misses: 0,
+            left: false,
+        }
+    }
+
+    fn tell(&self, ctx: &mut Ctx<'_, Member>) {
+        let clients = self.plan.clients.iter().copied();
+        ctx.send_all(clients, &Envelope::Server(Cached::Serves(!self.left)));
+    }
+
+    fn get(&mut self, operation: u64, key: u64) -> Cached {
+        if let Some(row) = self.items.get(&key) {
+            self.hits += 1;
+            return Cached::Hit(operation, *row);
+        }
+        self.misses += 1;
+        let next = &mut self.next;
+        let lease = *self.leases.slot(key, || {
+            *next += 1;
+            *next
+        });
+        Cached::Miss(operation, lease)
+    }
+
+    fn keep(&mut self, key: u64, row: Row, lease: u64, ctx: &mut Ctx<'_, Member>) {
+        if self.plan.config.leases && self.leases.get(&key) != Some(&lease) {
+            // Others that had the same lease may have been faster: only a newer write is worth a word.
+            if self.deleted.get(&key).is_some_and(|write| *write > row.1) {
+                ctx.note(|| Text::new("cache-refuses").with("key", netsplit_parts::words::key(key)));
+            }
+            return;
+        }
+        self.leases.remove(&key);
+        self.items.insert(key, row);
+        self.set = Some(key);
+    }
+}
+
+impl Role<Member> for Cache {
+    fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
+        // A lease of an earlier life is none.
+        self.next = u64::from(ctx.life()) << 32;
+        if self.plan.there().all(|cache| cache != self.me.0) {
+            ctx.notable(|| Text::new("cache-joins"));
+            self.tell(ctx);
+        } else if ctx.life() == 0 {
+            let copies = self.plan.config.copies as usize;
+            let mine = |key: &u64| self.plan.placing.servers(hash(*key), copies).contains(&self.me.0);
+            self.items = (0..self.plan.keys).filter(mine).map(|key| (key, (None, 0))).collect();
+        }
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Cached>, ctx: &mut Ctx<'_, Member>) {
+        self.set = None;
+        let Envelope::Server(message) = message else { return };
+        let answer = match message {
+            Cached::Get(operation, key) => self.get(operation, key),
+            Cached::Set(key, row, lease) => return self.keep(key, row, lease, ctx),
+            Cached::Delete(operation, key, write) => {
+                self.items.remove(&key);
+                self.leases.remove(&key);
+                let latest = self.deleted.slot(key, || write);
+                *latest = write.max(*latest);
+                Cached::Deleted(operation)
+            }
+            Cached::Hello => Cached::Serves(!self.left),
+            _ => return,
+        };
+        ctx.send(from, Envelope::Server(answer));
+    }
+
+    fn timer(&mut self, _: Timer, _: &mut Ctx<'_, Member>) {}
+
+    fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
+        if action.id != "decommission" || action.node != Some(self.me) || self.left {
+            return false;
+        }
+        self.left = true;
+        ctx.notable(|| Text::new("cache-leaves"));
+        self.tell(ctx);
+        true
+    }
+
+    fn demand(&self, _: NodeId, _: &Envelope<Cached>) -> Nanos {
+        self.plan.config.service
+    }
+
+    fn digest(&self) -> u64 {
+        let counts = [self.items.len() as u64, self.hits, self.misses, self.next, u64::from(self.left)];
+        Digest::new().all(counts).end()
+    }
+
+    fn heap(&self) -> usize {
+        1_024 + 32 * self.items.len() + 16 * (self.deleted.len() + self.leases.len())
+    }
+
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        view::cache(self, look, detail)
+    }
+}

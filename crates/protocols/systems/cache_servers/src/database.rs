@@ -1,0 +1,132 @@
+//! The database: it has all values, and can do only so many queries at a time.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::node::{Ctx, Look, NodeId, Storage};
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Detail, NodeView};
+
+use super::message::{Cached, Row};
+use super::{Member, Plan, Timer, view};
+use netsplit_parts::declare::Role;
+use netsplit_parts::host::Envelope;
+
+/// A write: key and value.
+#[derive(Clone, Copy, Debug)]
+pub struct Written(pub u64, pub u64);
+
+/// All writes in their order.
+#[derive(Clone, Debug, Default)]
+pub struct Disk(pub Vec<(u64, u64)>);
+
+impl Storage for Disk {
+    type Write = Written;
+    fn apply(&mut self, Written(key, value): Written) {
+        self.0.push((key, value));
+    }
+}
+
+/// A write that waits for the disk.
+#[derive(Clone, Copy, Debug)]
+struct Waiting {
+    ticket: u64,
+    from: NodeId,
+    operation: u64,
+    written: Written,
+}
+
+/// The database.
+#[derive(Clone, Debug)]
+pub struct Database {
+    plan: Arc<Plan>,
+    rows: Map<u64, (u64, u64)>,
+    /// Writes that are on disk, in order.
+    pub(super) log: Vec<(u64, u64)>,
+    waiting: Vec<Waiting>,
+    ticket: u64,
+    /// Queries and updates so far.
+    pub(super) asked: u64,
+}
+
+impl Database {
+    pub(super) fn new(plan: Arc<Plan>) -> Self {
+        Self { plan, rows: Map::new(), log: Vec::new(), waiting: Vec::new(), ticket: 0, asked: 0 }
+    }
+
+    /// What it has of a key.
+    pub(super) fn row(&self, key: u64) -> Row {
+        self.rows.get(&key).map_or((None, 0), |(value, number)| (Some(*value), *number))
+    }
+
+    /// A write counts; its number.
+    fn count(&mut self, Written(key, value): Written) -> u64 {
+        self.log.push((key, value));
+        let number = self.log.len() as u64;
+        self.rows.insert(key, (value, number));
+        number
+    }
+}
+
+impl Role<Member> for Database {
+    fn start(&mut self, disk: &Disk, _: &mut Ctx<'_, Member>) {
+        self.recall(disk);
+    }
+
+    fn recall(&mut self, disk: &Disk) -> bool {
+        for (key, value) in &disk.0 {
+            self.count(Written(*key, *value));
+        }
+        true
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Cached>, ctx: &mut Ctx<'_, Member>) {
+        match message {
+            Envelope::Server(Cached::Query(operation, key)) => {
+                self.asked += 1;
+                ctx.send(from, Envelope::Server(Cached::Answer(operation, self.row(key))));
+            }
+            Envelope::Server(Cached::Update(operation, key, value)) => {
+                self.asked += 1;
+                let written = Written(key, value);
+                if ctx.write(written).is_err() {
+                    return ctx.send(from, Envelope::Server(Cached::Refused(operation)));
+                }
+                self.ticket += 1;
+                self.waiting.push(Waiting { ticket: self.ticket, from, operation, written });
+                ctx.sync(self.ticket);
+            }
+            _ => {}
+        }
+    }
+
+    fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
+        let done = self.waiting.partition_point(|write| write.ticket <= ticket);
+        for write in self.waiting.drain(..done).collect::<Vec<_>>() {
+            let number = self.count(write.written);
+            ctx.send(write.from, Envelope::Server(Cached::Updated(write.operation, number)));
+        }
+    }
+
+    fn timer(&mut self, _: Timer, _: &mut Ctx<'_, Member>) {}
+
+    fn demand(&self, _: NodeId, message: &Envelope<Cached>) -> Nanos {
+        match message {
+            Envelope::Server(Cached::Query(..) | Cached::Update(..)) => self.plan.config.query,
+            _ => 0,
+        }
+    }
+
+    fn digest(&self) -> u64 {
+        Digest::new().all([self.log.len() as u64, self.asked, self.waiting.len() as u64]).end()
+    }
+
+    fn heap(&self) -> usize {
+        2_048 + 56 * self.log.len()
+    }
+
+    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+        view::database(self, detail)
+    }
+}

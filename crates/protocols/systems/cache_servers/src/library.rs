@@ -1,0 +1,336 @@
+//! A client's part: it computes who has a key, asks there and at the database, and keeps the caches up to date.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::draw::{self, Purpose};
+use netsplit_sim::history::{Cause, Function};
+use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::small::{Map, Set};
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::view::{Body, Detail, Item, Moved, NodeView, Text};
+
+use super::database::Disk;
+use super::message::{Cached, Row};
+use super::{Member, Plan, Timer, hash};
+use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::declare::Role;
+use netsplit_parts::host::Envelope;
+use netsplit_parts::placing::{Placing, modulo_moves};
+
+const COPY: Purpose = Purpose::named("cache.copy");
+/// `server_failure_limit` and `server_retry_timeout` of twemproxy.
+const FAILURES: u32 = 2;
+const RETRY: Nanos = 30 * SECOND;
+/// So many keys say what a change moves.
+const SAMPLE: u64 = 2_000;
+
+/// What an operation waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    /// The cache server that has the key.
+    Cache,
+    /// The one that had it before the list changed.
+    Before,
+    /// The database.
+    Database,
+    /// Cache servers that delete the key.
+    Deletes,
+}
+
+/// An operation under way.
+#[derive(Clone, Debug)]
+struct Op {
+    request: Request,
+    until: Nanos,
+    stage: Stage,
+    /// Counts its steps, for timers.
+    step: u64,
+    /// Whom it waits for.
+    asked: Vec<u32>,
+    /// Where the value is to be set, and under which lease.
+    lease: Option<(u32, u64)>,
+}
+
+/// A client's part.
+#[derive(Clone, Debug)]
+pub struct Library {
+    plan: Arc<Plan>,
+    /// The servers that serve, as far as it knows.
+    servers: Set<u32>,
+    /// Those of them that it leaves out, because they do not answer.
+    out: Set<u32>,
+    pub(super) placing: Arc<Placing>,
+    /// Where keys were before the last change.
+    before: Arc<Placing>,
+    failures: Map<u32, u32>,
+    pub(super) moved: Moved,
+    open: Map<u64, Op>,
+    next: u64,
+}
+
+impl Library {
+    pub(super) fn new(plan: Arc<Plan>) -> Self {
+        Self {
+            servers: plan.there().map(|server| (server, ())).collect(),
+            out: Set::new(),
+            placing: Arc::clone(&plan.placing),
+            before: Arc::clone(&plan.placing),
+            failures: Map::new(),
+            moved: Moved { share: 0.0, theory: 0.0, modulo: 0.0 },
+            open: Map::new(),
+            next: 0,
+            plan,
+        }
+    }
+
+    /// The list is another one.
+    fn change(&mut self, change: impl FnOnce(&mut Self), ctx: &mut Ctx<'_, Member>) {
+        let list = |own: &Self| -> Vec<u32> {
+            own.servers.keys().filter(|server| !own.out.contains(server)).copied().collect()
+        };
+        let old = list(self);
+        change(self);
+        let new = list(self);
+        if old == new {
+            return;
+        }
+        let placing = Arc::new(self.plan.placing(&new));
+        if !old.is_empty() && !new.is_empty() {
+            let share = self.placing.moved(&placing, (0..self.plan.keys.min(SAMPLE)).map(hash));
+            let (few, many) = (old.len().min(new.len()) as f64, old.len().max(new.len()) as f64);
+            self.moved.share += share;
+            self.moved.theory += 1.0 - few / many;
+            self.moved.modulo += modulo_moves(old.len(), new.len());
+            let percent = (share * 100.0).round() as u64;
+            ctx.note(|| Text::new("cache-places").with("servers", new.len() as u64).with("share", percent));
+        }
+        self.before = std::mem::replace(&mut self.placing, placing);
+    }
+
+    /// On how many servers a key is.
+    pub(super) fn copies_kept(&self) -> usize {
+        self.plan.config.copies as usize
+    }
+
+    fn copies(&self, key: u64) -> Vec<u32> {
+        self.placing.servers(hash(key), self.copies_kept())
+    }
+
+    fn begin(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
+        let now = ctx.elapsed();
+        self.open.retain(|_, op| op.until > now);
+        let until = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        self.next += 1;
+        let id = self.next;
+        let op = Op { request, until, stage: Stage::Database, step: 0, asked: Vec::new(), lease: None };
+        self.open.insert(id, op);
+        let asked = request.operation;
+        if asked.function != Function::Read {
+            let database = self.plan.database;
+            return ctx.send(database, Envelope::Server(Cached::Update(id, asked.key, asked.value)));
+        }
+        let copies = self.copies(asked.key);
+        let word = ctx.draw(COPY, asked.number << 8 | u64::from(request.attempt & 0xff));
+        match copies.get(draw::below(word, copies.len().max(1) as u32) as usize) {
+            Some(server) => self.get(id, *server, Stage::Cache, ctx),
+            None => self.query(id, ctx),
+        }
+    }
+
+    fn get(&mut self, id: u64, server: u32, stage: Stage, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.open.get(&id) else { return };
+        ctx.send(NodeId(server), Envelope::Server(Cached::Get(id, op.request.operation.key)));
+        self.wait(id, stage, vec![server], ctx);
+    }
+
+    /// Waits for these, but not for ever.
+    fn wait(&mut self, id: u64, stage: Stage, asked: Vec<u32>, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.open.get_mut(&id) else { return };
+        (op.stage, op.asked, op.step) = (stage, asked, op.step + 1);
+        ctx.set_timer(self.plan.config.silence, Timer::Silent(id, op.step));
+    }
+
+    fn query(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.open.get_mut(&id) else { return };
+        (op.stage, op.step) = (Stage::Database, op.step + 1);
+        op.asked.clear();
+        let key = op.request.operation.key;
+        ctx.send(self.plan.database, Envelope::Server(Cached::Query(id, key)));
+    }
+
+    fn end(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.open.remove(&id) else { return };
+        let (number, attempt) = (op.request.operation.number, op.request.attempt);
+        let reply = Reply { number, attempt, answer, session: 0 };
+        ctx.send(op.request.client, ClientMessage::Reply(reply).into());
+    }
+
+    /// The value is known: it goes to the client, and to the cache server that had none.
+    fn found(&mut self, id: u64, row: Row, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.open.get(&id) else { return };
+        if let Some((server, lease)) = op.lease {
+            let set = Cached::Set(op.request.operation.key, row, lease);
+            ctx.send(NodeId(server), Envelope::Server(set));
+        }
+        self.end(id, Answer::Ok(row.0), ctx);
+    }
+
+    fn missed(&mut self, id: u64, from: u32, lease: u64, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.open.get_mut(&id).filter(|op| op.asked.contains(&from)) else { return };
+        let (key, first) = (op.request.operation.key, op.stage == Stage::Cache);
+        if first {
+            op.lease = Some((from, lease));
+        }
+        let had = self.before.servers(hash(key), 1).first().copied();
+        match had.filter(|had| self.plan.config.warm_up && first && *had != from) {
+            Some(had) => self.get(id, had, Stage::Before, ctx),
+            None => self.query(id, ctx),
+        }
+    }
+
+    /// The database has a write: whoever may have an older value is to forget it.
+    fn updated(&mut self, id: u64, write: u64, ctx: &mut Ctx<'_, Member>) {
+        let Some(key) = self.open.get(&id).map(|op| op.request.operation.key) else { return };
+        let mut copies = self.copies(key);
+        if self.plan.config.warm_up {
+            let before = self.before.servers(hash(key), self.copies_kept());
+            copies.extend(before.into_iter().filter(|server| !copies.contains(server)).collect::<Vec<_>>());
+        }
+        if copies.is_empty() {
+            return self.end(id, Answer::Ok(None), ctx);
+        }
+        let delete = Envelope::Server(Cached::Delete(id, key, write));
+        ctx.send_all(copies.iter().copied().map(NodeId), &delete);
+        self.wait(id, Stage::Deletes, copies, ctx);
+    }
+
+    /// These say nothing, or their connection broke: it goes on without them.
+    fn without(&mut self, id: u64, silent: &[u32], ctx: &mut Ctx<'_, Member>) {
+        for server in silent {
+            self.fails(*server, ctx);
+        }
+        let Some(op) = self.open.get_mut(&id) else { return };
+        op.asked.retain(|server| !silent.contains(server));
+        match op.stage {
+            Stage::Cache | Stage::Before => self.query(id, ctx),
+            Stage::Deletes if op.asked.is_empty() => self.end(id, Answer::Ok(None), ctx),
+            Stage::Deletes | Stage::Database => {}
+        }
+    }
+
+    fn fails(&mut self, server: u32, ctx: &mut Ctx<'_, Member>) {
+        let failures = self.failures.slot(server, || 0);
+        *failures += 1;
+        if self.plan.config.eject && *failures == FAILURES {
+            ctx.notable(|| Text::new("cache-ejects").with("server", NodeId(server)));
+            ctx.set_timer(RETRY, Timer::Back(server));
+            self.change(
+                |own| {
+                    own.out.add(server);
+                },
+                ctx,
+            );
+        }
+    }
+}
+
+impl Role<Member> for Library {
+    fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
+        // A late reply to the previous process must not match an operation of this one.
+        self.next = u64::from(ctx.life()) << 32;
+        if ctx.life() > 0 {
+            // It starts with the original list, so that a server that is down now stays in it, and asks what has changed.
+            ctx.send_all(self.plan.caches.iter().copied(), &Envelope::Server(Cached::Hello));
+        }
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Cached>, ctx: &mut Ctx<'_, Member>) {
+        let message = match message {
+            Envelope::Client(ClientMessage::Request(request)) => return self.begin(request, ctx),
+            Envelope::Client(_) => return,
+            Envelope::Server(message) => message,
+        };
+        if from != self.plan.database {
+            self.failures.remove(&from.0);
+        }
+        match message {
+            Cached::Hit(id, row) => self.found(id, row, ctx),
+            Cached::Miss(id, lease) => self.missed(id, from.0, lease, ctx),
+            Cached::Answer(id, row) => self.found(id, row, ctx),
+            Cached::Updated(id, write) => self.updated(id, write, ctx),
+            Cached::Refused(id) => self.end(id, Answer::Refused(Cause::Error), ctx),
+            Cached::Deleted(id) => {
+                let Some(op) = self.open.get_mut(&id) else { return };
+                op.asked.retain(|server| *server != from.0);
+                if op.asked.is_empty() {
+                    self.end(id, Answer::Ok(None), ctx);
+                }
+            }
+            Cached::Serves(true) => self.change(
+                |own| {
+                    own.servers.add(from.0);
+                },
+                ctx,
+            ),
+            Cached::Serves(false) => self.change(
+                |own| {
+                    own.servers.remove(&from.0);
+                },
+                ctx,
+            ),
+            _ => {}
+        }
+    }
+
+    fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
+        match timer {
+            Timer::Silent(id, step) => {
+                let Some(op) = self.open.get(&id).filter(|op| op.step == step) else { return };
+                let silent = op.asked.clone();
+                self.without(id, &silent, ctx);
+            }
+            Timer::Back(server) => {
+                self.failures.remove(&server);
+                self.change(
+                    |own| {
+                        own.out.remove(&server);
+                    },
+                    ctx,
+                );
+            }
+        }
+    }
+
+    fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
+        let database = peer == self.plan.database;
+        let waits = |op: &Op| match database {
+            true => op.stage == Stage::Database,
+            false => op.asked.contains(&peer.0),
+        };
+        let lost: Vec<u64> = self.open.iter().filter(|(_, op)| waits(op)).map(|(id, _)| *id).collect();
+        for id in lost {
+            if database {
+                self.end(id, Answer::Unsure(Cause::Refused), ctx);
+            } else {
+                self.without(id, &[peer.0], ctx);
+            }
+        }
+    }
+
+    fn digest(&self) -> u64 {
+        let open = self.open.iter().flat_map(|(id, op)| [*id, op.step, op.asked.len() as u64]);
+        let servers = self.servers.keys().chain(self.out.keys()).map(|server| u64::from(*server));
+        Digest::new().all(open).all(servers).add(self.next).end()
+    }
+
+    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+        let mut view = NodeView::new(Body::Client, "role-client");
+        if detail == Detail::Full {
+            let names = self.servers.keys().filter(|server| !self.out.contains(server));
+            let names: Vec<String> = names.map(|server| format!("n{server}")).collect();
+            view.items.push(Item::Fact("cache-list", names.join(" ")));
+        }
+        view
+    }
+}

@@ -1,0 +1,153 @@
+//! What reads and writes cost, what leases are for, and that nothing is lost when servers come, go and crash.
+
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::Value;
+use netsplit_sim::draw;
+use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::node::Action;
+use netsplit_sim::trace::Kind;
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+const TRIP: Nanos = 10 * MILLISECOND;
+const QUERY: Nanos = 4 * MILLISECOND;
+const SYNC: Nanos = 2 * MILLISECOND;
+
+fn setup(seed: u64, latency: Distribution, said: &[(&str, Value)], workload: Workload) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let always = [("query", Value::Duration(QUERY)), ("sync", Value::Law(Distribution::Constant(SYNC)))];
+    for (id, value) in always.iter().chain(said) {
+        settings.set(id, value.clone()).expect("declared");
+    }
+    let network = Network::uniform(Profile::new(latency, Transport::Stream));
+    Setup { seed, nodes: 4, spares: 4, settings, overrides: Vec::new(), network, zones: Vec::new(), workload }
+}
+
+fn add(node: u32) -> Action {
+    Action { id: "add_node".to_owned(), node: Some(NodeId(node)), args: Vec::new() }
+}
+
+fn seen(sim: &mut Cluster<Hosted<Member>>) -> Vec<Observation> {
+    let mut all = Vec::new();
+    sim.drain(&mut all);
+    all
+}
+
+#[test]
+fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_copies() {
+    let think = Distribution::Constant(SECOND);
+    let workload = Workload { clients: 1, arrivals: Arrivals::Closed, think, keys: 1, ..Workload::default() };
+    for copies in [1, 3] {
+        let said = [("service", Value::Duration(0)), ("copies", Value::Int(copies))];
+        let mut sim = cluster(&setup(3, Distribution::Constant(TRIP), &said, workload.clone()));
+        sim.run(60 * SECOND + 500 * MILLISECOND, u64::MAX);
+        let (mut open, mut cold, mut messages, mut kinds) = (None, copies > 1, 0, [0u64; 3]);
+        for o in seen(&mut sim) {
+            match o.what {
+                What::Invoke(operation, _) => open = Some((operation.function, o.time)),
+                What::Complete(_, outcome, _) => {
+                    assert!(matches!(outcome, Outcome::Ok(_)));
+                    let (function, began) = open.take().expect("begun");
+                    let took = o.time - began;
+                    let (hit, miss, write) = (2 * TRIP, 4 * TRIP + QUERY, 4 * TRIP + QUERY + SYNC);
+                    match function {
+                        Function::Write => {
+                            assert_eq!(took, write);
+                            (cold, kinds[2]) = (true, kinds[2] + 1);
+                            messages += 2 + 2 * copies as u64;
+                        }
+                        // With several copies each of them has to be asked once.
+                        _ if took == miss && cold => {
+                            (cold, kinds[1]) = (copies > 1, kinds[1] + 1);
+                            messages += 5;
+                        }
+                        _ => {
+                            assert!(took == hit && (copies > 1 || !cold), "{took} {cold}");
+                            kinds[0] += 1;
+                            messages += 2;
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        let arrived =
+            sim.core().trace.iter().filter(|it| it.kind == Kind::Arrive && it.node != it.peer).count();
+        println!("{copies} copies: {kinds:?} hits, misses, writes, {messages} messages");
+        assert!(kinds.iter().all(|count| *count > 5), "{kinds:?}");
+        assert_eq!(arrived as u64, messages);
+    }
+}
+
+/// The first seed with which an old value comes back, and how many were looked at.
+fn old_value(leases: bool, seeds: u64) -> Option<u64> {
+    let workload = Workload { clients: 4, rate: 120.0, keys: 2, ..Workload::default() };
+    (0..seeds).find(|seed| {
+        let latency = Distribution::Exponential { mean: TRIP };
+        let mut sim = cluster(&setup(*seed, latency, &[("leases", Value::Bool(leases))], workload.clone()));
+        sim.watch(true);
+        sim.run(4 * SECOND, u64::MAX);
+        seen(&mut sim).iter().any(|o| matches!(o.what, What::Breach(_)))
+    })
+}
+
+#[test]
+fn only_leases_keep_old_values_out() {
+    let found = old_value(false, 200);
+    println!("without leases an old value stays with seed {found:?}");
+    assert!(found.is_some());
+    assert_eq!(old_value(true, 300), None);
+}
+
+#[test]
+fn nothing_is_lost_when_servers_come_and_go_and_crash() {
+    let (mut acknowledged, mut after) = (0, 0);
+    for seed in 0..60u64 {
+        let word = |what: u64| draw::word(draw::mix(seed), what);
+        let way = ["ring", "modulo", "rendezvous", "jump"][(word(0) % 4) as usize];
+        let said = [
+            ("placement", Value::Choice(way)),
+            ("copies", Value::Int(1 + (word(1) % 3) as i64)),
+            ("warm_up", Value::Bool(word(2) & 1 == 0)),
+            ("eject", Value::Bool(word(3) & 1 == 0)),
+        ];
+        let workload = Workload { clients: 3, rate: 40.0, keys: 30, ..Workload::default() };
+        let latency = Distribution::Uniform { min: MILLISECOND, max: 9 * MILLISECOND };
+        let mut sim = cluster(&setup(seed, latency, &said, workload));
+        sim.watch(true);
+        sim.schedule_action(2 * SECOND, add(5));
+        sim.schedule_action(4 * SECOND, add(6));
+        let leaves = Action { id: "decommission".to_owned(), ..add(1 + (word(4) % 4) as u32) };
+        sim.schedule_action(6 * SECOND, leaves);
+        let kinds = chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect();
+        let storm = Chaos { kinds, rate: 1.0, max_at_once: 2, from: SECOND, until: 9 * SECOND, place: 0 };
+        for mut fault in chaos::expand(seed, &storm, &(0..5).map(NodeId).collect::<Vec<_>>()) {
+            let longest = (9 * SECOND).saturating_sub(fault.at).max(1);
+            fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+            sim.schedule_fault(fault);
+        }
+        sim.run(14 * SECOND, u64::MAX);
+        let written = &sim.nodes()[0].server().and_then(Member::database).expect("the first").log;
+        let mut open = Vec::new();
+        for o in seen(&mut sim.clone()) {
+            match o.what {
+                What::Invoke(operation, _) => open.push((o.node, operation)),
+                What::Complete(number, Outcome::Ok(_), _) => {
+                    let of = open.iter().find(|(client, it)| *client == o.node && it.number == number);
+                    let (_, asked) = of.expect("begun");
+                    let there = written.contains(&(asked.key, asked.value));
+                    assert!(asked.function != Function::Write || there, "seed {seed}: {asked:?}");
+                    acknowledged += u64::from(asked.function == Function::Write);
+                    after += u64::from(o.time > 11 * SECOND);
+                }
+                // What is copied from the old place may be an old value.
+                What::Breach(breach) if word(2) & 1 == 1 => panic!("seed {seed}: {breach:?}"),
+                _ => {}
+            }
+        }
+    }
+    println!("{acknowledged} writes acknowledged, {after} operations answered after the storm");
+    assert!(acknowledged > 60 * 60 && after > 60 * 60);
+}

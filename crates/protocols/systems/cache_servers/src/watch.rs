@@ -1,0 +1,26 @@
+//! A cache server keeps no value that is older than the last write of which it was told.
+
+use netsplit_sim::NodeId;
+use netsplit_sim::view::Text;
+use netsplit_sim::watch::{self, Breach};
+
+use super::Member;
+use netsplit_parts::host::Holds;
+use netsplit_parts::words;
+
+/// Looks at each value that is set.
+#[derive(Clone, Debug, Default)]
+pub struct Watch;
+
+impl<N: Holds<Member>> watch::Watch<N> for Watch {
+    /// `no_old_value`.
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+        let cache = nodes.get(who.index())?.server()?.cache()?;
+        let key = cache.set?;
+        let (_, made) = cache.items.get(&key)?;
+        let told = cache.deleted.get(&key).filter(|told| *told > made)?;
+        let text = Text::new("cache-breach-old").with("server", who).with("key", words::key(key));
+        let text = text.with("made", *made).with("told", *told);
+        Some(Breach::new("no_old_value", &[who.index()], text))
+    }
+}

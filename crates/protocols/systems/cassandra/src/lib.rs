@@ -1,0 +1,172 @@
+//! Cassandra: any node coordinates reads and writes of any row, and each row has replicas on several nodes of a ring.
+//!
+//! Defaults are those of `cassandra.yaml` and of cqlsh, whose consistency level is ONE. Sources, assumptions and omissions are in
+//! `fidelity.json`.
+//!
+//! - A write (`write`) carries the client's timestamp. The coordinator refuses it if too few replicas are up. Otherwise it sends it to
+//!   all current and pending replicas, through one node in each other datacenter, and answers once the consistency level is met. A
+//!   replica that is down, or silent for 2 s, gets a hint. If responses are still missing then, the outcome is unknown.
+//! - A read (`read`) asks the nearest replica for data and others for digests, as many as the level needs. If they differ, all of
+//!   them send data. The newest version goes to the stale replicas, and the client is answered once enough replicas have it.
+//! - A replica acknowledges a write before its commit log is synced (`commitlog`). A full disk stops the node (`halt`).
+//! - A new node (`moves`) listens to gossip, announces its tokens, waits 30 s until all coordinators send it writes, and streams each
+//!   range from the node that loses it. It refuses to start while another node joins or leaves. A node that leaves does the
+//!   reverse, and hands over its hints.
+//! - In a repair (`repair`), all replicas of a node's ranges build Merkle trees, and exchange the rows where the trees differ.
+//!   Tombstones are purged after `gc_grace_seconds`, so every replica has to get them before that.
+//! - A lightweight transaction (`lwt`) runs Paxos among the replicas of a row: prepare, read, propose, commit. A read at SERIAL
+//!   proposes an empty update, and then reads.
+//! - Gossip (`gossip`) exchanges three messages with a random node every second. A node marks another one as down after about 18
+//!   mean intervals without a new heartbeat.
+
+mod aliases;
+mod cells;
+mod commitlog;
+mod gossip;
+mod halt;
+mod hints;
+mod lwt;
+mod message;
+mod moves;
+mod params;
+mod read;
+mod repair;
+mod replica;
+mod ring;
+mod server;
+mod view;
+mod watch;
+mod write;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{ActionKind, Layout};
+use netsplit_sim::draw::Purpose;
+use netsplit_sim::history::Function;
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::Text;
+use netsplit_sim::{Cluster, Simulation};
+
+pub use cells::{Cell, Change, Hint, Store};
+pub use gossip::{Peer, State, Status};
+pub use lwt::{Ballot, Paxos, Round};
+pub use message::{Cassandra, Gossip, Lwt, Repair, Row, Stream};
+pub use moves::{Moves, Stage};
+pub use params::{CommitLog, Config, Level, Mistake, ReadRepair, Strategy, Timestamps, Zones};
+pub use ring::{Plan, Ring, Tokens, place};
+pub use server::{Open, Server, Timer, Work};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Uses,
+};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&CASSANDRA];
+
+/// Cassandra.
+pub static CASSANDRA: Algorithm = Algorithm {
+    id: "cassandra",
+    semantics: 2,
+    pattern: SHARDING,
+    also: &[REPLICATION, EVENTUAL_CONSISTENCY],
+    nodes: (3, 50, 6),
+    spares: 2,
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    operations: &[Object {
+        functions: &[(Function::Read, 1), (Function::Write, 1), (Function::Delete, 0), (Function::Cas, 0)],
+        ..Object::REGISTERS
+    }],
+    messages: &joined::<{ REQUESTS.len() + Cassandra::KINDS.len() }>(&[REQUESTS, Cassandra::KINDS]),
+    layout: Layout::Ring,
+    hues: Hues::Shards,
+    uses: |_| Uses { clock: true, ..Uses::DATA },
+    series: view::Measured::SERIES,
+    lanes: &[("members", "")],
+    actions: &[
+        ActionKind { id: "add_node", label: "", on_node: false },
+        ActionKind { id: "decommission", label: "", on_node: true },
+        ActionKind { id: "repair", label: "", on_node: true },
+        ActionKind { id: halt::RESTART, label: "", on_node: true },
+    ],
+    promises: params::promises,
+    invariants: &[
+        Invariant::all_of("overlap", "reads_meet_writes"),
+        Invariant::all_of("no_way_back", "reads_go_on"),
+        Invariant::of("linearizable", "transactions_rise"),
+    ],
+    warnings,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+const FIRST: Purpose = Purpose::named("cassandra.first");
+
+/// When something that is done once a period is done first, so that nodes do it apart (ns).
+fn draw_first(period: Nanos, what: u64, ctx: &Ctx<'_, Server>) -> Nanos {
+    ctx.draw(FIRST, what) % period.max(1)
+}
+
+/// Replication settings that the nodes cannot satisfy.
+fn warnings(setup: &Setup) -> Vec<Text> {
+    let config = Config::of(&setup.settings);
+    let datacenter = |node: u32| match config.zones {
+        Zones::Datacenters => setup.meta(format!("n{}", node + 1), 0).zone,
+        Zones::Racks => 0,
+    };
+    let mut sizes: Map<u16, u32> = Map::new();
+    for node in 0..setup.nodes {
+        *sizes.slot(datacenter(node), || 0) += 1;
+    }
+    let nodes = match config.strategy {
+        Strategy::Network => sizes.values().copied().min().unwrap_or(0),
+        Strategy::Simple => setup.nodes,
+    };
+    let mut warnings = Vec::new();
+    if config.replication > nodes {
+        warnings.push(
+            Text::new("cassandra-warning-replication")
+                .with("factor", config.replication)
+                .with("nodes", nodes),
+        );
+    }
+    let is_local = config.read == Level::LocalQuorum || config.write == Level::LocalQuorum;
+    if config.strategy == Strategy::Simple && sizes.len() > 1 && is_local {
+        warnings.push(Text::new("cassandra-warning-simple-strategy"));
+    }
+    warnings
+}
+
+/// The cluster itself, for tests that look into nodes.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let name = |node: u32| format!("n{}", node + 1);
+    let all = 0..setup.nodes + setup.spares;
+    let zones = all.clone().map(|node| setup.meta(name(node), 0).zone).collect();
+    let plan = Arc::new(Plan::new(Config::of(&setup.settings), setup.nodes, zones, setup.seed));
+    let normal = |node| (node, State { generation: 1, beat: 0, status: Status::Normal, tokens: node });
+    let ring = Arc::new(Ring::of(&plan, &(0..setup.nodes).map(normal).collect::<Vec<_>>()));
+    let nodes = all.map(|node| {
+        let own = Config::of(setup.settings_of(&name(node)));
+        let mut meta = setup.meta(name(node), 0);
+        (meta.workers, meta.sync, meta.absent) = (1, own.sync.clone(), node >= setup.nodes);
+        (meta, Server::new(Arc::clone(&plan), Arc::new(own), Arc::clone(&ring), NodeId(node)))
+    });
+    let targets = (0..setup.nodes).map(NodeId).collect();
+    let route = if setup.workload.sticky { Route::Leader } else { Route::Any };
+    let mut clients = ClientConfig::new(setup.workload.clone(), targets, route).asking(CASSANDRA.operations);
+    // Drivers don't retry a write whose outcome is unknown, unless the application marks it as idempotent.
+    clients.careful = true;
+    clients.timestamps = plan.config.timestamps == Timestamps::Client;
+    hosted_cluster(setup, nodes.collect(), clients, 1)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,258 @@
+//! Cassandra's settings, and what is promised under them.
+
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+
+use netsplit_parts::declare::{Parameter, choice, count, span, switch};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+const HOUR: Nanos = 3600 * SECOND;
+
+parameters! {
+    /// Settings of a node, and of the clients' operations.
+    pub struct Config {
+        write: Level = Level::OPTION.under("levels"),
+        read: Level = READS.under("levels"),
+        /// The clock that stamps a plain write: the driver's `timestamp-generator`.
+        timestamps: Timestamps = Timestamps::OPTION.under("levels"),
+        /// `read_repair` of the table.
+        read_repair: ReadRepair = ReadRepair::OPTION.under("levels"),
+        /// `speculative_retry` of the table: 99p, or never.
+        speculative_retry: bool = switch(true).under("levels"),
+        /// Copies in each datacentre.
+        replication: u32 = count(3, 1, 7).under("ring"),
+        strategy: Strategy = Strategy::OPTION.under("ring"),
+        zones: Zones = Zones::OPTION.under("ring"),
+        num_tokens: u32 = count(16, 1, 256).under("ring"),
+        /// `allocate_tokens_for_local_replication_factor`, or tokens at random.
+        allocate_tokens: bool = switch(true).under("ring"),
+        /// `cassandra.replace_address_first_boot` of a node that joins.
+        replace: bool = switch(false).under("ring"),
+        /// Each write has a condition that holds, and reads are SERIAL.
+        lwt: bool = switch(false).under("levels"),
+        /// `gc_grace_seconds` of the table (ns).
+        gc_grace: Nanos = span(240 * HOUR, 0, 100_000 * HOUR).under("hints"),
+        hinted_handoff: bool = switch(true).under("hints"),
+        /// `max_hint_window` (ns).
+        hint_window: Nanos = span(3 * HOUR, 0, 100_000 * HOUR).under("hints"),
+        /// `hinted_handoff_throttle` (KiB/s).
+        hint_throttle: u64 = count(1024, 1, 1_000_000).under("hints"),
+        days: u64 = count(1, 1, 1_000_000).under("hints"),
+        scale: u64 = count(1, 1, 1_000).under("gossip"),
+        phi_convict_threshold: u64 = count(8, 1, 16).under("gossip"),
+        commitlog_sync: CommitLog = CommitLog::OPTION.under("machine"),
+        service: Nanos = WORK.under("machine"),
+        sync: Distribution = DISK.under("machine"),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// How many replicas have to answer.
+    pub enum Level {
+        /// One.
+        One = "one",
+        /// More than half.
+        Quorum = "quorum",
+        /// More than half of those in the coordinator's datacentre.
+        LocalQuorum = "local_quorum",
+        /// All.
+        All = "all",
+        /// One, or nobody where the coordinator keeps a hint.
+        Any = "any",
+    }
+}
+
+choices! {
+    /// The clock that gives a plain write its timestamp. A lightweight transaction always takes its ballot's.
+    pub enum Timestamps {
+        /// The client's, as with the Java driver's default, `AtomicTimestampGenerator`.
+        Client = "client",
+        /// The coordinator's, which applies when a request carries no timestamp.
+        Coordinator = "coordinator",
+    }
+}
+
+/// The levels of a read.
+const READS: Parameter<Level> = choice(&[("one", ""), ("quorum", ""), ("local_quorum", ""), ("all", "")]);
+
+choices! {
+    /// What a read does where replicas differ.
+    pub enum ReadRepair {
+        /// It brings those that it asked up to date before it answers.
+        Blocking = "blocking",
+        /// It answers with the newest.
+        Nothing = "none",
+    }
+}
+
+choices! {
+    /// Where the copies of a range are.
+    pub enum Strategy {
+        /// `NetworkTopologyStrategy`: in different racks, and so many in each datacentre.
+        Network = "network_topology",
+        /// `SimpleStrategy`: on the next nodes of the ring.
+        Simple = "simple",
+    }
+}
+
+choices! {
+    /// What a zone of the scenario is.
+    pub enum Zones {
+        /// A rack, all in one datacentre.
+        Racks = "racks",
+        /// A datacentre with one rack.
+        Datacenters = "datacenters",
+    }
+}
+
+choices! {
+    /// When the commit log is synced.
+    pub enum CommitLog {
+        /// Every 10 s; writes are acknowledged before.
+        Periodic = "periodic",
+        /// Before a write is acknowledged.
+        Batch = "batch",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// A read answers before the replicas that it repairs have.
+        EarlyRead = "early_read",
+        /// A deletion leaves no tombstone.
+        NoTombstone = "no_tombstone",
+        /// Hints are kept and never replayed.
+        HintsStay = "hints_stay",
+    }
+}
+
+impl Config {
+    /// The number of replicas that promises have to allow for.
+    ///
+    /// QUORUM and ALL count the replicas of all datacenters (DataStax, "How is the consistency level configured?": a quorum is
+    /// half the sum of the replication factors, plus one). The settings don't say how many datacenters there are. Levels that
+    /// overlap with three overlap with any number.
+    fn promised_replicas(&self) -> u32 {
+        let per_datacenter = self.zones == Zones::Datacenters && self.strategy == Strategy::Network;
+        self.replication * if per_datacenter { 3 } else { 1 }
+    }
+
+    /// How many of those replicas a level waits for.
+    fn promised_responses(&self, level: Level) -> u32 {
+        match level {
+            Level::LocalQuorum => self.replication / 2 + 1,
+            Level::Quorum => self.promised_replicas() / 2 + 1,
+            Level::All => self.promised_replicas(),
+            Level::One => 1,
+            Level::Any => 0,
+        }
+    }
+
+    /// Whether each read meets each write before it, and whether each read meets each other one.
+    #[must_use]
+    pub fn quorums(&self) -> (bool, bool) {
+        let (r, w) = (self.promised_responses(self.read), self.promised_responses(self.write));
+        (r + w > self.promised_replicas(), 2 * r > self.promised_replicas())
+    }
+}
+
+/// Times that the product has fixed, or that are as long as they are for real machines, divided by `scale`.
+impl Config {
+    fn scaled(&self, span: Nanos) -> Nanos {
+        (span / self.scale.max(1)).max(1)
+    }
+    /// Gossiper.intervalInMillis.
+    pub(super) fn gossip(&self) -> Nanos {
+        self.scaled(SECOND)
+    }
+    /// FailureDetector.MAX_LOCAL_PAUSE_IN_NANOS.
+    pub(super) fn pause(&self) -> Nanos {
+        self.scaled(5 * SECOND)
+    }
+    /// StorageService.RING_DELAY.
+    pub(super) fn ring_delay(&self) -> Nanos {
+        self.scaled(30 * SECOND)
+    }
+    /// Gossiper.waitToSettle: 5 s, and three looks a second apart.
+    pub(super) fn settle(&self) -> Nanos {
+        self.scaled(8 * SECOND)
+    }
+    /// The period of `HintsDispatchTrigger`.
+    pub(super) fn hints(&self) -> Nanos {
+        self.scaled(10 * SECOND)
+    }
+    /// How long tombstones are kept, and hints are worth something.
+    pub(super) fn grace(&self) -> Nanos {
+        self.gc_grace / self.days.max(1)
+    }
+    /// How often a node compacts its table, so that tombstones go: `tombstone_compaction_interval`, a day of ten.
+    pub(super) fn compaction(&self) -> Nanos {
+        (self.grace() / 10).max(SECOND / 100)
+    }
+    /// How long a node that is away gets hints.
+    pub(super) fn window(&self) -> Nanos {
+        self.hint_window / self.days.max(1)
+    }
+    /// `commitlog_sync_period`.
+    pub(super) fn commitlog(&self) -> Nanos {
+        self.scaled(10 * SECOND)
+    }
+    /// `AbstractCommitLogService.DEFAULT_MARKER_INTERVAL_MILLIS`.
+    pub(super) fn marker_interval(&self) -> Nanos {
+        self.scaled(100 * MILLISECOND)
+    }
+    /// `periodic_commitlog_sync_lag_block`: one and a half sync periods.
+    pub(super) fn max_sync_lag(&self) -> Nanos {
+        self.commitlog() * 3 / 2
+    }
+}
+
+const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
+    Promise { id, aspect, promised: true, assuming, sentence: "" }
+}
+
+/// A broken variant claims what the correct one does.
+pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    let (overlap, steady) = config.quorums();
+    // With a periodic commit log even a killed process loses writes: those behind the last sync marker.
+    let kept: &[Condition] = match config.commitlog_sync {
+        CommitLog::Periodic => &[Condition::SyncedInTime],
+        CommitLog::Batch => &[Condition::NoDiskLost],
+    };
+    let few: &[Condition] = match config.commitlog_sync {
+        CommitLog::Periodic => &[Condition::SyncedInTime],
+        CommitLog::Batch => &[Condition::FewDisksLost],
+    };
+    let live: &[Condition] = match (config.read, config.write) {
+        (Level::All, _) | (_, Level::All) => &[Condition::AllReachable],
+        (Level::One, Level::One | Level::Any) => &[Condition::OneReachable],
+        _ => &[Condition::MajorityConnected],
+    };
+    // Transactions read at QUORUM, whatever the level is.
+    let (overlap, steady) = (overlap || config.lwt, steady || config.lwt);
+    vec![
+        Promise {
+            promised: config.lwt,
+            sentence: if config.lwt { "transactions" } else { "" },
+            ..promise("linearizable", Aspect::Consistency, kept)
+        },
+        Promise { promised: overlap, ..promise("overlap", Aspect::Consistency, kept) },
+        Promise {
+            promised: steady && config.read_repair == ReadRepair::Blocking,
+            ..promise("no_way_back", Aspect::Consistency, kept)
+        },
+        promise("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable]),
+        Promise {
+            promised: config.promised_responses(config.write) > config.promised_replicas() / 2,
+            ..promise("durable", Aspect::Durability, few)
+        },
+        promise("live", Aspect::Liveness, live),
+    ]
+}

@@ -1,0 +1,231 @@
+//! Anti-entropy repair: replicas make Merkle trees of the ranges that they share, and exchange the rows of those parts that differ.
+//! This is `nodetool repair --full` of a node's ranges, in parallel.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest;
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::small::Map;
+use netsplit_sim::view::{Branch, Text};
+
+use super::message::{Cassandra, Repair};
+use super::moves::Why;
+use super::ring::place;
+use super::server::{Server, Timer};
+use netsplit_parts::merkle::{LEAVES, Span, branch, leaf, part, within};
+
+/// Ranges with the same replicas.
+#[derive(Clone, Debug)]
+struct Common {
+    nodes: Vec<NodeId>,
+    spans: Arc<[Span]>,
+}
+
+/// A repair, as its coordinator sees it.
+#[derive(Clone, Debug, Default)]
+pub struct Job {
+    /// Its number; 0 where there is none.
+    number: u64,
+    /// What is left to do: the last one is under way.
+    ranges: Vec<Common>,
+    /// Answers to the first message that are missing.
+    prepares: usize,
+    trees: Vec<(NodeId, Arc<[u64]>)>,
+    /// Pairs of replicas that exchange rows.
+    syncs: usize,
+    /// Steps so far, and as they were when the timer was set.
+    steps: u64,
+    /// The branch of two trees that differed last.
+    pub branch: Vec<Branch>,
+    /// Parts of ranges that differed.
+    pub differed: u64,
+}
+
+/// Rows that two replicas exchange: streams that are under way, and who waits for it where that is another node.
+#[derive(Clone, Debug)]
+pub struct Sync {
+    streams: u32,
+    asked: Option<(NodeId, u64)>,
+}
+
+impl Server {
+    /// An operator has this node repair its ranges. Not where a replica is down, nor while another repair goes on.
+    pub(super) fn repair(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
+        if self.job.number > 0 {
+            return false;
+        }
+        let ring = Arc::clone(&self.ring);
+        let mut common: Map<u64, (Vec<NodeId>, Vec<Span>)> = Map::new();
+        for (at, (span, _)) in ring.now.spans().enumerate() {
+            let mut nodes: Vec<NodeId> = ring.now.replicas_at(at).collect();
+            if nodes.contains(&self.me) && nodes.len() > 1 {
+                netsplit_sim::small::sort(&mut nodes);
+                common.slot(digest::hashed(&nodes), || (nodes, Vec::new())).1.push(span);
+            }
+        }
+        let away = common.values().flat_map(|(nodes, _)| nodes).find(|node| !self.is_up(**node)).copied();
+        if let Some(node) = away {
+            ctx.notable(|| Text::new("cassandra-no-repair").with("node", node));
+            return true;
+        }
+        let mut others: Vec<NodeId> = Vec::new();
+        for node in common.values().flat_map(|(nodes, _)| nodes).filter(|node| **node != self.me) {
+            if !others.contains(node) {
+                others.push(*node);
+            }
+        }
+        if others.is_empty() {
+            return false;
+        }
+        self.jobs += 1;
+        let number = u64::from(ctx.life()) << 32 | self.jobs;
+        let ranges = common.into_iter().map(|(_, (nodes, spans))| Common { nodes, spans: spans.into() });
+        let steps = self.job.steps + 1;
+        self.job = Job { number, ranges: ranges.collect(), prepares: others.len(), steps, ..Job::default() };
+        ctx.notable(|| Text::new("cassandra-repairs").with("count", self.job.ranges.len() as u64));
+        ctx.set_timer(self.config.ring_delay(), Timer::Repair(steps));
+        for node in others {
+            self.say(node, Cassandra::Repair(number, Repair::Prepare), ctx);
+        }
+        true
+    }
+
+    /// Nothing has happened for long: somebody is gone, and the repair fails.
+    pub(super) fn stuck(&mut self, steps: u64, ctx: &mut Ctx<'_, Self>) {
+        if self.job.number == 0 {
+            return;
+        }
+        if self.job.steps == steps {
+            self.job.number = 0;
+            return ctx.notable(|| Text::new("cassandra-repair-fails"));
+        }
+        ctx.set_timer(self.config.ring_delay(), Timer::Repair(self.job.steps));
+    }
+
+    /// The trees of some ranges, one after the other. What may be purged is left out.
+    fn trees(&self, spans: &[Span]) -> Arc<[u64]> {
+        let mut leaves = vec![0_u64; spans.len() * LEAVES];
+        for row in self.store.cells.iter().filter(|(_, cell)| !self.is_purged(cell)) {
+            let at = place(*row.0);
+            if let Some(number) = spans.iter().position(|span| within(span, at)) {
+                leaves[number * LEAVES + leaf(&spans[number], at)] ^= digest::hashed(&row);
+            }
+        }
+        leaves.into()
+    }
+
+    /// Something about a repair.
+    pub(super) fn mend(&mut self, from: NodeId, number: u64, message: Repair, ctx: &mut Ctx<'_, Self>) {
+        let answer = |repair: Repair| Cassandra::Repair(number, repair);
+        let own = self.job.number == number;
+        self.job.steps += u64::from(own);
+        match message {
+            Repair::Prepare => self.say(from, answer(Repair::Prepared), ctx),
+            Repair::Prepared if own && self.job.prepares > 0 => {
+                self.job.prepares -= 1;
+                if self.job.prepares == 0 {
+                    self.validate(ctx);
+                }
+            }
+            Repair::Validate(spans) => {
+                let trees = self.trees(&spans);
+                self.say(from, answer(Repair::Trees(trees)), ctx);
+            }
+            Repair::Trees(trees) if own => {
+                self.job.trees.push((from, trees));
+                let all = self.job.ranges.last().map_or(0, |common| common.nodes.len());
+                if self.job.trees.len() == all {
+                    self.compare(ctx);
+                }
+            }
+            Repair::Sync(other, spans) => self.exchange(other, &spans, Some((from, number)), ctx),
+            Repair::Synced if own => self.exchanged(ctx),
+            Repair::Prepared | Repair::Trees(_) | Repair::Synced => {}
+        }
+    }
+
+    /// Asks the replicas of the next ranges for their trees.
+    fn validate(&mut self, ctx: &mut Ctx<'_, Self>) {
+        let (number, me) = (self.job.number, self.me);
+        self.job.trees = Vec::new();
+        let Some(common) = self.job.ranges.last() else {
+            let differed = self.job.differed;
+            self.job.number = 0;
+            return ctx.notable(|| Text::new("cassandra-repaired").with("count", differed));
+        };
+        let (nodes, spans) = (common.nodes.clone(), Arc::clone(&common.spans));
+        for node in nodes.into_iter().filter(|node| *node != me).chain([me]) {
+            self.say(node, Cassandra::Repair(number, Repair::Validate(Arc::clone(&spans))), ctx);
+        }
+    }
+
+    /// Compares each tree with each other one, and has those exchange rows that differ.
+    fn compare(&mut self, ctx: &mut Ctx<'_, Self>) {
+        let Some(common) = self.job.ranges.last() else { return };
+        let (spans, trees) = (Arc::clone(&common.spans), self.job.trees.clone());
+        let mut pairs: Vec<(NodeId, NodeId, Vec<Span>)> = Vec::new();
+        for (at, (a, one)) in trees.iter().enumerate() {
+            for (b, other) in &trees[at + 1..] {
+                let differ = (0..one.len()).filter(|leaf| one[*leaf] != other[*leaf]);
+                let differ: Vec<usize> = differ.collect();
+                let Some(first) = differ.first().map(|leaf| leaf / LEAVES) else { continue };
+                let parts = differ.iter().map(|leaf| part(&spans[leaf / LEAVES], leaf % LEAVES));
+                pairs.push((*a, *b, parts.collect()));
+                let tree = first * LEAVES..(first + 1) * LEAVES;
+                self.job.branch = Vec::new();
+                branch(spans[first], 0, [&one[tree.clone()], &other[tree]], &mut self.job.branch);
+                self.job.differed += differ.len() as u64;
+            }
+        }
+        // One more for this function itself, so that none of them is the last before all have begun.
+        self.job.syncs = pairs.len() + 1;
+        for (a, b, parts) in pairs {
+            ctx.note(|| {
+                Text::new("cassandra-differ").with("a", a).with("b", b).with("count", parts.len() as u64)
+            });
+            if a == self.me || b == self.me {
+                self.exchange(if a == self.me { b } else { a }, &parts.into(), None, ctx);
+            } else {
+                self.say(a, Cassandra::Repair(self.job.number, Repair::Sync(b, parts.into())), ctx);
+            }
+        }
+        self.exchanged(ctx);
+    }
+
+    /// Streams rows of these ranges to another replica, and asks for its own.
+    fn exchange(
+        &mut self,
+        other: NodeId,
+        spans: &Arc<[Span]>,
+        asked: Option<(NodeId, u64)>,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        self.jobs += 1;
+        let sync = self.jobs;
+        self.syncs.insert(sync, Sync { streams: 2, asked });
+        self.pull(other, Arc::clone(spans), sync, ctx);
+        self.push(other, Arc::clone(spans), Why::Repair(sync), ctx);
+    }
+
+    /// A stream of an exchange is done.
+    pub(super) fn streamed(&mut self, sync: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(of) = self.syncs.get_mut(&sync) else { return };
+        of.streams -= 1;
+        if of.streams > 0 {
+            return;
+        }
+        match self.syncs.remove(&sync).and_then(|sync| sync.asked) {
+            Some((node, number)) => self.say(node, Cassandra::Repair(number, Repair::Synced), ctx),
+            None => self.exchanged(ctx),
+        }
+    }
+
+    fn exchanged(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.job.steps += 1;
+        self.job.syncs = self.job.syncs.saturating_sub(1);
+        if self.job.syncs == 0 && self.job.number > 0 {
+            self.job.ranges.pop();
+            self.validate(ctx);
+        }
+    }
+}

@@ -1,0 +1,264 @@
+//! Ceph's object store (RADOS): clients compute where an object is, and its primary answers when all copies have a write.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+//!
+//! - **Placement** (`hash`, `crush`, `map`): the hash of an object's name gives its placement group, and CRUSH descends a tree of racks
+//!   and hosts to find that group's disks. Every node computes this from the OSD map. The monitors publish a new epoch of the map
+//!   whenever an OSD goes up or down, in or out.
+//! - **A write** (`objecter`, `io`) goes to the group's primary, which forwards it to the other OSDs at once and answers when all of
+//!   them have it on disk. A group with fewer than `min_size` OSDs serves nothing. A client with an old map gets a newer one and retries.
+//! - **Failure detection** (`beat`, `monitor`): an OSD is marked down when OSDs on two hosts have had no answer to their pings for
+//!   20 s, when it refuses a connection, or when it has sent the monitors no beacon for 900 s. An OSD whose disk has hung for 15 s
+//!   stops answering pings.
+//! - **Peering** (`peering`): a new primary queries every OSD that may have had writes since the group was clean, adopts the
+//!   authoritative log, has the monitors record that it leads (`up_thru`), and has all replicas store that log. It serves once the
+//!   previous primary's read lease of 16 s has expired.
+//! - **Repair** (`repair`): recovery copies the objects that the log names. An OSD whose log is too short gets the whole group
+//!   (backfill), while others serve in its place (`pg_temp`). An OSD leads one repair at a time and takes part in one other. After
+//!   10 min down it is marked out, and CRUSH gives its groups to other OSDs.
+
+mod aliases;
+mod beat;
+mod crush;
+mod group;
+mod hash;
+mod io;
+mod lead;
+mod map;
+mod message;
+mod monitor;
+mod news;
+mod objecter;
+mod osd;
+mod params;
+mod peering;
+mod pg;
+mod prior;
+mod repair;
+mod store;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{ActionKind, NodeRole};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small::Map;
+use netsplit_sim::view::Text;
+use netsplit_sim::{Cluster, Simulation};
+
+pub use crush::{Bucket, Crush, Level};
+pub use group::{Part, Pg};
+pub use map::{Fullness, Interval, Maps, OsdMap, State};
+pub use message::{Ceph, Log, Op, Peer, Progress, Reserve};
+pub use monitor::Monitor;
+pub use objecter::Objecter;
+pub use osd::Osd;
+pub use params::{Apart, Broken, Config};
+pub use pg::{Entry, Held, History, Info, Version};
+pub use store::{Disk, Write};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::declared::CLIENT;
+use netsplit_parts::host::{Envelope, Hosted, library_cluster};
+use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup};
+use netsplit_parts::roles;
+use netsplit_parts::words;
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&CEPH];
+
+/// Ceph.
+pub static CEPH: Algorithm = Algorithm {
+    id: "ceph",
+    semantics: 2,
+    pattern: SHARDING,
+    also: &[REPLICATION],
+    nodes: (3, 30, 12),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: Leader::OfKey,
+    roles: &[
+        NodeRole { id: "osd", prefix: "n", tier: 2, client: false },
+        NodeRole { id: "monitor", prefix: "mon", tier: 1, client: false },
+        CLIENT,
+    ],
+    messages: &joined::<{ REQUESTS.len() + Ceph::KINDS.len() }>(&[REQUESTS, Ceph::KINDS]),
+    hues: Hues::Shards,
+    series: view::Measured::SERIES,
+    lanes: &[("down", ""), ("out", "")],
+    actions: &[
+        ActionKind { id: "mark_out", label: "", on_node: true },
+        ActionKind { id: "mark_in", label: "", on_node: true },
+        ActionKind { id: monitor::REBUILD, label: "", on_node: true },
+    ],
+    promises: params::promises,
+    invariants: &[Invariant::all_of("all_copies", "all_copies"), Invariant::of("durable", "whole_log")],
+    warnings,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// The pool's number.
+const POOL: u32 = 1;
+
+/// A placement group's name, as Ceph writes it: pool and number.
+fn named(group: u32) -> String {
+    format!("{POOL}.{group:x}")
+}
+
+/// What all nodes know from the start.
+#[derive(Debug)]
+pub struct Plan {
+    /// Settings.
+    pub config: Config,
+    /// How many OSDs there are.
+    pub osds: u32,
+    /// The host of each.
+    pub hosts: Vec<u32>,
+    /// The rack of each.
+    pub racks: Vec<u32>,
+    /// How many objects each holds.
+    pub room: Vec<u64>,
+    /// The tree.
+    pub crush: Crush,
+    /// The monitors.
+    pub monitor: NodeId,
+    /// Objects of each group that are there from the start.
+    stored: Vec<Vec<u64>>,
+}
+
+impl Plan {
+    fn new(setup: &Setup) -> Self {
+        let (config, osds) = (Config::of(&setup.settings), setup.nodes);
+        // There are at least three hosts. Zones of the topology are racks; otherwise hosts are dealt to racks.
+        let per_host = config.per_host.min(osds / 3).max(1);
+        let zone = |osd: u32| setup.meta(format!("n{}", osd + 1), 0).zone;
+        let (mut hosts, mut racks, mut zones) = (Vec::new(), Vec::new(), Vec::new());
+        let (all, mut host, mut room_in) = (osds.div_ceil(per_host), 0, Map::<u16, (u32, u32)>::new());
+        for osd in 0..osds {
+            if setup.zones.is_empty() {
+                hosts.push(osd / per_host);
+                racks.push(osd / per_host * config.racks.min(all) / all);
+                continue;
+            }
+            let zone = zone(osd);
+            if !zones.contains(&zone) {
+                zones.push(zone);
+            }
+            let (present, taken) = room_in.slot(zone, || (0, per_host));
+            if *taken == per_host {
+                (*present, *taken, host) = (host, 0, host + 1);
+            }
+            *taken += 1;
+            hosts.push(*present);
+            racks.push(zones.iter().position(|known| *known == zone).unwrap_or(0) as u32);
+        }
+        let weight = |osd: u32| Config::of(setup.settings_of(&format!("n{}", osd + 1))).weight;
+        let weights: Vec<f64> = (0..osds).map(weight).collect();
+        let fixed = |weight: f64| (weight * f64::from(crush::ONE)) as u32;
+        let disks: Vec<(u32, u32, u32)> =
+            (0..osds as usize).map(|osd| (hosts[osd], racks[osd], fixed(weights[osd]))).collect();
+        let room = weights.iter().map(|weight| (weight * f64::from(config.capacity)) as u64).collect();
+        let stored = vec![Vec::new(); config.pgs as usize];
+        let mut plan = Self {
+            osds,
+            hosts,
+            racks,
+            room,
+            crush: Crush::new(&disks),
+            monitor: NodeId(osds),
+            stored,
+            config,
+        };
+        for object in 0..u64::from(plan.config.objects) {
+            let key = (1 << 40) + object;
+            let group = plan.group(key) as usize;
+            plan.stored[group].push(key);
+        }
+        plan
+    }
+
+    /// The placement group of an object.
+    #[must_use]
+    pub fn group(&self, key: u64) -> u32 {
+        hash::group(hash::name(words::key(key).as_bytes()), self.config.pgs)
+    }
+
+    /// The disks that CRUSH gives to a group.
+    fn place(&self, group: u32, taken: &[u32]) -> Vec<u32> {
+        self.crush.place(hash::two(group, POOL), self.config.size, self.config.level(), taken)
+    }
+
+    /// What a group has from the start.
+    fn stored(&self, group: u32) -> Map<u64, (Version, u64)> {
+        let keys = (1..).zip(&self.stored[group as usize]);
+        keys.map(|(number, key)| (*key, (Version { epoch: 1, number }, 0))).collect()
+    }
+}
+
+/// Timers. Those of a group are of the interval that began in the second number's epoch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// An OSD pings the others.
+    Beat,
+    /// An OSD looks around.
+    Tick,
+    /// The monitors, or a client's part, do.
+    Slow,
+    /// The monitors make a new map.
+    Propose,
+    /// A primary renews its lease.
+    Lease(u32, u32),
+    /// Nobody of before may answer any more.
+    Readable(u32, u32),
+    /// A disk that was too full may have room.
+    Retry(u32, u32),
+    /// A client's part connects to an OSD again.
+    Again(u32),
+}
+
+roles! {
+    /// A node of Ceph.
+    pub enum Member(message: Envelope<Ceph>, timer: Timer, disk: Disk, watch: Watch) {
+        /// Has a disk.
+        osd: Osd(Osd) boxed,
+        /// Agree on the map.
+        monitor: Monitor(Monitor) boxed,
+        /// A client's part.
+        objecter: Objecter(Objecter),
+    }
+}
+
+/// Warns if CRUSH cannot give every placement group `min_size` OSDs.
+fn warnings(setup: &Setup) -> Vec<Text> {
+    let plan = Plan::new(setup);
+    let (maps, required) = (Maps::new(&plan), plan.config.required_copies());
+    let placed = (0..plan.config.pgs).map(|group| maps.last().up(group).len() as u32).min().unwrap_or(0);
+    let warning = || Text::new("ceph-warning-min-size").with("required", required).with("placed", placed);
+    (placed < required).then(warning).into_iter().collect()
+}
+
+/// The cluster itself, for tests that look into nodes.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let plan = Arc::new(Plan::new(setup));
+    let mut nodes = Vec::new();
+    for osd in 0..plan.osds {
+        let mut meta = setup.meta(format!("n{}", osd + 1), 0);
+        (meta.workers, meta.sync) = (1, plan.config.sync.clone());
+        nodes.push((meta, Member::Osd(Box::new(Osd::new(Arc::clone(&plan), osd)))));
+    }
+    let mut meta = setup.meta("mon1".to_owned(), 1);
+    (meta.workers, meta.sync) = (1, plan.config.sync.clone());
+    nodes.push((meta, Member::Monitor(Box::new(Monitor::new(Arc::clone(&plan))))));
+    let targets = (0..plan.osds).map(NodeId).collect();
+    let mut clients = ClientConfig::new(setup.workload.clone(), targets, Route::Own).asking(CEPH.operations);
+    clients.tells_patience = true;
+    library_cluster(setup, nodes, clients, 2, || Member::Objecter(Objecter::new(Arc::clone(&plan))))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,154 @@
+//! Settings, with Ceph's own defaults, and what is promised under them.
+
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+
+use super::crush::Level;
+use netsplit_parts::declare::{count, real, span, switch};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+parameters! {
+    /// Settings of the pool, of its OSDs and of the monitors.
+    pub struct Config {
+        /// osd_pool_default_pg_num.
+        pgs: u32 = count(32, 1, 1_024),
+        /// osd_pool_default_size.
+        size: u32 = count(3, 1, 10),
+        /// osd_pool_default_min_size. With 0 it follows from the size ([`Config::required_copies`]).
+        min_size: u32 = count(0, 0, 10),
+        /// The step `chooseleaf` of the pool's rule.
+        apart: Apart = Apart::OPTION,
+        /// Where the topology has no zones.
+        racks: u32 = count(3, 1, 10),
+        per_host: u32 = count(2, 1, 20),
+        /// A disk's weight in CRUSH; set for single nodes.
+        weight: f64 = real(1.0, 0.0, 100.0),
+        /// Objects that are there from the start.
+        objects: u32 = count(120, 0, 10_000),
+        /// How many objects a disk of weight 1 holds.
+        capacity: u32 = count(1_000, 1, 1_000_000),
+        scale: u64 = count(1, 1, 10_000),
+        /// Whether the monitors mark an OSD out by itself: without, as with the flag `noout`.
+        marks_out: bool = switch(true).under("repair"),
+        /// osd_max_backfills.
+        backfills: u32 = count(1, 1, 100).under("repair"),
+        /// osd_recovery_max_active_hdd.
+        recovery: u32 = count(3, 1, 100).under("repair"),
+        /// osd_max_pg_log_entries.
+        log: u32 = count(10_000, 1, 100_000).under("repair"),
+        /// What it takes to read or write a whole object (ns).
+        copy: Nanos = span(20 * MILLISECOND, 0, 10 * SECOND).under("machine"),
+        service: Nanos = WORK.under("machine"),
+        sync: Distribution = DISK.under("machine"),
+        broken: Broken = Broken::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// What no two copies of an object share.
+    pub enum Apart {
+        /// A machine: osd_crush_chooseleaf_type.
+        Host = "host",
+        /// A rack.
+        Rack = "rack",
+        /// A disk.
+        Disk = "osd",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Broken {
+        /// None.
+        Nothing = "none",
+        /// The primary answers when it has a write itself.
+        Early = "early",
+        /// A new primary serves without asking anybody what there is.
+        NoPeering = "no_peering",
+        /// An OSD serves whoever asks it by an old map.
+        OldMap = "old_map",
+    }
+}
+
+impl Config {
+    /// The pool's `min_size`, as in `md_config_t::get_osd_pool_default_min_size`.
+    #[must_use]
+    pub fn required_copies(&self) -> u32 {
+        if self.min_size == 0 { self.size - self.size / 2 } else { self.min_size.min(self.size) }
+    }
+}
+
+/// The product's waiting times, divided by `scale`.
+impl Config {
+    /// A waiting time (ns).
+    #[must_use]
+    pub fn scaled(&self, span: Nanos) -> Nanos {
+        (span / self.scale.max(1)).max(1)
+    }
+    /// osd_heartbeat_grace.
+    pub(super) fn grace(&self) -> Nanos {
+        self.scaled(20 * SECOND)
+    }
+    /// osd_heartbeat_grace and osd_pool_default_read_lease_ratio.
+    pub(super) fn lease(&self) -> Nanos {
+        self.scaled(16 * SECOND)
+    }
+    /// mon_osd_down_out_interval.
+    pub(super) fn out(&self) -> Nanos {
+        self.scaled(600 * SECOND)
+    }
+    /// osd_beacon_report_interval.
+    pub(super) fn beacon_interval(&self) -> Nanos {
+        self.scaled(300 * SECOND)
+    }
+    /// mon_osd_report_timeout.
+    pub(super) fn beacon_timeout(&self) -> Nanos {
+        self.scaled(900 * SECOND)
+    }
+    /// osd_op_thread_timeout.
+    pub(super) fn op_thread_timeout(&self) -> Nanos {
+        self.scaled(15 * SECOND)
+    }
+    /// osd_tick_interval.
+    pub(super) fn tick(&self) -> Nanos {
+        self.scaled(SECOND)
+    }
+    /// mon_tick_interval, and objecter_tick_interval.
+    pub(super) fn slow_tick(&self) -> Nanos {
+        self.scaled(5 * SECOND)
+    }
+    /// mon_client_ping_interval, and objecter_timeout: what is not answered for so long is asked again.
+    pub(super) fn patience(&self) -> Nanos {
+        self.scaled(10 * SECOND)
+    }
+    /// osd_backfill_retry_interval.
+    pub(super) fn retry(&self) -> Nanos {
+        self.scaled(30 * SECOND)
+    }
+    /// What copies are kept apart by.
+    pub(super) fn level(&self) -> Level {
+        match self.apart {
+            Apart::Host => Level::Host,
+            Apart::Rack => Level::Rack,
+            Apart::Disk => Level::Disk,
+        }
+    }
+}
+
+/// What Ceph promises: "strong consistency", from RADOS (Weil, Leung, Brandt and Maltzahn, PDSW 2007).
+pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    let row = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };
+    let lease = &[Condition::FewDisksLost, Condition::SameRate];
+    vec![
+        row("linearizable", Aspect::Consistency, lease),
+        row("all_copies", Aspect::Durability, &[]),
+        Promise {
+            promised: config.required_copies() > 1,
+            ..row("durable", Aspect::Durability, &[Condition::FewDisksLost])
+        },
+        row("live", Aspect::Liveness, &[Condition::AllReachable]),
+    ]
+}

@@ -1,0 +1,316 @@
+//! What nodes show of themselves, and where everything is.
+
+use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::small::Map;
+use netsplit_sim::view::{
+    Body, Branch, Cell, ClusterView, Data, Detail, Item, Mark, Moved, NodeView, Range, Share, Split, Text,
+    Whereabouts,
+};
+
+use super::crush::{Level, ONE};
+use super::group::Pg;
+use super::lead::{Lead, Step};
+use super::map::{Fullness, Maps, OsdMap};
+use super::{Member, Monitor, Objecter, Osd, Plan, hash, named};
+use netsplit_parts::declare::{gauge, total};
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::placing::modulo_moves;
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all nodes.
+    pub struct Measured {
+        /// Copies of objects that are nowhere.
+        degraded: gauge().on("copies"),
+        /// Copies that are not where they should be.
+        misplaced: gauge().on("copies"),
+        /// Placement groups that serve nobody.
+        inactive: gauge(),
+        /// How full the fullest disk is (%).
+        fullest: gauge(),
+        /// Requests that were sent by an old map.
+        old_map: total(),
+    }
+}
+
+/// The sentence on a disk that is so full.
+pub(super) fn fullness(full: Fullness) -> &'static str {
+    match full {
+        Fullness::Room => "ceph-full-room",
+        Fullness::Near => "ceph-full-near",
+        Fullness::Backfill => "ceph-full-backfill",
+        Fullness::Full => "ceph-full-full",
+    }
+}
+
+/// A group's state, as `ceph pg stat` has it.
+fn state(pg: &Pg, lead: &Lead, size: usize) -> String {
+    let base = match lead.step {
+        Step::Active => "active",
+        Step::Peered => "peered",
+        Step::Down => "down",
+        Step::Incomplete => "incomplete",
+        Step::Activating => "activating",
+        _ => "peering",
+    };
+    let mut parts = vec![base];
+    if lead.has_peered() {
+        let repair = lead.repair.as_ref();
+        parts.extend((pg.acting.len() < size).then_some("undersized"));
+        parts.extend((pg.up != pg.acting).then_some("remapped"));
+        parts.extend(repair.map(|repair| match (repair.runs, repair.fills) {
+            (true, true) => "backfilling",
+            (true, false) => "recovering",
+            (false, true) => "backfill_wait",
+            (false, false) => "recovery_wait",
+        }));
+        parts.extend((pg.held.history.clean >= pg.since).then_some("clean"));
+    }
+    parts.join("+")
+}
+
+fn names(osds: &[u32]) -> String {
+    let all: Vec<String> = osds.iter().map(|osd| format!("n{}", osd + 1)).collect();
+    all.join(" ")
+}
+
+pub(super) fn osd(me: &Osd, look: &Look, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Backend, if me.booting { "role-osd-boots" } else { "role-osd" });
+    view.hue = me.me + 1;
+    let waiting = me.groups.values().filter(|pg| pg.held.exists && !pg.held.whole).map(|pg| pg.filled);
+    if let Some(part) = waiting.min() {
+        view.mark = Mark::Joining(part);
+    }
+    if detail == Detail::Dot {
+        return view;
+    }
+    let objects: usize = me.groups.values().map(|pg| pg.held.objects.len()).sum();
+    view.caption = format!("{objects} objects");
+    let led = me.groups.values().filter(|pg| pg.lead().is_some()).count();
+    view.items.push(Item::Fact("ceph-groups", format!("{}, leads {led}", me.groups.len())));
+    view.items.push(Item::Fact("ceph-epoch", me.maps.epoch().to_string()));
+    let cell = |(id, pg): (&u32, &Pg)| Cell {
+        label: format!("{id:x}"),
+        hue: pg.acting.first().map_or(0, |osd| osd + 1),
+        solid: pg.held.whole && pg.held.missing.is_empty(),
+    };
+    view.items.push(Item::Cells("ceph-copies", me.groups.iter().map(cell).collect()));
+    if detail < Detail::Full {
+        return view;
+    }
+    let disk = me.plan.room[me.me as usize];
+    view.items.push(Item::Fact("ceph-disk", format!("{} %", objects as u64 * 100 / disk.max(1))));
+    let size = me.plan.config.size as usize;
+    let row = |(id, pg): (&u32, &Pg)| {
+        let part = match pg.lead() {
+            Some(lead) => state(pg, lead, size),
+            None if pg.follows() => "replica".to_owned(),
+            None => "stray".to_owned(),
+        };
+        let last = pg.held.last();
+        let what = format!(
+            "{part}, {}, {} objects, {}'{}",
+            names(&pg.acting),
+            pg.held.objects.len(),
+            last.epoch,
+            last.number
+        );
+        (named(*id), what, pg.acting.first().map_or(0, |osd| osd + 1))
+    };
+    view.items.push(Item::Table("ceph-states", me.groups.iter().map(row).collect()));
+    if look.up {
+        let leases = me.groups.values().filter_map(Pg::lead).map(|lead| lead.lease).min();
+        view.items.extend(leases.map(|lease| Item::Interval("ceph-lease", look.elapsed.min(lease), lease)));
+    }
+    view
+}
+
+pub(super) fn monitor(me: &Monitor, _: &Look, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Balancer, "role-monitors");
+    let map = me.maps.last();
+    view.hue = map.epoch;
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = format!("epoch {}", map.epoch);
+    let count = |there: fn(&super::State) -> bool| {
+        format!("{} of {}", map.osds.iter().filter(|osd| there(osd)).count(), map.osds.len())
+    };
+    view.items.push(Item::Fact("ceph-osds-up", count(|osd| osd.up)));
+    view.items.push(Item::Fact("ceph-osds-in", count(|osd| osd.taken > 0)));
+    let mut tree = Vec::new();
+    branch(me, map, -(me.plan.crush.buckets.len() as i32), 0, &mut tree);
+    view.items.push(Item::Tree("ceph-tree", tree));
+    view
+}
+
+/// A bucket or disk, and what is in it.
+fn branch(me: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<Branch>) {
+    let Some(bucket) = usize::try_from(-1 - id).ok().and_then(|at| me.plan.crush.buckets.get(at)) else {
+        let state = map.osds[id as usize];
+        let parts = [if state.up { "up" } else { "down" }, if state.taken > 0 { "in" } else { "out" }];
+        let full = if state.full == Fullness::Full { ", full" } else { "" };
+        let hue = if state.up && state.taken > 0 { 0 } else { 1 };
+        return tree.push(Branch {
+            depth,
+            label: format!("n{}", id + 1),
+            value: format!("{}{full}", parts.join(", ")),
+            hue,
+        });
+    };
+    let hosts = me.plan.hosts.iter().max().map_or(0, |last| *last as i32 + 1);
+    let label = match bucket.level {
+        Level::Rack => format!("rack {}", -id - hosts),
+        Level::Host => format!("host {}", -id),
+        _ => "root".to_owned(),
+    };
+    let weight: u32 = bucket.items.iter().map(|(_, weight)| weight).sum();
+    let value = format!("weight {:.1}", f64::from(weight) / f64::from(ONE));
+    tree.push(Branch { depth, label, value, hue: 0 });
+    bucket.items.iter().for_each(|(item, _)| branch(me, map, *item, depth + 1, tree));
+}
+
+pub(super) fn objecter(me: &Objecter, detail: Detail, view: &mut NodeView) {
+    if detail > Detail::Dot {
+        let epoch = me.maps.as_ref().map_or(0, Maps::epoch);
+        view.items.push(Item::Fact("ceph-epoch", epoch.to_string()));
+    }
+}
+
+/// Who runs, and the newest map.
+struct There<'a> {
+    osds: Vec<&'a Osd>,
+    maps: &'a Maps,
+}
+
+fn there<'a>(nodes: &[(usize, &'a Member)], up: &[bool]) -> Option<There<'a>> {
+    let running = nodes.iter().filter(|(at, _)| up[*at]);
+    let osds: Vec<&Osd> = running.filter_map(|(_, node)| node.osd()).collect();
+    let monitor = nodes.iter().find_map(|(_, node)| node.monitor())?;
+    Some(There { osds, maps: &monitor.maps })
+}
+
+impl There<'_> {
+    /// The one that leads a group, with its part: where several think so, the one of the latest interval.
+    fn leader(&self, id: u32) -> Option<(&Osd, &Pg)> {
+        let groups = self.osds.iter().filter_map(|osd| Some((*osd, osd.groups.get(&id)?)));
+        groups.filter(|(_, pg)| pg.lead().is_some()).max_by_key(|(_, pg)| pg.since)
+    }
+
+    /// Copies of a group's objects that are nowhere, and those that are not where they should be.
+    fn astray(&self, id: u32, size: usize) -> (usize, usize) {
+        let copies = self.osds.iter().filter_map(|osd| Some((osd.me, &osd.groups.get(&id)?.held)));
+        let copies: Vec<_> =
+            copies.filter(|(osd, held)| held.exists && self.maps.last().is_up(*osd)).collect();
+        let Some((_, newest)) = copies.iter().max_by_key(|(_, held)| (held.started, held.last())) else {
+            return (0, 0);
+        };
+        let (up, mut degraded, mut misplaced) = (self.maps.last().up(id), 0, 0);
+        for (key, (at, _)) in newest.objects.iter() {
+            let has =
+                copies.iter().filter(|(_, held)| held.objects.get(key).is_some_and(|(has, _)| has == at));
+            let right = has.clone().filter(|(osd, _)| up.contains(osd)).count();
+            let all = has.count().min(size);
+            degraded += size - all;
+            misplaced += all - right.min(all);
+        }
+        (degraded, misplaced)
+    }
+}
+
+/// What had to move whenever an OSD was taken in or out. In theory it is the share of the data that this one has, or gets.
+fn moved(maps: &Maps, plan: &Plan) -> Moved {
+    let mut moved = Moved { share: 0.0, theory: 0.0, modulo: 0.0 };
+    for pair in maps.after(0).windows(2) {
+        let share = pair[1].moved(&pair[0]);
+        if share > 0.0 {
+            let of = |map: &OsdMap| {
+                let taken = map.osds.iter().zip(&plan.room).filter(|(osd, _)| osd.taken > 0);
+                (taken.clone().count(), taken.map(|(_, room)| *room as f64).sum::<f64>())
+            };
+            let ((from, before), (to, after)) = (of(&pair[0]), of(&pair[1]));
+            moved.share += share;
+            moved.theory += (after - before).abs() / before.max(after).max(1.0);
+            moved.modulo += modulo_moves(from, to);
+        }
+    }
+    moved
+}
+
+impl Overview for Member {
+    fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let mut view = ClusterView::default();
+        let running = nodes.iter().filter(|(at, _)| up[*at]);
+        view.remedy = running.filter_map(|(_, node)| node.monitor()).find_map(Monitor::remedy);
+        let Some(there) = there(nodes, up) else { return view };
+        let Some(first) = there.osds.first() else { return view };
+        let (map, config) = (there.maps.last(), &first.plan.config);
+        let (mut measured, size) = (Measured::default(), config.size as usize);
+        for id in 0..config.pgs {
+            let (degraded, misplaced) = there.astray(id, size);
+            measured.degraded += degraded as f64;
+            measured.misplaced += misplaced as f64;
+            let leader = there.leader(id);
+            let active = leader.and_then(|(_, pg)| pg.lead()).is_some_and(Lead::is_active);
+            measured.inactive += f64::from(!active);
+            let hue = leader.filter(|_| active).map_or(0, |(osd, _)| osd.me + 1);
+            let solid = active && degraded + misplaced == 0;
+            view.split.map.push(Range { label: format!("{id:x}"), width: 1, hue, solid });
+        }
+        for osd in &there.osds {
+            let objects: usize = osd.groups.values().map(|pg| pg.held.objects.len()).sum();
+            let part = objects as f64 * 100.0 / osd.plan.room[osd.me as usize].max(1) as f64;
+            measured.fullest = measured.fullest.max(part);
+            view.split.shares.push(Share { node: osd.me, keys: objects as u64, requests: osd.served });
+        }
+        for (osd, state) in (0..).zip(&map.osds) {
+            let lanes = [("down", !state.up), ("out", state.taken == 0)];
+            let name = || format!("n{}", osd + 1);
+            view.bands
+                .extend(lanes.into_iter().filter(|(_, is)| *is).map(|(lane, _)| (lane, name(), osd + 1)));
+        }
+        let misrouted = there.osds.iter().map(|osd| osd.misrouted).sum::<u64>();
+        measured.old_map = misrouted as f64;
+        let moved = Some(moved(there.maps, &first.plan)).filter(|moved| moved.theory > 0.0);
+        view.split = Split { misrouted: Some(misrouted), moved, ..view.split };
+        view.values = measured.values();
+        view
+    }
+
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
+        let there = there(nodes, up)?;
+        let plan = &there.osds.first()?.plan;
+        let (key, map) = (words::keyed(key), there.maps.last());
+        let group = plan.group(key);
+        let (wanted, acting) = (map.up(group), map.acting(group));
+        let hash = vec![
+            ("ceph-hash", format!("{:#010x}", hash::name(words::key(key).as_bytes()))),
+            ("ceph-group", named(group)),
+            ("ceph-crush", names(&wanted)),
+        ];
+        let owner = acting.first().copied();
+        let way = match owner {
+            Some(owner) => Text::new("ceph-way").with("epoch", map.epoch).with("owner", NodeId(owner)),
+            None => Text::new("ceph-way-nobody"),
+        };
+        let heir = wanted.iter().copied().find(|osd| !acting.contains(osd));
+        let replicas = acting.into_iter().skip(1).collect();
+        Some(Whereabouts { hash, at: None, owner, replicas, heir, way: vec![way] })
+    }
+
+    /// The order of writes, by the logs of those who serve. Nothing while a group has nobody.
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+        let Some(there) = there(nodes, up) else { return Data::default() };
+        let Some(first) = there.osds.first() else { return Data::default() };
+        let mut versions: Map<u64, Vec<u64>> = Map::new();
+        for id in 0..first.plan.config.pgs {
+            let leader = there.leader(id).filter(|(_, pg)| pg.lead().is_some_and(Lead::is_active));
+            let Some((_, pg)) = leader else { return Data::default() };
+            for entry in pg.held.log.iter() {
+                versions.slot(entry.key, Vec::new).push(entry.value);
+            }
+        }
+        Data { versions: Some(versions.into_iter().collect()), replicas: Vec::new() }
+    }
+}

@@ -1,0 +1,164 @@
+//! Chain replication: writes enter at the head, go down the chain and are acknowledged by the tail.
+//!
+//! Each server keeps the writes that it has passed on until the tail has them (`Sent`). The master removes a failed server: its
+//! successor becomes the head, its predecessor becomes the tail, or its two neighbors connect and resend what is missing. A new
+//! server joins at the end with a copy of the state.
+//!
+//! With `reads = any` this is CRAQ: every server answers reads, and one that has an uncommitted write to the key first asks the
+//! tail which version is committed.
+//!
+//! Servers send the master a heartbeat every 100 ms, and each answer renews their lease for reads. The master removes a server
+//! after 500 ms of silence, when its lease has expired.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod link;
+mod master;
+mod message;
+mod reads;
+mod server;
+mod state;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{Condition, NodeRole, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use master::Master;
+pub use message::Chain;
+pub use server::Server;
+pub use state::{Disk, Plan, Seat, State};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{joined, span};
+use netsplit_parts::declared::{CLIENT, SERVER};
+use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
+use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
+use netsplit_parts::record::{Algorithm, Invariant, Setup};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters, roles};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&CHAIN];
+
+/// Chain replication.
+pub static CHAIN: Algorithm = Algorithm {
+    id: "chain",
+    semantics: 2,
+    nodes: (1, 15, 4),
+    params: Config::TABLE,
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    roles: &[SERVER, MASTER, CLIENT],
+    messages: &joined::<{ REQUESTS.len() + Chain::KINDS.len() }>(&[REQUESTS, Chain::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("heads", ""), ("tails", "")],
+    promises,
+    invariants: &[Invariant::of("linearizable", "chain_history"), Invariant::of("durable", "chain_kept")],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// The master: m1.
+const MASTER: NodeRole = NodeRole { id: "master", prefix: "m", tier: 0, client: false };
+
+parameters! {
+    /// Settings of a node.
+    pub struct Config {
+        reads: Reads = Reads::OPTION,
+        heartbeat: Nanos = span(100 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        patience: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        sync: Distribution = DISK,
+        service: Nanos = WORK,
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+impl Config {
+    /// How long a server may answer reads after it sent a heartbeat that was answered (ns): a fifth less than the master's
+    /// patience, so that no clock that drifts by less makes it outlast that.
+    fn right(&self) -> Nanos {
+        self.patience / 5 * 4
+    }
+}
+
+choices! {
+    /// Who answers reads.
+    pub enum Reads {
+        /// The tail.
+        Tail = "tail",
+        /// Every server (CRAQ).
+        Any = "any",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// Two servers beside a gap go on with the next write: what the lost one had not passed on is missing.
+        NoResend = "no_resend",
+        /// A server answers with its newest version, committed or not.
+        Dirty = "dirty",
+    }
+}
+
+roles! {
+    /// A node of the system.
+    pub enum Member(message: Envelope<Chain>, timer: (), disk: Disk, watch: Watch) {
+        /// In the chain, or about to join it.
+        replica: Replica(Server) boxed,
+        /// Says who is in the chain.
+        master: Master(Master),
+    }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    vec![
+        Promise { assuming: &[Condition::NoDiskLost, Condition::DriftBounded], ..LINEARIZABLE },
+        DURABLE,
+        Promise {
+            // Who loses its right before the next heartbeat cannot answer all the time.
+            promised: config.heartbeat < config.right(),
+            assuming: &[Condition::ChainConnected],
+            ..LIVE
+        },
+    ]
+}
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let (master, plan) = (NodeId(setup.nodes), Arc::new(Plan::first(&servers)));
+    let mut nodes: Vec<_> = servers
+        .iter()
+        .map(|me| {
+            let name = format!("n{}", me.0 + 1);
+            let config = Config::of(setup.settings_of(&name));
+            let mut meta = setup.meta(name, 0);
+            (meta.workers, meta.sync) = (1, config.sync.clone());
+            let server = Server::new(Arc::new(config), *me, master, Arc::clone(&plan));
+            (meta, Member::Replica(Box::new(server)))
+        })
+        .collect();
+    let config = Config::of(setup.settings_of("m1"));
+    let mut meta = setup.meta("m1".to_owned(), 1);
+    meta.sync = config.sync.clone();
+    nodes.push((meta, Member::Master(Master::new(config, plan))));
+    // Whoever is asked passes a request on to who has to answer it.
+    let route = if setup.workload.sticky { Route::Leader } else { Route::Any };
+    let mut clients = ClientConfig::new(setup.workload.clone(), servers, route).asking(CHAIN.operations);
+    clients.relayed = true;
+    hosted_cluster(setup, nodes, clients, 2)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,145 @@
+//! What goes from one server to the next and back: writes and copies down the chain, acknowledgements up.
+
+use std::sync::Arc;
+
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::view::Text;
+
+use super::message::{Chain, Resume};
+use super::server::Server;
+use super::state::{State, Update, Write};
+use super::{Member, Mistake};
+use netsplit_parts::client::Answer;
+use netsplit_parts::host::Envelope;
+
+/// A write that is not known to be at the tail.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Sent {
+    pub update: Update,
+    /// What its key held before.
+    pub before: Option<u64>,
+    /// Digest of all writes up to it.
+    pub history: u64,
+}
+
+/// What a server knows of those beside it, in the present epoch.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Link {
+    /// The one before has been told what is here.
+    pub introduced: bool,
+    /// The next write that the one behind needs, once it has said so.
+    pub next: Option<u64>,
+    /// What it gets before that, where it has nothing.
+    pub copy: Option<Arc<State>>,
+    /// What it has said before this server knew the epoch.
+    pub early: Option<(NodeId, Resume)>,
+}
+
+impl Server {
+    /// Tells the one before what is here.
+    pub(super) fn introduce(&mut self, ctx: &mut Ctx<'_, Member>) {
+        self.link.introduced = true;
+        if let Some(before) = self.before() {
+            let last = self.state.as_ref().map(|state| state.last);
+            let resume =
+                Resume { epoch: self.plan.epoch, last, clean: if self.ready { self.clean } else { 0 } };
+            ctx.send(before, Envelope::Server(Chain::Resume(resume)));
+        }
+    }
+
+    /// Goes on where the one behind needs it.
+    pub(super) fn resume(&mut self, from: NodeId, resume: Resume, ctx: &mut Ctx<'_, Member>) {
+        if resume.epoch > self.plan.epoch {
+            self.link.early = Some((from, resume));
+        }
+        let Some(state) = &self.state else { return };
+        if resume.epoch != self.plan.epoch || self.behind() != Some(from) {
+            return;
+        }
+        self.link.copy = None;
+        self.link.next = Some(match resume.last {
+            Some(_) if self.config.broken == Mistake::NoResend => state.last + 1,
+            Some(last) if last >= self.clean => {
+                let missing = state.last.saturating_sub(last);
+                if missing > 0 {
+                    ctx.notable(|| Text::new("chain-resends").with("count", missing).with("node", from));
+                }
+                last + 1
+            }
+            _ => {
+                ctx.notable(|| Text::new("chain-copies").with("node", from));
+                self.link.copy = Some(Arc::new(state.clone()));
+                self.copied = state.last;
+                state.last + 1
+            }
+        });
+        self.acked = self.acked.max(resume.clean);
+        self.advance(ctx);
+    }
+
+    /// Takes over the state of the one before.
+    pub(super) fn restore(&mut self, state: &Arc<State>, ctx: &mut Ctx<'_, Member>) {
+        self.sent.clear();
+        (self.since, self.clean, self.durable) = (self.plan.epoch, state.last, 0);
+        (self.whole, self.ready, self.state) = (false, false, Some((**state).clone()));
+        self.disk.write(Write::Copy(Arc::clone(state)), ctx);
+        self.keep(state.last, ctx);
+    }
+
+    /// Goes on once what was written up to this write is durable.
+    pub(super) fn keep(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
+        if let Some(kept) = self.disk.after((self.since, number), ctx) {
+            self.kept(kept);
+            self.advance(ctx);
+        }
+    }
+
+    pub(super) fn kept(&mut self, (since, number): (u64, u64)) {
+        // What it had before it was out counts for nothing.
+        if self.state.is_some() && since == self.since {
+            (self.whole, self.durable) = (true, self.durable.max(number));
+        }
+    }
+
+    /// Commits what is at the tail, and passes on what is on the disk here.
+    pub(super) fn advance(&mut self, ctx: &mut Ctx<'_, Member>) {
+        if !self.whole || self.place().is_none() {
+            return;
+        }
+        self.commit(if self.is_tail() { self.durable } else { self.acked }, ctx);
+        let (Some(behind), Some(next)) = (self.behind(), self.link.next) else { return };
+        let epoch = self.plan.epoch;
+        if let Some(copy) = self.link.copy.take_if(|copy| copy.last <= self.durable) {
+            ctx.send(behind, Envelope::Server(Chain::Copy(epoch, copy)));
+        }
+        if self.link.copy.is_none() {
+            let from = self.sent.partition_point(|sent| sent.update.number < next);
+            for sent in self.sent.range(from..).take_while(|sent| sent.update.number <= self.durable) {
+                ctx.send(behind, Envelope::Server(Chain::Update(epoch, sent.update)));
+            }
+            self.link.next = Some(next.max(self.durable + 1));
+        }
+    }
+
+    /// All writes up to this one are at the tail: it forgets them, and the one before can do so as well.
+    fn commit(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
+        let tail = self.is_tail();
+        let gets_ready = !self.ready && number >= self.clean;
+        let mut news = gets_ready;
+        while let Some(sent) = self.sent.pop_front_if(|sent| sent.update.number <= number) {
+            news = true;
+            self.clean = sent.update.number;
+            self.committed = (self.clean, sent.history);
+            if tail || self.clean <= self.copied {
+                Self::reply(&sent.update.request, Answer::Ok(None), ctx);
+            }
+        }
+        if let Some(before) = self.before().filter(|_| news) {
+            ctx.send(before, Envelope::Server(Chain::Ack(self.plan.epoch, number)));
+        }
+        if gets_ready {
+            self.ready = true;
+            self.again(0, ctx);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+//! The master: it hears all servers' heartbeats, and says who is in the chain.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest;
+use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Detail, NodeView, Text};
+
+use super::message::{Alive, Chain};
+use super::state::{Disk, Plan, Seat, Write};
+use super::{Config, Member, view};
+use netsplit_parts::declare::Role;
+use netsplit_parts::durable::Durable;
+use netsplit_parts::host::Envelope;
+
+/// The node that everybody trusts.
+#[derive(Clone, Debug)]
+pub struct Master {
+    config: Arc<Config>,
+    /// The chain as it has decided it; nothing before its life begins.
+    pub plan: Arc<Plan>,
+    /// The last plan that is on its disk: others hear of no newer one.
+    told: Arc<Plan>,
+    /// When it last heard each server (ns of its elapsed time).
+    heard: Vec<Nanos>,
+    disk: Durable<Arc<Plan>, Write>,
+}
+
+impl Master {
+    pub(super) fn new(config: Config, plan: Arc<Plan>) -> Self {
+        let heard = vec![0; plan.seats.len()];
+        Self { config: Arc::new(config), plan: Arc::default(), told: plan, heard, disk: Durable::default() }
+    }
+
+    /// It has heard this server lately.
+    fn hears(&self, node: NodeId, now: Nanos) -> bool {
+        now - self.heard[node.index()] < self.config.patience
+    }
+
+    /// Somebody else has the state, and was heard lately.
+    fn replaceable(&self, node: NodeId, now: Nanos) -> bool {
+        self.plan.seats.iter().any(|seat| seat.node != node && seat.whole && self.hears(seat.node, now))
+    }
+
+    fn decide(&mut self, seats: Vec<Seat>, ctx: &mut Ctx<'_, Member>) {
+        self.plan = Arc::new(Plan { epoch: self.plan.epoch + 1, seats });
+        self.disk.write(Write::Plan(Arc::clone(&self.plan)), ctx);
+        if let Some(plan) = self.disk.after(Arc::clone(&self.plan), ctx) {
+            self.tell(plan, ctx);
+        }
+    }
+
+    fn tell(&mut self, plan: Arc<Plan>, ctx: &mut Ctx<'_, Member>) {
+        self.told = plan;
+        let servers = (0..self.heard.len() as u32).map(NodeId);
+        ctx.send_all(servers, &Envelope::Server(Chain::Plan(Arc::clone(&self.told), None)));
+    }
+
+    fn hear(&mut self, from: NodeId, alive: Alive, ctx: &mut Ctx<'_, Member>) {
+        let now = ctx.elapsed();
+        self.heard[from.index()] = now;
+        if alive.epoch > self.plan.epoch {
+            // The master has lost its disk. Servers accept only a plan that is newer than theirs.
+            self.plan = Arc::new(Plan { epoch: alive.epoch, seats: self.plan.seats.clone() });
+            self.decide(self.plan.seats.clone(), ctx);
+        }
+        let mut seats = self.plan.seats.clone();
+        match seats.iter().position(|seat| seat.node == from) {
+            Some(at) if seats[at].life < alive.life => {
+                // Who waited for a copy has nothing but what was on its disk long before.
+                if !seats[at].whole || self.replaceable(from, now) {
+                    ctx.notable(|| Text::new("chain-restarted").with("node", from));
+                    seats.remove(at);
+                } else {
+                    // Nobody else has the state: it goes on with its disk.
+                    ctx.notable(|| Text::new("chain-kept").with("node", from));
+                    seats[at] = Seat { life: alive.life, since: self.plan.epoch + 1, ..seats[at] };
+                }
+                self.decide(seats, ctx);
+            }
+            Some(at) => {
+                let seat = &mut seats[at];
+                if seat.life == alive.life && seat.since <= alive.epoch && seat.whole != alive.whole {
+                    seat.whole = alive.whole;
+                    self.plan = Arc::new(Plan { epoch: self.plan.epoch, seats });
+                }
+            }
+            // It knows that it is out, so that it has dropped its state; and one joins after the other.
+            None if alive.epoch == self.plan.epoch && seats.iter().all(|seat| seat.whole) => {
+                ctx.notable(|| Text::new("chain-joins").with("node", from));
+                let since = self.plan.epoch + 1;
+                seats.push(Seat { node: from, life: alive.life, since, whole: false });
+                self.decide(seats, ctx);
+            }
+            None => {}
+        }
+        let sits = self.plan.seats.iter().any(|seat| seat.node == from && seat.life == alive.life);
+        let answer = Chain::Plan(Arc::clone(&self.told), sits.then_some(alive.sent));
+        ctx.send(from, Envelope::Server(answer));
+    }
+}
+
+impl Role<Member> for Master {
+    fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
+        self.recall(disk);
+        ctx.set_timer(self.config.heartbeat, ());
+    }
+
+    fn recall(&mut self, disk: &Disk) -> bool {
+        if let Some(plan) = &disk.plan {
+            self.told = Arc::clone(plan);
+        }
+        self.plan = Arc::clone(&self.told);
+        true
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Chain>, ctx: &mut Ctx<'_, Member>) {
+        self.disk.retry(ctx);
+        if let Envelope::Server(Chain::Alive(alive)) = message {
+            self.hear(from, alive, ctx);
+        }
+    }
+
+    /// Takes out who was silent for too long, unless nobody else has the state.
+    fn timer(&mut self, (): (), ctx: &mut Ctx<'_, Member>) {
+        self.disk.retry(ctx);
+        let now = ctx.elapsed();
+        let mut seats = self.plan.seats.clone();
+        seats.retain(|seat| self.hears(seat.node, now) || seat.whole && !self.replaceable(seat.node, now));
+        if seats.len() < self.plan.seats.len() {
+            for gone in self.plan.seats.iter().filter(|seat| !seats.contains(seat)) {
+                ctx.notable(|| Text::new("chain-silent").with("node", gone.node));
+            }
+            self.decide(seats, ctx);
+        }
+        ctx.set_timer(self.config.heartbeat, ());
+    }
+
+    fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
+        if let Some(plan) = self.disk.synced(ticket).pop() {
+            self.tell(plan, ctx);
+        }
+    }
+
+    fn digest(&self) -> u64 {
+        digest::hashed(&(&*self.plan, self.told.epoch, &self.heard))
+    }
+
+    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+        view::master(self, detail)
+    }
+}

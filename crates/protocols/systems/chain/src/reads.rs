@@ -1,0 +1,120 @@
+//! Who answers a request: the head takes writes, and reads are the tail's or, as in CRAQ, anybody's.
+
+use netsplit_sim::history::Function;
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::Text;
+
+use super::message::Chain;
+use super::server::Server;
+use super::{Member, Mistake, Reads};
+use netsplit_parts::client::{Answer, Request};
+use netsplit_parts::host::Envelope;
+
+/// A read that cannot be answered yet.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Waiting {
+    request: Request,
+    /// Another server has passed it on: it is not passed on again.
+    passed: bool,
+    /// Since when it waits (ns of the server's elapsed time).
+    since: Nanos,
+}
+
+impl Server {
+    pub(super) fn request(&mut self, request: &Request, passed: bool, ctx: &mut Ctx<'_, Member>) {
+        if request.operation.function == Function::Read {
+            self.read(Waiting { request: *request, passed, since: ctx.elapsed() }, ctx);
+        } else if self.place() == Some(0) {
+            self.accept(request, ctx);
+        } else {
+            let head = self.plan.seats.first().map(|seat| seat.node);
+            self.pass(request, head.filter(|_| !passed && self.place().is_some()), ctx);
+        }
+    }
+
+    /// Passes a request on to this one, or has the client ask somebody else.
+    fn pass(&self, request: &Request, to: Option<NodeId>, ctx: &mut Ctx<'_, Member>) {
+        match to {
+            Some(to) => ctx.send(to, Envelope::Server(Chain::Pass(*request))),
+            None => Self::reply(request, Answer::Redirect(None), ctx),
+        }
+    }
+
+    fn read(&mut self, read: Waiting, ctx: &mut Ctx<'_, Member>) {
+        let request = &read.request;
+        let key = request.operation.key;
+        let (tail, here) = (self.is_tail(), self.place().is_some());
+        let last = self.plan.seats.last().map(|seat| seat.node);
+        if !tail && self.config.reads == Reads::Tail {
+            return self.pass(request, last.filter(|_| !read.passed && here), ctx);
+        }
+        if !here || ctx.elapsed() >= self.right {
+            return self.pass(request, None, ctx);
+        }
+        if !self.ready {
+            return self.waiting.push(read);
+        }
+        let dirty = self.sent.iter().any(|sent| sent.update.request.operation.key == key);
+        if !dirty || tail {
+            self.answer(request, self.clean, ctx);
+        } else if self.config.broken == Mistake::Dirty {
+            self.answer(request, u64::MAX, ctx);
+        } else if let Some(last) = last {
+            self.asked += 1;
+            ctx.note(|| Text::new("chain-asks").with("node", last));
+            let ask = Chain::Ask(self.plan.epoch, request.client, request.operation.number);
+            ctx.send(last, Envelope::Server(ask));
+            self.waiting.push(read);
+        }
+    }
+
+    /// Answers a read with what the writes up to this one have left.
+    fn answer(&self, request: &Request, version: u64, ctx: &mut Ctx<'_, Member>) {
+        Self::reply(request, Answer::Ok(self.value(request.operation.key, version)), ctx);
+    }
+
+    /// What a key held after this write, which is not before `clean`.
+    pub(super) fn value(&self, key: u64, version: u64) -> Option<u64> {
+        let later =
+            |update: &super::state::Update| update.number > version && update.request.operation.key == key;
+        match self.sent.iter().find(|sent| later(&sent.update)) {
+            Some(sent) => sent.before,
+            None => self.state.as_ref()?.store.get(key),
+        }
+    }
+
+    /// The tail says up to where all is committed.
+    pub(super) fn tell(&self, to: NodeId, client: NodeId, operation: u64, ctx: &mut Ctx<'_, Member>) {
+        if self.is_tail() && self.ready && ctx.elapsed() < self.right {
+            let version = Chain::Version(self.plan.epoch, client, operation, self.clean);
+            ctx.send(to, Envelope::Server(version));
+        }
+    }
+
+    /// The tail has said so.
+    pub(super) fn hear(&mut self, client: NodeId, operation: u64, version: u64, ctx: &mut Ctx<'_, Member>) {
+        if !self.ready {
+            return;
+        }
+        let asked =
+            |read: &Waiting| (read.request.client, read.request.operation.number) == (client, operation);
+        for read in self.waiting.iter().filter(|read| asked(read)) {
+            self.answer(&read.request, version.max(self.clean), ctx);
+        }
+        self.waiting.retain(|read| !asked(read));
+    }
+
+    /// Looks again at reads that have waited for so long (ns). After as long as the master's patience their clients had better
+    /// ask somebody else.
+    pub(super) fn again(&mut self, least: Nanos, ctx: &mut Ctx<'_, Member>) {
+        let now = ctx.elapsed();
+        for read in std::mem::take(&mut self.waiting) {
+            match now - read.since {
+                waited if waited >= self.config.patience => self.pass(&read.request, None, ctx),
+                waited if waited >= least => self.read(read, ctx),
+                _ => self.waiting.push(read),
+            }
+        }
+    }
+}

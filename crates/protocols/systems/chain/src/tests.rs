@@ -1,0 +1,220 @@
+//! One server on the bench, what writes and reads cost without faults, and schedules of crashes.
+
+use netsplit_sim::Bench;
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::Value;
+use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::trace::Kind;
+
+use super::message::Resume;
+use super::state::Update;
+use super::*;
+use netsplit_parts::client::Request;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+/// How long a message takes.
+const TRIP: Nanos = 7 * MILLISECOND;
+/// How long a sync takes.
+const SYNC: Nanos = 2 * MILLISECOND;
+
+fn setup(nodes: u32, reads: &'static str, workload: Workload) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let mut set = |id, value| settings.set(id, value).expect("declared");
+    set("reads", Value::Choice(reads));
+    set("service", Value::Duration(0));
+    set("sync", Value::Law(Distribution::Constant(SYNC)));
+    Setup {
+        seed: 1,
+        nodes,
+        spares: 0,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
+        zones: Vec::new(),
+        workload,
+    }
+}
+
+/// One client after the other, a second between two operations of each.
+fn calm(read_share: f64) -> Workload {
+    let think = Distribution::Constant(SECOND);
+    Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, ..Workload::default() }
+}
+
+/// How long each operation took, and how many messages arrived for it: all but heartbeats and their answers.
+fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
+    let mut sim = cluster(setup);
+    sim.listen(true);
+    sim.run(10 * SECOND + SECOND / 2, u64::MAX);
+    let (mut seen, mut began, mut spans) = (Vec::new(), 0, Vec::new());
+    sim.drain(&mut seen);
+    for Observation { time, what, .. } in seen {
+        match what {
+            What::Invoke(..) => began = time,
+            What::Complete(_, outcome, _) => {
+                assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
+                spans.push((began, time - began));
+            }
+            _ => {}
+        }
+    }
+    assert!(spans.len() >= 9, "{spans:?}");
+    let beats = [REQUESTS.len() as u8, REQUESTS.len() as u8 + 1];
+    let messages = |from: Nanos| {
+        let for_it = |record: &&netsplit_sim::trace::Record| {
+            record.kind == Kind::Arrive
+                && !beats.contains(&record.label)
+                && (from..from + SECOND).contains(&record.sent)
+        };
+        sim.core().trace.iter().filter(for_it).count()
+    };
+    spans.into_iter().map(|(began, took)| (took, messages(began))).collect()
+}
+
+#[test]
+fn a_write_takes_as_long_as_its_way_down_the_chain() {
+    for nodes in 1..=7 {
+        // To the head, from each to the next, and from the tail to the client; each has it on disk before it passes it on.
+        let way = Nanos::from(nodes + 1) * TRIP + Nanos::from(nodes) * SYNC;
+        // As many go up again, from the tail to the head.
+        let messages = 2 * nodes as usize;
+        for cost in costs(&setup(nodes, "tail", calm(0.0))) {
+            assert_eq!(cost, (way, messages), "{nodes} servers");
+        }
+    }
+}
+
+#[test]
+fn a_read_is_passed_on_to_the_tail_or_answered_at_once() {
+    for cost in costs(&setup(4, "tail", calm(1.0))) {
+        assert_eq!(cost, (3 * TRIP, 3));
+    }
+    for cost in costs(&setup(4, "any", calm(1.0))) {
+        assert_eq!(cost, (2 * TRIP, 2));
+    }
+}
+
+const CLIENT: NodeId = NodeId(5);
+const MASTER_NODE: NodeId = NodeId(4);
+
+fn request(number: u64, function: Function) -> Request {
+    let operation = Operation { number, function, key: 1, value: 100 + number, expected: 0 };
+    Request { client: CLIENT, operation, attempt: 0, work: 0, session: 0, patience: 0 }
+}
+
+fn update(number: u64) -> Update {
+    Update { number, request: request(number, Function::Write) }
+}
+
+/// Server n2 of four, n5 is the master, and c1 the only client.
+fn second_of_four(settings: &Settings) -> Bench<Member> {
+    let servers: Vec<NodeId> = (0..4).map(NodeId).collect();
+    let plan = Arc::new(Plan::first(&servers));
+    let server = Server::new(Arc::new(Config::of(settings)), NodeId(1), MASTER_NODE, plan);
+    Bench::new(&Member::Replica(Box::new(server)), NodeId(1), 6).0
+}
+
+fn says(message: Chain) -> Envelope<Chain> {
+    Envelope::Server(message)
+}
+
+#[test]
+fn what_a_lost_server_had_not_passed_on_is_sent_again() {
+    let mut bench = second_of_four(&Settings::default());
+    for number in 1..=3 {
+        assert!(
+            bench.receive(NodeId(0), says(Chain::Update(1, update(number)))).sent.is_empty(),
+            "not on disk yet"
+        );
+        let passed = bench.sync().expect("a sync is under way");
+        assert_eq!(passed.sent, [(NodeId(2), says(Chain::Update(1, update(number))))]);
+    }
+    // The tail has the first one: it is forgotten here, and the head hears of it.
+    let acked = bench.receive(NodeId(2), says(Chain::Ack(1, 1)));
+    assert_eq!(acked.sent, [(NodeId(0), says(Chain::Ack(1, 1)))]);
+    // n3 is out. n4 has no more than the first.
+    let mut plan = Plan::first(&[NodeId(0), NodeId(1), NodeId(3)]);
+    plan.epoch = 2;
+    let told = bench.receive(MASTER_NODE, says(Chain::Plan(Arc::new(plan), None)));
+    let here = Resume { epoch: 2, last: Some(3), clean: 1 };
+    assert_eq!(told.sent, [(NodeId(0), says(Chain::Resume(here)))]);
+    let there = Resume { epoch: 2, last: Some(1), clean: 1 };
+    let again = bench.receive(NodeId(3), says(Chain::Resume(there)));
+    assert_eq!(again.sent, [2, 3].map(|number| (NodeId(3), says(Chain::Update(2, update(number))))));
+    // What n3 still says is not heard any more.
+    assert!(bench.receive(NodeId(2), says(Chain::Ack(1, 3))).sent.is_empty());
+}
+
+#[test]
+fn a_server_asks_the_tail_where_its_newest_version_may_not_be_committed() {
+    let mut settings = Settings::defaults(Config::TABLE);
+    settings.set("reads", Value::Choice("any")).expect("declared");
+    let mut bench = second_of_four(&settings);
+    let read =
+        || Envelope::Client(netsplit_parts::client::ClientMessage::Request(request(9, Function::Read)));
+    let answers = |done: netsplit_sim::cluster::Done<Envelope<Chain>, ()>| -> Vec<Option<u64>> {
+        let answer = |(to, message): &(NodeId, Envelope<Chain>)| match message {
+            Envelope::Client(netsplit_parts::client::ClientMessage::Reply(reply)) if *to == CLIENT => {
+                match reply.answer {
+                    netsplit_parts::client::Answer::Ok(value) => Some(value),
+                    _ => None,
+                }
+            }
+            _ => None,
+        };
+        done.sent.iter().filter_map(answer).collect()
+    };
+    assert_eq!(answers(bench.receive(CLIENT, read())), [None], "nothing was written");
+    bench.receive(NodeId(0), says(Chain::Update(1, update(1))));
+    bench.receive(NodeId(0), says(Chain::Update(1, update(2))));
+    let asks = bench.receive(CLIENT, read());
+    assert_eq!(asks.sent, [(NodeId(3), says(Chain::Ask(1, CLIENT, 9)))]);
+    // The tail has the first write only: its value counts, though a newer one is here.
+    assert_eq!(answers(bench.receive(NodeId(3), says(Chain::Version(1, CLIENT, 9, 1)))), [Some(101)]);
+}
+
+/// Crashes, cuts and pauses for ten seconds, the master's as well: the invariants hold, and then clients are answered again.
+/// How many servers were taken out, and how many answers came afterwards.
+fn storm(seed: u64) -> Result<(usize, usize), String> {
+    let workload = Workload { rate: 60.0, retries: 2, keys: 3, ..Workload::default() };
+    let mut setup = setup(2 + (seed % 4) as u32, if seed & 1 == 0 { "tail" } else { "any" }, workload);
+    setup.seed = seed;
+    let latency = Distribution::Uniform { min: MILLISECOND, max: 20 * MILLISECOND };
+    setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
+    let mut sim = cluster(&setup);
+    sim.listen(true);
+    sim.watch(true);
+    let kinds = ["crash", "pause", "unsynced_lost", "partition", "one_way", "cut", "latency"];
+    let kinds = kinds.map(str::to_owned).to_vec();
+    let chaos = Chaos { kinds, rate: 2.0, max_at_once: 3, from: SECOND, until: 10 * SECOND, place: 0 };
+    let nodes: Vec<NodeId> = (0..=setup.nodes).map(NodeId).collect();
+    for fault in chaos::expand(seed, &chaos, &nodes) {
+        sim.schedule_fault(fault);
+    }
+    sim.run(18 * SECOND, u64::MAX);
+    let (mut seen, mut notes, mut answered) = (Vec::new(), Vec::new(), 0);
+    sim.drain(&mut seen);
+    for Observation { time, node, what, .. } in seen {
+        match what {
+            What::Breach(breach) => return Err(format!("seed {seed}: {notes:#?}, at {time} ns {breach:?}")),
+            What::Complete(_, Outcome::Ok(_), _) => answered += usize::from(time > 15 * SECOND),
+            What::Note(text, true) => notes.push((time / MILLISECOND, node.0, text.id)),
+            _ => {}
+        }
+    }
+    if answered < 100 {
+        return Err(format!("seed {seed}: {answered} answers after {notes:#?}"));
+    }
+    Ok((notes.iter().filter(|note| ["chain-silent", "chain-restarted"].contains(&note.2)).count(), answered))
+}
+
+#[test]
+fn the_chain_survives_schedules_of_crashes_and_cuts() {
+    let runs: Vec<Result<(usize, usize), String>> = (0..300).map(storm).collect();
+    let wrong: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
+    assert!(wrong.is_empty(), "{} of {}, first {}", wrong.len(), runs.len(), wrong[0]);
+    let (out, answered) = runs.iter().flatten().fold((0, 0), |sum, run| (sum.0 + run.0, sum.1 + run.1));
+    println!("{} schedules: {out} servers taken out, {answered} answers afterwards", runs.len());
+    assert!(out > runs.len(), "{out}");
+}

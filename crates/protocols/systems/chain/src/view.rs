@@ -1,0 +1,104 @@
+//! What nodes show of themselves, and what is measured of all of them.
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView};
+
+use super::{Master, Member, Server};
+use netsplit_parts::declare::{gauge, total};
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all nodes.
+    pub struct Measured {
+        /// Servers in the chain.
+        length: gauge(),
+        /// Writes that some server has and the tail does not.
+        pending: gauge(),
+        /// Questions to the tail for a version.
+        asked: total(),
+    }
+}
+
+fn name(node: NodeId) -> String {
+    format!("n{}", node.0 + 1)
+}
+
+pub(super) fn server(server: &Server, detail: Detail) -> NodeView {
+    let (head, tail) = (server.place() == Some(0), server.is_tail());
+    let role = match server.place() {
+        None => "role-out",
+        Some(_) if !server.whole => "role-joining",
+        Some(_) if head && tail => "role-only",
+        Some(_) if head => "role-head",
+        Some(_) if tail => "role-tail",
+        Some(_) => "role-middle",
+    };
+    let mut view = NodeView::new(Body::Ring, role);
+    view.hue = server.plan.epoch as u32;
+    view.mark = match role {
+        "role-joining" => Mark::Joining(0),
+        "role-head" | "role-only" => Mark::Leader,
+        _ => Mark::None,
+    };
+    let Some(state) = server.state.as_ref().filter(|_| detail > Detail::Dot) else { return view };
+    view.caption = format!("{} of {}", server.clean, state.last);
+    view.items.push(Item::Fact("chain-last", state.last.to_string()));
+    view.items.push(Item::Fact("chain-clean", server.clean.to_string()));
+    let cell = |key| Cell { label: words::key(key), hue: 0, solid: false };
+    let sent = server.sent.iter().map(|sent| cell(sent.update.request.operation.key)).collect();
+    view.items.push(Item::Cells("chain-sent", sent));
+    if detail == Detail::Full {
+        view.items.push(Item::Fact("chain-epoch", server.plan.epoch.to_string()));
+        view.items.push(Item::Fact("chain-asked", server.asked.to_string()));
+        let values = state.store.iter().map(|(key, value)| (words::key(key), words::value(value), 0));
+        view.items.push(Item::Table("values", values.collect()));
+    }
+    view
+}
+
+pub(super) fn master(master: &Master, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Balancer, "role-master");
+    view.hue = master.plan.epoch as u32;
+    if detail > Detail::Dot {
+        let names: Vec<String> = master.plan.seats.iter().map(|seat| name(seat.node)).collect();
+        view.items.push(Item::Fact("chain-order", names.join(" → ")));
+        view.items.push(Item::Fact("chain-epoch", master.plan.epoch.to_string()));
+    }
+    view
+}
+
+impl Overview for Member {
+    fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let mut view = ClusterView::default();
+        let mut measured = Measured::default();
+        for (at, node) in nodes {
+            if let Some(master) = node.master() {
+                measured.length = master.plan.seats.len() as f64;
+            }
+            let Some(server) = node.replica().filter(|_| up[*at]) else { continue };
+            measured.pending = measured.pending.max(server.sent.len() as f64);
+            measured.asked += server.asked as f64;
+            let label = || name(NodeId(*at as u32));
+            if server.place() == Some(0) {
+                view.bands.push(("heads", label(), *at as u32 + 1));
+            }
+            if server.is_tail() {
+                view.bands.push(("tails", label(), *at as u32 + 1));
+            }
+        }
+        view.values = measured.values();
+        view
+    }
+
+    /// What is committed, as each server of the chain knows it.
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+        let servers = nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(_, node)| node.replica());
+        let held = |server: &Server| {
+            let keys = server.state.iter().flat_map(|state| state.store.iter());
+            keys.filter_map(|(key, _)| Some((key, server.value(key, server.clean)?))).collect()
+        };
+        Data { versions: None, replicas: servers.filter(|server| server.whole).map(held).collect() }
+    }
+}

@@ -1,0 +1,190 @@
+//! Conflict-free replicated data types (CRDTs): data that every site changes at once, without coordination.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+//!
+//! An update happens at the site that a client asks, and is acknowledged once it is on that site's disk. It spreads in one of three ways:
+//!
+//! - **By state**: each replica periodically sends its whole state to a random other one, which joins it with its own. There is no
+//!   reply. Lost, duplicated and reordered messages do no harm, and a site that returns gets everything at once.
+//! - **By delta** (algorithm 2 of "Delta state replicated data types"): a replica sends the join of the deltas that the other one has
+//!   not acknowledged. A crash loses deltas and acknowledgments, so the next message to each peer is the whole state.
+//! - **By operations**: each update goes to all other replicas, which apply it once and in causal order. `cast` builds that delivery
+//!   on an unreliable network.
+
+mod cast;
+mod clock;
+mod counter;
+mod deltas;
+mod kept;
+mod message;
+mod plain;
+mod replica;
+mod settings;
+mod spec;
+mod state;
+mod tagged;
+mod text;
+mod update;
+mod value;
+mod view;
+mod watch;
+
+#[cfg(test)]
+mod laws;
+#[cfg(test)]
+mod tests;
+
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::history::Function;
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::{Cluster, Simulation};
+
+pub use message::Gossip;
+pub use replica::Replica;
+pub use settings::{By, Config, Kind, Mistake, Rules};
+pub use value::Value;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::{Model, Object, Shared};
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, Setup, Start, Uses,
+};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&TEXT, &COUNTER, &SET, &REGISTER];
+
+const fn asks(data: Shared, functions: &'static [(Function, u32)]) -> Object {
+    Object { model: Model::Replicated(data), functions, promise: "linearizable", aside: false }
+}
+
+static COUNTS: &[Object] =
+    &[asks(Shared::Counter, &[(Function::Add, 2), (Function::Remove, 1), (Function::Read, 1)])];
+/// What can be asked of a counter that only grows.
+static GROWS: &[Object] = &[asks(Shared::Counter, &[(Function::Add, 1), (Function::Read, 1)])];
+
+const SAME: Invariant = Invariant::all_of("strong_convergence", "same_updates_same_value");
+const SPECIFIED: Invariant = Invariant::all_of("as_specified", "as_updates_say");
+const LATEST: Invariant = Invariant::all_of("linearizable", "latest_seen");
+
+/// What all of them have alike.
+const REPLICAS: Algorithm = Algorithm {
+    pattern: EVENTUAL_CONSISTENCY,
+    also: &[REPLICATION],
+    words: "crdt",
+    nodes: (2, clock::SITES as u32, 3),
+    messages: &joined::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
+    hues: Hues::Shards,
+    series: view::Measured::SERIES,
+    lanes: &[("agreement", "")],
+    transport: Transport::Datagram,
+    uses: |_| Uses::DATA,
+    promises,
+    invariants: &[SAME, SPECIFIED, LATEST],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// Texts.
+pub static TEXT: Algorithm = Algorithm {
+    id: "crdt_text",
+    params: settings::TEXT,
+    operations: &[asks(Shared::Text, &[(Function::Insert, 3), (Function::Erase, 1), (Function::Poll, 1)])],
+    start: Start { rate: 12.0, params: &[] },
+    ..REPLICAS
+};
+
+/// Counters.
+pub static COUNTER: Algorithm = Algorithm {
+    id: "crdt_counter",
+    params: settings::COUNTER,
+    operations: COUNTS,
+    invariants: &[SAME, SPECIFIED, LATEST, Invariant::all_of("enough", "not_below_zero")],
+    start: Start { rate: 12.0, params: &[] },
+    ..REPLICAS
+};
+
+/// Sets.
+pub static SET: Algorithm = Algorithm {
+    id: "crdt_set",
+    params: settings::SET,
+    operations: &[asks(Shared::Set, &[(Function::Add, 1), (Function::Remove, 1), (Function::Poll, 1)])],
+    start: Start { rate: 12.0, params: &[] },
+    ..REPLICAS
+};
+
+/// Registers.
+pub static REGISTER: Algorithm = Algorithm {
+    id: "crdt_register",
+    params: settings::REGISTER,
+    operations: &[Object::REGISTERS, asks(Shared::Register, &[(Function::Poll, 0)])],
+    start: Start { rate: 12.0, params: &[] },
+    ..REPLICAS
+};
+
+/// Whether all replicas agree in the end, whether those do that have seen the same, and whether each update counts as it should.
+const fn keeps(kind: Kind, by: By) -> (bool, bool, bool) {
+    match (kind, by) {
+        _ if !kind.is_plain() => (true, true, true),
+        // Applied once and everywhere, sums need no merge.
+        (Kind::Largest | Kind::Added, By::Operations) => (true, true, true),
+        (Kind::Added, _) => (false, false, false),
+        // What is copied back and forth is the same everywhere in the end, with what was taken away, or without what was new.
+        (_, By::State) => (true, false, false),
+        _ => (false, false, false),
+    }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let kind = Rules::of(settings).kind;
+    let (eventual, strong, specified) = keeps(kind, Config::of(settings).by);
+    let row = |id, promised, assuming, otherwise| Promise {
+        id,
+        aspect: Aspect::Consistency,
+        promised,
+        assuming,
+        sentence: if promised { "" } else { otherwise },
+    };
+    let end: &[Condition] = &[Condition::WritesStop, Condition::AllReachable];
+    let disks: &[Condition] = &[Condition::NoDiskLost];
+    let mut all = vec![
+        row("eventual", eventual, end, "eventual-never"),
+        row("strong_convergence", strong, disks, "strong-never"),
+        row("as_specified", specified, disks, "specified-never"),
+        row("linearizable", false, &[], ""),
+    ];
+    if kind.data() == settings::Data::Counter {
+        all.push(row("enough", false, &[], ""));
+    }
+    all.push(Promise { aspect: Aspect::Liveness, ..row("available", true, &[Condition::OneReachable], "") });
+    all
+}
+
+/// A run with its own type, for those who want to look inside.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
+    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let replicas = nodes.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let own = setup.settings_of(&name);
+        let config = Config::of(own);
+        let mut meta = setup.meta(name, 0);
+        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta, Replica::new(config, Rules::of(own), own.bool("check"), *me, setup.nodes))
+    });
+    let replicas = replicas.collect();
+    let asked = match Rules::of(&setup.settings).kind {
+        Kind::Grows => GROWS,
+        kind => match kind.data() {
+            settings::Data::Counter => COUNTS,
+            settings::Data::Register => REGISTER.operations,
+            settings::Data::Set => SET.operations,
+            settings::Data::Text => TEXT.operations,
+        },
+    };
+    let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Session);
+    clients.careful = true;
+    hosted_cluster(setup, replicas, clients.asking(asked), 1)
+}

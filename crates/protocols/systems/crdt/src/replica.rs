@@ -1,0 +1,397 @@
+//! A replica: it answers its clients at once, and tells the others afterwards, in one of three ways.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::{self, Digest};
+use netsplit_sim::draw::{self, Purpose};
+use netsplit_sim::history::{Cause, Function, Operation};
+use netsplit_sim::node::{Ctx, Look, Message as _, Node, NodeId};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Detail, NodeView, Text};
+
+use super::cast::Cast;
+use super::deltas::Deltas;
+use super::kept::{Kept, Write};
+use super::message::Gossip;
+use super::settings::{By, Config, Data, Kind, Mistake, Rules};
+use super::state::State;
+use super::update::{Update, Wish};
+use super::value::Value;
+use super::view;
+use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::durable::Durable;
+use netsplit_parts::host::Envelope;
+use netsplit_parts::words;
+
+const PHASE: Purpose = Purpose::named("crdt.phase");
+const PARTNER: Purpose = Purpose::named("crdt.partner");
+
+/// Time to gossip, or to send again what was not acknowledged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Tick;
+
+/// What waits until the writes before it are on disk.
+#[derive(Clone, Debug)]
+enum Then {
+    /// An answer, and the last own update before it.
+    Answer(Request, Answer, u64),
+    Send(NodeId, Gossip),
+    /// Own updates up to this number may leave.
+    Cast(u64),
+}
+
+/// What the latest event did, for whoever watches.
+#[derive(Clone, Debug, Default)]
+pub struct Happened {
+    /// Updates that clients asked for.
+    pub made: Vec<Arc<Update>>,
+    /// What is different now, by its keys.
+    pub changed: Vec<u64>,
+    /// More updates are known.
+    pub news: bool,
+    /// What a client read.
+    pub read: Option<u64>,
+}
+
+/// A replica.
+#[derive(Clone, Debug)]
+pub struct Replica {
+    pub(super) config: Arc<Config>,
+    /// By which rules it joins and applies.
+    pub rules: Rules,
+    /// It takes away no more than it sees.
+    pub(super) checks: bool,
+    pub(super) me: u32,
+    pub(super) sites: u32,
+    /// What it holds.
+    pub kept: Kept,
+    disk: Durable<Then, Write>,
+    rounds: u64,
+    pub(super) deltas: Deltas,
+    pub(super) cast: Cast,
+    /// Bytes sent to other replicas in this life.
+    pub(super) sent: u64,
+    /// Own updates up to this number were acknowledged to clients.
+    pub acknowledged: u64,
+    /// What the latest event did.
+    pub happened: Happened,
+}
+
+impl Replica {
+    pub(super) fn new(config: Config, rules: Rules, checks: bool, me: NodeId, sites: u32) -> Self {
+        Self {
+            config: Arc::new(config),
+            rules,
+            checks,
+            me: me.0,
+            sites,
+            kept: Kept::default(),
+            disk: Durable::default(),
+            rounds: 0,
+            deltas: Deltas::default(),
+            cast: Cast::default(),
+            sent: 0,
+            acknowledged: 0,
+            happened: Happened::default(),
+        }
+    }
+
+    /// What one sees of an object.
+    #[must_use]
+    pub fn value(&self, key: u64) -> Value {
+        self.kept.state.value(key, self.rules.kind)
+    }
+
+    /// All sites but this one.
+    pub(super) fn others(&self) -> impl Iterator<Item = u32> + use<> {
+        let me = self.me;
+        (0..self.sites).filter(move |site| *site != me)
+    }
+
+    /// Own updates so far.
+    fn own(&self) -> u64 {
+        self.kept.state.seen.vector()[self.me as usize]
+    }
+
+    fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Self>) -> bool {
+        let news = self.kept.take(&write, &mut self.happened.changed);
+        self.disk.write(write, ctx);
+        self.happened.news |= news;
+        news
+    }
+
+    /// What a client wants, step by step; nothing where that makes no sense here.
+    fn wishes(&self, op: &Operation) -> Option<Vec<Wish>> {
+        let amount = op.value as i64;
+        Some(match (self.rules.kind.data(), op.function) {
+            (Data::Counter, Function::Add) => vec![Wish::Add(amount)],
+            (Data::Counter, Function::Remove) => vec![Wish::Add(amount.saturating_neg())],
+            (Data::Register, Function::Write) | (Data::Set, Function::Add) => vec![Wish::Put(op.value)],
+            (Data::Set, Function::Remove) => vec![Wish::Take(op.value)],
+            (Data::Text, Function::Insert) => {
+                let letters = words::value(op.value);
+                let place =
+                    |at: usize| u32::try_from(op.expected).unwrap_or(u32::MAX).saturating_add(at as u32);
+                letters.chars().enumerate().map(|(at, letter)| Wish::Insert(place(at), letter)).collect()
+            }
+            (Data::Text, Function::Erase) => vec![Wish::Erase(u32::try_from(op.value).unwrap_or(u32::MAX))],
+            _ => return None,
+        })
+    }
+
+    /// Whether it has what a client wants to take away, as far as it sees.
+    fn has_left(&self, op: &Operation) -> bool {
+        let takes = self.checks && op.function == Function::Remove;
+        !matches!(self.value(op.key), Value::Number(left) if takes && left < op.value as i64)
+    }
+
+    /// Does what a client wants; whether there was something to do.
+    fn update(&mut self, op: &Operation, wishes: Vec<Wish>, ctx: &mut Ctx<'_, Self>) -> bool {
+        let operations = self.config.by == By::Operations;
+        // What all others have is forgotten when something is written anyway.
+        if self.kept.own.first().is_some_and(|first| first.dot.number <= self.cast.least()) {
+            self.write(Write::Forget(self.cast.least()), ctx);
+        }
+        let mut done = false;
+        for wish in wishes {
+            let kind = self.rules.kind;
+            let Some(update) = self.kept.state.prepare(self.me, op.key, wish, kind) else { continue };
+            if self.config.by == By::Delta {
+                self.deltas.push(Arc::new(self.kept.state.delta(&update, kind)));
+            }
+            let update = Arc::new(update);
+            self.happened.made.push(Arc::clone(&update));
+            self.write(Write::Apply(self.rules, update, operations), ctx);
+            done = true;
+        }
+        done
+    }
+
+    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+        let op = request.operation;
+        let answer = match (op.function, self.wishes(&op)) {
+            (Function::Read, _) => {
+                self.happened.read = Some(op.key);
+                Answer::Ok(match self.value(op.key) {
+                    Value::Number(sum) => Some(sum as u64),
+                    Value::Versions(values) => values.last().copied(),
+                    _ => None,
+                })
+            }
+            (Function::Poll, _) => {
+                self.happened.read = Some(op.key);
+                let all = match self.value(op.key) {
+                    Value::Number(sum) => vec![sum as u64],
+                    Value::Versions(values) | Value::Things(values) => values,
+                    Value::Text(text) => {
+                        text.chars().filter_map(|letter| words::name(&letter.to_string())).collect()
+                    }
+                };
+                Answer::Ok(Some(ctx.keep(&all)))
+            }
+            (_, None) => Answer::Refused(Cause::Unavailable),
+            (_, Some(_)) if !self.has_left(&op) => {
+                let left = self.value(op.key).words();
+                ctx.note(|| Text::new("crdt-none-left").with("client", request.client).with("left", left));
+                Answer::Ok(Some(0))
+            }
+            (function, Some(wishes)) => {
+                let done = self.update(&op, wishes, ctx);
+                let takes = matches!(function, Function::Remove | Function::Erase);
+                Answer::Ok(takes.then_some(u64::from(done)))
+            }
+        };
+        self.then(Then::Answer(request, answer, self.own()), ctx);
+        if self.config.by == By::Operations && !self.happened.made.is_empty() {
+            self.then(Then::Cast(self.own()), ctx);
+        }
+    }
+
+    /// Whether it makes a difference to join a state.
+    fn moves(&self, state: &State) -> bool {
+        let mut changed = Vec::new();
+        State::clone(&self.kept.state).join(state, self.rules, &mut changed) || !changed.is_empty()
+    }
+
+    /// Joins a state, or a part of one, that came from another replica; whether that brought updates.
+    fn join(&mut self, from: NodeId, state: &Arc<State>, ctx: &mut Ctx<'_, Self>) -> bool {
+        let before = *self.kept.state.seen.vector();
+        let known = self.kept.state.seen.covers(&state.seen);
+        if known && (self.rules.is_sound() || self.config.by == By::Delta || !self.moves(state)) {
+            return false;
+        }
+        let news = self.write(Write::Join(self.rules, Arc::clone(state)), ctx);
+        if news {
+            let more = self.kept.state.seen.vector().iter().sum::<u64>() - before.iter().sum::<u64>();
+            ctx.note(|| Text::new("crdt-joined").with("peer", from).with("count", more));
+        }
+        news
+    }
+
+    fn operations(&mut self, from: NodeId, updates: &[Arc<Update>], ctx: &mut Ctx<'_, Self>) {
+        let before = *self.kept.state.seen.vector();
+        for update in updates {
+            if !self.kept.state.seen.has(&update.dot) {
+                self.cast.hold(update);
+            } else if self.rules.broken == Mistake::Twice {
+                self.write(Write::Apply(self.rules, Arc::clone(update), false), ctx);
+            }
+        }
+        while let Some(update) = self.cast.next(self.kept.state.seen.vector()) {
+            self.write(Write::Apply(self.rules, update, false), ctx);
+        }
+        if let Some(early) = self.cast.early().iter().find(|early| early.dot.site == from.0) {
+            let number = early.dot.number;
+            ctx.note(|| Text::new("crdt-holds-back").with("peer", from).with("number", number));
+        }
+        // What was held back may have been another site's.
+        let seen = *self.kept.state.seen.vector();
+        for site in
+            self.others().filter(|site| *site == from.0 || seen[*site as usize] > before[*site as usize])
+        {
+            self.then(Then::Send(NodeId(site), Gossip::Got(seen[site as usize])), ctx);
+        }
+    }
+
+    fn gossip(&mut self, from: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
+        match message {
+            Gossip::State(state) => drop(self.join(from, &state, ctx)),
+            Gossip::Delta(delta, number) => {
+                if self.join(from, &delta, ctx) {
+                    self.deltas.push(delta);
+                }
+                self.then(Then::Send(from, Gossip::Ack(number)), ctx);
+            }
+            Gossip::Ack(number) => self.deltas.ack(from.0, number),
+            Gossip::Operations(updates) => self.operations(from, &updates, ctx),
+            Gossip::Got(number) => self.cast.got(from.0, number, self.others()),
+        }
+        let tells = self.checks || self.rules.kind == Kind::MultiValue;
+        for key in self.happened.changed.iter().filter(|_| tells) {
+            let text =
+                |id| Text::new(id).with("key", words::key(*key)).with("value", self.value(*key).words());
+            match self.value(*key) {
+                Value::Number(left) if left < 0 => ctx.notable(|| text("crdt-below-zero")),
+                Value::Versions(values) if values.len() > 1 => ctx.note(|| text("crdt-several")),
+                _ => {}
+            }
+        }
+    }
+
+    fn then(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
+        if let Some(then) = self.disk.after(then, ctx) {
+            self.run(then, ctx);
+        }
+    }
+
+    fn run(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
+        match then {
+            Then::Answer(request, answer, own) => {
+                self.acknowledged = own.max(self.acknowledged);
+                let (number, attempt) = (request.operation.number, request.attempt);
+                let reply = Reply { number, attempt, answer, session: 0 };
+                ctx.send(request.client, ClientMessage::Reply(reply).into());
+            }
+            Then::Send(to, message) => self.send(to, message, ctx),
+            Then::Cast(number) => {
+                self.cast.open(number);
+                self.spread(ctx);
+            }
+        }
+    }
+
+    fn send(&mut self, to: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
+        self.sent += u64::from(message.bytes());
+        ctx.send(to, Envelope::Server(message));
+    }
+
+    /// Sends own updates to all that were not sent them.
+    fn spread(&mut self, ctx: &mut Ctx<'_, Self>) {
+        for site in self.others() {
+            let due = self.cast.due(site, &self.kept.own);
+            if !due.is_empty() {
+                self.send(NodeId(site), Gossip::Operations(due), ctx);
+            }
+        }
+    }
+}
+
+impl Node for Replica {
+    type Message = Envelope<Gossip>;
+    type Timer = Tick;
+    type Disk = Kept;
+    type Watch = super::watch::Watch;
+
+    fn start(&mut self, disk: &Kept, ctx: &mut Ctx<'_, Self>) {
+        self.recall(disk);
+        self.deltas = Deltas::since(self.kept.count);
+        self.cast = Cast::since(self.own());
+        self.spread(ctx);
+        // Rounds start apart, as machines do.
+        ctx.set_timer(ctx.draw(PHASE, 0) % self.config.interval.max(1), Tick);
+    }
+
+    fn recall(&mut self, disk: &Kept) -> bool {
+        self.kept = disk.clone();
+        self.acknowledged = self.own();
+        true
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Gossip>, ctx: &mut Ctx<'_, Self>) {
+        self.happened = Happened::default();
+        self.disk.retry(ctx);
+        match message {
+            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Server(message) => self.gossip(from, message, ctx),
+        }
+    }
+
+    fn timer(&mut self, _: Tick, ctx: &mut Ctx<'_, Self>) {
+        self.happened = Happened::default();
+        self.disk.retry(ctx);
+        self.rounds += 1;
+        let partner = draw::below(ctx.draw(PARTNER, self.rounds), self.sites - 1);
+        let to = NodeId(partner + u32::from(partner >= self.me));
+        match self.config.by {
+            By::State => self.then(Then::Send(to, Gossip::State(Arc::clone(&self.kept.state))), ctx),
+            By::Delta => {
+                self.deltas.trim(self.others());
+                if let Some(delta) = self.deltas.lacks(to.0, &self.kept, self.rules) {
+                    self.then(Then::Send(to, Gossip::Delta(delta, self.kept.count)), ctx);
+                }
+            }
+            By::Operations => {
+                self.cast.again();
+                self.spread(ctx);
+            }
+        }
+        ctx.set_timer(self.config.interval, Tick);
+    }
+
+    fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
+        self.happened = Happened::default();
+        for then in self.disk.synced(ticket) {
+            self.run(then, ctx);
+        }
+    }
+
+    fn demand(&self, _: NodeId, _: &Envelope<Gossip>) -> Nanos {
+        self.config.service
+    }
+
+    fn heap(&self) -> usize {
+        // Memory, disk and the copies of a run share the state until one of them changes it.
+        let updates = self.kept.own.len() + self.cast.early().len();
+        self.kept.state.bytes() + 200 * updates + 1_024
+    }
+
+    fn digest(&self) -> u64 {
+        let counts = [self.kept.count, self.rounds, self.kept.own.len() as u64, self.deltas.len() as u64];
+        Digest::new().add(digest::hashed(&*self.kept.state)).all(counts).end()
+    }
+
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        view::replica(self, look, detail)
+    }
+}

@@ -1,0 +1,190 @@
+//! What a replica shows of itself, and what all of them together hold.
+
+use netsplit_sim::node::Look;
+use netsplit_sim::small::{Map, Set};
+use netsplit_sim::view::{Body, Branch, Cell, ClusterView, Data as Held, Detail, Item, NodeView};
+
+use super::clock::{Dot, SITES};
+use super::plain::Plain;
+use super::replica::Replica;
+use super::settings::{By, Data};
+use super::state::Object;
+use super::text::Letter;
+use super::value::Value;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all replicas.
+    pub struct Measured {
+        /// Objects that not all replicas show alike.
+        divergent_keys: gauge(),
+        /// Updates that a replica has not seen, of all replicas together.
+        missing: gauge(),
+        /// What replicas have sent each other so far (KB).
+        sent: gauge(),
+    }
+}
+
+/// Letters that fit into a node.
+const ROOM: usize = 11;
+/// Letters of which the tree is shown.
+const TREE: usize = 60;
+
+fn cell(label: String, site: Option<u32>, solid: bool) -> Cell {
+    Cell { label, hue: site.map_or(0, |site| site + 1), solid }
+}
+
+/// What an object is made of: what each site counted, things with the site that put them there, letters with the site that typed
+/// them. Tombstones are not solid.
+fn parts(object: &Object, sites: u32) -> Vec<Cell> {
+    match object {
+        Object::Counter(counter) => {
+            (0..sites).map(|site| cell(counter.of(site).to_string(), Some(site), true)).collect()
+        }
+        Object::Tagged(all) => {
+            all.iter().map(|(dot, value)| cell(words::value(*value), Some(dot.site), true)).collect()
+        }
+        Object::Text(text) => {
+            let one = |letter: &Letter| cell(letter.letter.to_string(), Some(letter.dot.site), !letter.gone);
+            text.letters().iter().map(one).collect()
+        }
+        Object::Plain(Plain::Letters(all)) => {
+            all.iter().map(|(letter, site)| cell(letter.to_string(), Some(*site), true)).collect()
+        }
+        Object::Plain(Plain::Things(all)) => {
+            all.keys().map(|thing| cell(words::value(*thing), None, true)).collect()
+        }
+        Object::Plain(_) => Vec::new(),
+    }
+}
+
+/// Each letter under the one behind which it was typed.
+fn tree(letters: &[Letter]) -> Vec<Branch> {
+    let mut depths: Map<Dot, u8> = Map::new();
+    let row = |letter: &Letter| {
+        let above = letter.behind.and_then(|dot| depths.get(&dot).copied());
+        let depth = above.map_or(0, |above| above.saturating_add(1));
+        depths.insert(letter.dot, depth);
+        let erased = if letter.gone { ", erased" } else { "" };
+        let value = format!("n{}, update {}{erased}", letter.dot.site + 1, letter.dot.number);
+        Branch { depth, label: letter.letter.to_string(), value, hue: letter.dot.site + 1 }
+    };
+    letters.iter().map(row).collect()
+}
+
+/// What fits into a node of a value.
+fn short(value: &Value) -> String {
+    let words = value.words();
+    let count = words.chars().count();
+    match value {
+        _ if count <= ROOM => words,
+        Value::Things(things) => format!("{} things", things.len()),
+        Value::Text(_) => format!("…{}", words.chars().skip(count - ROOM + 1).collect::<String>()),
+        _ => words,
+    }
+}
+
+/// What a replica shows.
+pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
+    let objects = &me.kept.state.objects;
+    let text = me.rules.kind.data() == Data::Text;
+    let mut view = NodeView::new(Body::Ring, if text { "role-editor" } else { "role-replica" });
+    let first = objects.iter().next().map(|(key, object)| (*key, object, me.value(*key)));
+    view.hue = match &first {
+        // Its letters have the same colour.
+        _ if text => me.me + 1,
+        Some((.., value)) => value.hue(),
+        None => 0,
+    };
+    if detail == Detail::Dot {
+        return view;
+    }
+    if let Some((key, object, value)) = &first {
+        let alone = objects.len() == 1;
+        view.caption = if alone { short(value) } else { format!("{} {}", words::key(*key), short(value)) };
+        let parts = parts(object, me.sites);
+        if !parts.is_empty() {
+            view.items.push(Item::Cells("crdt-parts", parts));
+        }
+    }
+    let vector = me.kept.state.seen.vector();
+    view.items.push(Item::Fact("crdt-seen", vector.iter().sum::<u64>().to_string()));
+    if look.up {
+        match me.config.by {
+            By::State => {}
+            By::Delta => view.items.push(Item::Fact("crdt-deltas", me.deltas.len().to_string())),
+            By::Operations => view.items.push(Item::Fact("crdt-early", me.cast.early().len().to_string())),
+        }
+        view.items.push(Item::Fact("crdt-sent", format!("{:.1} KB", me.sent as f64 / 1000.0)));
+    }
+    if detail == Detail::Full {
+        full(me, look, &mut view);
+    }
+    view
+}
+
+fn full(me: &Replica, look: &Look, view: &mut NodeView) {
+    let vector = me.kept.state.seen.vector();
+    let seen = (0..me.sites).map(|site| (site, vector[site as usize].to_string(), site + 1));
+    view.items.push(Item::Matrix("crdt-vector", seen.collect()));
+    let has = |site: u32| match me.config.by {
+        By::Delta => (me.deltas.has(site), me.kept.count),
+        _ => (me.cast.has(site), vector[me.me as usize]),
+    };
+    if look.up && me.config.by != By::State {
+        let row = |site: u32| (site, format!("{} of {}", has(site).0, has(site).1), site + 1);
+        view.items.push(Item::Matrix("crdt-acks", me.others().map(row).collect()));
+    }
+    let objects = &me.kept.state.objects;
+    let rows = objects.keys().map(|key| {
+        let value = me.value(*key);
+        (words::key(*key), value.words(), value.hue())
+    });
+    view.items.push(Item::Table("values", rows.collect()));
+    if let Some(Object::Text(text)) = objects.values().next()
+        && (1..=TREE).contains(&text.letters().len())
+    {
+        view.items.push(Item::Tree("crdt-tree", tree(text.letters())));
+    }
+}
+
+impl Overview for Replica {
+    fn overview(replicas: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
+        let (mut keys, mut union) = (Set::new(), [0; SITES]);
+        for (_, replica) in replicas {
+            keys.extend(replica.kept.state.objects.keys().map(|key| (*key, ())));
+            let seen = replica.kept.state.seen.vector();
+            union.iter_mut().zip(seen).for_each(|(most, seen)| *most = (*most).max(*seen));
+        }
+        let differs = |key: &&u64| {
+            let mut values = replicas.iter().map(|(_, replica)| replica.value(**key));
+            let first = values.next();
+            values.any(|value| Some(value) != first)
+        };
+        let differ = keys.keys().filter(differs).count();
+        let all: u64 = union.iter().sum();
+        let missing = replicas.iter().map(|(_, it)| all - it.kept.state.seen.vector().iter().sum::<u64>());
+        let sent: u64 = replicas.iter().map(|(_, replica)| replica.sent).sum();
+        let label = if differ == 0 { "all agree" } else { "replicas differ" };
+        let measured = Measured {
+            divergent_keys: differ as f64,
+            missing: missing.sum::<u64>() as f64,
+            sent: sent as f64 / 1000.0,
+        };
+        ClusterView {
+            bands: vec![("agreement", label.to_owned(), if differ == 0 { 3 } else { 2 })],
+            values: measured.values(),
+            ..ClusterView::default()
+        }
+    }
+
+    fn data(replicas: &[(usize, &Self)], up: &[bool]) -> Held {
+        let holds = |(_, replica): &(usize, &Self)| {
+            replica.kept.state.objects.keys().map(|key| (*key, replica.value(*key).word())).collect()
+        };
+        Held { versions: None, replicas: replicas.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+    }
+}

@@ -1,0 +1,132 @@
+//! Strong eventual consistency, watched by somebody who sees every replica and remembers every update.
+
+use std::sync::Arc;
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small::Map;
+use netsplit_sim::view::Text;
+use netsplit_sim::watch::{self, Breach};
+
+use super::clock::{SITES, Vector};
+use super::replica::Replica;
+use super::spec;
+use super::update::Update;
+use super::value::Value;
+use netsplit_parts::host::Holds;
+use netsplit_parts::words;
+
+/// With more updates of one object it is no longer computed what they come to.
+const MOST: usize = 500;
+
+/// The invariants, each told once.
+const INVARIANTS: [&str; 4] = ["as_updates_say", "same_updates_same_value", "not_below_zero", "latest_seen"];
+
+/// All updates so far.
+#[derive(Clone, Debug, Default)]
+pub struct Watch {
+    /// By what they update.
+    updates: Map<u64, Vec<Arc<Update>>>,
+    /// The last one of each site.
+    last: Vector,
+    /// The last one of each site that a client was told of.
+    acknowledged: Vector,
+    told: [bool; INVARIANTS.len()],
+}
+
+impl Watch {
+    fn remember(&mut self, update: &Arc<Update>) {
+        let (site, number) = (update.dot.site, update.dot.number);
+        if number <= self.last[site as usize] {
+            // A crash took the ones that had this number and later ones: nobody else knows them.
+            let stays = |old: &Arc<Update>| old.dot.site != site || old.dot.number < number;
+            self.updates.iter_mut().for_each(|(_, all)| all.retain(stays));
+        }
+        self.last[site as usize] = number;
+        self.updates.slot(update.key, Vec::new).push(Arc::clone(update));
+    }
+
+    /// What a replica shows otherwise than its updates say, and what they say.
+    fn odd(&self, replica: &Replica) -> Option<(u64, Value)> {
+        let seen = replica.kept.state.seen.vector();
+        replica.happened.changed.iter().find_map(|key| {
+            let all = self.updates.get(key).filter(|all| all.len() <= MOST)?;
+            let known: Vec<&Update> =
+                all.iter().map(|update| &**update).filter(|update| update.dot.is_in(seen)).collect();
+            let expected = spec::value(replica.rules.kind, &known)?;
+            (replica.value(*key) != expected).then_some((*key, expected))
+        })
+    }
+
+    fn tell(&mut self, which: usize, nodes: &[usize], text: Text) -> Option<Breach> {
+        self.told[which] = true;
+        Some(Breach::new(INVARIANTS[which], nodes, text))
+    }
+
+    /// Acknowledged updates of what a client just read that this replica has not seen.
+    fn missed(&self, replica: &Replica) -> usize {
+        let (seen, key) = (replica.kept.state.seen.vector(), replica.happened.read);
+        let all = key.and_then(|key| self.updates.get(&key));
+        let missed = |update: &&Arc<Update>| update.dot.is_in(&self.acknowledged) && !update.dot.is_in(seen);
+        all.map_or(0, |all| all.iter().filter(missed).count())
+    }
+}
+
+/// Another replica that has seen the same, and an object that it shows otherwise, with what it shows.
+fn other<N: Holds<Replica>>(nodes: &[N], replica: &Replica, up: &[bool]) -> Option<(usize, u64, String)> {
+    let same = |at: &usize| up[*at] && *at != replica.me as usize;
+    (0..replica.sites as usize).filter(same).find_map(|at| {
+        let other = nodes[at].server()?;
+        if other.kept.state.seen.vector() != replica.kept.state.seen.vector() {
+            return None;
+        }
+        let differs = |key: &&u64| other.value(**key) != replica.value(**key);
+        replica.kept.state.objects.keys().find(differs).map(|key| (at, *key, other.value(*key).words()))
+    })
+}
+
+impl<N: Holds<Replica>> watch::Watch<N> for Watch {
+    fn heap(&self) -> usize {
+        self.updates.values().map(|all| 40 + 8 * all.len()).sum()
+    }
+
+    /// - `as_updates_say`: a replica shows what the updates that it has seen come to.
+    /// - `same_updates_same_value`: two replicas that have seen the same updates show the same.
+    /// - `not_below_zero`: where each site takes away only what it sees, no counter falls below zero.
+    /// - `latest_seen`: who answers a read has seen all updates that were acknowledged until then.
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+        let replica = nodes.get(who.index())?.server()?;
+        let happened = &replica.happened;
+        happened.made.iter().for_each(|update| self.remember(update));
+        let known = &mut self.acknowledged[who.index().min(SITES - 1)];
+        *known = replica.acknowledged.max(*known);
+        let text = |id, key: u64| {
+            Text::new(id)
+                .with("node", who)
+                .with("key", words::key(key))
+                .with("value", replica.value(key).words())
+        };
+        let me = who.index();
+        if !self.told[0]
+            && let Some((key, expected)) = self.odd(replica)
+        {
+            let text = text("breach-crdt-odd", key).with("expected", expected.words());
+            return self.tell(0, &[me], text);
+        }
+        let moved = happened.news || !happened.changed.is_empty();
+        if !self.told[1]
+            && moved
+            && let Some((at, key, theirs)) = other(nodes, replica, up)
+        {
+            let text = text("breach-crdt-apart", key).with("peer", NodeId(at as u32)).with("other", theirs);
+            return self.tell(1, &[me, at], text);
+        }
+        let below = |key: &&u64| matches!(replica.value(**key), Value::Number(left) if left < 0);
+        let short = happened.changed.iter().filter(|_| replica.checks && !self.told[2]).find(below);
+        if let Some(key) = short.copied() {
+            return self.tell(2, &[me], text("breach-crdt-below-zero", key));
+        }
+        let key = happened.read.filter(|_| !self.told[3])?;
+        let missed = Some(self.missed(replica)).filter(|missed| *missed > 0)?;
+        self.tell(3, &[me], text("breach-crdt-missed", key).with("count", missed as u64))
+    }
+}

@@ -1,0 +1,124 @@
+//! Dynamo (2007): a store that always accepts writes. Concurrent versions stay side by side until a client merges them.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`. Section numbers are those of the paper.
+//!
+//! - **A put** (4.4, 4.5 and 5) carries the context of an earlier get. A load balancer sends it to any node, which forwards it to the
+//!   node that answered that get first, if that is among the first N healthy nodes of the preference list. This coordinator builds a
+//!   vector clock from the context and its own counter, writes the new version to its disk, and sends it to the other N-1. It answers
+//!   once W nodes have it.
+//! - **A get** (4.5 and 5) goes to any node, which forwards it unless it is among the first N. The coordinator asks all N, waits for R
+//!   answers, and returns all concurrent versions with a context that subsumes them. Then it waits for the others, and repairs the
+//!   stale ones. The client merges the versions, and puts the result in their place.
+//! - **Hinted handoff** (4.6 and 4.8.3): a node marks a silent peer as failed, for itself alone. The next healthy node of the list
+//!   stores the replica separately, with a hint that names its owner. A failed peer is probed every second. Once it is back, the hinted
+//!   replica is handed over, and deleted after it has arrived.
+//! - **Anti-entropy** (4.7): a node sends another one the Merkle roots of all partitions that they share. Where hashes differ, they
+//!   descend level by level and exchange the objects that differ.
+//! - **Membership** (4.8, 4.9 and 6.2): an operator adds or removes a node. The change is stored with its time, and spreads by gossip.
+//!   There are Q partitions of equal size, and all nodes have equally many tokens. A node that loses a partition offers it to the new
+//!   owners, sends what they lack, and drops it when all of them have it.
+//!
+//! The client library (`cart`) is the shopping cart service. Settings let clients coordinate their own requests (6.4), order versions
+//! by timestamp, and acknowledge writes from a buffer (6.1).
+
+mod cart;
+mod coordinate;
+mod members;
+mod message;
+mod params;
+mod repair;
+mod ring;
+mod server;
+mod store;
+mod version;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{ActionKind, Layout};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::{Cluster, Simulation};
+
+pub use coordinate::{Holder, Open, Work};
+pub use message::{Ask, Dynamo, Fate, Found};
+pub use params::{Config, Coordination, Mistake, Storage, Versioning, Writer};
+pub use ring::{Issue, Plan, Ring, place};
+pub use server::{Server, Timer};
+pub use store::{Change, Held, Store};
+pub use version::{Clock, Name, Pair, Version, Versions, context, cut, merged, shown, told, union};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::host::{Hosted, library_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Uses,
+};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&DYNAMO];
+
+/// Dynamo.
+pub static DYNAMO: Algorithm = Algorithm {
+    id: "dynamo",
+    semantics: 2,
+    pattern: EVENTUAL_CONSISTENCY,
+    also: &[REPLICATION, SHARDING],
+    nodes: (1, 30, 6),
+    spares: 2,
+    params: Config::TABLE,
+    operations: &[Object::CARTS],
+    messages: &joined::<{ REQUESTS.len() + Dynamo::KINDS.len() }>(&[REQUESTS, Dynamo::KINDS]),
+    layout: Layout::Ring,
+    hues: Hues::Shards,
+    uses: |_| Uses { clock: true, ..Uses::DATA },
+    series: view::Measured::SERIES,
+    lanes: &[("agreement", "")],
+    actions: &[
+        ActionKind { id: "add_node", label: "", on_node: false },
+        ActionKind { id: "decommission", label: "", on_node: true },
+        ActionKind { id: "join", label: "", on_node: true },
+    ],
+    promises: params::promises,
+    invariants: &[
+        Invariant::all_of("items", "items_stay"),
+        Invariant::all_of("overlap", "gets_meet_puts"),
+        Invariant::all_of("durable", "acknowledged_there"),
+    ],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// The cluster itself, for tests that look into nodes.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let name = |node: u32| format!("n{}", node + 1);
+    let all = 0..setup.nodes + setup.spares;
+    let config = Arc::new(Config::of(&setup.settings));
+    let plan = Arc::new(Plan {
+        config: Config::clone(&config),
+        members: setup.nodes,
+        zones: all.clone().map(|node| setup.meta(name(node), 0).zone).collect(),
+        seed: setup.seed,
+    });
+    let ring = Arc::new(Ring::of(&plan, &[]));
+    let nodes = all.map(|node| {
+        let own = Config::of(setup.settings_of(&name(node)));
+        let mut meta = setup.meta(name(node), 0);
+        (meta.workers, meta.sync, meta.absent) = (1, own.sync.clone(), node >= setup.nodes);
+        (meta, Server::new(Arc::clone(&plan), Arc::new(own), Arc::clone(&ring), NodeId(node), None))
+    });
+    let targets = (0..setup.nodes).map(NodeId).collect();
+    let mut clients =
+        ClientConfig::new(setup.workload.clone(), targets, Route::Own).asking(DYNAMO.operations);
+    // A node that was named by hand lets the client's own part go on.
+    (clients.tells_patience, clients.relayed) = (true, true);
+    library_cluster(setup, nodes.collect(), clients, 1, || {
+        Server::new(Arc::clone(&plan), Arc::clone(&config), Arc::clone(&ring), NodeId(0), Some(0))
+    })
+}
+
+#[cfg(test)]
+mod tests;

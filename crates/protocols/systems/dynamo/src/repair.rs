@@ -1,0 +1,160 @@
+//! Anti-entropy (the paper's section 4.7): two nodes compare the Merkle trees of the partitions that both are to have, from the roots
+//! down to the objects that differ, and exchange these.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest;
+use netsplit_sim::draw::{self, Purpose};
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::small::Map;
+use netsplit_sim::view::{Branch, Text};
+
+use super::message::Dynamo;
+use super::server::{Server, Then};
+use super::version::{Versions, digest_of};
+use netsplit_parts::merkle::{self, DEPTH, LEAVES, Span};
+use netsplit_parts::words;
+
+const PARTNER: Purpose = Purpose::named("dynamo.trees");
+
+/// What was compared last.
+#[derive(Clone, Debug, Default)]
+pub struct Trees {
+    turn: u64,
+    /// The branch of a tree that differed, down to its objects.
+    pub branch: Vec<Branch>,
+}
+
+impl Server {
+    /// The places of a partition.
+    fn span(&self, partition: u32) -> Span {
+        let count = self.ring.owners.len() as u128;
+        let start = |partition: u32| (u128::from(partition) << 64).div_ceil(count) as u64;
+        (start(partition).wrapping_sub(1), start(partition + 1).wrapping_sub(1))
+    }
+
+    /// The trees of these partitions.
+    fn grow(&self, partitions: &[u32]) -> Map<u32, [u64; LEAVES]> {
+        let mut trees: Map<u32, [u64; LEAVES]> =
+            partitions.iter().map(|partition| (*partition, [0; LEAVES])).collect();
+        for (key, held) in self.store.objects.iter() {
+            let partition = self.ring.partition(held.place);
+            let leaf = merkle::leaf(&self.span(partition), held.place);
+            if let Some(tree) = trees.get_mut(&partition) {
+                tree[leaf] ^= digest::of(&[*key, digest_of(&held.versions)]);
+            }
+        }
+        trees
+    }
+
+    /// The objects under these lowest nodes, with the digests of their versions.
+    fn under(&self, parts: &[(u32, u8)]) -> Vec<(u64, u64)> {
+        let is_under = |place: u64| {
+            let partition = self.ring.partition(place);
+            parts.contains(&(partition, merkle::leaf(&self.span(partition), place) as u8))
+        };
+        let own = self.store.objects.iter().filter(|(_, held)| is_under(held.place));
+        own.map(|(key, held)| (*key, digest_of(&held.versions))).collect()
+    }
+
+    /// Sends the roots of all trees that it has in common with another node, drawn at random.
+    pub(super) fn compare(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.trees.turn += 1;
+        let me = self.me.0;
+        let shared = |node: u32| -> Vec<u32> {
+            let all = 0..self.ring.owners.len() as u32;
+            all.filter(|at| self.ring.is_home(me, *at) && self.ring.is_home(node, *at)).collect()
+        };
+        let others = self.ring.members.iter().copied().filter(|node| *node != me && self.is_well(*node));
+        let others: Vec<u32> = others.filter(|node| !shared(*node).is_empty()).collect();
+        let word = ctx.draw(PARTNER, self.trees.turn);
+        let Some(node) = others.get(draw::below(word, others.len().max(1) as u32) as usize) else { return };
+        let trees = self.grow(&shared(*node));
+        let roots = trees.iter().map(|(partition, tree)| (*partition, 0, merkle::node(tree, 0, 0)));
+        self.say(NodeId(*node), Dynamo::Tree(0, roots.collect()), ctx);
+    }
+
+    /// Nodes of another one's trees: those that differ here are answered with what is below them.
+    pub(super) fn descend(
+        &mut self,
+        from: NodeId,
+        level: u8,
+        nodes: &[(u32, u8, u64)],
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let partitions: Vec<u32> = nodes.iter().map(|(partition, ..)| *partition).collect();
+        let trees = self.grow(&partitions);
+        let own = |partition: u32, level: u8, at: u8| {
+            trees.get(&partition).map_or(0, |tree| merkle::node(tree, level, at))
+        };
+        let differ = nodes.iter().filter(|(partition, at, hash)| own(*partition, level, *at) != *hash);
+        let differ: Vec<(u32, u8)> = differ.map(|(partition, at, _)| (*partition, *at)).collect();
+        if differ.is_empty() {
+            return;
+        }
+        let message = if level < DEPTH {
+            let below =
+                differ.iter().flat_map(|(partition, at)| [(*partition, 2 * at), (*partition, 2 * at + 1)]);
+            let below = below.map(|(partition, at)| (partition, at, own(partition, level + 1, at)));
+            Dynamo::Tree(level + 1, below.collect())
+        } else {
+            let keys = self.under(&differ);
+            Dynamo::Leaves(differ.into(), keys.into())
+        };
+        self.say(from, message, ctx);
+    }
+
+    /// The leaves: the objects that differ are exchanged.
+    pub(super) fn leaves(
+        &mut self,
+        from: NodeId,
+        parts: &[(u32, u8)],
+        keys: &[(u64, u64)],
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let own = self.under(parts);
+        let gives: Vec<u64> = own.iter().filter(|key| !keys.contains(key)).map(|(key, _)| *key).collect();
+        let wants: Vec<u64> = keys.iter().filter(|key| !own.contains(key)).map(|(key, _)| *key).collect();
+        let mut differ = gives.clone();
+        differ.extend(wants.iter().filter(|key| !gives.contains(key)));
+        let Some(first) = differ.first().copied() else { return };
+        ctx.note(|| Text::new("dynamo-differ").with("node", from).with("count", differ.len() as u64));
+        self.trees.branch = self.branch(first, &differ);
+        let objects = gives.iter().map(|key| (*key, self.store.versions(*key))).collect();
+        self.confirm(Then::Say(from, Dynamo::Sync(objects, wants.into())), false, ctx);
+    }
+
+    /// The way through a tree to an object that differs, and all others that do so beside it.
+    fn branch(&self, key: u64, differ: &[u64]) -> Vec<Branch> {
+        let at = super::ring::place(key);
+        let partition = self.ring.partition(at);
+        let mut span = self.span(partition);
+        let row = |depth: u8, label: String| Branch { depth, label, value: "differs".to_owned(), hue: 1 };
+        let mut rows = vec![row(0, format!("partition {}", partition + 1))];
+        for depth in 1..=DEPTH {
+            let middle = span.0.wrapping_add((merkle::size(&span) / 2) as u64);
+            let half = (span.0, middle);
+            span = if merkle::within(&half, at) { half } else { (middle, span.1) };
+            rows.push(row(depth, format!("{:04x}…{:04x}", span.0 >> 48, span.1 >> 48)));
+        }
+        let beside = differ.iter().filter(|key| merkle::within(&span, super::ring::place(**key)));
+        rows.extend(beside.map(|key| row(DEPTH + 1, words::key(*key))));
+        rows
+    }
+
+    /// Objects arrive that another node has otherwise, and it wants others.
+    pub(super) fn synchronize(
+        &mut self,
+        from: NodeId,
+        objects: &[(u64, Versions)],
+        wanted: &[u64],
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        for (key, versions) in objects {
+            self.synced += u64::from(self.keep(None, *key, versions, ctx));
+        }
+        let objects = wanted.iter().map(|key| (*key, self.store.versions(*key))).collect();
+        let answer = Then::Say(from, Dynamo::Sync(objects, Arc::new([])));
+        self.confirm(if wanted.is_empty() { Then::Rest } else { answer }, false, ctx);
+    }
+}

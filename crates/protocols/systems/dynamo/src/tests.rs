@@ -1,0 +1,454 @@
+//! The paper's example of versions, what requests cost, how each way of repair works alone, joins and leaves, and random schedules.
+
+use std::slice::from_ref;
+
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::node::Action;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::trace::Kind;
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+const SYNC: Nanos = 2 * MILLISECOND;
+const NODES: u32 = 5;
+
+type Said<'a> = (&'a str, Value);
+
+fn setup(nodes: u32, said: &[Said<'_>], workload: Workload) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let always = [("service", Value::Duration(0)), ("sync", Value::Law(Distribution::Constant(SYNC)))];
+    for (id, value) in always.iter().chain(said) {
+        settings.set(id, value.clone()).expect("declared");
+    }
+    Setup {
+        seed: 1,
+        nodes,
+        spares: DYNAMO.spares,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(5 * MILLISECOND), Transport::Stream)),
+        zones: Vec::new(),
+        workload,
+    }
+}
+
+fn calm(read_share: f64) -> Workload {
+    let think = Distribution::Constant(SECOND);
+    Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 1, ..Workload::default() }
+}
+
+/// Nobody asks but by hand.
+fn silent(clients: u32) -> Workload {
+    Workload { clients, start: 3600 * SECOND, timeout: 5 * SECOND, ..calm(0.0) }
+}
+
+fn begin(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let mut sim = cluster(setup);
+    sim.listen(true);
+    sim.watch(true);
+    sim
+}
+
+fn server(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
+    sim.nodes()[node as usize].server().expect("a node")
+}
+
+/// The nodes that are to have k0, the first of the list first.
+fn homes(sim: &Cluster<Hosted<Server>>) -> Vec<u32> {
+    let ring = &server(sim, 0).ring;
+    ring.homes(ring.partition(place(0))).to_vec()
+}
+
+/// The items of k0 at a node.
+fn held(sim: &Cluster<Hosted<Server>>, node: u32) -> Vec<u64> {
+    union(&server(sim, node).store.versions(0))
+}
+
+fn apart(at: Nanos, lasts: Nanos, nodes: &[u32]) -> Fault {
+    let group = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
+    Fault {
+        at,
+        duration: Some(lasts),
+        kind: FaultKind::Partition(vec![group]),
+        from: Vec::new(),
+        to: Vec::new(),
+        message: None,
+        directed: false,
+    }
+}
+
+/// What a client asks of k0 by hand, at this node if one is named.
+fn asks(client: u32, function: Function, value: u64, whom: Option<u32>) -> Action {
+    let whom = whom.map_or(0, |node| u64::from(node) + 1);
+    let node = Some(NodeId(NODES + DYNAMO.spares + client));
+    Action { id: "operation".to_owned(), node, args: vec![function as u64, 0, value, 0, whom] }
+}
+
+/// What came of each operation and how long it took, what was told, and what broke.
+#[derive(Debug, Default)]
+struct Seen {
+    done: Vec<(Function, Outcome, Nanos)>,
+    notes: Vec<&'static str>,
+    breaches: Vec<&'static str>,
+}
+
+fn seen(sim: &mut Cluster<Hosted<Server>>) -> Seen {
+    let (mut all, mut open, mut seen) = (Vec::new(), Vec::new(), Seen::default());
+    sim.drain(&mut all);
+    for Observation { time, node, what, .. } in all {
+        match what {
+            What::Invoke(operation, _) => open.push((node, operation, time)),
+            What::Complete(number, outcome, _) => {
+                let of = |(client, operation, _): &&(NodeId, netsplit_sim::history::Operation, Nanos)| {
+                    (*client, operation.number) == (node, number)
+                };
+                let (_, operation, began) = open.iter().find(of).expect("it began");
+                seen.done.push((operation.function, outcome, time - began));
+            }
+            What::Note(text, _) => seen.notes.push(text.id),
+            What::Breach(breach) => seen.breaches.push(breach.invariant),
+            _ => {}
+        }
+    }
+    seen
+}
+
+/// A version made by this node with this context.
+fn made(node: u32, context: &Clock) -> Version {
+    let name = Name { node, birth: 0 };
+    let own = Pair { name, counter: version::counted(context, name) + 1, time: 0 };
+    Version { own, past: Arc::clone(context), items: Arc::new([]) }
+}
+
+#[test]
+fn versions_evolve_as_in_the_papers_third_figure() {
+    for how in [Versioning::Dots, Versioning::Clocks] {
+        let of = |versions: &[&Version]| -> Versions { versions.iter().copied().cloned().collect() };
+        let (x, y, z) = (0, 1, 2);
+        let d1 = made(x, &context(&[]));
+        let d2 = made(x, &context(from_ref(&d1)));
+        let d3 = made(y, &context(from_ref(&d2)));
+        let d4 = made(z, &context(from_ref(&d2)));
+        assert_eq!([&d1, &d2, &d3, &d4].map(told), ["n1:1", "n1:2", "n1:2 n2:1", "n1:2 n3:1"]);
+        // Who has D1 or D2 forgets them for D4; who has D3 keeps both.
+        assert_eq!(merged(&of(&[&d1]), &of(&[&d4]), how), of(&[&d4]));
+        assert_eq!(merged(&of(&[&d4]), &of(&[&d2]), how), of(&[&d4]));
+        let both = merged(&of(&[&d3]), &of(&[&d4]), how);
+        assert_eq!(both, of(&[&d3, &d4]));
+        let d5 = made(x, &context(&both));
+        assert_eq!(told(&d5), "n1:3 n2:1 n3:1");
+        assert_eq!(merged(&both, &of(&[&d5]), how), of(&[&d5]));
+        // Two clients put what they made of D1, and the same node coordinates both.
+        let mut other = made(x, &context(from_ref(&d1)));
+        other.own.counter = 3;
+        let left = merged(&of(&[&d2]), &of(&[&other]), how).len();
+        assert_eq!(left, if how == Versioning::Dots { 2 } else { 1 });
+    }
+}
+
+#[test]
+fn truncated_clocks_merge_alike_in_either_order() {
+    let pair = |node| Pair { name: Name { node, birth: 0 }, counter: 1, time: 0 };
+    let version = |node, past: &[Pair]| Version { own: pair(node), past: past.into(), items: [].into() };
+    // The third descends from the second, and its clock has lost the first.
+    let siblings: Versions = [version(0, &[]), version(2, &[pair(1)])].into();
+    let second: Versions = [version(1, &[pair(0)])].into();
+    assert_eq!(merged(&siblings, &second, Versioning::Dots), siblings);
+    assert_eq!(merged(&second, &siblings, Versioning::Dots), siblings);
+}
+
+#[test]
+fn the_oldest_pair_of_a_clock_goes_first() {
+    let pair =
+        |node: u32| Pair { name: Name { node, birth: 0 }, counter: 1, time: Nanos::from(node * 7 % 10) };
+    let ten: Clock = (0..10).map(pair).collect();
+    let left = cut(&ten, Name { node: 20, birth: 0 }, 10);
+    assert_eq!((left.len(), version::counted(&left, pair(0).name)), (9, 0));
+    assert_eq!(cut(&ten, pair(3).name, 10).len(), 10);
+}
+
+#[test]
+fn each_node_has_as_many_tokens_whoever_joins_and_leaves() {
+    let setup = setup(6, &[], silent(1));
+    let sim = begin(&setup);
+    let plan = &server(&sim, 0).plan;
+    let mut history = Vec::new();
+    for (time, node, joins) in [(5, 6, true), (6, 7, true), (7, 2, false), (8, 6, false), (9, 2, true)] {
+        let before = Ring::of(plan, &history);
+        history.push(Issue { time, node, joins });
+        let ring = Ring::of(plan, &history);
+        let tokens: Vec<usize> = ring.members.iter().map(|node| ring.tokens(*node)).collect();
+        let moved = before.owners.iter().zip(&ring.owners).filter(|(old, new)| old != new).count();
+        println!("{:?} {tokens:?}, {moved} of 64 moved", ring.members);
+        assert!(tokens.iter().max() <= tokens.iter().min().map(|least| least + 2).as_ref(), "{tokens:?}");
+        assert_eq!(moved, if joins { ring.tokens(node) } else { before.tokens(node) });
+        for partition in 0..64 {
+            let mut list = ring.list(partition).to_vec();
+            assert_eq!((list[0], ring.homes(partition).len()), (ring.owners[partition as usize], 3));
+            list.sort_unstable();
+            assert_eq!(list, ring.members);
+        }
+    }
+}
+
+/// How long a message takes from one node to another: all different.
+fn trip(from: u32, to: u32) -> Nanos {
+    if from == to {
+        return 0;
+    }
+    Nanos::from(3 + (from * 7 + to * 13) % 17) * MILLISECOND + Nanos::from(from * 11 + to)
+}
+
+/// The n-th least of these; nothing for n = 0.
+fn nth(mut all: Vec<Nanos>, n: usize) -> Nanos {
+    all.sort_unstable();
+    n.checked_sub(1).map_or(0, |at| all[at])
+}
+
+#[test]
+fn requests_take_as_long_as_the_answers_that_they_need() {
+    let client = NODES + DYNAMO.spares;
+    let both = |a: u32, b: u32| trip(a, b) + trip(b, a);
+    let (mut sent_on, mut cases) = (0, 0);
+    for seed in 1..=4 {
+        for (coordination, needs) in
+            [("client", 1), ("client", 2), ("client", 3), ("server", 1), ("server", 2), ("server", 3)]
+        {
+            for share in [0.0, 1.0] {
+                let said = [
+                    ("coordination", Value::Choice(coordination)),
+                    ("affinity", Value::Bool(true)),
+                    ("read", Value::Int(needs)),
+                    ("write", Value::Int(needs)),
+                    ("anti_entropy", Value::Bool(false)),
+                ];
+                let mut setup = setup(NODES, &said, Workload { stop: 18 * SECOND, ..calm(share) });
+                setup.seed = seed;
+                for from in 0..=client {
+                    for to in 0..=client {
+                        let latency = Distribution::Constant(trip(from, to));
+                        setup.network.profiles.push(Profile::new(latency, Transport::Stream));
+                        setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
+                    }
+                }
+                let mut sim = begin(&setup);
+                sim.run(19 * SECOND + SECOND / 2, u64::MAX);
+                let homes = homes(&sim);
+                // The balancer takes the first client to n1, which sends on what it does not have.
+                let own = coordination == "client";
+                let reader = match homes.contains(&0) {
+                    _ if own => client,
+                    true => 0,
+                    false => homes[0],
+                };
+                let answers: Vec<Nanos> = homes.iter().map(|home| both(reader, *home)).collect();
+                let writer = *homes.iter().min_by_key(|home| both(reader, **home)).expect("some");
+                let others = homes.iter().filter(|home| **home != writer);
+                let written = others.map(|home| both(writer, *home) + SYNC).collect();
+                let way = if own { 0 } else { both(client, 0) + both(0, reader) };
+                let get = way + nth(answers, needs as usize);
+                let put =
+                    if own { both(client, writer) } else { way } + SYNC + nth(written, needs as usize - 1);
+                let took = if share > 0.5 { get } else { get + put };
+                let all = seen(&mut sim).done;
+                assert!(all.len() > 12, "{all:?}");
+                let exact = |(_, outcome, time): &(Function, Outcome, Nanos)| {
+                    matches!(outcome, Outcome::Ok(_)) && *time == took
+                };
+                assert!(all.iter().all(exact), "{coordination} {needs} {share}: {took}, {all:?}");
+                // What is sent: to the balancer's node, from there on, and to all that are not the coordinator.
+                let on = usize::from(!own && reader != 0);
+                let asked = if own { 6 } else { 2 + 2 * on + 4 };
+                let told = if own { 2 + 4 } else { 2 + 2 * on + 4 };
+                let each = if share > 0.5 { asked } else { asked + told };
+                let first = REQUESTS.len()..REQUESTS.len() + 9;
+                let counts = |label: u8| first.contains(&usize::from(label));
+                let trace = &sim.core().trace;
+                let arrived = trace.iter().filter(|it| it.kind == Kind::Arrive && counts(it.label)).count();
+                assert_eq!(arrived, all.len() * each, "{coordination} {needs} {share}");
+                (sent_on, cases) = (sent_on + on, cases + 1);
+            }
+        }
+    }
+    println!("{cases} cases exact, {sent_on} of them with a node in between");
+    assert!(sent_on > 0);
+}
+
+/// Items 7 and 8 are added, and the last home of the cart misses the second one, as it is cut off from 2 s to 6 s.
+fn missed(said: &[Said<'_>]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
+    let mut sim = begin(&setup(NODES, said, silent(1)));
+    let homes: [u32; 3] = homes(&sim).try_into().expect("three");
+    sim.schedule_fault(apart(2 * SECOND, 4 * SECOND, &homes[2..]));
+    sim.schedule_action(SECOND, asks(0, Function::Add, 7, Some(homes[0])));
+    sim.schedule_action(3 * SECOND, asks(0, Function::Add, 8, Some(homes[0])));
+    sim.run(5 * SECOND, u64::MAX);
+    assert_eq!(homes.map(|node| held(&sim, node)), [vec![7, 8], vec![7, 8], vec![7]]);
+    (sim, homes)
+}
+
+#[test]
+fn each_way_of_repair_mends_alone_what_was_missed() {
+    const WAYS: [&str; 3] = ["hinted_handoff", "read_repair", "anti_entropy"];
+    for way in [None, Some("hinted_handoff"), Some("read_repair"), Some("anti_entropy")] {
+        let mut said = vec![("interval", Value::Duration(SECOND))];
+        said.extend(WAYS.map(|it| (it, Value::Bool(Some(it) == way))));
+        let (mut sim, homes) = missed(&said);
+        let hints = |sim: &Cluster<Hosted<Server>>| -> usize {
+            (0..NODES).map(|node| server(sim, node).store.hints.len()).sum()
+        };
+        assert_eq!(hints(&sim), usize::from(way == Some("hinted_handoff")));
+        sim.run(9 * SECOND, u64::MAX);
+        let before = held(&sim, homes[2]);
+        sim.schedule_action(10 * SECOND, asks(0, Function::Poll, 0, Some(homes[0])));
+        sim.run(20 * SECOND, u64::MAX);
+        let mended = way.is_some();
+        assert_eq!(held(&sim, homes[2]) == [7, 8], mended, "{way:?}");
+        // Only a read needs a read.
+        assert_eq!(before == [7, 8], mended && way != Some("read_repair"), "{way:?}");
+        let seen = seen(&mut sim);
+        assert!(seen.breaches.is_empty() && hints(&sim) == 0, "{way:?}: {seen:?}");
+        assert_eq!(seen.notes.contains(&"dynamo-hands-over"), way == Some("hinted_handoff"));
+        let tree = (0..NODES).map(|node| &server(&sim, node).trees.branch).find(|tree| !tree.is_empty());
+        let depth = tree.and_then(|tree| tree.last()).map(|leaf| (leaf.depth, leaf.label.clone()));
+        assert_eq!(depth, (way == Some("anti_entropy")).then(|| (4, "k0".to_owned())), "{way:?}");
+    }
+}
+
+#[test]
+fn an_added_item_stays_and_a_deleted_one_returns() {
+    for (versioning, remembers) in [("dots", false), ("dots", true), ("last_write", false)] {
+        let said = [("versioning", Value::Choice(versioning)), ("deletions", Value::Bool(remembers))];
+        let mut sim = begin(&setup(NODES, &said, silent(3)));
+        let homes = homes(&sim);
+        let others: Vec<u32> = (0..NODES).filter(|node| !homes[..2].contains(node)).collect();
+        sim.schedule_action(SECOND, asks(0, Function::Add, 7, Some(homes[0])));
+        sim.schedule_action(SECOND + SECOND / 2, asks(0, Function::Add, 8, Some(homes[0])));
+        let clients = NODES + DYNAMO.spares;
+        sim.schedule_fault(apart(2 * SECOND, 4 * SECOND, &[homes[0], homes[1], clients]));
+        // On one side an item is deleted, on the other one another is added.
+        sim.schedule_action(3 * SECOND, asks(0, Function::Remove, 8, Some(homes[0])));
+        sim.schedule_action(4 * SECOND, asks(1, Function::Add, 9, Some(others[0])));
+        sim.schedule_action(9 * SECOND, asks(2, Function::Poll, 0, Some(homes[1])));
+        sim.run(12 * SECOND, u64::MAX);
+        let got: Vec<Vec<u64>> = homes.iter().map(|home| shown(&held(&sim, *home))).collect();
+        // The later cart had item 8, and knows nothing of its deletion.
+        let ends = if remembers { vec![7, 9] } else { vec![7, 8, 9] };
+        assert!(got.iter().all(|got| *got == ends), "{versioning} {remembers}: {got:?}");
+        let seen = seen(&mut sim);
+        println!("{versioning}: {got:?}, {:?}", seen.done);
+        assert!(seen.done.iter().all(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))), "{:?}", seen.done);
+        assert_eq!(seen.notes.contains(&"dynamo-merges"), versioning == "dots");
+        assert!(seen.breaches.is_empty(), "{:?}", seen.breaches);
+    }
+}
+
+/// What became of a run under chaos: which invariants broke, answers, and whether copies differ in the end.
+fn storm(seed: u64, said: &[Said<'_>], kinds: &[&str], rate: f64) -> (Vec<&'static str>, usize, usize) {
+    let workload =
+        Workload { clients: 4, rate, keys: 3, stop: 6 * SECOND, timeout: 2 * SECOND, ..Workload::default() };
+    let mut all =
+        vec![("interval", Value::Duration(SECOND / 2)), ("patience", Value::Duration(100 * MILLISECOND))];
+    all.extend(said.iter().cloned());
+    let count = if seed < 1_000 { 3 + seed % 4 } else { 1 + seed % 2 };
+    let mut setup = setup(count as u32, &all, workload);
+    setup.seed = seed;
+    let latency = Distribution::Uniform { min: MILLISECOND, max: 30 * MILLISECOND };
+    setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
+    let mut sim = begin(&setup);
+    let all = kinds.iter().map(|kind| (*kind).to_owned()).collect();
+    let chaos =
+        Chaos { kinds: all, rate: 2.0, max_at_once: 2, from: SECOND / 2, until: 6 * SECOND, place: 0 };
+    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    for fault in chaos::expand(seed, &chaos, &nodes) {
+        sim.schedule_fault(fault);
+    }
+    if kinds.contains(&"disk_lost") {
+        let from = vec![Selector::Node(NodeId((seed % count) as u32))];
+        sim.schedule_fault(Fault {
+            kind: FaultKind::LoseDisk,
+            from,
+            duration: None,
+            ..apart(3 * SECOND, 0, &[])
+        });
+    }
+    sim.run(20 * SECOND, u64::MAX);
+    let seen = seen(&mut sim);
+    let answers = seen.done.iter().filter(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))).count();
+    let data = sim.data();
+    let differ = data.replicas.iter().filter(|replica| **replica != data.replicas[0]).count();
+    (seen.breaches, answers, differ)
+}
+
+#[test]
+fn dynamo_keeps_what_it_promises_and_weaker_settings_do_not() {
+    let mut answers = 0;
+    for seed in 0..100 {
+        let (breaches, answered, differ) = storm(seed, &[], chaos::KINDS, 100.0);
+        assert!(breaches.is_empty() && differ == 0, "seed {seed}: {breaches:?}, {differ} differ");
+        answers += answered;
+    }
+    println!("100 schedules, {answers} answers, and all copies agree after each");
+    assert!(answers > 100 * 200, "{answers}");
+    // Also where there are fewer nodes than copies, and where a disk is lost: one is fewer than W.
+    for seed in (1_000..1_020).chain(0..40) {
+        let kinds = if seed < 1_000 { &["disk_lost"][..] } else { chaos::KINDS };
+        let (mut breaches, _, differ) = storm(seed, &[], kinds, 100.0);
+        // Of W nodes that had a version, and of R that are asked, one may be the one that lost its disk.
+        breaches.retain(|broken| *broken != "gets_meet_puts" || seed >= 1_000);
+        assert!(breaches.is_empty() && differ == 0, "seed {seed}: {breaches:?}, {differ} differ");
+    }
+    let one = || vec![("read", Value::Int(1)), ("write", Value::Int(1))];
+    let choice = |id, value| vec![(id, Value::Choice(value))];
+    let weaker: [(&str, Vec<Said<'_>>, &[&str], &str); 7] = [
+        ("plain clocks", choice("versioning", "clocks"), &["latency"], "items_stay"),
+        ("timestamps", choice("versioning", "last_write"), &["partition"], "items_stay"),
+        ("R = W = 1", one(), &["latency"], "gets_meet_puts"),
+        ("W = 1", vec![("write", Value::Int(1))], &["disk_lost"], "acknowledged_there"),
+        ("buffers", choice("storage", "buffered"), &["unsynced_lost", "partition"], "acknowledged_there"),
+        ("one of several versions", choice("broken", "one_sibling"), &["partition"], "items_stay"),
+        ("hints deleted early", choice("broken", "hint_gone"), &["crash"], "hints_arrive"),
+    ];
+    for (name, said, kinds, breaks) in weaker {
+        let first = (0..200).find(|seed| storm(*seed, &said, kinds, 100.0).0.contains(&breaks));
+        println!("{name}: {breaks} broken by seed {first:?}");
+        assert!(first.is_some(), "{name}");
+    }
+    let never = [("anti_entropy", Value::Bool(false)), ("hinted_handoff", Value::Bool(false))];
+    let first = (0..200).find(|seed| storm(*seed, &never, &["partition"], 100.0).2 > 0);
+    println!("reads alone repair: copies differ after seed {first:?}");
+    assert!(first.is_some());
+}
+
+#[test]
+fn nodes_join_and_leave_while_clients_go_on() {
+    let workload = Workload {
+        clients: 4,
+        rate: 100.0,
+        keys: 60,
+        stop: 16 * SECOND,
+        timeout: 2 * SECOND,
+        ..Workload::default()
+    };
+    let mut sim = begin(&setup(NODES, &[("interval", Value::Duration(SECOND))], workload));
+    let act = |id: &str, node| Action { id: id.to_owned(), node, args: Vec::new() };
+    sim.schedule_action(5 * SECOND, act("add_node", None));
+    sim.schedule_action(10 * SECOND, act("decommission", Some(NodeId(1))));
+    sim.run(30 * SECOND, u64::MAX);
+    let seen = seen(&mut sim);
+    let failed = seen.done.iter().filter(|(_, outcome, _)| !matches!(outcome, Outcome::Ok(_))).count();
+    let ring = &server(&sim, 0).ring;
+    assert_eq!(ring.members, [0, 2, 3, 4, 5]);
+    let carts: Vec<usize> = (0..=NODES).map(|node| server(&sim, node).store.objects.len()).collect();
+    println!("{} done, {failed} failed; carts {carts:?}", seen.done.len());
+    assert!(seen.breaches.is_empty() && failed == 0, "{failed} failed, {:?}", seen.breaches);
+    let data = sim.data();
+    assert!(data.replicas.iter().all(|replica| *replica == data.replicas[0]));
+    // Who has left has given up everything, and the others have each cart three times.
+    assert_eq!((carts[1], carts.iter().sum::<usize>()), (0, 3 * data.replicas[0].len()));
+}

@@ -1,0 +1,139 @@
+//! Amazon DynamoDB: partitions, each with a leader and copies in three zones; an index and other regions hear of writes afterwards.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`. Section numbers refer to the USENIX ATC 2022 paper listed there.
+//!
+//! - A write (3, `router`, `reign`): a request router takes tokens for it and sends it to the leader of the partition that has the
+//!   hash of its key. The leader sends the record to its peers, and answers once a quorum has it in its log on disk.
+//! - A read: a strongly consistent one is answered by the leader alone, without asking anybody, as long as its lease lasts; an
+//!   eventually consistent one, which is the default, by any replica from what it knows to be decided.
+//! - A failover (3 and 6.2, `replica`): a follower that hears no leader asks the others whether they do. Only where a majority hears
+//!   none does it stand for election, by Multi-Paxos. The new leader serves nobody before the earlier lease has ended.
+//! - A repair (5.1 and 6.1, `repair`): the leader has a log node copy the recent log, which takes seconds, and puts it in the place of
+//!   a replica that is silent. A full copy takes minutes, at the same node once that is back, or at another one of its zone; then it
+//!   takes the log replica's place.
+//! - The partition map (6.6, `router`, `directory`): routers have it from MemDS, and ask for each partition again whenever they use it.
+//!   Leaders tell MemDS who has a partition. Whoever is asked for one that he does not lead names the leader, if he knows it.
+//! - Throughput (4, `tokens`): routers have tokens from the global admission control, which counts for the whole table. Each partition
+//!   has its own limit besides: 1,000 write and 3,000 read units a second. What is over a limit is refused.
+//! - An index and other regions (`copy`): leaders send on what has changed, in order, and go on from where the receiver is. Of two
+//!   versions of an item the one with the later timestamp stays.
+
+mod aliases;
+mod copy;
+mod data;
+mod directory;
+mod message;
+mod params;
+mod reign;
+mod repair;
+mod replica;
+mod router;
+mod server;
+mod table;
+mod tokens;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::core::NodeMeta;
+use netsplit_sim::declare::NodeRole;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use directory::Directory;
+pub use message::{Dynamo, Entry, Talk};
+pub use params::{Config, Mistake, Plan, Reads, Region};
+pub use reign::Reign;
+pub use replica::{Replica, Standing};
+pub use router::Router;
+pub use server::{Deed, Member, Server, Timer};
+pub use table::{Change, Stamp, Table};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::declared::CLIENT;
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, Uses,
+};
+use netsplit_sim::declare::Value;
+use netsplit_sim::history::Function;
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&DYNAMODB];
+
+/// Amazon DynamoDB.
+pub static DYNAMODB: Algorithm = Algorithm {
+    id: "dynamodb",
+    semantics: 2,
+    pattern: EVENTUAL_CONSISTENCY,
+    also: &[REPLICATION, SHARDING],
+    nodes: (3, 18, 3),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: netsplit_parts::record::Leader::OfKey,
+    roles: &[
+        NodeRole { id: "storage", prefix: "n", tier: 3, client: false },
+        NodeRole { id: "log_node", prefix: "l", tier: 2, client: false },
+        NodeRole { id: "router", prefix: "r", tier: 1, client: false },
+        NodeRole { id: "region", prefix: "m", tier: 0, client: false },
+        CLIENT,
+    ],
+    operations: &[Object {
+        functions: &[(Function::Read, 1), (Function::Write, 1), (Function::Delete, 0), (Function::Cas, 0)],
+        ..Object::REGISTERS
+    }],
+    messages: &joined::<{ REQUESTS.len() + Dynamo::KINDS.len() }>(&[REQUESTS, Dynamo::KINDS]),
+    hues: Hues::Shards,
+    uses: |settings| Uses { clock: Config::of(settings).regions > 1, ..Uses::DATA },
+    start: Start { rate: 0.0, params: &[("partitions", Value::Int(2))] },
+    series: view::Measured::SERIES,
+    lanes: &[("leaders", "")],
+    promises: params::promises,
+    invariants: &[
+        Invariant::all_of("strong_reads", "strong_reads_fresh"),
+        Invariant::of("strong_reads", "one_leader_serves"),
+        Invariant::of("durable", "acknowledged_by_quorum"),
+        Invariant::of("durable", "paxos_agreement"),
+        Invariant::all_of("concurrent_kept", "no_write_dropped"),
+    ],
+    warnings: params::warnings,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// How long a client retries while the service is unavailable, in place of an SDK's retries with backoff.
+const RETRY_PERIOD: Nanos = 25 * SECOND;
+
+/// The cluster itself, for tests that look into nodes.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let plan = Arc::new(Plan::new(setup));
+    let mut nodes: Vec<(NodeMeta, Member)> = Vec::new();
+    for at in 0..plan.nodes() {
+        let (role, place) = plan.role(NodeId(at));
+        let name = format!("{}{}", DYNAMODB.roles[usize::from(role)].prefix, place + 1);
+        let mut meta = setup.meta(name, role);
+        (meta.workers, meta.sync) = (1, plan.config.sync.clone());
+        let me = NodeId(at);
+        let node = match role {
+            0 | 1 => Member::Server(Box::new(Server::new(Arc::clone(&plan), me))),
+            2 => Member::Router(Router::new(Arc::clone(&plan), me)),
+            _ => Member::Directory(Directory::new(Arc::clone(&plan))),
+        };
+        nodes.push((meta, node));
+    }
+    // An application asks its own region, whose routers stand in for each other.
+    let route = if plan.regions.len() == 1 { Route::Leader } else { Route::Sticky };
+    let mut clients = ClientConfig::new(setup.workload.clone(), plan.routers(), route);
+    (clients.careful, clients.tells_patience) = (true, true);
+    clients.selection_timeout = RETRY_PERIOD;
+    hosted_cluster(setup, nodes, clients.asking(DYNAMODB.operations), 4)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,313 @@
+//! DynamoDB's settings, who is where, and what is promised.
+
+use netsplit_sim::declare::{Aspect, Condition, Law, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::Text;
+
+use netsplit_parts::declare::{count, law, span, switch};
+use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
+use netsplit_parts::hashing;
+use netsplit_parts::record::Setup;
+use netsplit_parts::words;
+use netsplit_parts::{choices, parameters};
+
+parameters! {
+    /// Settings of a table and of the service.
+    pub struct Config {
+        reads: Reads = Reads::OPTION,
+        partitions: u32 = count(4, 1, 8),
+        index: bool = switch(false),
+        regions: u32 = count(1, 1, 3),
+        routers: u32 = count(2, 1, 10),
+        /// Write units a second of the whole table: what a new on-demand table has at once.
+        write_units: u64 = count(4_000, 1, 1_000_000).under("capacity"),
+        /// Read units a second of the whole table.
+        read_units: u64 = count(12_000, 1, 1_000_000).under("capacity"),
+        /// KB.
+        item: u64 = count(1, 1, 400).under("capacity"),
+        lease: Nanos = span(2 * SECOND, 10 * MILLISECOND, 3600 * SECOND).under("leaders"),
+        heartbeat: Nanos = span(250 * MILLISECOND, MILLISECOND, 600 * SECOND).under("leaders"),
+        silence: Nanos = span(SECOND, 5 * MILLISECOND, 3600 * SECOND).under("leaders"),
+        /// Whether a follower asks the others before it stands for election (6.2).
+        asks_first: bool = switch(true).under("leaders"),
+        /// By how much the clocks of two nodes may run apart (ppm).
+        drift: u64 = count(1_000, 0, 100_000).under("leaders"),
+        log_nodes: u32 = count(1, 0, 3).under("repair"),
+        log_copy: Nanos = span(3 * SECOND, MILLISECOND, 3600 * SECOND).under("repair"),
+        full_copy: Nanos = span(300 * SECOND, MILLISECOND, 36_000 * SECOND).under("repair"),
+        service: Nanos = span(20 * MICROSECOND, 0, SECOND).under("machine"),
+        sync: Distribution = law(Law::Constant(100 * MICROSECOND), 10 * SECOND).under("machine"),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// How a client reads.
+    pub enum Reads {
+        /// At any replica.
+        Eventual = "eventual",
+        /// At the leader.
+        Strong = "strong",
+        /// By the index.
+        Index = "index",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// Who was elected answers strong reads, whether its lease lasts or not.
+        NoLease = "no_lease",
+        /// Log replicas are asked for items as well.
+        LogReads = "log_reads",
+        /// A write is answered before a quorum has it.
+        Early = "early",
+    }
+}
+
+/// Units a second that a partition can serve: reads, writes (Developer Guide, "Quotas").
+pub const PARTITION: [u64; 2] = [3_000, 1_000];
+
+impl Config {
+    /// What an operation costs, in halves of a unit: 4 KB are a strongly consistent read, and half as much an eventually
+    /// consistent one; 1 KB is a write.
+    #[must_use]
+    pub fn cost(&self, changes: bool, strong: bool) -> u64 {
+        match (changes, strong) {
+            (true, _) => 2 * self.item,
+            (false, true) => 2 * self.item.div_ceil(4),
+            (false, false) => self.item.div_ceil(4),
+        }
+    }
+
+    /// For how long a leader relies on its lease, by its own clock (ns): clocks may differ.
+    #[must_use]
+    pub fn leads_for(&self) -> Nanos {
+        self.lease - self.lease * (2 * self.drift) / 1_000_000
+    }
+}
+
+/// The nodes of a region.
+#[derive(Clone, Debug, Default)]
+pub struct Region {
+    /// Those that have items.
+    pub storage: Vec<NodeId>,
+    /// Those that have logs alone.
+    pub logs: Vec<NodeId>,
+    /// Request routers.
+    pub routers: Vec<NodeId>,
+    /// MemDS and the global admission control.
+    pub directory: NodeId,
+}
+
+/// Who is who, the same for all.
+#[derive(Debug)]
+pub struct Plan {
+    /// Settings.
+    pub config: Config,
+    /// All regions.
+    pub regions: Vec<Region>,
+    /// How each client reads.
+    reads: Vec<Reads>,
+    /// How many nodes of each role there are.
+    counts: [u32; 4],
+}
+
+impl Plan {
+    pub(super) fn new(setup: &Setup) -> Self {
+        let config = Config::of(&setup.settings);
+        let counts = [setup.nodes, config.log_nodes, config.routers, config.regions];
+        let all = config.regions as usize;
+        let mut regions = vec![Region::default(); all];
+        let mut next = 0;
+        for (role, count) in counts.into_iter().enumerate() {
+            for at in 0..count as usize {
+                let node = NodeId(next);
+                next += 1;
+                // Storage nodes of a region follow one another.
+                let place = if role == 0 { at * all / count as usize } else { at % all };
+                let region = &mut regions[place];
+                match role {
+                    0 => region.storage.push(node),
+                    1 => region.logs.push(node),
+                    2 => region.routers.push(node),
+                    _ => region.directory = node,
+                }
+            }
+        }
+        let reads = (0..setup.workload.clients)
+            .map(|client| Config::of(setup.settings_of(&format!("c{}", client + 1))).reads);
+        Self { regions, reads: reads.collect(), config, counts }
+    }
+
+    pub(super) fn nodes(&self) -> u32 {
+        self.counts.iter().sum()
+    }
+
+    /// A node's role, and its place among those who have it.
+    pub(super) fn role(&self, node: NodeId) -> (u8, u32) {
+        let mut place = node.0;
+        for (role, count) in (0u8..).zip(self.counts) {
+            if place < count {
+                return (role, place);
+            }
+            place -= count;
+        }
+        (4, place)
+    }
+
+    pub(super) fn routers(&self) -> Vec<NodeId> {
+        let first = self.counts[0] + self.counts[1];
+        (first..first + self.counts[2]).map(NodeId).collect()
+    }
+
+    /// How a client reads.
+    pub(super) fn reads(&self, client: NodeId) -> Reads {
+        let place = client.0.saturating_sub(self.nodes()) as usize;
+        self.reads.get(place).copied().unwrap_or(self.config.reads)
+    }
+
+    /// The region of a node.
+    #[must_use]
+    pub fn region_of(&self, node: NodeId) -> u32 {
+        let has = |region: &Region| {
+            region.directory == node
+                || [&region.storage, &region.logs, &region.routers].iter().any(|all| all.contains(&node))
+        };
+        self.regions.iter().position(has).unwrap_or(0) as u32
+    }
+
+    /// The number of the index among a region's partitions, where there is one.
+    #[must_use]
+    pub fn index(&self) -> Option<u32> {
+        let has =
+            self.config.index || self.reads.contains(&Reads::Index) || self.config.reads == Reads::Index;
+        has.then_some(self.config.partitions)
+    }
+
+    /// How many partitions a region has, the index among them.
+    #[must_use]
+    pub fn groups(&self) -> u32 {
+        self.config.partitions + u32::from(self.index().is_some())
+    }
+
+    /// A partition's number among those of all regions.
+    #[must_use]
+    pub fn global(&self, region: u32, group: u32) -> u32 {
+        region * self.groups() + group
+    }
+
+    /// Of such a number: the region, and the partition there.
+    #[must_use]
+    pub fn local(&self, global: u32) -> (u32, u32) {
+        (global / self.groups(), global % self.groups())
+    }
+
+    /// The three storage nodes that have a partition, each of another zone. The first one leads at first.
+    #[must_use]
+    pub fn home(&self, region: u32, group: u32) -> Vec<NodeId> {
+        let Some(region) = self.regions.get(region as usize) else { return Vec::new() };
+        let zones = region.storage.len().min(3);
+        let of_zone = |zone: usize| {
+            let nodes: Vec<NodeId> = region.storage.iter().copied().skip(zone).step_by(3).collect();
+            nodes[group as usize / 3 % nodes.len()]
+        };
+        (0..zones).map(|seat| of_zone((group as usize + seat) % zones)).collect()
+    }
+
+    /// The zone of a storage node, among those of its region.
+    #[must_use]
+    pub fn zone(&self, node: NodeId) -> Option<usize> {
+        let place = |region: &Region| region.storage.iter().position(|known| *known == node);
+        self.regions.iter().find_map(place).map(|place| place % 3)
+    }
+
+    /// The hash of a key, by its name.
+    #[must_use]
+    pub fn hash(key: u64) -> u64 {
+        hashing::place(&words::key(key))
+    }
+
+    /// The partition of a key. Each has an equal part of the hashes.
+    #[must_use]
+    pub fn partition(&self, key: u64) -> u32 {
+        ((u128::from(Self::hash(key)) * u128::from(self.config.partitions)) >> 64) as u32
+    }
+
+    /// A partition's name: A, B …, and "index".
+    #[must_use]
+    pub fn name(&self, group: u32) -> String {
+        if Some(group) == self.index() {
+            return "index".to_owned();
+        }
+        char::from(b'A' + (group % 26) as u8).to_string()
+    }
+}
+
+pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
+    let config = Config::of(&setup.settings);
+    let mut warnings = Vec::new();
+    if config.heartbeat >= config.leads_for() {
+        warnings.push(Text::new("dynamodb-warning-lease"));
+    }
+    if config.heartbeat >= config.silence {
+        warnings.push(Text::new("dynamodb-warning-silence"));
+    }
+    warnings
+}
+
+pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    let alone = config.regions == 1;
+    let strong = config.reads == Reads::Strong && alone;
+    let mut all = vec![
+        Promise {
+            promised: strong,
+            assuming: &[Condition::NoDiskLost, Condition::DriftBounded],
+            sentence: match (strong, alone, config.reads) {
+                (true, ..) => "",
+                (_, false, _) => "linearizable-regions",
+                (.., Reads::Index) => "linearizable-index",
+                _ => "linearizable-eventual",
+            },
+            ..LINEARIZABLE
+        },
+        Promise {
+            id: "strong_reads",
+            aspect: Aspect::Consistency,
+            promised: true,
+            assuming: &[Condition::NoDiskLost, Condition::DriftBounded],
+            sentence: "",
+        },
+        Promise {
+            id: "eventual",
+            aspect: Aspect::Consistency,
+            promised: true,
+            assuming: &[Condition::WritesStop, Condition::AllReachable],
+            sentence: "",
+        },
+        Promise { sentence: "", ..DURABLE },
+    ];
+    if !alone {
+        all.push(Promise {
+            id: "concurrent_kept",
+            aspect: Aspect::Durability,
+            promised: false,
+            assuming: &[],
+            sentence: "",
+        });
+    }
+    all.push(Promise { assuming: &[Condition::MajorityConnected], ..LIVE });
+    all.push(Promise {
+        id: "available",
+        aspect: Aspect::Liveness,
+        promised: false,
+        assuming: &[],
+        sentence: "",
+    });
+    all
+}

@@ -1,0 +1,310 @@
+//! A storage node, which has replicas of partitions, or a log node, which has logs of some alone.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::node::{Ctx, Look, NodeId, Storage};
+use netsplit_sim::small::Map;
+use netsplit_sim::time::{MILLISECOND, Nanos};
+use netsplit_sim::view::{ClusterView, Data, Detail, NodeView, Whereabouts};
+
+use super::directory::Directory;
+use super::message::{Dynamo, Talk};
+use super::params::Plan;
+use super::replica::{Replica, Standing};
+use super::router::Router;
+use super::table::Stamp;
+use super::watch::Watch;
+use super::{data, view};
+use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::declare::Role;
+use netsplit_parts::host::{ClientTotals, Envelope, Overview};
+use netsplit_parts::paxos;
+use netsplit_parts::raft::GROUP;
+use netsplit_parts::roles;
+
+roles! {
+    /// A node of the service.
+    pub enum Member(message: Envelope<Dynamo>, timer: Timer, disk: Disk, watch: Watch) {
+        /// Has replicas, or logs alone.
+        storage: Server(Server) boxed,
+        /// Sends requests on.
+        router: Router(Router),
+        /// Has the map of a region, and counts its units.
+        directory: Directory(Directory),
+    }
+}
+
+/// How often a node looks whether somebody has been silent for long (ns).
+const TICK: Nanos = 50 * MILLISECOND;
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// Of a partition's log.
+    Paxos(u32, paxos::Timer),
+    /// Some time has passed.
+    Tick,
+    /// An earlier leader of this partition does not serve any more.
+    Alarm(u32),
+    /// A router's: nothing may have come of this attempt at a request.
+    Again(u64, u32),
+}
+
+/// One write.
+#[derive(Clone, Debug)]
+pub enum Write {
+    /// To a partition's log.
+    Log(u32, paxos::Write),
+    /// What the replica is good for.
+    Standing(u32, Standing),
+}
+
+/// What a node keeps on its disk, by partition. The items follow from the log.
+#[derive(Clone, Debug, Default)]
+pub struct Disk {
+    /// Logs.
+    pub logs: Map<u32, paxos::Disk>,
+    /// What the replicas are good for.
+    pub standing: Map<u32, Standing>,
+}
+
+impl Storage for Disk {
+    type Write = Write;
+
+    fn apply(&mut self, write: Write) {
+        match write {
+            Write::Log(group, write) => self.logs.slot(group, paxos::Disk::default).apply(write),
+            Write::Standing(group, standing) => drop(self.standing.insert(group, standing)),
+        }
+    }
+}
+
+/// What a node did for clients in the last event, for who watches.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Deed {
+    /// It acknowledged the write in a slot.
+    Acknowledged {
+        /// The partition.
+        group: u32,
+        /// The slot.
+        slot: u64,
+        /// The item.
+        key: u64,
+        /// The version.
+        stamp: Stamp,
+    },
+    /// It answered a strong read.
+    StrongRead {
+        /// The partition.
+        group: u32,
+        /// The item.
+        key: u64,
+        /// The version that it found; 0 for none.
+        stamp: Stamp,
+    },
+    /// It answered an eventual read.
+    Read {
+        /// The partition.
+        group: u32,
+        /// It has the log alone.
+        log_only: bool,
+    },
+}
+
+/// What a replica has at hand while it handles an event.
+pub struct Turn<'a, 'b> {
+    /// The node's elapsed time (ns).
+    pub now: Nanos,
+    /// Who is who.
+    pub plan: &'a Plan,
+    /// What it does for clients.
+    pub deeds: &'a mut Vec<Deed>,
+    pub(super) answered: &'a mut u64,
+    pub(super) throttled: &'a mut u64,
+    /// The node's context.
+    pub ctx: &'a mut Ctx<'b, Member>,
+}
+
+impl Turn<'_, '_> {
+    /// Sends a message.
+    pub fn say(&mut self, to: NodeId, talk: Talk) {
+        self.ctx.send(to, Envelope::Server(Dynamo::Talk(talk)));
+    }
+}
+
+/// Who is asked by a client itself names a router of its region.
+pub(super) fn redirect(request: &Request, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
+    let router = plan.regions[plan.region_of(ctx.me()) as usize].routers.first().copied();
+    let answer = Answer::Redirect(router.or_else(|| plan.routers().first().copied()));
+    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
+    ctx.send(request.client, ClientMessage::Reply(reply).into());
+}
+
+/// A storage node or a log node.
+#[derive(Clone, Debug)]
+pub struct Server {
+    pub(super) plan: Arc<Plan>,
+    /// Its region.
+    pub region: u32,
+    /// It has no items.
+    pub log_only: bool,
+    /// Its replicas, in the order of the partitions: those that it has, and those that it may be asked to copy.
+    pub replicas: Vec<Replica>,
+    /// What it did in the last event.
+    pub deeds: Vec<Deed>,
+    /// Operations that it answered in this life.
+    pub answered: u64,
+    /// Operations that it refused because a partition had reached its limit.
+    pub throttled: u64,
+}
+
+impl Server {
+    pub(super) fn new(plan: Arc<Plan>, me: NodeId) -> Self {
+        let region = plan.region_of(me);
+        let log_only = plan.regions[region as usize].logs.contains(&me);
+        let replicas = (0..plan.groups()).map(|group| Replica::new(&plan, group, me)).collect();
+        Self { region, log_only, replicas, plan, deeds: Vec::new(), answered: 0, throttled: 0 }
+    }
+
+    /// Its replica of a partition.
+    #[must_use]
+    pub fn replica(&self, group: u32) -> Option<&Replica> {
+        self.replicas.iter().find(|replica| replica.group == group)
+    }
+
+    /// Lets replicas act: that of one partition, or all.
+    fn act(
+        &mut self,
+        group: Option<u32>,
+        ctx: &mut Ctx<'_, Member>,
+        mut act: impl FnMut(&mut Replica, &mut Turn<'_, '_>),
+    ) {
+        self.deeds.clear();
+        let plan = Arc::clone(&self.plan);
+        let Self { deeds, answered, throttled, replicas, .. } = self;
+        let mut turn = Turn { now: ctx.elapsed(), plan: &plan, deeds, answered, throttled, ctx };
+        for replica in replicas.iter_mut().filter(|replica| group.is_none_or(|group| replica.group == group))
+        {
+            act(replica, &mut turn);
+            replica.go_on(&mut turn);
+        }
+    }
+
+    fn hear(&mut self, from: NodeId, talk: Talk, ctx: &mut Ctx<'_, Member>) {
+        let group = talk.group(&self.plan);
+        self.act(group, ctx, |replica, turn| match &talk {
+            Talk::Routed(request, _, strong) => replica.request(request, *strong, turn),
+            Talk::Held(_, said) => replica.held(from, *said, turn),
+            Talk::Doubt(_) => replica.doubted(from, turn),
+            Talk::Hears(_, hears) => replica.hears(Some((from, *hears)), turn),
+            Talk::Welcome(_, slot) => replica.welcomed(*slot, turn),
+            Talk::Changes(_, source, after, changes) => replica.changes(from, *source, *after, changes, turn),
+            Talk::Got(to, _, place, again) => replica.got(*to, *place, *again, turn),
+            Talk::Astray(to, _, leader) => replica.astray(*to, *leader, turn),
+            _ => {}
+        });
+    }
+}
+
+impl Role<Member> for Server {
+    fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
+        self.act(None, ctx, |replica, turn| replica.start(disk, turn));
+        ctx.set_timer(TICK, Timer::Tick);
+    }
+
+    fn recall(&mut self, disk: &Disk) -> bool {
+        self.replicas.iter_mut().for_each(|replica| replica.recall(disk));
+        true
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Dynamo>, ctx: &mut Ctx<'_, Member>) {
+        self.deeds.clear();
+        match message {
+            Envelope::Client(ClientMessage::Request(request)) => redirect(&request, &self.plan, ctx),
+            Envelope::Client(_) => {}
+            Envelope::Server(Dynamo::Talk(talk)) => self.hear(from, talk, ctx),
+            Envelope::Server(Dynamo::Paxos(group, time, message)) => {
+                let mut message = Some(message);
+                self.act(Some(group), ctx, |replica, turn| {
+                    if let Some(message) = message.take() {
+                        replica.paxos(from, time, message, turn);
+                    }
+                });
+            }
+        }
+    }
+
+    fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
+        match timer {
+            Timer::Paxos(group, timer) => self.act(Some(group), ctx, |replica, turn| {
+                replica.log(turn, |core, ctx| core.timer(timer, ctx));
+            }),
+            Timer::Tick => {
+                self.act(None, ctx, |replica, turn| {
+                    replica.meter.add(0, turn.now);
+                    replica.retry_writes(turn);
+                    replica.settle(turn);
+                    replica.doubt(turn);
+                    replica.tend(turn);
+                    replica.tell(turn);
+                });
+                ctx.set_timer(TICK, Timer::Tick);
+            }
+            Timer::Alarm(group) => self.act(Some(group), ctx, |_, _| {}),
+            Timer::Again(..) => {}
+        }
+    }
+
+    fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
+        self.act(Some((ticket >> GROUP) as u32), ctx, |replica, turn| {
+            replica.log(turn, |core, ctx| core.synced(ticket, ctx));
+        });
+    }
+
+    fn demand(&self, _: NodeId, _: &Envelope<Dynamo>) -> Nanos {
+        self.plan.config.service
+    }
+
+    fn digest(&self) -> u64 {
+        Digest::new().all(self.replicas.iter().map(Replica::digest)).add(self.answered).end()
+    }
+
+    fn heap(&self) -> usize {
+        self.replicas.iter().map(|replica| size_of::<Replica>() + replica.heap()).sum::<usize>() + 512
+    }
+
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        view::server(self, look, detail)
+    }
+}
+
+impl Talk {
+    /// The partition of the receiver's region that is spoken to.
+    fn group(&self, plan: &Plan) -> Option<u32> {
+        match self {
+            Self::Routed(_, group, _)
+            | Self::Held(group, _)
+            | Self::Doubt(group)
+            | Self::Hears(group, _)
+            | Self::Welcome(group, _) => Some(*group),
+            Self::Changes(to, ..) => Some(plan.local(*to).1),
+            Self::Got(_, source, ..) | Self::Astray(_, source, _) => Some(plan.local(*source).1),
+            _ => Some(u32::MAX),
+        }
+    }
+}
+
+impl Overview for Member {
+    fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        view::overview(nodes, up)
+    }
+
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+        data::data(nodes, up)
+    }
+
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
+        view::find(nodes, up, key)
+    }
+}

@@ -1,0 +1,199 @@
+//! The items of a partition, as its log makes them.
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::history::{Function, Operation};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+
+use netsplit_parts::chunked::Chunked;
+use netsplit_parts::paxos::{Command, Value};
+
+/// When a version was written by its leader's clock (ns), times 4, and in which region. The later one wins.
+pub type Stamp = u64;
+
+/// The stamp of an instant in a region.
+#[must_use]
+pub fn stamp(time: Nanos, region: u32) -> Stamp {
+    time << 2 | u64::from(region & 3)
+}
+
+/// When that was (ns).
+#[must_use]
+pub fn time(stamp: Stamp) -> Nanos {
+    stamp >> 2
+}
+
+/// Where that was.
+#[must_use]
+pub fn region(stamp: Stamp) -> u32 {
+    (stamp & 3) as u32
+}
+
+/// A new version of an item, as it travels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Change {
+    /// The item.
+    pub key: u64,
+    /// What it holds; nothing where it was deleted.
+    pub value: Option<u64>,
+    /// When and where it was written.
+    pub stamp: Stamp,
+    /// The version that it replaced there; 0 for none.
+    pub before: Stamp,
+}
+
+/// In a command's place for a client: what follows was copied from another partition.
+const COPIED: u32 = 1 << 31;
+
+/// A record of the log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Record {
+    /// A client's operation; its number is the stamp.
+    Own(Operation),
+    /// A change of another partition, that partition, and the place that it has there.
+    Copied(u32, u64, Change),
+}
+
+impl Record {
+    /// As a command of the log.
+    #[must_use]
+    pub fn command(self) -> Command {
+        match self {
+            Self::Own(operation) => Command::Client(NodeId(0), operation),
+            Self::Copied(source, place, Change { key, value, stamp, before }) => {
+                let function = if value.is_some() { Function::Write } else { Function::Delete };
+                let value = value.unwrap_or(0);
+                let from = COPIED | (source & 0x7f) << 24 | (place as u32 & 0xff_ffff);
+                Command::Client(
+                    NodeId(from),
+                    Operation { number: stamp, function, key, value, expected: before },
+                )
+            }
+        }
+    }
+
+    /// Out of a value of the log; nothing where that has no data.
+    #[must_use]
+    pub fn of(value: &Value) -> Option<Self> {
+        let Command::Client(from, operation) = value.command else { return None };
+        if from.0 & COPIED == 0 {
+            return Some(Self::Own(operation));
+        }
+        let Operation { number, function, key, value, expected } = operation;
+        let value = (function == Function::Write).then_some(value);
+        let change = Change { key, value, stamp: number, before: expected };
+        Some(Self::Copied(from.0 >> 24 & 0x7f, u64::from(from.0 & 0xff_ffff), change))
+    }
+}
+
+/// A version of an item.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Item {
+    /// What it holds; nothing where it was deleted.
+    pub value: Option<u64>,
+    /// When and where it was written.
+    pub stamp: Stamp,
+}
+
+/// What a record did.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Applied {
+    /// What its client is told.
+    pub answer: Option<u64>,
+    /// The version that it made.
+    pub made: Option<Change>,
+    /// An acknowledged version of this region that gave way to it, though it had not seen that one.
+    pub dropped: Option<Item>,
+}
+
+/// The items.
+#[derive(Clone, Debug, Default)]
+pub struct Table {
+    region: u32,
+    /// All of them, deleted ones too.
+    pub items: Map<u64, Item>,
+    /// All versions that took effect, in order: what others get.
+    pub stream: Chunked<Change>,
+    /// How far it has come in the streams of others.
+    pub places: Map<u32, u64>,
+    /// The latest stamp.
+    pub last: Stamp,
+    /// Acknowledged writes of this region that gave way to others that had not seen them.
+    pub dropped: u64,
+}
+
+impl Table {
+    /// An empty one.
+    #[must_use]
+    pub fn new(region: u32) -> Self {
+        Self { region, ..Self::default() }
+    }
+
+    /// What a read gets.
+    #[must_use]
+    pub fn read(&self, key: u64) -> Option<u64> {
+        self.items.get(&key)?.value
+    }
+
+    /// A stamp for a write at this instant: later than all that is here.
+    #[must_use]
+    pub fn next(&self, now: Nanos, before: Stamp) -> Stamp {
+        let last = self.last.max(before);
+        stamp(if last == 0 { now } else { now.max(time(last) + 1) }, self.region)
+    }
+
+    /// Applies the next record.
+    pub fn apply(&mut self, record: Record) -> Applied {
+        match record {
+            Record::Own(Operation { number, function, key, value, expected }) => {
+                let old = self.items.get(&key).copied();
+                let held = old.and_then(|old| old.value).unwrap_or(0) == expected;
+                let value = match function {
+                    Function::Write => Some(value),
+                    Function::Cas if !held => return Applied { answer: Some(0), ..Applied::default() },
+                    Function::Cas => Some(value),
+                    _ => None,
+                };
+                let before = old.map_or(0, |old| old.stamp);
+                let change = Change { key, value, stamp: number, before };
+                self.put(change);
+                let answer = (function == Function::Cas).then_some(1);
+                Applied { answer, made: Some(change), dropped: None }
+            }
+            Record::Copied(source, place, change) => {
+                let known = self.places.slot(source, || 0);
+                *known = (*known).max(place);
+                let old = self.items.get(&change.key).copied();
+                if old.is_some_and(|old| old.stamp >= change.stamp) {
+                    return Applied::default();
+                }
+                self.put(change);
+                let own =
+                    |old: &Item| region(old.stamp) == self.region && region(change.stamp) != self.region;
+                let dropped = old.filter(|old| own(old) && old.stamp > change.before);
+                self.dropped += u64::from(dropped.is_some());
+                Applied { answer: None, made: Some(change), dropped }
+            }
+        }
+    }
+
+    fn put(&mut self, change: Change) {
+        self.items.insert(change.key, Item { value: change.value, stamp: change.stamp });
+        self.last = self.last.max(change.stamp);
+        self.stream.push(change);
+    }
+
+    /// About how many bytes a copy takes.
+    #[must_use]
+    pub fn heap(&self) -> usize {
+        32 * self.items.len() + self.stream.heap()
+    }
+
+    /// Digest of the state.
+    #[must_use]
+    pub fn digest(&self) -> u64 {
+        let items = self.items.iter().flat_map(|(key, item)| [*key, item.value.unwrap_or(0), item.stamp]);
+        Digest::new().all(items).add(self.stream.len() as u64).add(self.dropped).end()
+    }
+}

@@ -1,0 +1,414 @@
+//! What requests cost, step by step; failovers and repairs; limits; random schedules.
+
+use std::collections::BTreeMap;
+use std::slice::from_ref;
+
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::Settings;
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Observation, Operation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::node::Action;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::trace::Kind;
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+const MS: Nanos = MILLISECOND;
+/// One way of a message, and a write to disk.
+const HOP: Nanos = 10 * MS;
+const SYNC: Nanos = 3 * MS;
+
+/// Constant delays, no load but by hand.
+fn quiet(chosen: &[(&'static str, Value)]) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let mut set = |id, value| settings.set(id, value).expect("declared");
+    set("service", Value::Duration(0));
+    set("sync", Value::Law(Distribution::Constant(SYNC)));
+    set("partitions", Value::Int(1));
+    chosen.iter().for_each(|(id, value)| set(id, value.clone()));
+    Setup {
+        seed: 1,
+        nodes: 3,
+        spares: 0,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(HOP), Transport::Stream)),
+        zones: Vec::new(),
+        workload: Workload { clients: 1, stop: 0, arrivals: Arrivals::Closed, ..Workload::default() },
+    }
+}
+
+fn strong() -> (&'static str, Value) {
+    ("reads", Value::Choice("strong"))
+}
+
+/// An operation on k0 by the first client.
+fn operation(sim: &Cluster<Hosted<Member>>, function: Function) -> Action {
+    let first = sim.nodes().iter().position(|node| node.client().is_some()).expect("a client");
+    Action {
+        id: "operation".to_owned(),
+        node: Some(NodeId(first as u32)),
+        args: vec![function as u64, 0, 0, 0, 0],
+    }
+}
+
+/// What is sent now and then, whether anybody asks for anything or not.
+const REGULAR: [&str; 5] = ["Heartbeat", "Lease extended", "Membership", "Consumed units", "Tokens"];
+
+/// What an operation costs at 3 s: how long its client waits (ns), and which messages there are until a second later.
+fn cost(setup: &Setup, function: Function, warm: bool) -> (Nanos, String) {
+    let mut sim = cluster(setup);
+    if warm {
+        sim.schedule_action(2 * SECOND, operation(&sim, Function::Write));
+    }
+    sim.schedule_action(3 * SECOND, operation(&sim, function));
+    sim.run(3 * SECOND - 1, u64::MAX);
+    let before = sim.core().trace.iter().count();
+    sim.run(4 * SECOND - 1, u64::MAX);
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    let done = seen.iter().rfind(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+    let mut messages = BTreeMap::new();
+    for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
+        let label = DYNAMODB.messages[record.label as usize].label;
+        if !REGULAR.contains(&label) {
+            *messages.entry(label).or_insert(0) += 1;
+        }
+    }
+    let messages: Vec<String> = messages.iter().map(|(name, count)| format!("{count} {name}")).collect();
+    (done.expect("answered").time - 3 * SECOND, messages.join(", "))
+}
+
+#[test]
+fn a_write_takes_a_round_among_the_logs_and_a_read_takes_none() {
+    let map = "1 Client request, 1 Lookup, 1 Map entry, 2 Reply, 1 Routed request";
+    let write = format!("2 Accept, 2 Accepted, {map}");
+    assert_eq!(cost(&quiet(&[]), Function::Write, true), (6 * HOP + SYNC, write.clone()));
+    assert_eq!(cost(&quiet(&[strong()]), Function::Read, true), (4 * HOP, map.to_owned()));
+    assert_eq!(cost(&quiet(&[]), Function::Read, true), (4 * HOP, map.to_owned()));
+    // A router that does not know the partition waits for MemDS.
+    assert_eq!(cost(&quiet(&[strong()]), Function::Read, false).0, 6 * HOP);
+    // Two of three logs are enough: it does not matter how far away the third one is.
+    let mut far = quiet(&[]);
+    far.network.profiles.push(Profile::new(Distribution::Constant(90 * MS), Transport::Stream));
+    for other in 0..2 {
+        far.network.by_link.insert((2, other), 1);
+        far.network.by_link.insert((other, 2), 1);
+    }
+    assert_eq!(cost(&far, Function::Write, true), (6 * HOP + SYNC, write));
+    // The index hears of it, and has logs of its own.
+    let (took, messages) = cost(&quiet(&[("index", Value::Bool(true))]), Function::Write, true);
+    assert_eq!((took, messages.contains("4 Accept, 4 Accepted")), (6 * HOP + SYNC, true), "{messages}");
+    assert!(messages.contains("1 Changes, 1 Changes taken"), "{messages}");
+}
+
+fn storage(sim: &Cluster<Hosted<Member>>, node: usize) -> &Server {
+    sim.nodes()[node].server().and_then(Member::storage).expect("a storage node")
+}
+
+/// The node that serves the first partition.
+fn serves(sim: &Cluster<Hosted<Member>>) -> Option<usize> {
+    let serves = |node: &usize| {
+        let replica = storage(sim, *node).replica(0);
+        replica.and_then(|it| it.reign.as_ref()).is_some_and(|reign| reign.serves)
+    };
+    (0..3).find(serves)
+}
+
+fn fault(at: Nanos, lasts: Nanos, kind: FaultKind, from: u32, to: Option<u32>) -> Fault {
+    let node = |node| vec![Selector::Node(NodeId(node))];
+    Fault {
+        at,
+        duration: (lasts > 0).then_some(lasts),
+        kind,
+        from: node(from),
+        to: to.map_or_else(Vec::new, node),
+        message: None,
+        directed: false,
+    }
+}
+
+const DEAD: FaultKind = FaultKind::Crash { host: true };
+
+/// What was noted, and when.
+fn notes(sim: &mut Cluster<Hosted<Member>>) -> Vec<(&'static str, Nanos)> {
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    let note = |seen: Observation| match seen.what {
+        What::Note(text, _) => Some((text.id, seen.time)),
+        What::Breach(breach) => panic!("{breach:?}"),
+        _ => None,
+    };
+    seen.into_iter().filter_map(note).collect()
+}
+
+fn first(notes: &[(&'static str, Nanos)], id: &str, after: Nanos) -> Nanos {
+    let found = notes.iter().find(|(known, at)| *known == id && *at > after);
+    found.unwrap_or_else(|| panic!("no {id} after {after}: {notes:?}")).1
+}
+
+#[test]
+fn a_new_leader_waits_for_the_earlier_lease() {
+    let mut sim = cluster(&quiet(&[strong()]));
+    sim.listen(true);
+    sim.watch(true);
+    sim.schedule_fault(fault(5 * SECOND, 0, DEAD, 0, None));
+    sim.run(9 * SECOND, u64::MAX);
+    assert_eq!(serves(&sim), Some(1));
+    let notes = notes(&mut sim);
+    let (doubts, waits) = (first(&notes, "dynamodb-doubts", 0), first(&notes, "dynamodb-waits", 0));
+    let serves = first(&notes, "dynamodb-serves", 5 * SECOND);
+    println!("n1 dies at 5 s: doubts at {doubts}, elected at {waits}, serves at {serves} ns");
+    // Doubts after a second of silence, a round of questions, and one for promises with a sync at both ends.
+    assert_eq!(waits - doubts, 4 * HOP + 2 * SYNC);
+    // The last heartbeat that arrived was sent at most 250 ms before the crash: the lease lasts 2 s from its arrival.
+    assert!((6 * SECOND + 750 * MS..=7 * SECOND + 2 * HOP).contains(&serves), "{serves}");
+}
+
+#[test]
+fn a_follower_that_alone_hears_no_leader_begins_no_election() {
+    let mut sim = cluster(&quiet(&[]));
+    sim.listen(true);
+    sim.schedule_fault(fault(3 * SECOND, 10 * SECOND, FaultKind::Cut, 0, Some(1)));
+    sim.run(12 * SECOND, u64::MAX);
+    let notes = notes(&mut sim);
+    let drops = notes.iter().filter(|(id, _)| *id == "dynamodb-drops").count();
+    let elections = notes.iter().filter(|(id, _)| *id == "paxos-prepares").count();
+    assert_eq!((serves(&sim), elections), (Some(0), 1), "{notes:?}");
+    assert!(drops > 3, "{drops}");
+}
+
+#[test]
+fn a_log_replica_keeps_the_quorum_whole_until_a_full_copy_is_back() {
+    for (logs, writes) in [(1, true), (0, false)] {
+        let mut sim = cluster(&quiet(&[("log_nodes", Value::Int(logs))]));
+        sim.listen(true);
+        sim.watch(true);
+        // n3 dies, later n2 as well.
+        sim.schedule_fault(fault(3 * SECOND, 17 * SECOND, DEAD, 2, None));
+        sim.schedule_fault(fault(12 * SECOND, 4 * SECOND, DEAD, 1, None));
+        sim.schedule_action(14 * SECOND, operation(&sim, Function::Write));
+        sim.run(15 * SECOND, u64::MAX);
+        let mut seen = Vec::new();
+        sim.drain(&mut seen);
+        let done = seen.iter().any(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+        assert_eq!(done, writes, "{logs} log nodes");
+        let joined = seen
+            .iter()
+            .find(|seen| matches!(&seen.what, What::Note(text, _) if text.id == "dynamodb-log-replica"));
+        if let Some(joined) = joined {
+            println!("n3 is silent from 3 s on, and a log replica votes after {} ns", joined.time);
+            assert!((7 * SECOND..8 * SECOND).contains(&joined.time));
+            sim.run(24 * SECOND, u64::MAX);
+            first(&notes(&mut sim), "dynamodb-returns", 20 * SECOND);
+            let members = storage(&sim, 0).replica(0).expect("a replica").core.members();
+            assert_eq!(members, 0b111);
+        }
+    }
+}
+
+#[test]
+fn another_node_of_the_zone_takes_the_place_of_one_that_stays_away() {
+    let mut setup = quiet(&[("full_copy", Value::Duration(5 * SECOND))]);
+    setup.nodes = 6;
+    let mut sim = cluster(&setup);
+    sim.listen(true);
+    sim.watch(true);
+    sim.schedule_action(2 * SECOND, operation(&sim, Function::Write));
+    sim.schedule_fault(fault(3 * SECOND, 0, DEAD, 2, None));
+    sim.run(12 * SECOND, u64::MAX);
+    let notes = notes(&mut sim);
+    println!("{notes:?}");
+    assert!(first(&notes, "dynamodb-log-replica", 0) < first(&notes, "dynamodb-new-copy", 0));
+    // n1, n2 and n6, which is in n3's zone.
+    assert_eq!(storage(&sim, 0).replica(0).expect("a replica").core.members(), 0b10_0011);
+    assert_eq!(storage(&sim, 5).replica(0).expect("a replica").table.items.len(), 1);
+}
+
+#[test]
+fn who_has_lost_its_disk_votes_again_after_a_full_copy() {
+    let mut sim =
+        cluster(&quiet(&[("full_copy", Value::Duration(5 * SECOND)), ("log_nodes", Value::Int(0))]));
+    sim.listen(true);
+    sim.schedule_action(2 * SECOND, operation(&sim, Function::Write));
+    sim.schedule_fault(fault(3 * SECOND, 0, FaultKind::LoseDisk, 2, None));
+    sim.run(7 * SECOND, u64::MAX);
+    assert_eq!(storage(&sim, 2).replica(0).expect("a replica").standing, Standing::Copies);
+    sim.run(10 * SECOND, u64::MAX);
+    first(&notes(&mut sim), "dynamodb-votes-again", 8 * SECOND);
+    let replica = storage(&sim, 2).replica(0).expect("a replica");
+    assert_eq!((replica.standing, replica.table.items.len()), (Standing::Votes, 1));
+}
+
+/// How many of the requests of ten seconds are answered, at so many a second.
+fn answered(setup: &mut Setup, rate: f64, read_share: f64) -> u64 {
+    setup.workload = Workload {
+        clients: 2,
+        rate,
+        read_share,
+        keys: 1,
+        stop: 11 * SECOND,
+        start: SECOND,
+        ..Workload::default()
+    };
+    let mut sim = cluster(setup);
+    sim.run(12 * SECOND, u64::MAX);
+    sim.core().tally.ok
+}
+
+#[test]
+fn a_partition_has_a_limit_whatever_the_table_has() {
+    // 100 KB are 100 write units or 25 read units, half as many for an eventual read: 10 writes a second, 120 reads, 240 reads.
+    let item = ("item", Value::Int(100));
+    let (writes, reads) = (
+        answered(&mut quiet(from_ref(&item)), 40.0, 0.0),
+        answered(&mut quiet(&[strong(), item.clone()]), 300.0, 1.0),
+    );
+    // The table has four times as many, of which a partition could use all.
+    println!("of 400 writes {writes} are answered, of 3,000 strong reads {reads}");
+    assert!((105..=112).contains(&writes) && (1_300..=1_330).contains(&reads), "{writes} {reads}");
+    // Here the table is the limit.
+    let table = answered(&mut quiet(&[item, ("write_units", Value::Int(500))]), 40.0, 0.0);
+    println!("with 500 write units a second for the table {table}");
+    assert!((45..=70).contains(&table), "{table}");
+}
+
+/// What clients did: operation, when it began and ended, what it was answered.
+type Story = Vec<(Operation, Nanos, Option<(Nanos, Option<u64>)>)>;
+
+fn told(seen: &[Observation]) -> Story {
+    let mut open: BTreeMap<(u32, u64), usize> = BTreeMap::new();
+    let mut all: Story = Vec::new();
+    for seen in seen {
+        match &seen.what {
+            What::Invoke(operation, _) => {
+                open.insert((seen.node.0, operation.number), all.len());
+                all.push((*operation, seen.time, None));
+            }
+            What::Complete(number, Outcome::Ok(value), _) => {
+                if let Some(at) = open.get(&(seen.node.0, *number)) {
+                    all[*at].2 = Some((seen.time, *value));
+                }
+            }
+            _ => {}
+        }
+    }
+    all
+}
+
+/// Reads that returned something which had been replaced before they began.
+fn stale(story: &Story) -> usize {
+    let writes: Vec<_> = story.iter().filter(|(op, ..)| op.function == Function::Write).collect();
+    let is_stale = |(read, began, done): &&(Operation, Nanos, Option<(Nanos, Option<u64>)>)| {
+        let Some((_, value)) = done.filter(|_| read.function == Function::Read) else { return false };
+        let of_key = || writes.iter().filter(|(op, ..)| op.key == read.key);
+        let ended = match value {
+            Some(value) => {
+                of_key().find(|(op, ..)| op.value == value).and_then(|(.., done)| Some((*done)?.0))
+            }
+            None => Some(0),
+        };
+        let Some(ended) = ended else { return false };
+        of_key().any(|(_, from, done)| *from > ended && done.is_some_and(|(at, _)| at < *began))
+    };
+    story.iter().filter(is_stale).count()
+}
+
+/// Each weaker way to read, and a second region, break what the stronger one promises.
+#[test]
+fn weaker_settings_break_stronger_promises() {
+    for (chosen, breaks) in [
+        (vec![strong()], false),
+        (vec![("reads", Value::Choice("eventual"))], true),
+        (vec![("reads", Value::Choice("index"))], true),
+        (vec![strong(), ("regions", Value::Int(2))], true),
+    ] {
+        let found = (0..20).find(|seed| {
+            let mut setup = quiet(&chosen);
+            (setup.nodes, setup.seed) = (6, *seed);
+            // Between regions, where there are two: n1 to n3, and n4 to n6.
+            setup.network.profiles.push(Profile::new(Distribution::Constant(80 * MS), Transport::Stream));
+            for (one, other) in (0..3).flat_map(|one| (3..6).map(move |other| (one, other))) {
+                setup.network.by_link.insert((one, other), 1);
+                setup.network.by_link.insert((other, one), 1);
+            }
+            setup.workload =
+                Workload { clients: 4, rate: 60.0, keys: 2, stop: 6 * SECOND, ..Workload::default() };
+            let mut sim = cluster(&setup);
+            sim.listen(true);
+            sim.run(8 * SECOND, u64::MAX);
+            let mut seen = Vec::new();
+            sim.drain(&mut seen);
+            stale(&told(&seen)) > 0
+        });
+        println!("{chosen:?}: a stale read with seed {found:?}");
+        assert_eq!(found.is_some(), breaks, "{chosen:?}");
+    }
+}
+
+/// Whatever happens but to disks, nothing is broken; once it is over clients are answered and all copies are the same.
+#[test]
+fn promises_survive_storms() {
+    let (mut answered, mut late, mut reigns, mut changes, mut dropped) = (0, 0, 0, 0, 0);
+    let seeds = std::env::var("SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(24);
+    for seed in 0..seeds {
+        let regions = 1 + i64::from(seed % 3 == 2);
+        let mut setup =
+            quiet(&[strong(), ("regions", Value::Int(regions)), ("index", Value::Bool(seed % 2 == 1))]);
+        setup.settings.set("partitions", Value::Int(2)).expect("declared");
+        setup.settings.set("log_copy", Value::Duration(SECOND)).expect("declared");
+        setup.settings.set("log_nodes", Value::Int(2)).expect("declared");
+        (setup.seed, setup.nodes) = (seed, 3 * regions as u32 + (seed % 2) as u32);
+        let latency = Distribution::Uniform { min: MS, max: 20 * MS };
+        setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
+        setup.workload =
+            Workload { clients: 4, rate: 30.0, keys: 6, stop: 20 * SECOND, ..Workload::default() };
+        let mut sim = cluster(&setup);
+        sim.listen(true);
+        sim.watch(true);
+        let storm = Chaos {
+            kinds: chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
+            rate: 1.2,
+            max_at_once: 2,
+            from: SECOND,
+            until: 12 * SECOND,
+            place: 0,
+        };
+        let nodes: Vec<NodeId> = (0..setup.nodes + 4).map(NodeId).collect();
+        for mut fault in chaos::expand(seed, &storm, &nodes) {
+            let longest = 12 * SECOND - fault.at;
+            fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+            sim.schedule_fault(fault);
+        }
+        sim.run(30 * SECOND, u64::MAX);
+        let mut seen = Vec::new();
+        sim.drain(&mut seen);
+        for Observation { time, what, .. } in seen {
+            match what {
+                What::Breach(breach) if breach.invariant == "no_write_dropped" => dropped += 1,
+                What::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
+                What::Complete(_, Outcome::Ok(_), _) => {
+                    answered += 1;
+                    late += u64::from(time > 16 * SECOND);
+                }
+                What::Note(text, _) => {
+                    reigns += u64::from(text.id == "dynamodb-serves");
+                    changes += u64::from(text.id == "dynamodb-log-replica" || text.id == "dynamodb-returns");
+                }
+                _ => {}
+            }
+        }
+        let replicas = sim.data().replicas;
+        assert!(
+            replicas.len() >= 3 && replicas.iter().all(|held| *held == replicas[0]),
+            "seed {seed}: {replicas:?}"
+        );
+    }
+    println!(
+        "{answered} answers in {seeds} storms, {late} of them afterwards; {reigns} reigns, {changes} changes of members, {dropped} writes dropped between regions"
+    );
+    assert!(answered > seeds * 200 && late > seeds * 50 && reigns > seeds * 3 && changes > seeds / 4);
+}

@@ -1,0 +1,175 @@
+//! The paper's tables, and one site on the bench. The figures of tables 2 and 3 are quoted from memory: check them against the
+//! paper before you rely on them.
+
+use netsplit_sim::Bench;
+use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::history::Function;
+use netsplit_sim::network::{Network, Profile};
+use netsplit_sim::node::Action;
+
+use super::message::{Heard, Rumor};
+use super::near::Near;
+use super::site::Timer;
+use super::*;
+use netsplit_parts::host::Envelope;
+use netsplit_parts::workload::Workload;
+
+const SITES: u32 = 1000;
+const CLIENT: NodeId = NodeId(SITES);
+
+fn settings(chosen: &[(&str, Value)]) -> Settings {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let fixed = [("together", Value::Bool(true)), ("service", Value::Duration(0))];
+    for (id, value) in fixed.iter().chain(chosen) {
+        settings.set(id, value.clone()).expect("declared");
+    }
+    settings
+}
+
+/// What became of one update that one of 1,000 sites had: means over some runs.
+#[derive(Debug, Default)]
+struct Spread {
+    /// Sites that never heard of it.
+    residue: f64,
+    /// Copies sent per site.
+    traffic: f64,
+    /// The cycle in which the last one heard of it.
+    last: f64,
+}
+
+fn epidemic(chosen: &[(&str, Value)], runs: u64, cycles: u64) -> Spread {
+    let mut sum = Spread::default();
+    for seed in 0..runs {
+        let latency = Distribution::Constant(10 * MILLISECOND);
+        let mut sim = cluster(&Setup {
+            seed,
+            nodes: SITES,
+            spares: 0,
+            settings: settings(chosen),
+            overrides: Vec::new(),
+            network: Network::uniform(Profile::new(latency, Transport::Datagram)),
+            zones: Vec::new(),
+            workload: Workload { clients: 1, start: Nanos::MAX, ..Workload::default() },
+        });
+        // In the middle of the first cycle: it spreads from the second one on.
+        let write = Action {
+            id: "operation".to_owned(),
+            node: Some(CLIENT),
+            args: vec![Function::Write as u64, 0, 7, 0, 1 + seed % u64::from(SITES)],
+        };
+        sim.schedule_action(100 * MILLISECOND, write);
+        sim.run(cycles * 500 * MILLISECOND, u64::MAX);
+        let sites: Vec<&Site> = sim.nodes().iter().filter_map(Hosted::server).collect();
+        let told = sites.iter().filter_map(|site| site.items().get(&0));
+        assert!(told.clone().all(|item| item.hot.is_none()), "cycles enough for every rumor to die");
+        sum.residue += 1.0 - told.clone().count() as f64 / f64::from(SITES);
+        sum.last += told.map(|item| item.came).max().unwrap_or(0) as f64;
+        sum.traffic += sites.iter().map(|site| site.sent()).sum::<u64>() as f64 / f64::from(SITES);
+    }
+    let runs = runs as f64;
+    Spread { residue: sum.residue / runs, traffic: sum.traffic / runs, last: sum.last / runs }
+}
+
+fn near(found: f64, printed: f64, rounding: f64, tolerance: f64) -> bool {
+    (found - printed).abs() <= printed * tolerance + rounding
+}
+
+/// Holds what was simulated against a row of the paper: residue, traffic, and the last cycle, where it is told.
+fn as_printed(
+    chosen: &[(&str, Value)],
+    runs: u64,
+    cycles: u64,
+    (residue, traffic, last): (f64, f64, f64),
+    loose: f64,
+) {
+    let found = epidemic(chosen, runs, cycles);
+    println!("{chosen:?}: {found:?}");
+    // Two digits are printed.
+    assert!(near(found.residue, residue, residue * 0.03, loose), "{chosen:?}: {found:?}");
+    assert!(near(found.traffic, traffic, 0.05, 0.03), "{chosen:?}: {found:?}");
+    assert!(near(found.last, last, 0.5, 0.04), "{chosen:?}: {found:?}");
+}
+
+#[test]
+fn rumors_with_feedback_and_a_counter_are_as_in_table_1() {
+    let rows =
+        [(0.18, 1.7, 16.8), (0.037, 3.3, 16.9), (0.011, 4.5, 17.4), (0.0036, 5.6, 17.5), (0.0012, 6.7, 17.7)];
+    for (k, row) in (1..).zip(rows) {
+        as_printed(&[("k", Value::Int(k))], 300, 80, row, if k <= 3 { 0.08 } else { 0.25 });
+    }
+}
+
+#[test]
+fn blind_rumors_with_a_coin_are_as_in_table_2() {
+    let blind = [("feedback", Value::Bool(false)), ("interest", Value::Choice("coin"))];
+    let rows =
+        [(0.96, 0.04, 38.0), (0.20, 1.6, 33.0), (0.060, 2.8, 32.0), (0.021, 3.9, 32.0), (0.008, 4.9, 32.0)];
+    for (k, row) in (1..).zip(rows) {
+        as_printed(&[&blind[..], &[("k", Value::Int(k))]].concat(), 300, 200, row, 0.25);
+    }
+}
+
+#[test]
+fn rumors_that_are_asked_for_are_as_in_table_3() {
+    for (k, row) in (1..).zip([(0.031, 2.7, 17.6), (0.00058, 4.5, 15.4)]) {
+        let pull = [("rumors", Value::Choice("pull")), ("k", Value::Int(k))];
+        as_printed(&pull, 40, 40, row, if k == 1 { 0.08 } else { 0.6 });
+    }
+}
+
+/// Push misses the fewer sites for the same traffic where a site has time for one contact a cycle: s = e^-m without a limit.
+#[test]
+fn a_connection_limit_makes_push_better() {
+    let exponent = |limit: i64| {
+        let found = epidemic(&[("connections", Value::Int(limit)), ("k", Value::Int(2))], 100, 100);
+        println!("limit {limit}: {found:?}");
+        -math::ln(found.residue) / found.traffic
+    };
+    let (any, one) = (exponent(0), exponent(1));
+    assert!((any - 1.0).abs() < 0.05 && one > 1.15, "{any} {one}");
+}
+
+fn bench(chosen: &[(&str, Value)]) -> Bench<Site> {
+    let config = Arc::new(Config::of(&settings(chosen)));
+    Bench::new(&Site::new(config, Near::of(0.0, 5), 5), NodeId(1), 5).0
+}
+
+fn held(time: Nanos, value: Option<u64>) -> Held {
+    Held { version: Version { time, node: 4 }, value, awake: time }
+}
+
+fn push(count: u32, held: Held) -> Envelope<Epidemic> {
+    Envelope::Server(Epidemic::Push(Arc::new([Rumor { key: 0, held, count }])))
+}
+
+#[test]
+fn a_site_says_whether_it_was_news_and_tells_it_from_the_next_cycle_on() {
+    let mut bench = bench(&[]);
+    let update = held(5, Some(7));
+    let heard = |heard| Envelope::Server(Epidemic::Feedback(Arc::new([(0, update.version, heard)])));
+    // Two in the same cycle: neither came in vain.
+    for _ in 0..2 {
+        let done = bench.receive(NodeId(4), push(0, update));
+        assert_eq!(done.sent, [(NodeId(4), heard(Heard::News))]);
+    }
+    let next = bench.fire(500 * MILLISECOND, Timer::Cycle);
+    assert!(
+        matches!(&next.sent[..], [(_, Envelope::Server(Epidemic::Push(rumors)))] if rumors[0].held == update)
+    );
+    let done = bench.receive(NodeId(4), push(0, update));
+    assert_eq!(done.sent, [(NodeId(4), heard(Heard::Known))]);
+}
+
+#[test]
+fn a_dormant_certificate_wakes_up_when_it_meets_what_it_deleted() {
+    let every = [("keepers", Value::Int(1000)), ("certificate_for", Value::Duration(SECOND))];
+    for (mistake, left) in [("none", None), ("sleeps_on", None)] {
+        let mut bench = bench(&[&every[..], &[("broken", Value::Choice(mistake))]].concat());
+        bench.receive(NodeId(4), push(0, held(9, None)));
+        bench.fire(2 * SECOND, Timer::Expire(0));
+        assert!(bench.node().items().get(&0).is_some_and(|item| item.dormant));
+        bench.receive(NodeId(3), push(0, held(5, Some(7))));
+        let item = bench.node().items().get(&0).expect("it is kept");
+        assert_eq!((item.held.value, item.dormant), (left, mistake != "none"));
+    }
+}

@@ -1,0 +1,111 @@
+//! What a site shows of itself, and how far the newest update has come.
+
+use netsplit_sim::node::Look;
+use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::view::{Body, ClusterView, Data, Detail, Dot, Item as Shown, NodeView};
+
+use super::items::Item;
+use super::message::Held;
+use super::site::Site;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all sites.
+    pub struct Measured {
+        /// Sites that have the newest update, in a hundred.
+        told: gauge(),
+        /// Sites that spread it, in a hundred.
+        spreading: gauge(),
+        /// Copies of updates sent so far, for each site: the paper's traffic m.
+        copies: gauge(),
+    }
+}
+
+/// Hue class of who knows something.
+const KNOWS: u32 = 5;
+
+fn value(held: &Held) -> String {
+    held.value.map_or_else(|| "deleted".to_owned(), words::value)
+}
+
+/// What a site shows.
+pub(super) fn site(me: &Site, look: &Look, detail: Detail) -> NodeView {
+    let hot = me.items.values().filter(|item| item.hot.is_some()).count();
+    let (role, dot) = if me.items.is_empty() {
+        ("role-not-told", Dot::Faint)
+    } else if me.is_told(look.elapsed) {
+        ("role-just-told", Dot::Fresh)
+    } else if hot > 0 {
+        ("role-spreads", Dot::Full)
+    } else {
+        ("role-silent", Dot::Ring)
+    };
+    let mut view = NodeView::new(Body::Ring, role);
+    (view.dot, view.hue) = (dot, if me.items.is_empty() { 0 } else { KNOWS });
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = match me.items.iter().next() {
+        None => String::new(),
+        Some((_, item)) if me.items.len() == 1 => value(&item.held),
+        Some(_) => format!("{} keys", me.items.len()),
+    };
+    if look.up {
+        view.items.push(Shown::Fact("epidemics-spreads", hot.to_string()));
+        view.items.push(Shown::Fact("epidemics-sent", me.sent.to_string()));
+    }
+    if detail == Detail::Full {
+        let row = |(key, item): (&u64, &Item)| {
+            let version = item.held.version;
+            let state = match (item.dormant, item.hot) {
+                (true, _) => ", sleeps".to_owned(),
+                (_, Some(hot)) => format!(", spreads it, {} in vain", hot.count),
+                _ => String::new(),
+            };
+            let at = version.time / MILLISECOND;
+            let told = format!("{} at {at} ms by n{}{state}", value(&item.held), version.node + 1);
+            (words::key(*key), told, if item.hot.is_some() { KNOWS } else { 0 })
+        };
+        view.items.push(Shown::Table("values", me.items.iter().map(row).collect()));
+    }
+    view
+}
+
+impl Overview for Site {
+    fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
+        // Who has the newest update, and who spreads it: each site is looked at once, for there may be thousands.
+        let (mut newest, mut told, mut spreading, mut sent) = (None, 0, 0, 0);
+        for (_, site) in servers {
+            sent += site.sent;
+            for (key, item) in site.items.iter() {
+                let this = Some((item.held.version, *key));
+                if this > newest {
+                    (newest, told, spreading) = (this, 0, 0);
+                }
+                if this == newest {
+                    told += 1;
+                    spreading += u32::from(item.hot.is_some());
+                }
+            }
+        }
+        if newest.is_none() {
+            return ClusterView { values: Measured::default().values(), ..ClusterView::default() };
+        }
+        let share = |count: u32| 100.0 * f64::from(count) / servers.len() as f64;
+        let copies = sent as f64 / servers.len() as f64;
+        ClusterView {
+            values: Measured { told: share(told), spreading: share(spreading), copies }.values(),
+            ..ClusterView::default()
+        }
+    }
+
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+        let holds = |(_, site): &(usize, &Self)| {
+            site.items.iter().filter_map(|(key, item)| Some((*key, item.held.value?))).collect()
+        };
+        Data { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+    }
+}

@@ -1,0 +1,45 @@
+//! What was deleted stays so, checked by an observer who sees every site.
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small::Map;
+use netsplit_sim::view::Text;
+use netsplit_sim::watch::{self, Breach};
+
+use super::message::Version;
+use super::site::Site;
+use netsplit_parts::host::Holds;
+use netsplit_parts::words;
+
+/// Remembers who knew of which deletion.
+#[derive(Clone, Debug, Default)]
+pub struct Watch {
+    /// By key and site: the version of the latest deletion that this site heard of.
+    known: Map<(u64, u32), Version>,
+}
+
+impl<N: Holds<Site>> watch::Watch<N> for Watch {
+    /// - `certificate_wakes`: a dormant death certificate sleeps on nowhere where something came along that it had deleted.
+    /// - `deleted_stays`: a site that knew of a deletion never again has what was deleted.
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+        let site = nodes.get(who.index())?.server()?;
+        let sleeps = |key: &&u64| site.items().get(key).is_some_and(|item| item.dormant);
+        if let Some(key) = site.met.iter().find(sleeps) {
+            let text = Text::new("breach-epidemics-asleep").with("node", who).with("key", words::key(*key));
+            return Some(Breach::new("certificate_wakes", &[who.index()], text));
+        }
+        let mut risen = None;
+        for (key, held) in &site.taken {
+            let place = (*key, who.0);
+            if held.value.is_none() {
+                self.known.insert(place, held.version);
+            } else if self.known.get(&place).is_some_and(|deleted| held.version < *deleted) {
+                // One breach for each time.
+                self.known.remove(&place);
+                risen = Some(*key);
+            }
+        }
+        let key = risen?;
+        let text = Text::new("breach-epidemics-deleted").with("node", who).with("key", words::key(key));
+        Some(Breach::new("deleted_stays", &[who.index()], text))
+    }
+}

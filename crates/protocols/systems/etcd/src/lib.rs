@@ -1,0 +1,117 @@
+//! etcd: a key-value store on Raft, with revisions, gapless watches and leases.
+//!
+//! The log is [`netsplit_parts::raft`] with etcd's defaults. Heartbeats go out every 100 ms, and each election timeout is drawn between
+//! 1 and 2 s. PreVote (the default since 3.5) and CheckQuorum are on, and a member refuses votes while it hears a leader. At most 512
+//! messages are in flight to a follower. As in 3.6, the log is compacted every 100 entries and keeps 5,000 for lagging members
+//! (`DefaultSnapshotCatchUpEntries`); earlier versions compacted it only with each snapshot.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod aliases;
+mod lessor;
+mod member;
+mod message;
+mod params;
+mod serve;
+mod server;
+mod session;
+mod startup;
+mod store;
+mod turns;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{ActionKind, NodeRole};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::SECOND;
+use netsplit_sim::{Cluster, Simulation};
+
+pub use member::Member;
+pub use message::{Etcd, Talk};
+pub use params::{Broken, Config};
+pub use server::{Deed, Server, Timer};
+pub use session::{Session, Step};
+pub use store::{Event, KeyValue, Kind, LOCK, Store, locks};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::declared::{CLIENT, SERVER};
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::raft::Members;
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&ETCD];
+
+/// etcd, with clients that watch and lock.
+pub static ETCD: Algorithm = Algorithm {
+    id: "etcd",
+    pattern: LEADER_ELECTION,
+    also: &[REPLICATION],
+    semantics: 6,
+    nodes: (1, 9, 3),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    roles: &[
+        SERVER,
+        NodeRole { id: "watcher", prefix: "w", tier: 0, client: false },
+        NodeRole { id: "contender", prefix: "p", tier: 0, client: false },
+        CLIENT,
+    ],
+    operations: &[Object::COMPARED, Object { aside: true, ..Object::LOCKS }],
+    messages: &joined::<{ REQUESTS.len() + Etcd::KINDS.len() }>(&[REQUESTS, Etcd::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("leaders", ""), ("holders", "")],
+    actions: &[
+        ActionKind { id: "transfer_leadership", label: "", on_node: false },
+        ActionKind { id: "compact", label: "", on_node: false },
+    ],
+    promises: params::promises,
+    invariants: &[
+        Invariant::of("linearizable", "fresh_reads"),
+        Invariant::all_of("watch_gapless", "watch_gapless"),
+    ],
+    warnings: params::warnings,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// The cluster itself, for tests that look into members.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let initial = Members::of(servers.iter().copied());
+    let mut nodes = Vec::new();
+    for me in &servers {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        meta.sync = config.sync.clone();
+        // `ConnReadTimeout` and `ConnWriteTimeout` (server/etcdserver/api/rafthttp/peer.go, v3.5).
+        meta.patience = vec![(0, 5 * SECOND)];
+        nodes.push((meta, Member::Server(Box::new(Server::new(*me, Arc::new(config), initial)))));
+    }
+    let all = Config::of(&setup.settings);
+    let config = Arc::new(session::Config { servers: servers.clone(), ttl: all.ttl, hold: all.hold });
+    for (role, prefix, count) in [(1, "w", all.watchers), (2, "p", all.contenders)] {
+        for index in 0..count as usize {
+            let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
+            // It closes the connection then.
+            meta.patience = vec![(0, session::SILENCE)];
+            let session = Session::new(index, role == 2, Arc::clone(&config));
+            nodes.push((meta, Member::Session(Box::new(session))));
+        }
+    }
+    let mut clients =
+        ClientConfig::new(setup.workload.clone(), servers, Route::Leader).asking(ETCD.operations);
+    clients.careful = true;
+    // `defaultWaitForReady` in client/v3/options.go.
+    clients.waits_for_ready = true;
+    hosted_cluster(setup, nodes, clients, 3)
+}

@@ -1,0 +1,137 @@
+//! etcd's switches, and what is promised under them.
+
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::{Arg, Text};
+
+use netsplit_parts::declare::{count, span, switch};
+use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
+use netsplit_parts::raft::{self, Rules};
+use netsplit_parts::record::Setup;
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+/// The log is cut each time that so many entries more are applied (`memorySnapshotCount` of `server/etcdserver/server.go`).
+const EVERY: u64 = 100;
+
+parameters! {
+    /// Settings of a member, and of the clients that watch and lock.
+    pub struct Config {
+        heartbeat: Nanos = span(100 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        election: Nanos = span(SECOND, 2 * MILLISECOND, 50 * SECOND),
+        reads: Consistency = Consistency::OPTION,
+        pre_vote: bool = switch(true).under("log"),
+        snapshot_count: u64 = count(10_000, 0, 1_000_000).under("log"),
+        retention: Nanos = span(0, 0, 3600 * SECOND).under("log"),
+        watchers: u64 = count(1, 0, 100).under("clients"),
+        contenders: u64 = count(2, 0, 100).under("clients"),
+        ttl: Nanos = span(10 * SECOND, 100 * MILLISECOND, 3600 * SECOND).under("clients"),
+        hold: Nanos = span(3 * SECOND, 0, 3600 * SECOND).under("clients"),
+        sync: Distribution = DISK.under("machine"),
+        service: Nanos = WORK.under("machine"),
+        broken: Broken = Broken::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// Which reads clients ask for.
+    pub enum Consistency {
+        /// The leader confirms by a round of heartbeats that it leads.
+        Linearizable = "linearizable",
+        /// Whoever is asked answers from its own state.
+        Serializable = "serializable",
+    }
+}
+
+choices! {
+    /// A deliberate mistake.
+    pub enum Broken {
+        /// etcd as documented.
+        Nothing = "none",
+        /// Linearizable reads are answered without asking the leader.
+        NoReadIndex = "no_read_index",
+        /// A watch that is resumed begins with what comes next.
+        WatchForgets = "watch_forgets",
+        /// Every member decides by its own clock that a lease is over.
+        LocalExpiry = "local_expiry",
+        /// Followers apply a transaction without its comparison.
+        Unchecked = "cas_unchecked",
+        /// A leader that was deposed hands its revocations to the next one (etcd's issues 12528 and 15247).
+        RevokesForwarded = "revokes_forwarded",
+    }
+}
+
+impl Config {
+    /// What its log is told.
+    pub(super) fn rules(&self) -> Rules {
+        Rules {
+            election_min: self.election,
+            election_max: 2 * self.election,
+            heartbeat: self.heartbeat,
+            pre_vote: self.pre_vote,
+            check_quorum: true,
+            refuse: true,
+            lease: 0,
+            joint: false,
+            max_entries: 64,
+            inflight: 512,
+            batch: 0,
+            // `stepLeader` sends to all as soon as `maybeCommit` says so.
+            announce: true,
+            in_turn: true,
+            compact: self.snapshot_count.min(EVERY),
+            keep: self.snapshot_count / 2,
+            // It sends a snapshot as one stream (`snap.Message`).
+            chunk: u32::MAX,
+            measure_from: 0,
+            broken: raft::Broken::Nothing,
+        }
+    }
+
+    /// etcd's request timeout.
+    pub(super) fn patience(&self) -> Nanos {
+        5 * SECOND + 2 * self.election
+    }
+
+    /// The least time to live that is granted: one and a half election timeouts, in whole seconds.
+    pub(super) fn least_ttl(&self) -> Nanos {
+        (self.election * 3 / 2).next_multiple_of(SECOND)
+    }
+}
+
+/// A broken variant claims what the correct one does.
+pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
+    let linearizable = match Config::of(settings).reads {
+        Consistency::Linearizable => LINEARIZABLE,
+        Consistency::Serializable => {
+            Promise { promised: false, sentence: "linearizable-serializable", ..LINEARIZABLE }
+        }
+    };
+    vec![
+        linearizable,
+        Promise {
+            id: "watch_gapless",
+            aspect: Aspect::Consistency,
+            promised: true,
+            assuming: &[Condition::NoDiskLost],
+            sentence: "",
+        },
+        Promise {
+            id: "one_holder",
+            aspect: Aspect::Consistency,
+            promised: false,
+            assuming: &[],
+            sentence: "",
+        },
+        DURABLE,
+        LIVE,
+    ]
+}
+
+/// Settings with which etcd refuses to start (`Config.Validate` in `server/embed/config.go`).
+pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
+    let Config { heartbeat, election, .. } = Config::of(&setup.settings);
+    let text = Text::new("etcd-warning-heartbeat").with("election", Arg::Time(election));
+    Vec::from_iter((election < 5 * heartbeat).then(|| text.with("heartbeat", Arg::Time(heartbeat))))
+}

@@ -1,0 +1,338 @@
+//! A member: the replicated log, the store on it, and who waits for an answer. Any member takes any request: what
+//! changes the store goes to the leader, who proposes it; whoever took the request answers once it has applied it.
+//!
+//! Nobody remembers which requests were done, so a client does not send a change again whose outcome it does not know,
+//! as etcd's client library does not ("etcd3 client design", Client Requirements; its retry policy "non-repeatable"). A
+//! member that knows no leader holds proposals back. A request that is not applied within the request timeout (5 s plus two
+//! election timeouts) fails with "request timed out" (`processInternalRaftRequestOnce` in `server/etcdserver/v3_server.go`).
+//!
+//! A failed write to the log is fatal (`raftNode.start` in `server/etcdserver/raft.go`), so a member exits on a full disk.
+
+use std::sync::Arc;
+
+use netsplit_sim::NodeId;
+use netsplit_sim::history::{Cause, Function, Operation};
+use netsplit_sim::node::Context;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::Text;
+
+use super::lessor::{Keep, Lessor};
+use super::message::{Etcd, Talk};
+use super::params::{Broken, Config};
+use super::serve::{Reads, Watcher};
+use super::session;
+use super::startup::ActivePeers;
+use super::store::{Event, Kind, LOCK, Store};
+use super::turns::{Input, Turns};
+use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::host::Envelope;
+use netsplit_parts::raft::{self, Command, Members, Payload, RaftCtx, Replica, Role, Write};
+
+/// How often a member looks at leases, at reads without an answer and at the time (etcd's lessor: 500 ms; its
+/// `readIndexRetryTime`: 500 ms).
+pub(super) const TICK: Nanos = 500 * MILLISECOND;
+
+/// `RestartSec` in etcd's `contrib/systemd/etcd.service`.
+const RESTART_DELAY: Nanos = 10 * SECOND;
+
+/// Timers of all nodes.
+#[derive(Clone, Copy, Debug)]
+pub enum Timer {
+    /// The log's.
+    Raft(raft::Timer),
+    /// A member looks around.
+    Tick,
+    /// A watching or locking client's.
+    Session(session::Timer),
+    /// A request reaches the request timeout.
+    RequestTimeout,
+    /// A restarted member counts its connected peers.
+    CheckPeers,
+}
+
+/// What a member did in the present event, as far as invariants speak of it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Deed {
+    /// A read that is to be linearizable arrived: (client, number).
+    Asked(NodeId, u64),
+    /// It was answered from this revision.
+    Answered(NodeId, u64, u64),
+    /// A change was acknowledged, with this revision.
+    Acknowledged(u64),
+    /// A lease was revoked as expired that had time left by the clock of this leader.
+    Early(u64),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Asker {
+    Client(Request),
+    Session(NodeId, u64),
+}
+
+/// The context of all nodes.
+pub type EtcdCtx<'a> = Context<'a, Envelope<Etcd>, Timer, Write>;
+
+/// A member.
+#[derive(Clone, Debug)]
+pub struct Server {
+    pub(super) config: Arc<Config>,
+    /// The log.
+    pub replica: Replica,
+    /// The state machine.
+    pub store: Store,
+    /// Index of the last entry in it.
+    pub applied: u64,
+    /// Who waits for a command, by its number, and since when.
+    pub(super) waiting: Map<u64, (Nanos, Asker)>,
+    held: Vec<Command>,
+    requests: u64,
+    pub(super) active_peers: ActivePeers,
+    pub(super) turns: Turns,
+    pub(super) reads: Reads,
+    pub(super) watchers: Vec<Watcher>,
+    /// Up to which revision watchers were looked after.
+    pub(super) notified: u64,
+    /// The leases' clocks.
+    pub lessor: Lessor,
+    /// Counts its events.
+    pub events: u64,
+    /// Which life it is in.
+    pub life: u32,
+    /// What it did in the present event.
+    pub deeds: Vec<Deed>,
+    /// Changes that it applied in the present event.
+    pub fresh: Vec<Event>,
+}
+
+/// Lets the log act in its own context.
+pub(super) fn within<R>(ctx: &mut EtcdCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -> R {
+    ctx.scoped(0, &|message| Envelope::Server(Etcd::Raft(message)), &Timer::Raft, &|write| write, run)
+}
+
+pub(super) fn say(to: NodeId, message: Etcd, ctx: &mut EtcdCtx<'_>) {
+    ctx.send(to, Envelope::Server(message));
+}
+
+pub(super) fn reply(request: &Request, answer: Answer, ctx: &mut EtcdCtx<'_>) {
+    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
+    ctx.send(request.client, ClientMessage::Reply(reply).into());
+}
+
+impl Server {
+    /// A member that knows the first configuration.
+    #[must_use]
+    pub fn new(me: NodeId, config: Arc<Config>, initial: Members) -> Self {
+        Self {
+            replica: Replica::new(me, Arc::new(config.rules()), initial),
+            config,
+            store: Store::default(),
+            applied: 0,
+            waiting: Map::new(),
+            held: Vec::new(),
+            requests: 0,
+            active_peers: ActivePeers::new(),
+            turns: Turns::default(),
+            reads: Reads::default(),
+            watchers: Vec::new(),
+            notified: 0,
+            lessor: Lessor::default(),
+            events: 0,
+            life: 0,
+            deeds: Vec::new(),
+            fresh: Vec::new(),
+        }
+    }
+
+    /// Whom proposals go to; nobody while a leader hands over.
+    pub(super) fn leader(&self) -> Option<NodeId> {
+        self.replica.leader.filter(|_| self.replica.handing_over().is_none())
+    }
+
+    pub(super) fn leads(&self) -> bool {
+        self.replica.role == Role::Leader
+    }
+
+    /// A command of a member's own, for which nobody waits.
+    pub(super) fn own(&self, kind: Kind, key: u64) -> Command {
+        let operation = Operation { number: 0, function: Function::Write, key, value: 0, expected: 0 };
+        Command { client: self.replica.me(), operation, tag: kind as u64 }
+    }
+
+    pub(super) fn propose(&mut self, command: Command, ctx: &mut EtcdCtx<'_>) {
+        self.hand(Input::Propose(command), ctx);
+    }
+
+    /// Proposes a command, or hands it to the leader, or keeps it until there is one.
+    pub(super) fn step(&mut self, command: Command, ctx: &mut EtcdCtx<'_>) {
+        match self.leader() {
+            Some(leader) if leader == self.replica.me() => {
+                within(ctx, |ctx| self.replica.propose(Payload::Command(command), ctx));
+            }
+            Some(leader) => say(leader, Etcd::Propose(command), ctx),
+            None => self.held.push(command),
+        }
+    }
+
+    fn begin_request(
+        &mut self,
+        kind: Kind,
+        client: NodeId,
+        operation: Operation,
+        asker: Asker,
+        ctx: &mut EtcdCtx<'_>,
+    ) {
+        self.requests += 1;
+        // A restarted member replays its old commands, so their ids must differ from those of new requests.
+        let place = u64::from(self.replica.me().0) << 20 | u64::from(ctx.life() & 0xf_ffff);
+        let id = place << 32 | self.requests;
+        self.waiting.insert(id, (ctx.elapsed(), asker));
+        self.propose(Command { client, operation, tag: id << 8 | kind as u64 }, ctx);
+    }
+
+    pub(super) fn request(&mut self, request: Request, ctx: &mut EtcdCtx<'_>) {
+        let operation = request.operation;
+        match operation.function {
+            Function::Read => self.get(request, ctx),
+            Function::Write | Function::Cas => {
+                self.begin_request(Kind::Client, request.client, operation, Asker::Client(request), ctx);
+            }
+            _ => reply(&request, Answer::Refused(Cause::Error), ctx),
+        }
+    }
+
+    fn ask(&mut self, client: NodeId, number: u64, kind: Kind, about: u64, ctx: &mut EtcdCtx<'_>) {
+        let (key, value, expected) = match kind {
+            Kind::Grant => (0, about.max(self.config.least_ttl()), 0),
+            Kind::Acquire => (LOCK | about, u64::from(client.0), about),
+            Kind::Release => (LOCK | about, 0, about),
+            _ => (about, 0, 0),
+        };
+        let operation = Operation { number, function: Function::Write, key, value, expected };
+        self.begin_request(kind, client, operation, Asker::Session(client, number), ctx);
+    }
+
+    pub(super) fn talk(&mut self, from: NodeId, talk: Talk, ctx: &mut EtcdCtx<'_>) {
+        match talk {
+            Talk::Ask(number, kind, about) => self.ask(from, number, kind, about, ctx),
+            Talk::KeepAlive(lease) => {
+                let leader = self.replica.leader.filter(|_| !self.leads());
+                if let Some(leader) = leader {
+                    say(leader, Etcd::Renew(from, lease, None), ctx);
+                } else {
+                    self.keep_alive(Keep { client: from, via: self.replica.me(), lease }, ctx);
+                }
+            }
+            Talk::Watch(turn, key, start) => self.watch(from, turn, key, start, ctx),
+            Talk::Progress(turn) => self.progress(from, turn, ctx),
+            Talk::Answer(..) | Talk::Alive(..) | Talk::Events(..) | Talk::Compacted(..) => {}
+        }
+    }
+
+    pub(super) fn begin(&mut self) {
+        self.events += 1;
+        self.deeds.clear();
+        self.fresh.clear();
+        self.replica.begin();
+    }
+
+    /// Applies what is committed, and answers who waited for it.
+    pub(super) fn settle(&mut self, ctx: &mut EtcdCtx<'_>) {
+        let leads = self.leads().then_some(self.replica.term);
+        if self.lessor.term.is_some() && self.lessor.term != leads {
+            self.demote();
+        }
+        if let Some(snapshot) = self.replica.restored.take()
+            && let Some(store) = snapshot.state.downcast_ref::<Store>()
+        {
+            self.store = store.clone();
+            self.applied = snapshot.index;
+        }
+        if self.replica.wants_snapshot(self.applied) {
+            let (index, state) = (self.applied, self.store.clone());
+            let (digest, bytes) = (state.digest(), state.bytes());
+            within(ctx, |ctx| self.replica.compact(index, digest, bytes, Arc::new(state), ctx));
+        }
+        while self.applied < self.replica.commit
+            && let Some(entry) = self.replica.log.get(self.applied + 1).copied()
+        {
+            self.applied += 1;
+            match entry.payload {
+                Payload::Noop if leads == Some(entry.term) => self.promote(ctx),
+                Payload::Command(command) => self.apply(&command, ctx),
+                Payload::Noop | Payload::Members(_) => {}
+            }
+        }
+        self.settle_reads(ctx);
+        self.notify(ctx);
+        if self.leader().is_some() {
+            for command in std::mem::take(&mut self.held) {
+                self.propose(command, ctx);
+            }
+        }
+        self.note_save(ctx);
+        if ctx.disk_is_full() && self.replica.has_unwritten_state() {
+            ctx.notable(|| Text::new("etcd-exits-disk-full"));
+            ctx.exit(RESTART_DELAY);
+        }
+    }
+
+    fn apply(&mut self, command: &Command, ctx: &mut EtcdCtx<'_>) {
+        let before = self.store.revision;
+        let unchecked = self.config.broken == Broken::Unchecked && !self.leads();
+        let done = self.store.apply(self.applied, command, unchecked);
+        self.fresh.extend(self.store.since(before + 1));
+        let kind = Kind::of(command);
+        match kind {
+            Kind::Grant => self.granted(self.applied, ctx),
+            Kind::Revoke | Kind::Expire if done.ok => self.ended(command.operation.key, kind, ctx),
+            Kind::Compact if done.ok && self.leads() => {
+                let revision = self.store.compacted;
+                ctx.note(|| Text::new("etcd-compacts").with("revision", revision));
+            }
+            _ => {}
+        }
+        let Some((_, asker)) = self.waiting.remove(&(command.tag >> 8)) else { return };
+        match asker {
+            Asker::Client(request) => {
+                self.deeds.push(Deed::Acknowledged(self.store.revision));
+                let compared = request.operation.function == Function::Cas;
+                reply(&request, Answer::Ok(compared.then_some(u64::from(done.ok))), ctx);
+            }
+            Asker::Session(client, number) => {
+                let answer = Talk::Answer(number, done, self.store.revision);
+                say(client, Etcd::Talk(answer), ctx);
+            }
+        }
+    }
+
+    /// Sets a timer for each request that times out before the next tick.
+    pub(super) fn schedule_timeouts(&self, ctx: &mut EtcdCtx<'_>) {
+        let (now, timeout) = (ctx.elapsed(), self.config.patience());
+        let arrivals = self.waiting.values().map(|(since, _)| *since).chain(self.reads.arrivals());
+        for left in arrivals.map(|since| (since + timeout).saturating_sub(now)).filter(|left| *left < TICK) {
+            ctx.set_timer(left, Timer::RequestTimeout);
+        }
+    }
+
+    /// Fails the writes that have reached the request timeout. One that was never proposed has no effect; any other may still commit.
+    pub(super) fn give_up(&mut self, ctx: &mut EtcdCtx<'_>) {
+        let (now, patience) = (ctx.elapsed(), self.config.patience());
+        let late = |since: Nanos| now.saturating_sub(since) >= patience;
+        let old: Vec<(u64, Asker)> = self
+            .waiting
+            .iter()
+            .filter(|(_, (since, _))| late(*since))
+            .map(|(id, (_, who))| (*id, *who))
+            .collect();
+        for (id, asker) in old {
+            self.waiting.remove(&id);
+            let held = self.held.len();
+            self.held.retain(|command| command.tag >> 8 != id);
+            let Asker::Client(request) = asker else { continue };
+            ctx.note(|| Text::new("etcd-request-timed-out").with("client", request.client));
+            let answer = if self.held.len() < held { Answer::Refused } else { Answer::Unsure };
+            reply(&request, answer(Cause::Unavailable), ctx);
+        }
+    }
+}

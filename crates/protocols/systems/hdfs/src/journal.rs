@@ -1,0 +1,142 @@
+//! A JournalNode: it writes down what the NameNode with the highest epoch says.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::{self, Digest};
+use netsplit_sim::node::{Ctx, Look, NodeId, Storage};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Detail, NodeView};
+
+use super::message::{Edit, Hdfs};
+use super::space::{Disk, Write};
+use super::{Member, Plan, Timer, view};
+use netsplit_parts::declare::Role;
+use netsplit_parts::durable::Durable;
+use netsplit_parts::host::Envelope;
+
+/// A JournalNode.
+#[derive(Clone, Debug)]
+pub struct JournalNode {
+    plan: Arc<Plan>,
+    /// What is on its disk, or on the way there.
+    pub held: Disk,
+    disk: Durable<(NodeId, Hdfs), Write>,
+}
+
+impl JournalNode {
+    pub(super) fn new(plan: Arc<Plan>) -> Self {
+        Self { plan, held: Disk::default(), disk: Durable::default() }
+    }
+
+    fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Member>) {
+        self.held.apply(write.clone());
+        self.disk.write(write, ctx);
+    }
+
+    /// Says so once all that was written is durable.
+    fn say(&mut self, to: NodeId, message: Hdfs, ctx: &mut Ctx<'_, Member>) {
+        if let Some((to, message)) = self.disk.after((to, message), ctx) {
+            ctx.send(to, Envelope::Server(message));
+        }
+    }
+}
+
+impl Role<Member> for JournalNode {
+    fn start(&mut self, disk: &Disk, _: &mut Ctx<'_, Member>) {
+        self.held = disk.clone();
+    }
+
+    fn recall(&mut self, disk: &Disk) -> bool {
+        self.held = disk.clone();
+        true
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Hdfs>, ctx: &mut Ctx<'_, Member>) {
+        let Envelope::Server(message) = message else { return };
+        let promised = self.held.journal.promised;
+        match message {
+            Hdfs::State(attempt) => self.say(from, Hdfs::Promised(attempt, promised), ctx),
+            Hdfs::NewEpoch(epoch) if epoch <= promised => self.say(from, Hdfs::Fenced(promised), ctx),
+            Hdfs::Prepare(epoch)
+            | Hdfs::Recover(epoch, _)
+            | Hdfs::Finalize(epoch)
+            | Hdfs::Start(epoch, _)
+            | Hdfs::Journal(epoch, ..)
+                if epoch < promised =>
+            {
+                self.say(from, Hdfs::Fenced(promised), ctx);
+            }
+            Hdfs::NewEpoch(epoch)
+            | Hdfs::Recover(epoch, _)
+            | Hdfs::Start(epoch, _)
+            | Hdfs::Journal(epoch, ..)
+                if ctx.disk_is_full() =>
+            {
+                self.say(from, Hdfs::JournalFailed(epoch), ctx);
+            }
+            Hdfs::NewEpoch(epoch) => {
+                self.write(Write::Promise(epoch), ctx);
+                self.say(from, Hdfs::Epoch(epoch, !self.held.journal.edits.is_empty()), ctx);
+            }
+            Hdfs::Prepare(epoch) => {
+                let edits: Vec<Edit> = self.held.journal.edits.iter().copied().collect();
+                self.say(from, Hdfs::Prepared(epoch, self.held.journal.writer, edits.into()), ctx);
+            }
+            Hdfs::Recover(epoch, edits) => {
+                self.write(Write::Promise(epoch), ctx);
+                self.write(Write::Edits(epoch, edits.to_vec()), ctx);
+                self.say(from, Hdfs::Journaled(epoch, edits.len() as u64), ctx);
+            }
+            Hdfs::Finalize(epoch) => self.say(from, Hdfs::Ready(epoch, false), ctx),
+            Hdfs::Start(epoch, after) => {
+                // Who has missed the edits before gets them with the next one.
+                if after == 0 && self.held.journal.edits.is_empty() {
+                    self.write(Write::Edits(epoch, Vec::new()), ctx);
+                }
+                self.say(from, Hdfs::Ready(epoch, true), ctx);
+            }
+            Hdfs::Journal(epoch, number, edit) => {
+                let has = self.held.journal.edits.len() as u64;
+                if number == has + 1 && epoch == self.held.journal.writer {
+                    self.write(Write::Edit(epoch, edit), ctx);
+                }
+                // Where something is missing, the writer sees that by the number.
+                let has =
+                    if epoch == self.held.journal.writer { self.held.journal.edits.len() as u64 } else { 0 };
+                self.say(from, Hdfs::Journaled(epoch, has), ctx);
+            }
+            _ => {}
+        }
+    }
+
+    fn timer(&mut self, _: Timer, _: &mut Ctx<'_, Member>) {}
+
+    fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
+        for (to, message) in self.disk.synced(ticket) {
+            ctx.send(to, Envelope::Server(message));
+        }
+    }
+
+    fn demand(&self, _: NodeId, _: &Envelope<Hdfs>) -> Nanos {
+        self.plan.config.service
+    }
+
+    fn digest(&self) -> u64 {
+        let journal = &self.held.journal;
+        let last = journal.edits.iter().next_back().map_or(0, digest::hashed);
+        Digest::new()
+            .add(journal.promised)
+            .add(journal.writer)
+            .add(journal.edits.len() as u64)
+            .add(last)
+            .end()
+    }
+
+    fn heap(&self) -> usize {
+        2 * self.held.journal.edits.heap() + 1_024
+    }
+
+    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+        view::journal(self, detail)
+    }
+}

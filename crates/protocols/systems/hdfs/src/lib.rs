@@ -1,0 +1,292 @@
+//! HDFS: a NameNode knows which file is in which block and which DataNodes have that, and a writer streams each block through
+//! a pipeline of them.
+//!
+//! - A write (`client`, `pipeline`, `datanode`) is what `hdfs dfs -put -f` does: the client creates a file under another name, asks for a block
+//!   and its DataNodes, sets up the pipeline, sends packets (the last one, which is empty, when all others are acknowledged),
+//!   completes the file and renames it over the old one. A DataNode passes each packet on, and acknowledges it when those behind
+//!   have; at the end it finalizes its replica, tells the NameNodes, and acknowledges the last packet. With `hsync` a file is one
+//!   with `CreateFlag.SYNC_BLOCK`: the block's data, and then its finalization, are on disk before that.
+//! - When a DataNode fails on the way, the client takes it out of the pipeline; with `hsync`, or if half of the replicas or fewer are left, it has
+//!   another one take its place and copy what is there. It gets a new generation stamp, sets the pipeline up again, tells the
+//!   NameNode, and sends again what was not acknowledged; where only the end was missing, the DataNodes finalize by themselves.
+//!   Replicas with an older stamp are deleted.
+//! - A repair (`replicas`): the NameNode takes a DataNode for dead that was silent for 10 min 30 s when it looks, every 5 min. The
+//!   most urgent blocks come first; a DataNode is told what to copy with the answer to its heartbeat.
+//! - A failover (`takeover`): the old NameNode is asked to stand by, for 5 s. Then the other one claims an epoch at a majority of the
+//!   JournalNodes, has them agree on the journal, and goes on from there. A NameNode whose edits a majority refuses, or does not
+//!   answer for 20 s, ends its process: who asks it then is refused, and it has to be started again.
+//! - Disks: a DataNode reports a full disk in its heartbeats and gets no new blocks. A NameNode whose disk is full enters safe mode
+//!   within 5 s, and stays there until an operator ends it. It ends its process if a majority of the JournalNodes cannot write.
+//! - There is no automatic failover, so `operator` names the step that the cluster is waiting for.
+//!
+//! The sources, assumptions and omissions are in `fidelity.json`.
+
+mod aliases;
+mod client;
+mod datanode;
+mod journal;
+mod message;
+mod namenode;
+mod operator;
+mod pipeline;
+mod replicas;
+mod space;
+mod takeover;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{ActionKind, Aspect, Condition, NodeRole, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use client::Writer;
+pub use datanode::DataNode;
+pub use journal::JournalNode;
+pub use message::{Block, Call, Edit, Hdfs, Order, Pipe, Return};
+pub use namenode::NameNode;
+pub use space::{Disk, Journal, Replica, Space, Write};
+pub use takeover::State;
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{count, joined, switch};
+use netsplit_parts::declared::CLIENT;
+use netsplit_parts::host::{Envelope, Hosted, library_cluster};
+use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters, roles};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&HDFS];
+
+/// HDFS.
+pub static HDFS: Algorithm = Algorithm {
+    id: "hdfs",
+    semantics: 3,
+    nodes: (3, 30, 6),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: Leader::Marked("namenode"),
+    roles: &[
+        NodeRole { id: "datanode", prefix: "n", tier: 2, client: false },
+        NodeRole { id: "namenode", prefix: "nn", tier: 1, client: false },
+        NodeRole { id: "journalnode", prefix: "jn", tier: 0, client: false },
+        CLIENT,
+    ],
+    messages: &joined::<{ REQUESTS.len() + Hdfs::KINDS.len() }>(&[REQUESTS, Hdfs::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("active", "")],
+    actions: &[
+        ActionKind { id: operator::FAILOVER, label: "", on_node: true },
+        ActionKind { id: operator::START, label: "", on_node: true },
+        ActionKind { id: operator::LEAVE_SAFE_MODE, label: "", on_node: true },
+    ],
+    promises,
+    invariants: &[Invariant::of("pipeline", "pipeline_full"), Invariant::of("durable", "last_replica")],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of all nodes.
+    pub struct Config {
+        replication: u32 = count(3, 1, 10),
+        packets: u32 = count(4, 1, 64),
+        hsync: bool = switch(false),
+        local: bool = switch(true),
+        scale: u64 = count(1, 1, 10_000),
+        streams: u32 = count(2, 1, 100),
+        namenodes: u32 = count(2, 1, 2),
+        journalnodes: u32 = count(3, 1, 7),
+        service: Nanos = WORK.under("machine"),
+        sync: Distribution = DISK.under("machine"),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// A DataNode acknowledges a packet once it has it itself, whether those behind it do or not.
+        Early = "early",
+    }
+}
+
+/// The product's long times, divided by `scale`.
+impl Config {
+    fn scaled(&self, span: Nanos) -> Nanos {
+        (span / self.scale.max(1)).max(1)
+    }
+    /// dfs.heartbeat.interval.
+    fn heartbeat(&self) -> Nanos {
+        self.scaled(3 * SECOND)
+    }
+    /// dfs.namenode.stale.datanode.interval.
+    fn stale(&self) -> Nanos {
+        self.scaled(30 * SECOND)
+    }
+    /// dfs.namenode.heartbeat.recheck-interval.
+    fn recheck(&self) -> Nanos {
+        self.scaled(300 * SECOND)
+    }
+    /// Two of them and ten heartbeats.
+    fn dead(&self) -> Nanos {
+        self.scaled(630 * SECOND)
+    }
+    /// dfs.namenode.redundancy.interval.seconds.
+    fn redundancy(&self) -> Nanos {
+        self.scaled(3 * SECOND)
+    }
+    /// dfs.namenode.reconstruction.pending.timeout-sec.
+    fn pending(&self) -> Nanos {
+        self.scaled(300 * SECOND)
+    }
+    /// dfs.namenode.safemode.extension.
+    fn extension(&self) -> Nanos {
+        self.scaled(30 * SECOND)
+    }
+    /// dfs.namenode.resource.check.interval.
+    fn resource_check(&self) -> Nanos {
+        self.scaled(5 * SECOND)
+    }
+    /// dfs.client.socket-timeout, and 5 s more for each DataNode behind.
+    fn silence(&self, behind: usize) -> Nanos {
+        self.scaled((60 + 5 * behind as u64) * SECOND)
+    }
+    /// When Linux writes back what nobody has synced (vm.dirty_expire_centisecs).
+    fn write_back(&self) -> Nanos {
+        self.scaled(30 * SECOND)
+    }
+}
+
+/// Who is who, the same for all.
+#[derive(Debug)]
+pub struct Plan {
+    /// Settings.
+    pub config: Config,
+    /// All DataNodes.
+    pub datanodes: Vec<NodeId>,
+    /// The rack of each.
+    pub racks: Vec<u16>,
+    /// All NameNodes.
+    pub namenodes: Vec<NodeId>,
+    /// All JournalNodes.
+    pub journals: Vec<NodeId>,
+}
+
+impl Plan {
+    /// The DataNode on a client's own machine.
+    #[must_use]
+    pub fn beside(&self, client: NodeId) -> Option<NodeId> {
+        let others = self.datanodes.len() + self.namenodes.len() + self.journals.len();
+        let at = client.index().checked_sub(others)? % self.datanodes.len();
+        Some(self.datanodes[at]).filter(|_| self.config.local)
+    }
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// A DataNode's next heartbeat.
+    Beat,
+    /// The operating system writes back early, because `scale` shortens that time too.
+    WriteBack,
+    /// The next DataNode has said nothing since this packet was acknowledged.
+    Relay(Block, u32),
+    /// The NameNode looks for blocks that lack replicas.
+    Monitor,
+    /// It looks for dead DataNodes.
+    Recheck,
+    /// Nothing came of this step on its way to being active.
+    Claim(u64),
+    /// The JournalNodes should have written down an edit.
+    Quorum,
+    /// A call is made again.
+    Again(u64),
+    /// The first DataNode has said nothing since this step of an operation.
+    Silent(u64, u64),
+    /// The NameNode checks its free disk space.
+    Resources,
+    /// A client's NameNode has not answered for too long.
+    Unanswered,
+}
+
+roles! {
+    /// A node of HDFS.
+    pub enum Member(message: Envelope<Hdfs>, timer: Timer, disk: Disk, watch: Watch) {
+        /// Has replicas.
+        datanode: DataNode(DataNode),
+        /// Knows the files.
+        namenode: NameNode(NameNode) boxed,
+        /// Keeps the NameNode's journal.
+        journal: JournalNode(JournalNode),
+        /// A client's part.
+        writer: Writer(Writer),
+    }
+}
+
+const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
+    Promise { id, aspect, promised: true, assuming, sentence: "" }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    let whole = &[Condition::NoMessageLost, Condition::NobodyPauses, Condition::NoDiskLost];
+    vec![
+        promise("linearizable", Aspect::Consistency, whole),
+        promise("pipeline", Aspect::Durability, &[]),
+        Promise {
+            promised: config.hsync,
+            ..promise("durable", Aspect::Durability, &[Condition::FewDisksLost])
+        },
+        // "HDFS Architecture", Safemode: a NameNode starts in safe mode, and leaves it 30 s after enough blocks are reported.
+        promise("live", Aspect::Liveness, &[Condition::AllReachable, Condition::OutOfSafeMode]),
+    ]
+}
+
+/// The cluster itself, for tests that look into nodes.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let config = Config::of(&setup.settings);
+    let (sync, named) = (config.sync.clone(), [setup.nodes, config.namenodes, config.journalnodes]);
+    let mut next = 0;
+    let mut some = |count: u32| -> Vec<NodeId> {
+        next += count;
+        (next - count..next).map(NodeId).collect()
+    };
+    let (datanodes, namenodes, journals) = (some(named[0]), some(named[1]), some(named[2]));
+    let meta = |prefix: &str, index: usize, role: u8| {
+        let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
+        (meta.workers, meta.sync) = (1, sync.clone());
+        meta
+    };
+    let racks = (0..datanodes.len()).map(|at| meta("n", at, 0).zone).collect();
+    let plan = Arc::new(Plan { config, datanodes, racks, namenodes, journals });
+    let mut nodes = Vec::new();
+    for at in 0..plan.datanodes.len() {
+        nodes.push((meta("n", at, 0), Member::DataNode(DataNode::new(Arc::clone(&plan)))));
+    }
+    for at in 0..plan.namenodes.len() {
+        nodes
+            .push((meta("nn", at, 1), Member::NameNode(Box::new(NameNode::new(Arc::clone(&plan), at == 0)))));
+    }
+    for at in 0..plan.journals.len() {
+        nodes.push((meta("jn", at, 2), Member::JournalNode(JournalNode::new(Arc::clone(&plan)))));
+    }
+    let mut clients =
+        ClientConfig::new(setup.workload.clone(), plan.datanodes.clone(), Route::Own).asking(HDFS.operations);
+    (clients.careful, clients.tells_patience) = (true, true);
+    library_cluster(setup, nodes, clients, 3, || Member::Writer(Writer::new(Arc::clone(&plan))))
+}
+
+/// A few messages' time: pauses of clients that Hadoop counts in hundreds of milliseconds.
+const PAUSE: Nanos = 400 * MILLISECOND;
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,143 @@
+//! A writer's pipeline (`DataStreamer`): it sends packets through it, and mends it where a DataNode fails.
+
+use std::sync::Arc;
+
+use netsplit_sim::history::Cause;
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::view::Text;
+
+use super::client::{Stage, Writer};
+use super::message::{Block, Call, Hdfs, Pipe};
+use super::{Member, Timer};
+use netsplit_parts::client::Answer;
+use netsplit_parts::host::Envelope;
+
+/// How many DataNodes it tries in the place of one that failed.
+const TRIES: u32 = 3;
+/// dfs.client.block.write.retries: how often it asks for another block after a pipeline could not be set up.
+const BLOCK_RETRIES: usize = 3;
+
+impl Writer {
+    pub(super) fn pipeline(&mut self, id: u64, stage: Stage, ctx: &mut Ctx<'_, Member>) {
+        let packets = self.plan.config.packets;
+        let Some(op) = self.open.get_mut(&id) else { return };
+        op.stage = stage;
+        let (nodes, value) = (op.nodes.clone(), op.request.operation.value);
+        let pipe = Pipe { block: op.block, nodes, from: op.acked.min(packets), value, close: op.closing };
+        ctx.send(op.nodes[0], Envelope::Server(Hdfs::Write(Arc::new(pipe), 0)));
+        self.watch_out(id, ctx);
+    }
+
+    /// Waits for the first DataNode, for so long.
+    pub(super) fn watch_out(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
+        self.steps += 1;
+        if let Some(op) = self.open.get_mut(&id) {
+            op.number = self.steps;
+            ctx.set_timer(self.plan.config.silence(op.nodes.len()), Timer::Silent(id, self.steps));
+        }
+    }
+
+    /// Sends what is not acknowledged; the last, empty packet only when all others are.
+    pub(super) fn stream(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
+        let packets = self.plan.config.packets;
+        let Some(op) = self.open.get_mut(&id) else { return };
+        op.stage = Stage::Streaming;
+        op.acked = op.acked.min(packets);
+        op.closing = op.acked == packets;
+        let until = if op.closing { packets + 1 } else { packets };
+        for number in op.acked + 1..=until {
+            ctx.send(op.nodes[0], Envelope::Server(Hdfs::Packet(op.block, number)));
+        }
+        self.watch_out(id, ctx);
+    }
+
+    pub(super) fn acknowledged(&mut self, block: Block, number: u32, ctx: &mut Ctx<'_, Member>) {
+        let packets = self.plan.config.packets;
+        let Some(id) = self.writes(block) else { return };
+        let Some(op) = self.open.get_mut(&id) else { return };
+        op.acked = number;
+        if number == packets + 1 {
+            self.written = Some((block, op.nodes.clone()));
+            self.call(id, Call::Complete(block), ctx);
+        } else if number == packets {
+            self.stream(id, ctx);
+        }
+    }
+
+    /// A DataNode fails: the pipeline goes on without it, or with another one in its place. Where it never stood, another block is
+    /// asked for.
+    pub(super) fn fails(&mut self, id: u64, bad: NodeId, ctx: &mut Ctx<'_, Member>) {
+        let (replication, flushed) = (self.plan.config.replication as usize, self.plan.config.hsync);
+        let Some(op) = self.open.get_mut(&id) else { return };
+        if op.stage == Stage::Replacing(bad) {
+            // What took the place of another one fails.
+            op.failed.push(bad);
+            op.tries += 1;
+            return if op.tries == TRIES { self.give_up(id, ctx) } else { self.replace(id, ctx) };
+        }
+        if !op.nodes.contains(&bad) {
+            return;
+        }
+        op.failed.push(bad);
+        let block = op.block;
+        if op.stage == Stage::Opening {
+            if op.failed.len() > BLOCK_RETRIES {
+                return self.give_up(id, ctx);
+            }
+            ctx.note(|| Text::new("hdfs-abandons").with("block", block.id).with("node", bad));
+            let call = Call::AddBlock(op.failed.clone());
+            return self.call(id, call, ctx);
+        }
+        op.nodes.retain(|node| *node != bad);
+        if op.nodes.is_empty() {
+            return self.end(id, Answer::Refused(Cause::Unavailable), ctx);
+        }
+        let left = op.nodes.len();
+        ctx.notable(|| {
+            Text::new("hdfs-recovers").with("block", block.id).with("node", bad).with("left", left as u64)
+        });
+        // dfs.client.block.write.replace-datanode-on-failure.policy is DEFAULT (`ReplaceDatanodeOnFailure`). A block that
+        // is only being closed needs no replacement, because the NameNode replicates it later.
+        if (flushed || left <= replication / 2) && !op.closing {
+            op.tries = 0;
+            return self.replace(id, ctx);
+        }
+        self.call(id, Call::NewStamp(block), ctx);
+    }
+
+    /// Asks for another DataNode for the pipeline.
+    fn replace(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
+        if let Some(op) = self.open.get(&id) {
+            let call = Call::Another(op.block, op.nodes.clone(), op.failed.clone());
+            self.call(id, call, ctx);
+        }
+    }
+
+    /// Fails the write because no usable DataNode is left.
+    pub(super) fn give_up(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
+        if let Some(block) = self.open.get(&id).map(|op| op.block) {
+            ctx.notable(|| Text::new("hdfs-gives-up").with("block", block.id));
+            self.end(id, Answer::Refused(Cause::Unavailable), ctx);
+        }
+    }
+
+    /// Has a DataNode of the pipeline copy there what it has.
+    pub(super) fn transfer(&mut self, id: u64, to: NodeId, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.open.get_mut(&id) else { return };
+        op.stage = Stage::Replacing(to);
+        let (from, block) = (op.nodes[op.tries as usize % op.nodes.len()], op.block);
+        self.watch_out(id, ctx);
+        ctx.send(from, Envelope::Server(Hdfs::Transfer(block, to)));
+    }
+
+    /// The other one has it.
+    pub(super) fn copied(&mut self, block: Block, ctx: &mut Ctx<'_, Member>) {
+        let Some(id) = self.writes(block) else { return };
+        let Some(op) = self.open.get_mut(&id) else { return };
+        if let Stage::Replacing(node) = op.stage {
+            op.nodes.push(node);
+            ctx.notable(|| Text::new("hdfs-replaces").with("block", block.id).with("node", node));
+            self.call(id, Call::NewStamp(block), ctx);
+        }
+    }
+}

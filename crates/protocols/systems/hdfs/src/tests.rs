@@ -1,0 +1,287 @@
+//! What a write costs, what becomes of pipelines, power cuts and an old NameNode, and random schedules.
+
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::Value;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::node::Action;
+use netsplit_sim::trace::Kind;
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+const TRIP: Nanos = 10 * MILLISECOND;
+const SYNC: Nanos = 2 * MILLISECOND;
+
+/// DataNodes in two racks, n1, n3 … and n2, n4 …
+fn setup(nodes: u32, said: &[(&str, Value)], workload: Workload) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let always = [("service", Value::Duration(0)), ("sync", Value::Law(Distribution::Constant(SYNC)))];
+    for (id, value) in always.iter().chain(said) {
+        settings.set(id, value.clone()).expect("declared");
+    }
+    Setup {
+        seed: 1,
+        nodes,
+        spares: 0,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
+        zones: (0..nodes).map(|at| (format!("n{}", at + 1), 1 + (at % 2) as u16)).collect(),
+        workload,
+    }
+}
+
+fn calm(read_share: f64) -> Workload {
+    let think = Distribution::Constant(SECOND);
+    Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 2, ..Workload::default() }
+}
+
+fn fault(at: Nanos, duration: Option<Nanos>, kind: FaultKind, nodes: &[u32]) -> Fault {
+    let from = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
+    Fault { at, duration, kind, from, to: Vec::new(), message: None, directed: false }
+}
+
+/// How long operations took, and whether each was answered with success; notes that deserve a stop; and invariants that broke.
+fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static str>, Vec<&'static str>) {
+    let (mut all, mut began, mut took) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut notes, mut breaches) = (Vec::new(), Vec::new());
+    sim.drain(&mut all);
+    for Observation { time, node, what, .. } in all {
+        match what {
+            What::Invoke(operation, _) => began.push((node, operation.number, time)),
+            What::Complete(number, outcome, _) => {
+                let of = began.iter().find(|(client, known, _)| (*client, *known) == (node, number));
+                took.push((time - of.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
+            }
+            What::Note(text, true) => notes.push(text.id),
+            What::Breach(breach) => breaches.push(breach.invariant),
+            _ => {}
+        }
+    }
+    (took, notes, breaches)
+}
+
+fn run(setup: &Setup, faults: &[Fault], until: Nanos) -> Cluster<Hosted<Member>> {
+    let mut sim = cluster(setup);
+    sim.listen(true);
+    sim.watch(true);
+    for fault in faults {
+        sim.schedule_fault(fault.clone());
+    }
+    sim.run(until, u64::MAX);
+    sim
+}
+
+#[test]
+fn a_write_takes_four_edits_and_three_ways_down_the_pipeline() {
+    // With hsync the last DataNode writes down the data, and each of them, one after the other, that the replica is whole.
+    for (hsync, more) in [(false, 0), (true, 4 * SYNC)] {
+        let mut sim = run(&setup(6, &[("hsync", Value::Bool(hsync))], calm(0.0)), &[], 9 * SECOND);
+        // Each edit goes to the NameNode, to its journal and back; the pipeline has three DataNodes.
+        let write = 4 * (4 * TRIP + SYNC) + 3 * 6 * TRIP + more;
+        let (took, _, breaches) = seen(&mut sim);
+        println!("{} writes: {took:?}", took.len());
+        assert!(took.len() > 5 && took.iter().all(|took| *took == (write, true)) && breaches.is_empty());
+        let first = REQUESTS.len() as u8;
+        let beats = ["Heartbeat", "Heartbeat answer", "Block report"];
+        let counts =
+            |label: u8| label < first || !beats.contains(&Hdfs::KINDS[usize::from(label - first)].label);
+        let arrived =
+            sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive && counts(record.label));
+        // The client's own request and answer, four edits, set-up, four packets and the last one, and six reports. Taking over
+        // takes three rounds with three JournalNodes at first.
+        let each = 2 + 4 * (2 + 6) + 6 * (1 + 4 + 1) + 6;
+        assert_eq!(arrived.count(), took.len() * each + 3 * 6);
+    }
+    let (took, ..) = seen(&mut run(&setup(6, &[], calm(1.0)), &[], 9 * SECOND));
+    assert!(took.len() > 5 && took.iter().all(|took| *took == (2 * TRIP, true)), "{took:?}");
+    let (took, ..) = seen(&mut run(&setup(6, &[], calm(0.5)), &[], 30 * SECOND));
+    assert!(took.contains(&(4 * TRIP, true)), "where there is a file, its block is read");
+}
+
+#[test]
+fn replicas_are_in_two_racks_and_the_first_is_the_writers() {
+    let sim = run(&setup(6, &[], calm(0.0)), &[], 30 * SECOND);
+    let nodes = sim.nodes();
+    let namenode = nodes.iter().find_map(|node| node.server()?.namenode()).expect("there");
+    assert!(namenode.is_active() && namenode.space.files.len() == 2);
+    for id in namenode.space.files.values() {
+        let mut on: Vec<u32> =
+            namenode.replicas(namenode.space.block(*id).expect("known")).map(|node| node.0).collect();
+        on.sort_unstable();
+        assert_eq!(on[0], 0, "c1 runs on n1");
+        assert!(on.len() == 3 && on[1] % 2 == 1 && on[2] % 2 == 1, "the others share another rack: {on:?}");
+    }
+}
+
+#[test]
+fn a_pipeline_goes_on_without_a_datanode_that_fails() {
+    let (mut recovered, mut replaced) = (0, 0);
+    for at in 0..40 {
+        // The first write begins at 1 s, and takes a third of a second.
+        let crash = FaultKind::Crash { host: false };
+        let mut setup = setup(6, &[("scale", Value::Int(100))], calm(0.0));
+        setup.seed = at;
+        let at = SECOND + at * 10 * MILLISECOND;
+        let faults = [fault(at, None, crash, &[1, 3])];
+        let mut sim = run(&setup, &faults, 20 * SECOND);
+        let (took, notes, breaches) = seen(&mut sim);
+        assert!(
+            took.len() > 10 && took.iter().all(|(_, ok)| *ok) && breaches.is_empty(),
+            "{at}: {took:?} {breaches:?}"
+        );
+        recovered += usize::from(notes.contains(&"hdfs-recovers"));
+        replaced += usize::from(notes.contains(&"hdfs-replaces"));
+        assert!(notes.contains(&"hdfs-dead"), "{notes:?}");
+        let overview = sim.overview();
+        assert!(overview.values.contains(&("lacking", 0.0)), "{at}: {:?}", overview.values);
+    }
+    println!(
+        "{recovered} of 40 crashes met a pipeline; of {replaced} only one DataNode was left, and got another one"
+    );
+    assert!(recovered > 3 && replaced > 0, "{recovered} {replaced}");
+}
+
+/// Power goes everywhere just after an answer: how many acknowledged files are gone, of how many.
+fn power_cut(hsync: bool) -> (usize, usize) {
+    let workload = Workload { clients: 4, rate: 20.0, keys: 50, read_share: 0.0, ..Workload::default() };
+    let faults = [fault(5 * SECOND, None, FaultKind::LoseUnsynced, &[0, 1, 2, 3, 4, 5])];
+    let mut sim = run(&setup(6, &[("hsync", Value::Bool(hsync))], workload), &faults, 7 * SECOND);
+    let mut all = Vec::new();
+    sim.drain(&mut all);
+    let (mut open, mut done) = (Vec::new(), Vec::new());
+    for Observation { node, what, .. } in all {
+        match what {
+            What::Invoke(operation, _) if operation.function == Function::Write => {
+                open.push((node, operation))
+            }
+            What::Complete(number, Outcome::Ok(_), _) => {
+                let of =
+                    open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));
+                done.extend(of.map(|(_, operation)| (operation.key, operation.value)));
+            }
+            _ => {}
+        }
+    }
+    let versions = sim.data().versions.expect("a NameNode is active");
+    let there =
+        |(key, value): &(u64, u64)| versions.iter().any(|(known, all)| known == key && all.contains(value));
+    (done.iter().filter(|write| !there(write)).count(), done.len())
+}
+
+#[test]
+fn what_was_only_flushed_is_gone_when_all_lose_power() {
+    let (flushed, synced) = (power_cut(false), power_cut(true));
+    println!("hflush: {} of {} gone; hsync: {} of {}", flushed.0, flushed.1, synced.0, synced.1);
+    assert!(flushed.0 > 10 && synced.0 == 0 && synced.1 > 50);
+}
+
+#[test]
+fn an_old_namenode_is_fenced_by_the_journal() {
+    // nn1 cannot hear that it is to be a standby, and goes on until the JournalNodes refuse its next edit.
+    let (nn1, nn2) = (NodeId(6), NodeId(7));
+    let workload = Workload { clients: 4, rate: 20.0, ..Workload::default() };
+    let setup = setup(6, &[], workload);
+    let mut sim = cluster(&setup);
+    sim.listen(true);
+    sim.watch(true);
+    let mut cut = fault(3 * SECOND, Some(20 * SECOND), FaultKind::Cut, &[nn1.0]);
+    cut.to = vec![Selector::Node(nn2)];
+    sim.schedule_fault(cut);
+    sim.schedule_action(4 * SECOND, Action { id: "failover".to_owned(), node: Some(nn2), args: Vec::new() });
+    sim.run(12 * SECOND, u64::MAX);
+    let (took, notes, breaches) = seen(&mut sim);
+    assert_eq!(notes, ["hdfs-active", "hdfs-fenced", "hdfs-active"]);
+    assert_eq!(
+        sim.nodes()[nn1.index()].server().and_then(Member::namenode).map(|it| &it.state),
+        Some(&State::Ended)
+    );
+    assert!(breaches.is_empty());
+    let namenode =
+        |node: NodeId| sim.nodes()[node.index()].server().and_then(Member::namenode).expect("it is one");
+    assert!(!namenode(nn1).is_active() && namenode(nn2).is_active() && namenode(nn2).epoch == 2);
+    assert!(took.iter().filter(|(_, ok)| *ok).count() > 100, "{}", took.len());
+}
+
+#[test]
+fn a_failover_waits_until_the_old_namenode_stands_by() {
+    let nn2 = NodeId(7);
+    let workload = Workload { clients: 4, rate: 20.0, ..Workload::default() };
+    let mut sim = cluster(&setup(6, &[], workload));
+    sim.listen(true);
+    sim.schedule_action(4 * SECOND, Action { id: "failover".to_owned(), node: Some(nn2), args: Vec::new() });
+    sim.run(10 * SECOND, u64::MAX);
+    let (took, notes, _) = seen(&mut sim);
+    assert_eq!(notes, ["hdfs-active", "hdfs-steps-down", "hdfs-active"]);
+    assert!(took.iter().filter(|(_, ok)| *ok).count() > 150, "{}", took.len());
+    // To the other one and back, then six rounds with the JournalNodes, of which two write something down.
+    let trace = sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive && record.node == nn2.0);
+    let label = |name: &str| {
+        let place = Hdfs::KINDS.iter().position(|kind| kind.label == name).expect("there");
+        REQUESTS.len() as u8 + place as u8
+    };
+    let ready = trace.filter(|record| record.label == label("JournalNode reply") && record.time > 4 * SECOND);
+    let second = ready.map(|record| record.time).nth(4).expect("a majority has begun the new journal");
+    assert_eq!(second, 4 * SECOND + 14 * TRIP + 2 * SYNC);
+}
+
+#[test]
+fn a_namenode_without_its_journal_ends() {
+    let workload = Workload { clients: 2, rate: 5.0, ..Workload::default() };
+    let setup = setup(6, &[], workload);
+    let side = [8, 9, 10].map(|node| Selector::Node(NodeId(node))).to_vec();
+    let mut cut = fault(3 * SECOND, None, FaultKind::Partition(vec![side]), &[]);
+    cut.from = Vec::new();
+    let mut sim = run(&setup, &[cut], 26 * SECOND);
+    let (_, notes, _) = seen(&mut sim);
+    assert_eq!(notes, ["hdfs-active", "hdfs-no-quorum"]);
+}
+
+/// Crashes, cuts and pauses of DataNodes with a hundredth of the long times: no invariant breaks, and in the end every file has
+/// all of its replicas again. How many operations were answered.
+fn storm(seed: u64, broken: &'static str) -> Result<usize, String> {
+    let workload = Workload { clients: 4, rate: 40.0, keys: 8, stop: 11 * SECOND, ..Workload::default() };
+    let said = [
+        ("scale", Value::Int(100)),
+        ("hsync", Value::Bool(seed.is_multiple_of(2))),
+        ("broken", Value::Choice(broken)),
+    ];
+    let mut setup = setup(4 + (seed % 5) as u32, &said, workload);
+    setup.seed = seed;
+    let latency = Distribution::Uniform { min: MILLISECOND, max: 15 * MILLISECOND };
+    setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
+    let kinds = chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect();
+    let storm = Chaos { kinds, rate: 1.5, max_at_once: 2, from: SECOND, until: 10 * SECOND, place: 0 };
+    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let mut faults = chaos::expand(seed, &storm, &nodes);
+    for fault in &mut faults {
+        let longest = 10 * SECOND - fault.at;
+        fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+    }
+    let mut sim = run(&setup, &faults, 20 * SECOND);
+    let (took, notes, breaches) = seen(&mut sim);
+    if let Some(breach) = breaches.first() {
+        return Err(format!("seed {seed}: {breach}, after {notes:?}"));
+    }
+    let values = sim.overview().values;
+    let value = |id: &str| values.iter().find(|(known, _)| *known == id).map(|(_, value)| *value);
+    if value("lacking") != value("missing") || value("alive") != Some(f64::from(setup.nodes)) {
+        return Err(format!("seed {seed}: {values:?} in the end"));
+    }
+    Ok(took.iter().filter(|(_, ok)| *ok).count())
+}
+
+#[test]
+fn blocks_get_their_replicas_back_after_a_storm() {
+    let runs: Vec<Result<usize, String>> = (0..24).map(|seed| storm(seed, "none")).collect();
+    let wrong: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
+    let answered: usize = runs.iter().flatten().sum();
+    println!("24 storms: {answered} answers");
+    assert!(wrong.is_empty(), "{} of 24, first {:?}", wrong.len(), &wrong[..wrong.len().min(3)]);
+    assert!(answered > 24 * 200, "{answered}");
+    let first = (0..200).find(|seed| storm(*seed, "early").is_err_and(|why| why.contains("pipeline_full")));
+    println!("acknowledged too early: found with seed {first:?}");
+    assert!(first.is_some());
+}

@@ -1,0 +1,370 @@
+//! Apache Kafka: brokers store a topic's partitions as logs, followers fetch from each partition's leader, and controllers choose
+//! the leaders. Sources, assumptions and omissions are in `fidelity.json`.
+//!
+//! - Writes (`producer`, `leader`, `follower`): a producer collects records for the linger time and sends them to each partition's
+//!   leader. The leader appends them and answers its followers' waiting fetches. A follower's next fetch tells the leader what the
+//!   follower has. Once all in-sync replicas (ISR) have the records, the high watermark rises and the producer gets its answer.
+//!   Consumers read only below the high watermark.
+//! - Disks (`storage`, `raft_thread`): brokers append to the page cache without a sync, while controllers sync every record. Both
+//!   exit when the disk is full.
+//! - The ISR (`isr`, `controller`): a leader asks the active controller to add a follower that has caught up, or to remove one
+//!   that has lagged for replica.lag.time.max.ms. Until the answer arrives, it waits for the larger of the two sets. While the ISR
+//!   is smaller than min.insync.replicas, the high watermark stands still and acks=all writes are refused.
+//! - Failover (`controller`, `metadata`): a broker without a heartbeat for 9 s is fenced and leaves every ISR, and another member
+//!   leads with a new epoch. A restarted broker can register only after its old session has expired. Followers use the epochs of
+//!   their last records to find where their logs diverge from the new leader's, and truncate there.
+//! - The controllers (`quorum`) keep their decisions in a Raft log that followers pull. Brokers read that log too.
+//! - A consumer (`consumer`) polls, processes, and commits its offsets to the leader of the offsets partition (`offsets`).
+//! - Groups (`group`, `seat`, `membership`): that leader is the group's coordinator. In the classic protocol all members join, one
+//!   of them assigns the partitions, and then they send heartbeats. In the consumer protocol the coordinator assigns them. The
+//!   assignment is stored in the offsets partition, so it survives a change of coordinator.
+//! - Transactions (`writer`, `coordinator`, `verify`, `stable`): a consumer writes one result per record to a second topic and
+//!   commits its offsets in the same transaction. Before a leader accepts the first record, it has the transaction coordinator
+//!   add the partition. The coordinator's commit record decides the outcome, and then a marker goes into each partition. A
+//!   read_committed reader (`reader`) stops before the first open transaction and skips aborted ones. Each transaction has a new
+//!   producer epoch (transaction.version 2, KIP-890).
+
+mod aliases;
+mod broker;
+mod consumer;
+mod controller;
+mod coordinator;
+mod disk;
+mod fetches;
+mod follower;
+mod group;
+mod isr;
+mod known;
+mod leader;
+mod log;
+mod membership;
+mod message;
+mod metadata;
+mod observer;
+mod offsets;
+mod params;
+mod producer;
+mod quorum;
+mod raft_thread;
+mod reader;
+mod seat;
+mod stable;
+mod storage;
+mod strip;
+mod verify;
+mod view;
+mod watch;
+mod writer;
+
+use std::sync::Arc;
+
+use netsplit_sim::core::NodeMeta;
+use netsplit_sim::declare::NodeRole;
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use broker::{Broker, Replica};
+pub use consumer::{Consumer, Phase};
+pub use controller::{Controller, State};
+pub use disk::{Disk, Write};
+pub use group::{Group, Stage};
+pub use log::{Batch, Log};
+pub use message::Kafka;
+pub use metadata::{Image, Partition, Record, Rules};
+pub use params::{Acks, Commits, Config, Isolation, Mistake, Sharing};
+pub use producer::Producer;
+pub use reader::Reader;
+pub use stable::{Ended, Transactions};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::declared::CLIENT;
+use netsplit_parts::host::{Envelope, Hosted, library_cluster};
+use netsplit_parts::keyhash::kafka_partition;
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup};
+use netsplit_parts::roles;
+use netsplit_parts::words;
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&KAFKA];
+
+/// Kafka.
+pub static KAFKA: Algorithm = Algorithm {
+    id: "kafka",
+    semantics: 4,
+    also: &[SHARDING, LEADER_ELECTION],
+    nodes: (1, 30, 3),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: Leader::OfKey,
+    roles: &[
+        NodeRole { id: "broker", prefix: "b", tier: 2, client: false },
+        NodeRole { id: "controller", prefix: "q", tier: 1, client: false },
+        NodeRole { id: "consumer", prefix: "k", tier: 0, client: false },
+        CLIENT,
+        NodeRole { id: "reader", prefix: "r", tier: 0, client: false },
+    ],
+    operations: &[Object::TOPIC, Object::READERS],
+    messages: &joined::<{ REQUESTS.len() + Kafka::KINDS.len() }>(&[REQUESTS, Kafka::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("partitions", ""), ("group", "")],
+    promises: params::promises,
+    invariants: &[
+        Invariant::all_of("in_sync", "in_sync"),
+        Invariant::all_of("reads_stay", "reads_stay"),
+        Invariant::all_of("offsets_rise", "offsets_rise"),
+        // Group metadata and offsets share a topic (`GroupMetadataManager.scala`), so the two can be lost together.
+        Invariant::of("offsets_rise", "one_reader"),
+        Invariant::all_of("once", "once"),
+        Invariant::all_of("exactly_once", "exactly_once"),
+        Invariant::all_of("read_committed", "read_committed"),
+        Invariant::all_of("all_at_once", "all_at_once"),
+    ],
+    warnings: params::warnings,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// Who has waited for an answer for so long closes the connection (request.timeout.ms, replica.socket.timeout.ms).
+const REQUEST: Nanos = 30 * SECOND;
+
+/// Keys whose partitions are computed beforehand.
+const KEYS: u64 = 65_536;
+
+/// Who is who, the same for all.
+#[derive(Debug)]
+pub struct Plan {
+    /// Settings.
+    pub config: Config,
+    /// How many brokers there are: they are the first nodes.
+    pub brokers: u32,
+    /// All controllers.
+    pub controllers: Vec<NodeId>,
+    /// The cluster as it was set up.
+    pub image: Image,
+    /// Partitions of the first keys, and how many of these each partition has.
+    partitions: Vec<u32>,
+    keys: Vec<u64>,
+}
+
+impl Plan {
+    /// The partition of the group's offsets.
+    #[must_use]
+    pub fn offsets(&self) -> u32 {
+        self.config.partitions
+    }
+
+    /// The partition of the notes on transactions, where there are results.
+    #[must_use]
+    pub fn transactions(&self) -> u32 {
+        self.config.partitions + 1
+    }
+
+    /// The partition with the results of a partition's records.
+    #[must_use]
+    pub fn results(&self, source: u32) -> u32 {
+        self.config.partitions + 2 + source
+    }
+
+    /// The partition whose results are in this one.
+    #[must_use]
+    pub fn source(&self, partition: u32) -> Option<u32> {
+        partition.checked_sub(self.config.partitions + 2)
+    }
+
+    /// The partition of a key's records.
+    #[must_use]
+    pub fn partition(&self, key: u64) -> u32 {
+        let known = self.partitions.get(key as usize).copied();
+        known.unwrap_or_else(|| kafka_partition(words::key(key).as_bytes(), self.config.partitions))
+    }
+
+    /// What a partition is called.
+    #[must_use]
+    pub fn name(&self, partition: u32) -> String {
+        match partition.checked_sub(self.config.partitions) {
+            None => format!("p{partition}"),
+            Some(0) => "offsets".to_owned(),
+            Some(1) => "transactions".to_owned(),
+            Some(result) => format!("results-{}", result - 2),
+        }
+    }
+
+    /// By which partitions change.
+    #[must_use]
+    pub fn rules(&self) -> Rules {
+        Rules { min: self.minimum(), elr: self.config.elr, unclean: self.config.unclean }
+    }
+
+    /// The least ISR with which acks=all is answered.
+    #[must_use]
+    pub fn minimum(&self) -> usize {
+        self.config.min_insync.min(self.config.replication).min(self.brokers) as usize
+    }
+
+    /// The same for any partition. The internal topics have their own replication factor, and the transaction log has its own
+    /// minimum (transaction.state.log.min.isr).
+    fn minimum_of(&self, partition: u32) -> usize {
+        let is_transaction_log = partition == self.transactions();
+        let wanted =
+            if is_transaction_log { self.config.transaction_min_insync } else { self.config.min_insync };
+        self.image.partitions[partition as usize].replicas.len().min(wanted as usize)
+    }
+
+    /// The election rules of any partition.
+    fn rules_of(&self, partition: u32) -> Rules {
+        Rules { min: self.minimum_of(partition), ..self.rules() }
+    }
+}
+
+/// Brokers by their names.
+fn names(brokers: &[u32]) -> String {
+    brokers.iter().map(|broker| format!("b{}", broker + 1)).collect::<Vec<_>>().join(" ")
+}
+
+/// The number after which a process starts to count its requests. A response to an earlier incarnation's request can arrive late,
+/// and must not match a new request.
+fn first_request_number(ctx: &Ctx<'_, Member>) -> u64 {
+    u64::from(ctx.life()) << 40
+}
+
+/// A message between nodes.
+fn say(message: Kafka) -> Envelope<Kafka> {
+    Envelope::Server(message)
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// A broker's heartbeat is due, if none was since this one.
+    Beat(u64),
+    /// A broker looks whether it still hears a controller.
+    Observe,
+    /// Records of the metadata log are asked for again.
+    Ask,
+    /// ISRs are asked for again.
+    Alter,
+    /// A leader looks for slow followers.
+    Isr,
+    /// A fetch has waited for long enough.
+    Park(u64),
+    /// A leader is asked again.
+    Fetch(u32),
+    /// High watermarks go to disk.
+    Checkpoint,
+    /// The operating system writes back.
+    WriteBack,
+    /// A controller has heard nothing, or its election has come to nothing.
+    Election,
+    /// The controller of this epoch looks whether it is followed.
+    Lead(u32),
+    /// It looks for dead brokers.
+    Session(u32),
+    /// A producer has collected for long enough, or waited before it sends again.
+    Linger,
+    /// A client checks for requests that have timed out.
+    Overdue,
+    /// A broker does not say who leads.
+    Metadata(u32),
+    /// Nobody led a partition, as far as was known.
+    Leaderless,
+    /// A consumer asks again where to begin.
+    Settle,
+    /// It goes on.
+    Poll,
+    /// It has processed its records.
+    Processed,
+    /// A commit was not answered.
+    Commit(u64),
+    /// A consumer begins.
+    Join,
+    /// Its next heartbeat is due.
+    Seat,
+    /// A group has waited for its members for long enough.
+    Group(u64),
+    /// A coordinator looks for silent members.
+    Members,
+    /// A leader asks again whether a record belongs to a transaction.
+    Verify(u64),
+    /// Markers are sent again.
+    Markers,
+    /// A coordinator looks for transactions that have been open for too long.
+    Transactions,
+    /// A consumer's request about its transaction was not answered.
+    Transact(u64),
+    /// It sends results again.
+    Write,
+}
+
+roles! {
+    /// A node of Kafka.
+    pub enum Member(message: Envelope<Kafka>, timer: Timer, disk: Disk, watch: Watch) {
+        /// Keeps partitions.
+        broker: Broker(Broker) boxed,
+        /// Says who leads them.
+        controller: Controller(Controller) boxed,
+        /// Reads.
+        consumer: Consumer(Consumer) boxed,
+        /// A client's part.
+        producer: Producer(Producer) boxed,
+        /// Reads the results.
+        reader: Reader(Reader) boxed,
+    }
+}
+
+/// The cluster itself, for tests that look into nodes.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let config = Config::of(&setup.settings);
+    let (brokers, first) = (setup.nodes, setup.nodes + config.controllers);
+    let mut image = Image::new(brokers, config.partitions, config.replication);
+    // offsets.topic.replication.factor
+    image.partitions.extend(Image::new(brokers, 1, 3).partitions);
+    if config.results() {
+        // transaction.state.log.replication.factor
+        image.partitions.extend(Image::new(brokers, 2, 3).partitions.into_iter().skip(1));
+        image.partitions.extend(Image::new(brokers, config.partitions, config.replication).partitions);
+    }
+    let keys = 0..setup.workload.keys.min(KEYS);
+    let partitions: Vec<u32> =
+        keys.map(|key| kafka_partition(words::key(key).as_bytes(), config.partitions)).collect();
+    let mut keys = vec![0; config.partitions as usize];
+    partitions.iter().for_each(|partition| keys[*partition as usize] += 1);
+    let controllers = (brokers..first).map(NodeId).collect();
+    let plan = Arc::new(Plan { config, brokers, controllers, image, partitions, keys });
+    let meta = |prefix: &str, index: u32, role: u8, sync: &Distribution| {
+        let meta = setup.meta(format!("{prefix}{}", index + 1), role);
+        let patience = (0..=3).map(|other| (other, REQUEST)).collect();
+        NodeMeta { workers: 1, sync: sync.clone(), patience, ..meta }
+    };
+    let (sync, at_once) = (&plan.config.sync, &Distribution::Constant(0));
+    let mut nodes = Vec::new();
+    for at in 0..brokers {
+        nodes.push((meta("b", at, 0, sync), Member::Broker(Box::new(Broker::new(Arc::clone(&plan), at)))));
+    }
+    for (at, node) in (0..).zip(&plan.controllers) {
+        let controller = Controller::new(Arc::clone(&plan), *node);
+        nodes.push((meta("q", at, 1, sync), Member::Controller(Box::new(controller))));
+    }
+    for at in 0..plan.config.consumers {
+        let own = Config::of(setup.settings_of(&format!("k{}", at + 1)));
+        let consumer = Consumer::new(Arc::clone(&plan), own, at);
+        nodes.push((meta("k", at, 2, at_once), Member::Consumer(Box::new(consumer))));
+    }
+    for at in 0..plan.config.readers {
+        let own = Config::of(setup.settings_of(&format!("r{}", at + 1)));
+        let reader = Reader::new(Arc::clone(&plan), own.isolation);
+        nodes.push((meta("r", at, 4, at_once), Member::Reader(Box::new(reader))));
+    }
+    let all = (0..brokers).map(NodeId).collect();
+    let mut clients = ClientConfig::new(setup.workload.clone(), all, Route::Own).asking(KAFKA.operations);
+    (clients.careful, clients.tells_patience) = (true, true);
+    library_cluster(setup, nodes, clients, 3, || Member::Producer(Box::new(Producer::new(Arc::clone(&plan)))))
+}
+
+#[cfg(test)]
+mod tests;

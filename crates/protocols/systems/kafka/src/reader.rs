@@ -1,0 +1,210 @@
+//! A reader of the results: it reads all of them from the start, and where it wants committed ones, it skips what was aborted
+//! (`KafkaConsumer` with isolation.level, `CompletedFetch`).
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::small::{Map, Set};
+use netsplit_sim::view::{Detail, NodeView};
+
+use super::known::{Known, TIMEOUT_CHECK};
+use super::log::Batch;
+use super::message::{Code, Kafka, Piece, Place};
+use super::producer::BACKOFF;
+use super::{Isolation, Member, Plan, Timer, first_request_number, say, view};
+use netsplit_parts::declare::Role;
+use netsplit_parts::host::Envelope;
+
+/// A partition of the results.
+#[derive(Clone, Debug, Default)]
+struct Line {
+    /// It has all before this offset, and the epoch of the last record.
+    until: u64,
+    last: Option<u32>,
+    /// Producers whose next records were aborted.
+    aborted: Set<u64>,
+    /// Of the partition whose results are here: it has got those of all records before this one.
+    done: Option<u64>,
+}
+
+/// A reader.
+#[derive(Clone, Debug)]
+pub struct Reader {
+    plan: Arc<Plan>,
+    /// Which results it wants.
+    pub isolation: Isolation,
+    known: Known,
+    lines: Map<u32, Line>,
+    /// Its requests that are under way, by broker.
+    asked: Map<u32, u64>,
+    numbers: u64,
+    /// Results that it got in this life.
+    pub got: u64,
+    /// Of those, second results of the same record.
+    pub again: u64,
+    /// What it got in the latest event: partition and results.
+    pub latest: Vec<(u32, Batch)>,
+}
+
+impl Reader {
+    pub(super) fn new(plan: Arc<Plan>, isolation: Isolation) -> Self {
+        let known = Known::new(&plan);
+        let partitions = 0..plan.config.partitions;
+        Self {
+            isolation,
+            known,
+            lines: partitions.map(|source| (plan.results(source), Line::default())).collect(),
+            asked: Map::new(),
+            numbers: 0,
+            got: 0,
+            again: 0,
+            latest: Vec::new(),
+            plan,
+        }
+    }
+
+    /// The partitions of the results.
+    pub(super) fn partitions(&self) -> impl Iterator<Item = u32> {
+        self.lines.keys().copied()
+    }
+
+    /// Asks each broker for more of what it leads, where it is not asked already.
+    fn fetch(&mut self, ctx: &mut Ctx<'_, Member>) {
+        for broker in 0..self.plan.brokers {
+            if self.asked.contains_key(&broker) {
+                continue;
+            }
+            let led = |(partition, _): &(&u32, &Line)| self.known.leader(**partition) == Some(broker);
+            let place = |(partition, line): (&u32, &Line)| Place {
+                partition: *partition,
+                epoch: self.known.epoch(*partition),
+                offset: line.until,
+                last: line.last,
+            };
+            let places: Arc<[Place]> = self.lines.iter().filter(led).map(place).collect();
+            if places.is_empty() {
+                continue;
+            }
+            self.numbers += 1;
+            self.asked.insert(broker, self.numbers);
+            let request = match self.isolation {
+                Isolation::Uncommitted => Kafka::Consume(self.numbers, places),
+                Isolation::Committed => Kafka::ConsumeCommitted(self.numbers, places),
+            };
+            ctx.send(NodeId(broker), say(request));
+        }
+    }
+
+    fn consumed(
+        &mut self,
+        from: NodeId,
+        pieces: &[Piece],
+        aborted: &[(u32, u64, u64)],
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        self.asked.remove(&from.0);
+        pieces.iter().for_each(|piece| self.take(piece, aborted));
+        if pieces.iter().any(|piece| piece.code != Code::Done) {
+            self.known.refresh(&self.plan, ctx);
+            ctx.set_timer(BACKOFF, Timer::Poll);
+        } else {
+            self.fetch(ctx);
+        }
+    }
+
+    fn take(&mut self, piece: &Piece, aborted: &[(u32, u64, u64)]) {
+        let partition = piece.partition;
+        let Some(line) = self.lines.get_mut(&partition).filter(|line| line.until == piece.from) else {
+            return;
+        };
+        if let Some((_, end)) = piece.parts {
+            // What it had read is gone.
+            *line = Line { until: end.min(line.until), done: line.done, ..Line::default() };
+            return;
+        }
+        for batch in piece.batches.iter() {
+            (line.until, line.last) = (batch.end(), Some(batch.epoch));
+            if batch.marker().is_some() {
+                line.aborted.remove(&batch.producer);
+                continue;
+            }
+            if aborted.contains(&(partition, batch.producer, batch.base)) {
+                line.aborted.add(batch.producer);
+            }
+            if line.aborted.contains(&batch.producer) {
+                continue;
+            }
+            let end = batch.value + u64::from(batch.count);
+            self.got += u64::from(batch.count);
+            self.again += line.done.map_or(0, |done| done.min(end).saturating_sub(batch.value));
+            line.done = line.done.max(Some(end));
+            self.latest.push((partition, *batch));
+        }
+    }
+}
+
+impl Role<Member> for Reader {
+    fn start(&mut self, _: &super::Disk, ctx: &mut Ctx<'_, Member>) {
+        self.numbers = first_request_number(ctx);
+        self.fetch(ctx);
+        ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
+        self.latest.clear();
+        let Envelope::Server(message) = message else { return };
+        match message {
+            Kafka::Consumed(number, pieces) if self.asked.get(&from.0) == Some(&number) => {
+                self.consumed(from, &pieces, &[], ctx);
+            }
+            Kafka::ConsumedCommitted(number, pieces, aborted) if self.asked.get(&from.0) == Some(&number) => {
+                self.consumed(from, &pieces, &aborted, ctx);
+            }
+            Kafka::Leaders(leaders) => {
+                self.known.learn(from, &leaders);
+                self.known.look(self.lines.keys(), ctx);
+                self.fetch(ctx);
+            }
+            _ => {}
+        }
+    }
+
+    fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
+        self.latest.clear();
+        match timer {
+            Timer::Poll => self.fetch(ctx),
+            Timer::Overdue => {
+                let fetches = self.asked.iter().map(|(broker, number)| (*broker, *number));
+                for broker in self.known.timed_out(fetches, self.numbers, ctx) {
+                    self.connection_lost(broker, ctx);
+                }
+            }
+            Timer::Metadata(number) => self.known.late(number, &self.plan, ctx),
+            Timer::Leaderless => self.known.refresh(&self.plan, ctx),
+            _ => {}
+        }
+    }
+
+    fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
+        self.latest.clear();
+        self.known.broke(peer);
+        if self.asked.remove(&peer.0).is_some() {
+            self.known.refresh(&self.plan, ctx);
+            ctx.set_timer(BACKOFF, Timer::Poll);
+        }
+    }
+
+    fn digest(&self) -> u64 {
+        let lines = self.lines.values().map(|line| line.until);
+        Digest::new().all(lines).all([self.numbers, self.got, self.again]).add(self.known.digest()).end()
+    }
+
+    fn heap(&self) -> usize {
+        96 * self.lines.len() + 1_024
+    }
+
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        view::reader(self, look, detail)
+    }
+}

@@ -1,0 +1,114 @@
+//! What a replica knows of the transactions in its log: which are open, how the others ended, and up to where all is decided
+//! (`ProducerStateManager`).
+
+use netsplit_sim::small::Map;
+
+use super::log::Batch;
+use netsplit_parts::chunked::Chunked;
+
+/// A transaction that has ended, as one partition has it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Ended {
+    /// Whose it was.
+    pub producer: u64,
+    /// Where its first record is.
+    pub first: u64,
+    /// Where its marker is.
+    pub marker: u64,
+    /// Whether it was committed.
+    pub commit: bool,
+}
+
+/// The transactions of a log.
+#[derive(Clone, Debug, Default)]
+pub struct Transactions {
+    /// The open ones, by producer: where the first record is, and the producer's epoch.
+    pub open: Map<u64, (u64, u32)>,
+    /// The others, in the order of their markers.
+    ended: Chunked<Ended>,
+}
+
+impl Transactions {
+    /// Takes in the next record or marker of a transaction.
+    pub(super) fn learn(&mut self, batch: &Batch) {
+        let producer = batch.producer;
+        let Some(commit) = batch.marker() else {
+            self.open.slot(producer, || (batch.base, batch.life));
+            return;
+        };
+        if let Some((first, _)) = self.open.remove(&producer) {
+            self.ended.push(Ended { producer, first, marker: batch.base, commit });
+        }
+    }
+
+    /// Up to where all is decided and committed, with this high watermark.
+    pub(super) fn stable(&self, high: u64) -> u64 {
+        let recent =
+            self.ended.iter().rev().take_while(|ended| ended.marker >= high).map(|ended| ended.first);
+        self.open.values().map(|(first, _)| *first).chain(recent).fold(high, u64::min)
+    }
+
+    /// Whether a producer's transaction of this epoch has records here that readers of committed ones do not get yet.
+    #[must_use]
+    pub fn withholds(&self, producer: u64, epoch: u32, high: u64) -> bool {
+        let mut recent = self.ended.iter().rev().take_while(|ended| ended.marker >= high);
+        self.open.get(&producer).is_some_and(|(_, known)| *known == epoch)
+            || recent.any(|ended| ended.producer == producer)
+    }
+
+    /// Those that were aborted and have records or a marker from an offset on.
+    pub fn aborted(&self, from: u64) -> impl Iterator<Item = &Ended> {
+        self.ended.iter().rev().take_while(move |ended| ended.marker >= from).filter(|ended| !ended.commit)
+    }
+
+    /// What became of a record: whether it was committed; nothing as long as that is open.
+    #[must_use]
+    pub fn fate(&self, batch: &Batch) -> Option<bool> {
+        if !batch.transactional() {
+            return Some(true);
+        }
+        let mut later = self.ended.iter().rev().take_while(|ended| ended.marker > batch.base);
+        let own = later.find(|ended| ended.producer == batch.producer && ended.first <= batch.base);
+        own.map(|ended| ended.commit)
+    }
+
+    /// About how many bytes a copy takes.
+    pub(super) fn heap(&self) -> usize {
+        self.ended.heap() + 32 * self.open.len()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::log::{Log, TRANSACTIONAL};
+    use super::*;
+
+    #[test]
+    fn readers_of_committed_records_stop_before_the_first_open_transaction() {
+        let (one, two) = (TRANSACTIONAL | 1, TRANSACTIONAL | 2);
+        let record = |producer, life| Batch { count: 1, producer, life, ..Batch::default() };
+        let mut log = Log::default();
+        let all = [
+            record(one, 1),
+            record(two, 1),
+            Batch::marks(two, 2, true),
+            record(0, 0),
+            Batch::marks(one, 2, false),
+        ];
+        let mut stable = Vec::new();
+        for (base, batch) in (0..).zip(all) {
+            log.push(Batch { base, ..batch });
+            log.high = log.end();
+            stable.push(log.stable());
+        }
+        assert_eq!(stable, [0, 0, 0, 0, 5]);
+        let fates: Vec<_> = log.iter().map(|batch| log.transactions.fate(batch)).collect();
+        assert_eq!((fates[0], fates[1], fates[3]), (Some(false), Some(true), Some(true)));
+        assert!(log.transactions.aborted(0).map(|ended| (ended.producer, ended.first)).eq([(one, 0)]));
+        // Where the last marker is not committed yet, its transaction counts as open.
+        log.high = 4;
+        assert_eq!(log.stable(), 0);
+        log.truncate(3);
+        assert_eq!((log.stable(), log.transactions.open.len()), (0, 1));
+    }
+}

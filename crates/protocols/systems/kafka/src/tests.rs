@@ -1,0 +1,257 @@
+//! What a write costs, what becomes of leaders, followers and the ISR, and random schedules.
+
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::trace::Kind;
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+mod settings;
+mod transactions;
+
+const TRIP: Nanos = 10 * MILLISECOND;
+
+fn setup(nodes: u32, said: &[(&str, Value)], workload: Workload) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    for (id, value) in [("service", Value::Duration(0))].iter().chain(said) {
+        settings.set(id, value.clone()).expect("declared");
+    }
+    Setup {
+        seed: 1,
+        nodes,
+        spares: 0,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
+        zones: Vec::new(),
+        workload,
+    }
+}
+
+fn calm() -> Workload {
+    // Longer than a fetch waits, and no multiple of it: a follower's next one is there when a record comes.
+    let think = Distribution::Constant(700 * MILLISECOND);
+    Workload { clients: 1, arrivals: Arrivals::Closed, think, keys: 2, ..Workload::default() }
+}
+
+/// So many records a second.
+fn steady(rate: f64) -> Workload {
+    Workload { clients: 2, arrivals: Arrivals::Open, rate, timeout: 5 * SECOND, ..Workload::default() }
+}
+
+fn fault(at: Nanos, duration: Option<Nanos>, kind: FaultKind, nodes: &[u32]) -> Fault {
+    let from = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
+    Fault { at, duration, kind, from, to: Vec::new(), message: None, directed: false }
+}
+
+/// How long records took, and whether each was acknowledged; notes that deserve a stop; and invariants that broke.
+fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static str>, Vec<&'static str>) {
+    let (mut all, mut began, mut took) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut notes, mut breaches) = (Vec::new(), Vec::new());
+    sim.drain(&mut all);
+    for Observation { time, node, what, .. } in all {
+        match what {
+            What::Invoke(operation, _) if operation.function == Function::Publish => {
+                began.push((node, operation.number, time));
+            }
+            What::Complete(number, outcome, _) if number < Operation::ASIDE => {
+                let of = began.iter().find(|(client, known, _)| (*client, *known) == (node, number));
+                took.push((time - of.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
+            }
+            What::Note(text, true) => notes.push(text.id),
+            What::Breach(breach) => breaches.push(breach.invariant),
+            _ => {}
+        }
+    }
+    (took, notes, breaches)
+}
+
+fn run(setup: &Setup, faults: &[Fault], until: Nanos) -> Cluster<Hosted<Member>> {
+    let mut sim = cluster(setup);
+    sim.listen(true);
+    sim.watch(true);
+    for fault in faults {
+        sim.schedule_fault(fault.clone());
+    }
+    sim.run(until, u64::MAX);
+    sim
+}
+
+fn value(sim: &Cluster<Hosted<Member>>, series: &str) -> f64 {
+    sim.overview().values.iter().find(|(id, _)| *id == series).map_or(f64::NAN, |(_, value)| *value)
+}
+
+#[test]
+fn a_write_costs_the_clients_hop_and_the_way_to_the_slowest_in_sync_replica() {
+    let linger = 5 * MILLISECOND;
+    for (acks, trips, messages) in [("all", 4, 2 + 2 * 2), ("1", 2, 2 + 2 * 2), ("0", 0, 1 + 2 * 2)] {
+        let setup = setup(3, &[("acks", Value::Choice(acks)), ("consumers", Value::Int(0))], calm());
+        let mut sim = run(&setup, &[], 9 * SECOND);
+        let (took, _, breaches) = seen(&mut sim);
+        println!("acks={acks}: {took:?}");
+        assert!(took.len() > 5 && took.iter().all(|took| *took == (linger + trips * TRIP, true)), "{took:?}");
+        assert!(breaches.is_empty());
+        // The record and its answer; the followers' fetches return with it and come again.
+        let first = REQUESTS.len() as u8;
+        let label = |label: u8| label.checked_sub(first).map_or("", |at| Kafka::KINDS[usize::from(at)].label);
+        let counted = ["Produce", "Produce answer"];
+        let of = |labels: &[&str]| {
+            let arrived = sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive);
+            arrived.filter(|record| labels.contains(&label(record.label))).count()
+        };
+        assert_eq!(of(&counted), took.len() * (messages - 4), "acks={acks}");
+    }
+    // A follower that is 200 ms further away holds up every write, and stays in sync.
+    let mut setup = setup(3, &[("consumers", Value::Int(0)), ("partitions", Value::Int(1))], calm());
+    setup
+        .network
+        .profiles
+        .push(Profile::new(Distribution::Constant(TRIP + 100 * MILLISECOND), Transport::Stream));
+    for way in [(0, 2), (2, 0)] {
+        setup.network.by_link.insert(way, 1);
+    }
+    let mut sim = run(&setup, &[], 60 * SECOND);
+    let (took, ..) = seen(&mut sim);
+    let slow = linger + 4 * TRIP + 200 * MILLISECOND;
+    // The first record comes before its first fetch.
+    assert!(took.len() > 40 && took[1..].iter().all(|took| *took == (slow, true)), "{took:?}");
+    assert!((value(&sim, "smallest_isr") - 3.0).abs() < 0.1);
+}
+
+#[test]
+fn another_leader_stands_within_the_session_and_nothing_acknowledged_is_lost() {
+    for seed in 0..20 {
+        let mut setup = setup(3, &[("min_insync", Value::Int(2))], steady(50.0));
+        setup.seed = seed;
+        let crash = fault(
+            5 * SECOND + seed * 37 * MILLISECOND,
+            Some(20 * SECOND),
+            FaultKind::Crash { host: false },
+            &[0],
+        );
+        let mut sim = run(&setup, &[crash], 40 * SECOND);
+        let (took, notes, breaches) = seen(&mut sim);
+        let longest = took.iter().map(|took| took.0).max().unwrap_or(0);
+        let count = |id: &str| notes.iter().filter(|note| **note == id).count();
+        if seed == 0 {
+            println!("{} records, the longest took {longest} ns; {notes:?}", took.len());
+        }
+        assert!(took.len() > 1_500 && breaches.is_empty(), "{seed}: {breaches:?}");
+        assert!(
+            count("kafka-fences") == 1 && count("kafka-unfences") == 1 && count("kafka-leads") >= 1,
+            "{notes:?}"
+        );
+        assert!((value(&sim, "smallest_isr") - 3.0).abs() < 0.1, "{seed}");
+        assert!(value(&sim, "offline").abs() < 0.1 && value(&sim, "uncommitted") < 5.0);
+    }
+}
+
+/// A group of three consumers on four partitions, which a fourth one joins at 10 s while the second one works on a record.
+fn busy(sharing: &'static str) -> Setup {
+    let said =
+        [("sharing", Value::Choice(sharing)), ("partitions", Value::Int(4)), ("consumers", Value::Int(4))];
+    let mut setup = setup(3, &said, Workload { keys: 100, ..steady(100.0) });
+    let own = |said: &[(&str, Value)]| {
+        let mut own = setup.settings.clone();
+        said.iter().for_each(|(id, value)| own.set(id, value.clone()).expect("declared"));
+        own
+    };
+    let works = own(&[("processing", Value::Duration(40 * SECOND)), ("max_poll", Value::Int(1))]);
+    let late = own(&[("join", Value::Duration(10 * SECOND))]);
+    setup.overrides = vec![("k2".to_owned(), works), ("k4".to_owned(), late)];
+    setup
+}
+
+#[test]
+fn one_busy_member_stops_an_eager_group_and_no_other() {
+    for (sharing, least, most) in
+        [("eager", 0.0, 0.0), ("cooperative", 1_000.0, 2_100.0), ("consumer", 1_000.0, 2_100.0)]
+    {
+        let mut sim = run(&busy(sharing), &[], 15 * SECOND);
+        let before = value(&sim, "processed");
+        sim.run(40 * SECOND, u64::MAX);
+        let between = value(&sim, "processed") - before;
+        sim.run(60 * SECOND, u64::MAX);
+        let after = value(&sim, "processed") - before - between;
+        let (.., breaches) = seen(&mut sim);
+        println!("{sharing}: {before} processed by 15 s, {between} by 40 s, {after} by 60 s");
+        assert!(breaches.is_empty() && before > 100.0, "{sharing}: {breaches:?}");
+        assert!((least..=most).contains(&between) && after > 500.0, "{sharing}: {between}, {after}");
+    }
+}
+
+#[test]
+fn groups_stay_consistent_whatever_becomes_of_their_members() {
+    for seed in 0..60 {
+        let sharing = ["eager", "cooperative", "consumer"][seed as usize % 3];
+        let said = [
+            ("sharing", Value::Choice(sharing)),
+            ("partitions", Value::Int(6)),
+            ("consumers", Value::Int(4)),
+            ("member_session", Value::Duration(2 * SECOND)),
+            ("commits", Value::Choice("after")),
+        ];
+        let mut setup = setup(3, &said, Workload { keys: 100, ..steady(60.0) });
+        setup.seed = seed;
+        let kinds = ["crash", "pause", "cut", "latency"].map(str::to_owned).to_vec();
+        let chaos =
+            Chaos { kinds, rate: 0.7, max_at_once: 2, from: 4 * SECOND, until: 25 * SECOND, place: 0 };
+        // Of all but the controllers.
+        let nodes: Vec<NodeId> = (0..3).chain(6..10).map(NodeId).collect();
+        let faults = chaos::expand(seed, &chaos, &nodes);
+        let mut sim = run(&setup, &faults, 30 * SECOND);
+        let before = value(&sim, "processed");
+        sim.run(50 * SECOND, u64::MAX);
+        let (.., breaches) = seen(&mut sim);
+        let loses_power = faults.iter().any(|fault| fault.kind == FaultKind::Crash { host: true });
+        let is_excused = |breach: &&str| loses_power && ["reads_stay", "offsets_rise"].contains(breach);
+        assert!(breaches.iter().all(is_excused), "{sharing}, {seed}: {breaches:?}");
+        let after = value(&sim, "processed") - before;
+        assert!(after > 500.0, "{sharing}, {seed}: {after} processed after the storm");
+    }
+}
+
+/// What random faults lead to: records acknowledged, and invariants that broke.
+fn storm(seed: u64, said: &[(&str, Value)]) -> (usize, Vec<&'static str>) {
+    let all = [("lag", Value::Duration(2 * SECOND)), ("session", Value::Duration(2 * SECOND))];
+    let said: Vec<(&str, Value)> = all.into_iter().chain(said.iter().cloned()).collect();
+    let mut setup = setup(3 + (seed % 3) as u32, &said, steady(60.0));
+    setup.seed = seed;
+    let kinds = ["crash", "pause", "partition", "cut", "one_way", "latency", "slow", "unsynced_lost"];
+    let chaos = Chaos {
+        kinds: kinds.map(str::to_owned).to_vec(),
+        rate: 1.0,
+        max_at_once: 2,
+        from: SECOND,
+        until: 25 * SECOND,
+        place: 0,
+    };
+    let nodes: Vec<NodeId> = (0..setup.nodes + 3).map(NodeId).collect();
+    let faults = chaos::expand(seed, &chaos, &nodes);
+    let mut sim = run(&setup, &faults, 40 * SECOND);
+    let (took, _, breaches) = seen(&mut sim);
+    // The watch compares sequence numbers, so it would miss a record that is sent again in a new producer epoch.
+    for (key, mut values) in sim.data().versions.unwrap_or_default() {
+        values.sort_unstable();
+        assert!(values.windows(2).all(|pair| pair[0] != pair[1]), "{seed}: key {key} has a duplicate");
+    }
+    (took.iter().filter(|took| took.1).count(), breaches)
+}
+
+#[test]
+fn random_schedules_keep_what_is_promised() {
+    let mut answered = 0;
+    for seed in 0..150 {
+        let (count, breaches) = storm(seed, &[("write_back", Value::Duration(SECOND))]);
+        let wrong = breaches.iter().any(|breach| *breach != "reads_stay");
+        assert!(!wrong, "{seed}: {breaches:?}");
+        answered += count;
+    }
+    println!("{answered} records acknowledged");
+    assert!(answered > 150 * 600);
+}

@@ -1,0 +1,407 @@
+//! What nodes show of themselves, and what is measured of all of them.
+
+use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::small;
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Data, Detail, Form, Item, Lasting, Mark, NodeView, Range, Share, Text,
+    Whereabouts,
+};
+
+use super::group::Stage;
+use super::seat::Place;
+use super::watch::newest;
+use super::{
+    Broker, Consumer, Controller, Image, Isolation, Log, Member, Phase, Plan, Reader, State, names, strip,
+};
+use netsplit_parts::declare::{gauge, total};
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::keyhash::kafka_murmur2;
+use netsplit_parts::measures;
+use netsplit_parts::words;
+
+/// Batches of a log that fit into a picture.
+const CELLS: usize = 10;
+/// Partitions that brokers and consumers show as strips, by their labels.
+const LOGS: [&str; 6] = ["kafka-p0", "kafka-p1", "kafka-p2", "kafka-p3", "kafka-p4", "kafka-p5"];
+/// So many partitions have bands on the time line.
+const BANDS: usize = 4;
+
+measures! {
+    /// What is measured of all nodes.
+    pub struct Measured {
+        /// Records that the group has not noted as done.
+        lag: gauge(),
+        /// Records above the high watermarks.
+        uncommitted: gauge(),
+        /// The smallest ISR.
+        smallest_isr: gauge(),
+        /// Partitions without a leader.
+        offline: gauge(),
+        /// Records acknowledged.
+        acknowledged: total().on("records"),
+        /// Records processed.
+        processed: total().on("records"),
+        /// Records processed that had been processed before.
+        again: total(),
+        /// Records whose group has passed them by, and which nobody processed.
+        skipped: total(),
+        /// Results that readers got.
+        results: total(),
+        /// Of those, second ones of the same record.
+        results_again: total(),
+        /// Results that readers of committed ones do not get yet.
+        undecided: gauge(),
+    }
+}
+
+/// The last batches of a log.
+fn cells(log: &Log) -> Vec<Cell> {
+    let mut last: Vec<Cell> = log
+        .iter()
+        .rev()
+        .take(CELLS)
+        .map(|batch| Cell {
+            label: batch.epoch.to_string(),
+            hue: batch.epoch,
+            solid: batch.end() <= log.high,
+        })
+        .collect();
+    last.reverse();
+    last
+}
+
+pub(super) fn broker(me: &Broker, look: &Look, detail: Detail) -> NodeView {
+    let leads = me.replicas.values().filter(|replica| replica.lead.is_some()).count();
+    let role = if me.fenced && look.up { "role-kafka-fenced" } else { "role-kafka-broker" };
+    let mut view = NodeView::new(Body::Ring, role);
+    view.mark = if leads > 0 { Mark::Leader } else { Mark::None };
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = format!("leads {leads}");
+    // The stage has room for one log: the first.
+    if let Some((_, replica)) = me.replicas.iter().next().filter(|(first, _)| **first < me.plan.offsets()) {
+        view.items.push(Item::Cells("kafka-log", cells(&replica.log)));
+    }
+    if detail == Detail::Full {
+        for (partition, replica) in me.replicas.iter() {
+            if let Some(label) = LOGS.get(*partition as usize).filter(|_| *partition < me.plan.offsets()) {
+                let done = me.offsets.get(partition).copied();
+                view.items.push(Item::Strip(label, strip::replica(&replica.log, done)));
+            }
+        }
+        let rows = me.replicas.iter().map(|(partition, replica)| {
+            let (log, name) = (&replica.log, me.plan.name(*partition));
+            let said = match &replica.lead {
+                Some(lead) => format!("leads, in sync {}", names(&lead.isr)),
+                None => {
+                    replica.leader.map_or("no leader".to_owned(), |leader| format!("follows b{}", leader + 1))
+                }
+            };
+            (name, format!("{said}, {} committed of {}", log.high, log.end()), replica.epoch)
+        });
+        view.items.push(Item::Table("kafka-replicas", rows.collect()));
+        let noted =
+            me.offsets.iter().map(|(partition, offset)| (me.plan.name(*partition), offset.to_string(), 0));
+        if me.leads(me.plan.offsets()) && look.up {
+            view.items.push(Item::Table("kafka-offsets", noted.collect()));
+        }
+        view.items.push(Item::Fact("kafka-truncated", me.truncated.to_string()));
+    }
+    view
+}
+
+pub(super) fn controller(me: &Controller, look: &Look, detail: Detail) -> NodeView {
+    let role = match me.state {
+        State::Active => "role-kafka-active",
+        State::Prospective | State::Candidate => "role-kafka-candidate",
+        State::Follower => "role-kafka-controller",
+    };
+    let mut view = NodeView::new(Body::Balancer, role);
+    view.hue = me.epoch;
+    view.mark = match me.state {
+        State::Active => Mark::Leader,
+        State::Prospective | State::Candidate => Mark::Candidate,
+        State::Follower => Mark::None,
+    };
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = format!("epoch {}", me.epoch);
+    view.items.push(Item::Fact("kafka-metadata", format!("{} of {}", me.high, me.log.len())));
+    if detail == Detail::Full && look.up {
+        let rows = (0..).zip(&me.image.partitions).map(|(number, partition)| {
+            let leader =
+                partition.leader.map_or("no leader".to_owned(), |leader| format!("b{} leads", leader + 1));
+            let isr = names(&partition.isr);
+            (me.plan.name(number), format!("{leader}, in sync {isr}"), partition.leader_epoch)
+        });
+        view.items.push(Item::Table("kafka-partitions", rows.collect()));
+        let brokers = (0..).zip(&me.image.brokers).map(|(node, broker)| {
+            let state = if broker.fenced { "fenced" } else { "works" };
+            (node, state.to_owned(), u32::from(broker.fenced))
+        });
+        view.items.push(Item::Matrix("kafka-brokers", brokers.collect()));
+    }
+    view
+}
+
+pub(super) fn consumer(me: &Consumer, look: &Look, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Client, "role-kafka-consumer");
+    if detail == Detail::Dot {
+        return view;
+    }
+    if !look.up {
+        let spans = me.done.iter().flat_map(|(_, spans)| spans);
+        let done: u64 = spans.map(|(from, to)| to - from).sum();
+        view.caption = format!("{done} processed");
+        view.items.push(Item::Fact("kafka-processed", done.to_string()));
+        return view;
+    }
+    let count: u64 = me.batch.iter().map(|(_, from, to)| to - from).sum();
+    view.caption = match me.phase {
+        Phase::Works => format!("works on {count}"),
+        Phase::Commits => "commits".to_owned(),
+        Phase::Idle if me.seat.as_ref().is_some_and(|seat| seat.place == Place::Joins) => "joins".to_owned(),
+        Phase::Idle => "waits".to_owned(),
+    };
+    if let Some(writer) = me.writer.as_ref().filter(|writer| writer.open && me.plan.config.transactional()) {
+        let (text, hue) = (Text::new("kafka-open"), writer.epoch);
+        view.items.push(Item::Lasting(Lasting { form: Form::Lock, text, hue, until: None }));
+    }
+    if let Some(seat) = &me.seat {
+        view.hue = seat.generation;
+        view.items.push(Item::Fact("kafka-generation", seat.generation.to_string()));
+    }
+    let rows = me.lines.iter().map(|(partition, line)| {
+        let at = line
+            .next
+            .map_or("not known yet".to_owned(), |next| format!("at {next}, has up to {}", line.until));
+        (format!("p{partition}"), at, partition + 1)
+    });
+    if detail == Detail::Full {
+        view.items.push(Item::Table("kafka-reads", rows.collect()));
+        for (partition, line) in me.lines.iter() {
+            if let Some((label, next)) = LOGS.get(*partition as usize).zip(line.next) {
+                view.items.push(Item::Strip(label, strip::read(next, line.until, partition + 1)));
+            }
+        }
+    }
+    view
+}
+
+pub(super) fn reader(me: &Reader, look: &Look, detail: Detail) -> NodeView {
+    let role = match me.isolation {
+        Isolation::Committed => "role-kafka-reader-committed",
+        Isolation::Uncommitted => "role-kafka-reader",
+    };
+    let mut view = NodeView::new(Body::Client, role);
+    if detail == Detail::Dot || !look.up {
+        return view;
+    }
+    view.caption = format!("{} results", me.got);
+    view.items.push(Item::Fact("kafka-results", me.got.to_string()));
+    view.items.push(Item::Fact("kafka-results-again", me.again.to_string()));
+    view
+}
+
+/// All nodes, with what is known of the cluster.
+struct Seen<'a> {
+    nodes: &'a [(usize, &'a Member)],
+    up: &'a [bool],
+    image: &'a Image,
+    plan: &'a Plan,
+}
+
+impl<'a> Seen<'a> {
+    fn new(nodes: &'a [(usize, &'a Member)], up: &'a [bool]) -> Option<Self> {
+        let image = newest(nodes.iter().map(|(_, member)| *member))?;
+        let plan = &nodes.iter().find_map(|(_, member)| member.broker())?.plan;
+        Some(Self { nodes, up, image, plan })
+    }
+
+    fn brokers(&self) -> impl Iterator<Item = &'a Broker> {
+        self.nodes.iter().filter_map(|(_, member)| member.broker())
+    }
+
+    /// Whether a partition has a leader that runs.
+    fn led(&self, partition: u32) -> bool {
+        self.brokers().any(|broker| self.stands(broker, partition))
+    }
+
+    fn stands(&self, broker: &Broker, partition: u32) -> bool {
+        let leader = self.image.partitions[partition as usize].leader;
+        leader == Some(broker.me) && self.up[broker.me as usize] && broker.stands(self.image)
+    }
+
+    /// The records that a partition has: its leader's, or else those of whoever has most.
+    fn log(&self, partition: u32) -> Option<&'a Log> {
+        let stands = |broker: &&Broker| self.stands(broker, partition);
+        let of = |broker: &'a Broker| broker.replicas.get(&partition).map(|replica| &replica.log);
+        let all = || self.brokers().filter_map(of).max_by_key(|log| (log.last_epoch(), log.end()));
+        self.brokers().find(stands).and_then(of).or_else(all)
+    }
+
+    /// Who coordinates the group.
+    fn coordinator(&self) -> Option<&'a Broker> {
+        let offsets = self.plan.offsets();
+        let leads = |broker: &&Broker| self.up[broker.me as usize] && broker.leads(offsets);
+        let epoch = |broker: &&Broker| broker.replicas.get(&offsets).map(|replica| replica.epoch);
+        self.brokers().filter(leads).max_by_key(epoch)
+    }
+
+    /// Who reads what, and who waits for whom.
+    fn group(&self, view: &mut ClusterView) {
+        let Some(group) = self.coordinator().map(|broker| &broker.group).filter(|group| group.generation > 0)
+        else {
+            return;
+        };
+        let first =
+            self.nodes.iter().find(|(_, member)| member.consumer().is_some()).map_or(0, |(at, _)| *at as u32);
+        let name = |node: u32| format!("k{}", node + 1 - first);
+        let reads = |(at, member): &(usize, &Member)| {
+            let consumer = member.consumer().filter(|it| self.up[*at] && !it.lines.is_empty())?;
+            let lines: Vec<String> = consumer.lines.keys().map(|partition| format!("p{partition}")).collect();
+            Some(format!("{} reads {}", name(*at as u32), lines.join(" ")))
+        };
+        let reads: Vec<String> = self.nodes.iter().filter_map(reads).collect();
+        let label = if reads.is_empty() { "nobody reads".to_owned() } else { reads.join("; ") };
+        view.bands.push(("group", label, group.generation));
+        if group.stage == Stage::Prepares {
+            let names = |waits: bool| {
+                let some = group.members.iter().filter(|(_, member)| member.waits == waits);
+                let dead = group.dead.iter().map(|(node, _)| node).filter(|_| !waits);
+                some.map(|(node, _)| node).chain(dead).map(|node| name(node.0)).collect::<Vec<_>>().join(" ")
+            };
+            view.line =
+                Some(Text::new("kafka-waits").with("ready", names(true)).with("others", names(false)));
+        }
+    }
+
+    /// What becomes of the results, where there are some.
+    fn results(&self, measured: &mut Measured) {
+        if !self.plan.config.results() {
+            return;
+        }
+        for reader in self.nodes.iter().filter_map(|(_, member)| member.reader()) {
+            measured.results += reader.got as f64;
+            measured.results_again += reader.again as f64;
+        }
+        let logs = (0..self.plan.offsets()).filter_map(|source| self.log(self.plan.results(source)));
+        measured.undecided = logs.map(|log| (log.high - log.stable()) as f64).sum();
+    }
+
+    /// Of a partition: records processed, processed again, and passed by before an offset.
+    fn processed(&self, partition: u32, before: u64) -> (u64, u64, u64) {
+        let consumers = self.nodes.iter().filter_map(|(_, member)| member.consumer());
+        let spans = consumers.filter_map(|consumer| consumer.done.get(&partition));
+        let mut spans: Vec<(u64, u64)> = spans.flatten().copied().collect();
+        small::sort_by_key(&mut spans, |span| span.0);
+        let (mut all, mut again, mut skipped, mut end) =
+            (0, 0, 0, spans.first().map_or(before, |span| span.0));
+        for (from, to) in spans {
+            all += to - from;
+            again += to.min(end).saturating_sub(from);
+            skipped += from.min(before).saturating_sub(end);
+            end = end.max(to);
+        }
+        (all, again, skipped)
+    }
+}
+
+impl Overview for Member {
+    fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let mut view = ClusterView::default();
+        let Some(seen) = Seen::new(nodes, up) else { return view };
+        seen.group(&mut view);
+        let noted = seen.coordinator().map(|broker| &broker.offsets);
+        let mut measured = Measured { smallest_isr: f64::MAX, ..Measured::default() };
+        let count = seen.plan.offsets() as usize;
+        for (number, said) in (0..).zip(&seen.image.partitions[..count]) {
+            let log = seen.log(number);
+            let (end, high) = log.map_or((0, 0), |log| (log.end(), log.high));
+            let offset = noted.and_then(|noted| noted.get(&number)).copied().unwrap_or(0);
+            let (all, again, skipped) = seen.processed(number, offset);
+            measured.lag += end.saturating_sub(offset) as f64;
+            measured.uncommitted += (end - high) as f64;
+            measured.smallest_isr = measured.smallest_isr.min(said.isr.len() as f64);
+            measured.offline += f64::from(said.leader.is_none());
+            measured.processed += all as f64;
+            measured.again += again as f64;
+            measured.skipped += skipped as f64;
+            let leader = said.leader.map_or("no leader".to_owned(), |leader| format!("b{}", leader + 1));
+            if (number as usize) < BANDS {
+                let label = format!("p{number}: {leader}, epoch {}", said.leader_epoch);
+                view.bands.push(("partitions", label, said.leader_epoch));
+            }
+            view.split.map.push(Range {
+                label: format!("p{number}"),
+                width: 1,
+                hue: said.leader.map_or(0, |leader| leader + 1),
+                solid: said.leader.is_some(),
+            });
+        }
+        seen.results(&mut measured);
+        let producers = nodes.iter().filter_map(|(_, member)| member.producer());
+        measured.acknowledged = producers.map(|producer| producer.acknowledged as f64).sum();
+        view.values = measured.values();
+        view.split.shares = seen
+            .brokers()
+            .map(|broker| {
+                let all = seen.image.partitions.iter().zip(&seen.plan.keys);
+                let keys = all.filter(|(said, _)| said.leader == Some(broker.me)).map(|(_, keys)| keys).sum();
+                Share { node: broker.me, keys, requests: broker.served }
+            })
+            .collect();
+        view
+    }
+
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
+        let seen = Seen::new(nodes, up)?;
+        let plan = seen.plan;
+        let key = words::keyed(key);
+        let partition = plan.partition(key);
+        let said = &seen.image.partitions[partition as usize];
+        let hash = kafka_murmur2(words::key(key).as_bytes());
+        let way = match said.leader {
+            Some(leader) => Text::new("kafka-way").with("owner", NodeId(leader)),
+            None => Text::new("kafka-way-nobody"),
+        };
+        Some(Whereabouts {
+            hash: vec![("kafka-murmur2", hash.to_string()), ("kafka-partition", plan.name(partition))],
+            owner: said.leader,
+            replicas: said.replicas.iter().copied().filter(|node| Some(*node) != said.leader).collect(),
+            way: vec![way.with("partition", plan.name(partition))],
+            ..Whereabouts::default()
+        })
+    }
+
+    /// The records of each key, in the order of its partition. What a living broker has and its leader has not may be given up
+    /// yet: those keys' values are a replica of their own. While it has no leader and a broker is down, nothing
+    /// can be said: that one's disk may have more.
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+        let Some(seen) = Seen::new(nodes, up) else { return Data::default() };
+        let down = seen.brokers().any(|broker| !up[broker.me as usize]);
+        let (mut writes, mut parted) = (Vec::new(), Vec::new());
+        for partition in 0..seen.plan.offsets() {
+            if down && !seen.led(partition) {
+                return Data::default();
+            }
+            let Some(log) = seen.log(partition) else { continue };
+            writes.extend(log.iter().map(|batch| (batch.key, batch.value)));
+            for broker in seen.brokers().filter(|broker| up[broker.me as usize]) {
+                let Some(other) = broker.replicas.get(&partition).map(|replica| &replica.log) else {
+                    continue;
+                };
+                let Some(last) = other.last_epoch() else { continue };
+                let (own, end) = log.end_of(last);
+                if own != Some(last) || other.end() > end {
+                    parted.extend(other.iter().next_back().map(|batch| (batch.key, batch.value)));
+                }
+            }
+        }
+        let mut data = Data::of_writes(writes);
+        data.replicas.extend((!parted.is_empty()).then_some(parted));
+        data
+    }
+}

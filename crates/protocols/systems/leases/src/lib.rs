@@ -1,0 +1,212 @@
+//! Leases and fencing tokens: the worker that holds the lease serves clients and writes to a store.
+//!
+//! The lock servers (three by default) keep the holder and the token counter in a replicated log ([`netsplit_parts::paxos`]), so tokens
+//! keep rising across failovers. A holder counts its lease from when it asked, and the lock service from when it granted. A new
+//! leader of the lock service gives the holder a full term again, never less.
+//!
+//! The holder reads the store's document when its lease begins, and writes it back whole after each change. A former holder
+//! therefore overwrites its successor's work. Checking the clock first (`check`) does not help against a pause between the check and
+//! the write, or against a slow message. A store that compares tokens (`fencing`) does: any read or write shuts out older tokens, and
+//! the highest token is on disk before the store answers. A write with an old token is accepted if it arrives before any newer
+//! token, because no successor has read the document yet.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod lock;
+mod message;
+mod node;
+mod store;
+mod view;
+mod watch;
+mod worker;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{Aspect, Condition, NodeRole, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::{Arg, Text};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use message::{Document, Lease};
+pub use node::Node;
+pub use watch::Watch;
+
+use lock::Lock;
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{count, joined, span};
+use netsplit_parts::declared::CLIENT;
+use netsplit_parts::elections::LINEARIZABLE;
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::paxos;
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+use store::Store;
+use worker::Worker;
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&LEASES];
+
+/// A lock service, who contends for its lease, and what they write to.
+pub static LEASES: Algorithm = Algorithm {
+    id: "leases",
+    pattern: LEADER_ELECTION,
+    semantics: 3,
+    nodes: (1, 9, 3),
+    params: Config::TABLE,
+    leader: netsplit_parts::record::Leader::Marked("worker"),
+    roles: &[
+        NodeRole { id: "worker", prefix: "n", tier: 2, client: false },
+        CLIENT,
+        NodeRole { id: "lock", prefix: "l", tier: 1, client: false },
+        NodeRole { id: "store", prefix: "s", tier: 1, client: false },
+    ],
+    messages: &joined::<{ REQUESTS.len() + Lease::KINDS.len() }>(&[REQUESTS, Lease::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("holders", "")],
+    transport: Transport::Datagram,
+    uses: |settings| Uses { clock: Config::of(settings).clock == Clock::Wall, ..Uses::DATA },
+    promises,
+    invariants: &[Invariant::all_of("one_holder", "one_holder"), Invariant::all_of("fenced", "lease_fenced")],
+    warnings,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a node.
+    pub struct Config {
+        guard: Guard = Guard::OPTION,
+        ttl: Nanos = span(2 * SECOND, 10 * MILLISECOND, 3600 * SECOND),
+        poll: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        join: Nanos = span(0, 0, 3600 * SECOND),
+        gap: Nanos = span(10 * MILLISECOND, 0, 60 * SECOND),
+        clock: Clock = Clock::OPTION,
+        locks: u64 = count(3, 1, 5),
+        first_token: u64 = count(1, 1, 1_000_000),
+        sync: Distribution = DISK,
+        service: Nanos = WORK,
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// What keeps a holder of old from writing.
+    pub enum Guard {
+        /// The store compares tokens. As with the check, the holder stops when its clock says that the lease is over.
+        Fencing = "fencing",
+        /// It looks at its clock just before.
+        Check = "check",
+        /// Nothing: it goes on until it is told that it lost the lease.
+        None = "none",
+    }
+}
+
+choices! {
+    /// The clock by which a holder measures its lease.
+    pub enum Clock {
+        /// It never jumps.
+        Monotonic = "monotonic",
+        /// It can be set.
+        Wall = "wall",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// The store keeps no token on disk.
+        StoreForgets = "store_forgets",
+        /// The leader of the lock service counts tokens itself instead of having the log count them.
+        TokensReused = "tokens_reused",
+    }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let Config { guard, clock, .. } = Config::of(settings);
+    let safe = guard == Guard::Fencing;
+    let sentence = match guard {
+        Guard::Fencing => "",
+        Guard::Check => "linearizable-checked",
+        Guard::None => "linearizable-unguarded",
+    };
+    vec![
+        Promise { promised: safe, sentence, ..LINEARIZABLE },
+        Promise {
+            id: "fenced",
+            aspect: Aspect::Consistency,
+            promised: safe,
+            assuming: &[Condition::NoDiskLost],
+            sentence: "",
+        },
+        Promise {
+            id: "one_holder",
+            aspect: Aspect::Consistency,
+            promised: guard != Guard::None,
+            assuming: match clock {
+                Clock::Wall => &[Condition::SameRate, Condition::ClocksLeftAlone, Condition::NobodyPauses],
+                Clock::Monotonic => &[Condition::SameRate, Condition::NobodyPauses],
+            },
+            sentence: "",
+        },
+        Promise {
+            id: "live",
+            aspect: Aspect::Liveness,
+            promised: true,
+            // Progress needs a leader, and electing one takes randomness or real time (Lamport, "Paxos Made Simple",
+            // section 2.4). The lock service uses timeouts. The paper gives no bound on delays.
+            assuming: &[Condition::LocksConnected, Condition::QuickBesideTimeout],
+            sentence: "",
+        },
+    ]
+}
+
+fn warnings(setup: &Setup) -> Vec<Text> {
+    let Config { poll, ttl, .. } = Config::of(&setup.settings);
+    let text = Text::new("lease-warning-poll").with("poll", Arg::Time(poll)).with("ttl", Arg::Time(ttl));
+    Vec::from_iter((poll >= ttl).then_some(text))
+}
+
+/// What the log of the lock service is told.
+const LOG: paxos::Config = paxos::Config {
+    election: (300 * MILLISECOND, 600 * MILLISECOND),
+    heartbeat: 100 * MILLISECOND,
+    window: 16,
+    broken: paxos::Mistake::Nothing,
+};
+
+/// The cluster itself, for tests that look into nodes: workers, lock servers, the store, clients.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Node>> {
+    let all = Arc::new(Config::of(&setup.settings));
+    let workers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let count = all.locks as u32;
+    let locks: Arc<[NodeId]> = (setup.nodes..setup.nodes + count).map(NodeId).collect();
+    let store = NodeId(setup.nodes + count);
+    let mut nodes = Vec::new();
+    for me in &workers {
+        let name = format!("n{}", me.0 + 1);
+        // Guard and span are agreed among all.
+        let config = Config { guard: all.guard, ttl: all.ttl, ..Config::of(setup.settings_of(&name)) };
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        nodes.push((meta, Node::Worker(Worker::new(Arc::new(config), Arc::clone(&locks), store))));
+    }
+    for (index, me) in locks.iter().enumerate() {
+        let mut meta = setup.meta(format!("l{}", index + 1), 2);
+        meta.sync = all.sync.clone();
+        let peers = locks.iter().copied().filter(|peer| peer != me).collect();
+        let core = paxos::Core::new(Arc::new(LOG), *me, peers);
+        nodes.push((meta, Node::Lock(Box::new(Lock::new(core, Arc::clone(&all))))));
+    }
+    let mut meta = setup.meta("s1".to_owned(), 3);
+    meta.sync = all.sync.clone();
+    nodes.push((meta, Node::Store(Store::new(Arc::clone(&all)))));
+    let clients = ClientConfig::new(setup.workload.clone(), workers, Route::Leader);
+    hosted_cluster(setup, nodes, clients, 1)
+}

@@ -1,0 +1,124 @@
+//! How the nodes want to be seen, and what is measured of all of them.
+
+use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::view::{Body, ClusterView, Detail, Form, Item, Lasting, Mark, NodeView, Text};
+
+use super::Clock;
+use super::lock::Lock;
+use super::node::Node;
+use super::store::Store;
+use super::worker::Worker;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::measures;
+use netsplit_parts::paxos::show::{log_view, refused};
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all nodes.
+    pub struct Measured {
+        /// Workers that believe that they hold the lease.
+        holders: gauge(),
+        /// The last token that was handed out.
+        token: gauge(),
+        /// Orders that the store refused, for an old token.
+        fenced: gauge(),
+        /// Writes that the store accepted although it had seen a newer token.
+        stale: gauge(),
+    }
+}
+
+fn name(node: Option<NodeId>, nobody: &str) -> String {
+    node.map_or_else(|| nobody.to_owned(), |node| format!("n{}", node.0 + 1))
+}
+
+pub(super) fn worker(worker: &Worker, look: &Look, detail: Detail) -> NodeView {
+    let role = if worker.token.is_some() { "role-holder" } else { "role-waiter" };
+    let mut view = NodeView::new(Body::Ring, role);
+    let Some(token) = worker.token else {
+        if detail == Detail::Full {
+            view.items.push(Item::Fact("lease-holder", name(worker.holder, "unknown")));
+            view.items.push(Item::Fact("lease-rejected", worker.rejected.to_string()));
+        }
+        return view;
+    };
+    let now = if worker.config.clock == Clock::Wall { look.clock } else { look.elapsed };
+    // By its own clock the lease is over, and it has not noticed.
+    view.mark = if now < worker.until { Mark::Leader } else { Mark::LeaderInDoubt };
+    view.hue = token as u32;
+    if detail >= Detail::Card {
+        view.caption = format!("token {token}");
+        view.items.push(Item::Timer("lease-left", worker.until.saturating_sub(now), worker.config.ttl));
+        view.items.push(Item::Fact("lease-token", token.to_string()));
+        view.items.push(Item::Fact("lease-jobs", worker.jobs.len().to_string()));
+        view.items.push(Item::Lasting(Lasting {
+            form: Form::Lease,
+            text: Text::new("lease-with-token").with("token", token),
+            hue: token as u32,
+            // By its wall clock, also where it measures with the other one.
+            until: Some((look.clock + worker.until).saturating_sub(now)),
+        }));
+    }
+    if detail == Detail::Full {
+        view.items.push(Item::Interval("lease", worker.began, worker.until));
+        view.items.push(Item::Fact("lease-rejected", worker.rejected.to_string()));
+    }
+    view
+}
+
+pub(super) fn lock(lock: &Lock, look: &Look, detail: Detail) -> NodeView {
+    let mut view = log_view(&lock.core, look, detail);
+    // Who holds the lease follows from the log, once that is known to be decided.
+    if detail >= Detail::Card && look.up {
+        let holder = name(lock.holder.map(|(node, _)| node), "nobody");
+        view.items.insert(0, Item::Fact("lease-holder", holder));
+        view.items.insert(1, Item::Fact("lease-token", lock.token.to_string()));
+    }
+    view
+}
+
+pub(super) fn store(store: &Store, look: &Look, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Backend, "role-store");
+    view.hue = store.kept.token as u32;
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = format!("token {}", store.kept.token);
+    if look.up {
+        view.items.push(Item::Fact("lease-fenced-count", store.fenced.to_string()));
+        view.items.push(Item::Fact("lease-stale-count", store.stale.to_string()));
+    }
+    if detail == Detail::Full {
+        if look.up {
+            view.items.push(Item::Fact("lease-writes", store.accepted.0.to_string()));
+            view.items.extend(refused(store.refused()));
+        }
+        let values = store.kept.document.values.iter();
+        let rows = values.map(|(key, value)| (words::key(*key), words::value(*value), 0));
+        view.items.push(Item::Table("values", rows.collect()));
+    }
+    view
+}
+
+pub(super) fn cluster(nodes: &[(usize, &Node)], up: &[bool]) -> ClusterView {
+    let mut view = ClusterView::default();
+    let (mut last, mut fenced, mut stale) = (0, 0, 0);
+    for (at, node) in nodes {
+        match node {
+            Node::Worker(worker) => {
+                if let Some(token) = worker.token.filter(|_| up[*at]) {
+                    view.bands.push(("holders", format!("n{}, token {token}", at + 1), token as u32));
+                }
+            }
+            Node::Lock(lock) => last = last.max(lock.token),
+            Node::Store(store) => (fenced, stale) = (store.fenced, store.stale),
+        }
+    }
+    let measured = Measured {
+        holders: view.bands.len() as f64,
+        token: last as f64,
+        fenced: fenced as f64,
+        stale: stale as f64,
+    };
+    view.values = measured.values();
+    view
+}

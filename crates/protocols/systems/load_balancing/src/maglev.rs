@@ -1,0 +1,94 @@
+//! Maglev hashing: a table that nearly evens out the backends' shares and changes little when one leaves
+//! ([`netsplit_parts::maglev`]). The request's hash says the entry. Google's network load balancer, Envoy `MAGLEV`,
+//! Cilium.
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::Settings;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::Text;
+
+use super::rule::{Ask, HashOn, Rule, View};
+use super::system::declare;
+use netsplit_parts::maglev;
+use netsplit_parts::record::Algorithm;
+use netsplit_parts::{choices, parameters};
+
+/// See the module.
+pub static ALGORITHM: Algorithm = Algorithm {
+    id: "maglev",
+    params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
+    uses: |settings| Config::of(settings).hash_on.uses(),
+    build: |setup| declare::build(setup, make),
+    ..declare::BASE
+};
+
+parameters! {
+    /// Settings of the rule.
+    pub struct Config {
+        hash_on: HashOn = HashOn::OPTION,
+        table_size: Size = Size::OPTION,
+    }
+}
+
+choices! {
+    /// Entries of the table: primes.
+    pub enum Size {
+        /// 65,537.
+        Large = "65537",
+        /// 2,039.
+        Middle = "2039",
+        /// 251.
+        Small = "251",
+    }
+}
+
+/// Makes the rule.
+#[must_use]
+pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
+    let Config { hash_on, table_size } = Config::of(settings);
+    let size = match table_size {
+        Size::Large => 65_537,
+        Size::Middle => 2039,
+        Size::Small => 251,
+    };
+    Box::new(Maglev { size, hash_on, table: Arc::default(), generation: Nanos::MAX, last: None })
+}
+
+#[derive(Clone, Debug)]
+struct Maglev {
+    size: u32,
+    hash_on: HashOn,
+    table: Arc<Vec<u32>>,
+    generation: u64,
+    /// The pick and its entry.
+    last: Option<(u32, u32)>,
+}
+
+impl Rule for Maglev {
+    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
+        if self.generation != view.generation {
+            self.generation = view.generation;
+            let of = |backend: &u32| (*backend, u64::from(view.peers[*backend as usize].weight));
+            let backends: Vec<(u32, u64)> = view.usable.iter().map(of).collect();
+            self.table = Arc::new(maglev::table(&backends, |backend| format!("b{}", backend + 1), self.size));
+        }
+        let hash = self.hash_on.of(ask);
+        let entry = (hash % u64::from(self.size)) as usize;
+        let (before, after) = self.table.split_at(entry.min(self.table.len()));
+        // Where that one may not get it, the next entry of one that may.
+        let pick = after.iter().chain(before).copied().find(|backend| view.is_ready(*backend))?;
+        self.last = Some((pick, entry as u32));
+        Some(pick)
+    }
+    fn why(&self, view: &View<'_>) -> Option<Text> {
+        let (pick, entry) = self.last?;
+        Some(Text::new("lb-choice-maglev").with("e", entry).with("c", view.node(pick)))
+    }
+    fn digest(&self) -> u64 {
+        self.table.len() as u64
+    }
+    fn boxed(&self) -> Box<dyn Rule> {
+        Box::new(self.clone())
+    }
+}

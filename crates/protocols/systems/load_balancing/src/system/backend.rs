@@ -1,0 +1,464 @@
+//! A backend: it works on requests, one for each worker or all at once, turns away what its queue cannot hold,
+//! calls the database where there is one, and may begin to answer errors. The database is a backend that calls
+//! nobody.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use netsplit_sim::NodeId;
+use netsplit_sim::digest::Digest;
+use netsplit_sim::draw::{self, Purpose};
+use netsplit_sim::history::Cause;
+use netsplit_sim::node::{Action, Ctx, Look, WorkId};
+use netsplit_sim::time::{Nanos, SECOND, nanos_from_f64};
+use netsplit_sim::view::{Detail, NodeView, Text};
+
+use super::message::{Hop, Wire, Work};
+use super::params::{Abandoned, Check, Discipline, Working};
+use super::tier::{Tier, TierTimer};
+use super::view;
+use netsplit_parts::client::Answer;
+use netsplit_parts::declare::Role;
+use netsplit_parts::host::Envelope;
+use netsplit_parts::slab::Slab;
+
+/// Which balancer an idle backend tells.
+const TELLS: Purpose = Purpose::named("backend.tells");
+/// What the database has to do for a request is not what the backend has to do for it.
+const DATABASE: u64 = 0x64_62;
+/// Cancellations of twins that have not arrived yet, kept so that they are dropped on arrival.
+const EARLY: usize = 64;
+/// How often a backend that was added or drained repeats its registration, so that a restarted balancer learns of it.
+const RENEWAL: Nanos = 5 * SECOND;
+
+/// How a backend is set up.
+#[derive(Debug)]
+pub struct BackendConfig {
+    pub(super) set: Working,
+    pub(super) balancers: Arc<[NodeId]>,
+    /// Not known to the balancers from the start.
+    pub(super) registers: bool,
+    /// Says when it has run out of work.
+    pub(super) tells_idle: bool,
+    /// Called after the own work.
+    pub(super) database: Option<NodeId>,
+    pub(super) is_database: bool,
+}
+
+impl BackendConfig {
+    /// Whether all work shares the workers.
+    pub(super) fn sharing(&self) -> bool {
+        self.set.discipline == Discipline::Sharing
+    }
+}
+
+/// A backend's timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BackendTimer {
+    /// From now on it answers errors.
+    Fails,
+    /// The own work on this job is done.
+    Done(u64),
+    /// Nobody waits for this job any more.
+    Expired(u64),
+    /// Time to repeat the registration.
+    Renew,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Job {
+    from: NodeId,
+    work: Work,
+    arrived: Nanos,
+    /// Elapsed time after which nobody waits; `Nanos::MAX` where that is not known.
+    expires: Nanos,
+    probe: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Stage {
+    /// Own work.
+    Own(WorkId),
+    /// The database works on it.
+    Called,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Running {
+    job: Job,
+    pub(super) stage: Stage,
+}
+
+/// A backend.
+#[derive(Clone, Debug)]
+pub struct Backend {
+    pub(super) config: Arc<BackendConfig>,
+    queue: VecDeque<Job>,
+    pub(super) running: Slab<Running>,
+    serial: u64,
+    early: VecDeque<(NodeId, u64)>,
+    pub(super) failing: bool,
+    pub(super) draining: bool,
+    pub(super) served: u64,
+    pub(super) errors: u64,
+    pub(super) turned_away: u64,
+    pub(super) stopped: u64,
+}
+
+impl Backend {
+    pub(super) fn new(config: Arc<BackendConfig>) -> Self {
+        Self {
+            config,
+            queue: VecDeque::new(),
+            running: Slab::default(),
+            serial: 0,
+            early: VecDeque::new(),
+            failing: false,
+            draining: false,
+            served: 0,
+            errors: 0,
+            turned_away: 0,
+            stopped: 0,
+        }
+    }
+
+    /// Whether it is the shared database.
+    #[must_use]
+    pub fn is_database(&self) -> bool {
+        self.config.is_database
+    }
+
+    /// Requests that it has finished, well or with an error, in this life.
+    #[must_use]
+    pub fn done(&self) -> u64 {
+        self.served + self.errors
+    }
+
+    /// Requests queued and being worked on.
+    #[must_use]
+    pub fn load(&self) -> (usize, u32) {
+        (self.queue.len(), self.running.len())
+    }
+
+    /// The requests here, queued or being worked on: who sent them, under which ticket.
+    pub fn tickets(&self) -> impl Iterator<Item = (NodeId, u64)> {
+        let running = self.running.iter().map(|(_, running)| &running.job);
+        self.queue.iter().chain(running).filter(|job| !job.probe).map(|job| (job.from, job.work.ticket))
+    }
+
+    /// Tells every balancer whether this backend wants requests.
+    fn register(&self, ctx: &mut Ctx<'_, Tier>) {
+        for balancer in self.config.balancers.iter() {
+            ctx.send_within(*balancer, Envelope::Server(Hop::Register(!self.draining, ctx.life())), RENEWAL);
+        }
+    }
+
+    /// Registers now and at every renewal.
+    fn keep_registered(&self, ctx: &mut Ctx<'_, Tier>) {
+        self.register(ctx);
+        ctx.set_timer(RENEWAL, TierTimer::Backend(BackendTimer::Renew));
+    }
+
+    fn tell_idle(&mut self, ctx: &mut Ctx<'_, Tier>) {
+        let balancers = &self.config.balancers;
+        if !self.config.tells_idle || self.draining || !self.running.is_empty() || balancers.is_empty() {
+            return;
+        }
+        let at = draw::below(ctx.draw(TELLS, self.serial), balancers.len() as u32) as usize;
+        ctx.send(balancers[at], Envelope::Server(Hop::Idle));
+    }
+
+    fn hear(&mut self, from: NodeId, hop: Hop, ctx: &mut Ctx<'_, Tier>) {
+        match hop {
+            Hop::Forward(work) => self.arrive(from, work, false, ctx),
+            Hop::Cancel(ticket, None) => self.cancel(from, ticket, ctx),
+            Hop::Cancel(ticket, Some(owner)) => self.twin_begun(owner, ticket, ctx),
+            Hop::Connect(ticket) => ctx.send_syn_ack(from, Envelope::Server(Hop::Accepted(ticket))),
+            Hop::Probe(number, Check::Tcp, _) => {
+                ctx.send_syn_ack(from, Envelope::Server(Hop::Well(number, true)))
+            }
+            Hop::Probe(number, Check::Shallow, _) => {
+                ctx.send(from, Envelope::Server(Hop::Well(number, true)))
+            }
+            Hop::Probe(number, Check::Deep, word) => {
+                self.arrive(from, Work::probe(number, word), true, ctx);
+            }
+            Hop::Response(job, Some(answer)) => self.called_back(job, answer, ctx),
+            _ => {}
+        }
+        ctx.report_load(self.running.len(), self.queue.len() as u32);
+    }
+
+    fn arrive(&mut self, from: NodeId, work: Work, probe: bool, ctx: &mut Ctx<'_, Tier>) {
+        let now = ctx.elapsed();
+        if let Some(at) = self.early.iter().position(|early| *early == (from, work.ticket)) {
+            self.early.remove(at);
+            ctx.send(from, Envelope::Server(Hop::Response(work.ticket, None)));
+            return;
+        }
+        let deadline = self.config.set.abandoned == Abandoned::Deadline && work.patience > 0;
+        let expires = if deadline { now.saturating_add(work.patience) } else { Nanos::MAX };
+        let job = Job { from, work, arrived: now, expires, probe };
+        let (workers, limit) = (self.config.set.workers, self.config.set.queue_limit);
+        let full = if self.config.sharing() {
+            limit > 0 && self.running.len() >= workers.saturating_add(limit)
+        } else {
+            limit > 0 && self.running.len() >= workers && self.queue.len() >= limit as usize
+        };
+        if full {
+            let me = ctx.me();
+            ctx.note(|| Text::new("lb-queue-full").with("node", me).with("limit", limit));
+            self.refuse(&job, ctx);
+        } else if self.config.sharing() || self.running.len() < workers {
+            self.begin(job, ctx);
+        } else {
+            self.queue.push_back(job);
+        }
+    }
+
+    fn refuse(&mut self, job: &Job, ctx: &mut Ctx<'_, Tier>) {
+        self.turned_away += 1;
+        Self::answer(job, Answer::Refused(Cause::Overload), ctx);
+    }
+
+    fn answer(job: &Job, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
+        let hop = if job.probe {
+            Hop::Well(job.work.ticket, matches!(answer, Answer::Ok(_)))
+        } else {
+            Hop::Response(job.work.ticket, Some(answer))
+        };
+        ctx.send(job.from, Envelope::Server(hop));
+    }
+
+    /// How many times as long a request takes now, because the caches are cold.
+    fn coldness(&self, now: Nanos, life: u32) -> f64 {
+        let warm_up = self.config.set.warm_up;
+        // Those that are there from the beginning have been there before.
+        if warm_up == 0 || now >= warm_up || (life == 0 && !self.config.registers) {
+            return 1.0;
+        }
+        let left = 1.0 - now as f64 / warm_up as f64;
+        1.0 + (self.config.set.cold_factor - 1.0) * left
+    }
+
+    fn begin(&mut self, job: Job, ctx: &mut Ctx<'_, Tier>) {
+        let takes = if self.failing && !self.config.is_database {
+            self.config.set.error_latency
+        } else {
+            let word = if self.config.is_database {
+                draw::join(job.work.request.work, DATABASE)
+            } else {
+                job.work.request.work
+            };
+            let takes = self.config.set.service.sample(word);
+            let cold = self.coldness(ctx.elapsed(), ctx.life());
+            if cold > 1.0 { nanos_from_f64(takes as f64 * cold) } else { takes }
+        };
+        if let Some((node, ticket)) = job.work.twin {
+            // Tied requests (Dean and Barroso 2013): whoever begins tells the other one.
+            ctx.send(node, Envelope::Server(Hop::Cancel(ticket, Some(job.from))));
+        }
+        self.serial += 1;
+        let serial = (u64::from(ctx.life()) << 28) | self.serial;
+        // The place is needed for the timer, and the timer's work for the place: first the place.
+        let nothing = Running { job, stage: Stage::Called };
+        let Some(number) = self.running.add(serial, nothing) else {
+            self.refuse(&job, ctx);
+            return;
+        };
+        // A request always takes some time of a worker.
+        let work = ctx.work(takes.max(1), TierTimer::Backend(BackendTimer::Done(number)));
+        if let Some(running) = self.running.get_mut(number) {
+            running.stage = Stage::Own(work);
+        }
+        if job.expires != Nanos::MAX {
+            let left = job.expires.saturating_sub(ctx.elapsed());
+            ctx.set_timer(left, TierTimer::Backend(BackendTimer::Expired(number)));
+        }
+    }
+
+    fn own_work_done(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
+        let Some(running) = self.running.get_mut(number) else { return };
+        match self.config.database {
+            Some(database) if !self.failing => {
+                running.stage = Stage::Called;
+                let job = &running.job;
+                let left = job.expires.saturating_sub(ctx.elapsed());
+                let patience = if job.expires == Nanos::MAX { 0 } else { left.max(1) };
+                let work = Work { ticket: number, request: job.work.request, patience, twin: None };
+                ctx.send(database, Envelope::Server(Hop::Forward(work)));
+            }
+            _ => {
+                let answer = if self.failing { Answer::Refused(Cause::Error) } else { Answer::Ok(None) };
+                self.finish(number, answer, ctx);
+            }
+        }
+    }
+
+    /// The database has answered.
+    fn called_back(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
+        if matches!(self.running.get(number), Some(Running { stage: Stage::Called, .. })) {
+            // Whatever is wrong behind a backend is an error of its own to the balancer.
+            let answer = if let Answer::Ok(_) = answer { answer } else { Answer::Refused(Cause::Error) };
+            self.finish(number, answer, ctx);
+        }
+    }
+
+    fn finish(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
+        let Some(running) = self.running.remove(number) else { return };
+        if !running.job.probe {
+            if let Answer::Ok(_) = answer {
+                self.served += 1;
+            } else {
+                self.errors += 1;
+            }
+        }
+        Self::answer(&running.job, answer, ctx);
+        self.next(ctx);
+    }
+
+    /// A worker is free.
+    fn next(&mut self, ctx: &mut Ctx<'_, Tier>) {
+        while self.running.len() < self.config.set.workers {
+            let Some(job) = self.queue.pop_front() else { break };
+            let now = ctx.elapsed();
+            if job.expires <= now {
+                self.stopped += 1;
+            } else if self.config.set.shed_wait > 0
+                && now.saturating_sub(job.arrived) >= self.config.set.shed_wait
+            {
+                self.refuse(&job, ctx);
+            } else {
+                self.begin(job, ctx);
+            }
+        }
+        if self.queue.is_empty() {
+            self.tell_idle(ctx);
+        }
+    }
+
+    /// Work ends before it is done, and nobody is told.
+    fn stop(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
+        let Some(running) = self.running.remove(number) else { return };
+        self.stopped += 1;
+        match (running.stage, self.config.database) {
+            (Stage::Own(work), _) => {
+                ctx.stop_work(work);
+            }
+            (Stage::Called, Some(database)) => {
+                ctx.send(database, Envelope::Server(Hop::Cancel(number, None)));
+            }
+            (Stage::Called, None) => {}
+        }
+    }
+
+    fn cancel(&mut self, from: NodeId, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
+        let named = |job: &Job| job.work.ticket == ticket && job.from == from && !job.probe;
+        if let Some(at) = self.queue.iter().position(named) {
+            self.queue.remove(at);
+            self.stopped += 1;
+            return;
+        }
+        let running = self.running.iter().find(|(_, running)| named(&running.job)).map(|(number, _)| number);
+        if let Some(number) = running {
+            self.stop(number, ctx);
+            self.next(ctx);
+        }
+    }
+
+    /// Another backend works on the twin: what is still queued here is dropped; what is not here yet, on arrival.
+    fn twin_begun(&mut self, owner: NodeId, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
+        let named = |job: &Job| job.work.ticket == ticket && job.from == owner && !job.probe;
+        if let Some(at) = self.queue.iter().position(named) {
+            self.queue.remove(at);
+            self.stopped += 1;
+            ctx.send(owner, Envelope::Server(Hop::Response(ticket, None)));
+        } else if !self.running.iter().any(|(_, running)| named(&running.job)) {
+            if self.early.len() == EARLY {
+                self.early.pop_front();
+            }
+            self.early.push_back((owner, ticket));
+        }
+    }
+}
+
+impl Role<Tier> for Backend {
+    fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Tier>) {
+        if self.config.set.error_from > 0 {
+            let delay = self.config.set.error_from.saturating_sub(ctx.clock());
+            ctx.set_timer(delay, TierTimer::Backend(BackendTimer::Fails));
+        }
+        if self.config.registers {
+            self.keep_registered(ctx);
+        }
+        self.tell_idle(ctx);
+    }
+    fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Tier>) {
+        if let Envelope::Server(hop) = message {
+            self.hear(from, hop, ctx);
+        }
+    }
+    fn timer(&mut self, timer: TierTimer, ctx: &mut Ctx<'_, Tier>) {
+        let TierTimer::Backend(timer) = timer else { return };
+        match timer {
+            BackendTimer::Fails => {
+                self.failing = true;
+                let me = ctx.me();
+                ctx.notable(|| Text::new("lb-fails-fast").with("node", me));
+            }
+            BackendTimer::Renew => self.keep_registered(ctx),
+            BackendTimer::Done(job) => self.own_work_done(job, ctx),
+            BackendTimer::Expired(job) => {
+                if self.running.get(job).is_some() {
+                    self.stop(job, ctx);
+                    self.next(ctx);
+                }
+            }
+        }
+        ctx.report_load(self.running.len(), self.queue.len() as u32);
+    }
+    fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Tier>) {
+        if self.config.database != Some(peer) {
+            return;
+        }
+        let lost: Vec<u64> = self
+            .running
+            .iter()
+            .filter(|(_, running)| matches!(running.stage, Stage::Called))
+            .map(|(number, _)| number)
+            .collect();
+        for number in lost {
+            self.finish(number, Answer::Refused(Cause::Error), ctx);
+        }
+        ctx.report_load(self.running.len(), self.queue.len() as u32);
+    }
+    fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Tier>) -> bool {
+        let named = action.id == "decommission" && action.node == Some(ctx.me()) && !self.draining;
+        let named = named && !self.config.is_database;
+        if named {
+            self.draining = true;
+            if self.config.registers {
+                self.register(ctx);
+            } else {
+                self.keep_registered(ctx);
+            }
+            let me = ctx.me();
+            ctx.notable(|| Text::new("lb-drains").with("node", me));
+        }
+        named
+    }
+    fn digest(&self) -> u64 {
+        let flags = u64::from(self.failing) << 1 | u64::from(self.draining);
+        let digest = Digest::new().add(flags).add(self.served).add(self.errors).add(self.turned_away);
+        let digest = digest.add(self.stopped).add(self.serial);
+        let queued = self.queue.iter().map(|job| job.work.ticket);
+        digest.all(queued).all(self.running.iter().map(|(_, running)| running.job.work.ticket)).end()
+    }
+    fn heap(&self) -> usize {
+        let lists = self.queue.len() * size_of::<Job>() + self.early.len() * size_of::<(NodeId, u64)>();
+        lists + self.running.heap()
+    }
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        view::backend(self, look, detail)
+    }
+}

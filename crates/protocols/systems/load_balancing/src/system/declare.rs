@@ -1,0 +1,113 @@
+//! What the algorithms of this pattern declare alike.
+
+use netsplit_sim::Simulation;
+use netsplit_sim::declare::{ActionKind, Aspect, Condition, Layout, NodeRole, Promise, Settings, Value};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::view::Text;
+
+use super::super::presets::PRESETS;
+use super::super::rule::Make;
+use super::balancer::view::Measured;
+use super::message::MESSAGES;
+use super::params::{Balancing, Tiers};
+pub use super::params::{HOUR, SHARED, with};
+use super::{cluster, cluster_with};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, LOAD_BALANCING, Setup, Start, Uses};
+
+/// Role of balancers.
+pub(super) const BALANCER: u8 = 0;
+/// Role of backends.
+pub(super) const BACKEND: u8 = 1;
+/// Role of clients.
+pub(super) const CLIENT: u8 = 2;
+/// Role of routers.
+pub(super) const ROUTER: u8 = 3;
+/// Role of the database.
+pub(super) const DATABASE: u8 = 4;
+
+/// Builds a run with this rule.
+#[must_use]
+pub fn build(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
+    Box::new(cluster(setup, rule))
+}
+
+/// Builds a run with this rule, in which backends say when they are idle.
+#[must_use]
+pub fn build_telling(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
+    Box::new(cluster_with(setup, rule, true))
+}
+
+/// What all algorithms here have in common.
+pub const BASE: Algorithm = Algorithm {
+    pattern: LOAD_BALANCING,
+    words: "load_balancing",
+    semantics: 4,
+    nodes: (1, 10_000, 4),
+    spares: 4,
+    params: &with::<SHARED>(&[]),
+    presets: PRESETS,
+    aliases: super::super::aliases::ALIASES,
+    roles: &[
+        NodeRole { id: "balancer", prefix: "lb", tier: 2, client: false },
+        NodeRole { id: "backend", prefix: "b", tier: 3, client: false },
+        NodeRole { id: "client", prefix: "c", tier: 0, client: true },
+        NodeRole { id: "router", prefix: "r", tier: 1, client: false },
+        NodeRole { id: "database", prefix: "db", tier: 4, client: false },
+    ],
+    operations: &[Object::WORK],
+    messages: MESSAGES,
+    layout: Layout::Tiers,
+    series: Measured::SERIES,
+    lanes: &[("ejected", "")],
+    actions: &[
+        ActionKind { id: "add_node", label: "", on_node: false },
+        ActionKind { id: "decommission", label: "", on_node: true },
+    ],
+    uses: |_| Uses { keys: false, ..Uses::WORK },
+    // Four fifths of what the default backends can do, and queues that come and go while one looks.
+    start: Start {
+        rate: 160.0,
+        params: &[("service", Value::Law(Distribution::Exponential { mean: 20 * MILLISECOND }))],
+    },
+    promises,
+    warnings,
+    build: |setup| build(setup, super::super::round_robin::make),
+    ..Algorithm::PLAIN
+};
+
+fn warnings(setup: &Setup) -> Vec<Text> {
+    let (limit, parts) = (Balancing::of(&setup.settings).max_open, Tiers::of(&setup.settings).fan_out);
+    let warning = || Text::new("lb-warning-fan-out").with("limit", limit).with("parts", parts);
+    (1..parts).contains(&limit).then(warning).into_iter().collect()
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let set = Balancing::of(settings);
+    let checks = set.max_fails > 0 || set.outlier_errors > 0 || set.check_interval > 0;
+    let retries = set.retries > 0;
+    vec![
+        Promise {
+            id: "answers",
+            aspect: Aspect::Liveness,
+            promised: true,
+            assuming: &[Condition::LoadCarried, Condition::BackendsWork, Condition::BalancerUp],
+            sentence: "",
+        },
+        Promise {
+            id: "survives_backend_failure",
+            aspect: Aspect::Liveness,
+            promised: checks,
+            assuming: &[Condition::OthersCarry, Condition::ChecksSee],
+            sentence: if checks { "survives-with-checks" } else { "survives-without-checks" },
+        },
+        Promise {
+            id: "no_request_lost",
+            aspect: Aspect::Durability,
+            promised: retries,
+            assuming: &[Condition::AnotherAnswers, Condition::Repeatable, Condition::RetryLeft],
+            sentence: if retries { "tried-again" } else { "tried-once" },
+        },
+    ]
+}

@@ -1,0 +1,112 @@
+//! What the servers of this pattern say to each other.
+
+use std::sync::Arc;
+
+use netsplit_sim::NodeId;
+use netsplit_sim::declare::{MessageKind, Role, Shape};
+use netsplit_sim::digest::{self, Digest};
+use netsplit_sim::history::{Function, Operation};
+use netsplit_sim::node::Message;
+use netsplit_sim::time::Nanos;
+
+use super::params::Check;
+use netsplit_parts::client::{Answer, ClientMessage, Request};
+use netsplit_parts::declare::{joined, looks};
+use netsplit_parts::host::Envelope;
+use netsplit_parts::messages;
+
+/// A request on its way to a backend or to the database.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Work {
+    /// Names it at its sender.
+    pub ticket: u64,
+    /// The request.
+    pub request: Request,
+    /// How long its sender will wait (ns); 0 where it does not say.
+    pub patience: Nanos,
+    /// Where its copy is, and that one's ticket: the two are tied.
+    pub twin: Option<(NodeId, u64)>,
+}
+
+impl Work {
+    /// A probe that does what a request does.
+    #[must_use]
+    pub fn probe(number: u64, word: u64) -> Self {
+        let operation = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
+        let client = NodeId(u32::MAX);
+        let request = Request { client, operation, attempt: 0, work: word, session: 0, patience: 0 };
+        Self { ticket: number, request, patience: 0, twin: None }
+    }
+}
+
+messages! {
+    /// Between balancers, backends, routers and the database.
+    pub enum Hop {
+        /// Nobody waits for a request any more: the sender's with this ticket; or that of the balancer which is named, because
+        /// another backend has begun to work on its twin.
+        Cancel(u64, Option<NodeId>): Vote HollowTriangle,
+        /// A request for a backend or the database.
+        Forward(Work): Client Circle,
+        /// The answer to the request with this ticket; none where it was dropped, because another server works on its twin.
+        Response(u64, Option<Answer>): Client HollowCircle,
+        /// The SYN of a connection for the request with this ticket.
+        Connect(u64): Client Diamond,
+        /// The SYN-ACK, which the backend's kernel sends however busy or frozen the process is.
+        Accepted(u64): Client Triangle,
+        /// A backend joins (true) or wants no more requests (false), with its incarnation.
+        Register(bool, u32): Gossip Hexagon,
+        /// A health check: its number, its kind, and the draw for the work that a deep check costs.
+        Probe(u64, Check, u64): Append HollowSquare,
+        /// The answer to the probe of this number.
+        Well(u64, bool): Append TickSquare "Probe answer",
+        /// A backend has run out of work.
+        Idle: Gossip Hexagon,
+        /// How many requests a balancer has open at each backend.
+        View(Arc<[u32]>): Gossip Hexagon,
+    } by hand
+}
+
+/// How the messages between clients and balancers look. Clients cancel as servers do: `client::CANCEL_KIND`.
+const REQUESTS: &[MessageKind] =
+    &[looks("Request", Role::Client, Shape::Circle), looks("Reply", Role::Client, Shape::HollowCircle)];
+
+/// All messages of this pattern.
+pub const MESSAGES: &[MessageKind] =
+    &joined::<{ REQUESTS.len() + Hop::KINDS.len() }>(&[REQUESTS, Hop::KINDS]);
+
+impl Message for Hop {
+    fn kind(&self) -> u8 {
+        self.place()
+    }
+    /// As runs had it before messages had digests by themselves.
+    fn digest(&self) -> u64 {
+        let tag = u64::from(self.kind()) + 16;
+        match self {
+            Self::Cancel(ticket, None) => digest::of(&[tag, *ticket]),
+            Self::Cancel(ticket, Some(owner)) => digest::of(&[tag, *ticket, u64::from(owner.0) + 1]),
+            Self::Forward(work) => {
+                let twin = work.twin.map_or(0, |(node, ticket)| ticket ^ u64::from(node.0 + 1) << 40);
+                let request = ClientMessage::Request(work.request).digest();
+                digest::of(&[tag, work.ticket, work.patience, twin, request])
+            }
+            Self::Response(ticket, answer) => {
+                let answer = match answer {
+                    Some(Answer::Ok(_)) => 0,
+                    Some(Answer::Refused(cause)) => *cause as u64 + 1,
+                    Some(Answer::Redirect(_) | Answer::Once(_) | Answer::Unsure(_)) => u64::MAX,
+                    None => u64::MAX - 1,
+                };
+                digest::of(&[tag, *ticket, answer])
+            }
+            Self::Connect(ticket) | Self::Accepted(ticket) => digest::of(&[tag, *ticket]),
+            Self::Register(joins, life) => digest::of(&[tag, u64::from(*life) << 1 | u64::from(*joins)]),
+            Self::Probe(number, kind, word) => digest::of(&[tag, *number, *kind as u64, *word]),
+            Self::Well(number, well) => digest::of(&[tag, *number, u64::from(*well)]),
+            Self::Idle => tag,
+            Self::View(open) => Digest::new().add(tag).all(open.iter().map(|n| u64::from(*n))).end(),
+        }
+    }
+}
+
+/// Any message of this pattern.
+pub type Wire = Envelope<Hop>;

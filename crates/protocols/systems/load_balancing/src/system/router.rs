@@ -1,0 +1,175 @@
+//! The tier in front of the balancers: a router that knows nothing of requests. It sends each client's packets to
+//! the balancer that the client's hash says, and balancers answer clients directly.
+//!
+//! ECMP: routers hash a flow over the next hops that are up (RFC 2992: with modulo hashing a change of the set
+//! moves most flows). Maglev: the table of [`netsplit_parts::maglev`] over the live balancers. A client stands for
+//! one long-lived flow; what a flow loses by moving (a broken connection) is not modelled, its new balancer's
+//! ignorance is.
+
+use std::sync::Arc;
+
+use netsplit_sim::NodeId;
+use netsplit_sim::digest::Digest;
+use netsplit_sim::node::{Ctx, Look};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Detail, NodeView, Text};
+
+use super::message::{Hop, Wire};
+use super::params::Check;
+use super::tier::{Tier, TierTimer};
+use super::view;
+use netsplit_parts::client::ClientMessage;
+use netsplit_parts::declare::Role;
+use netsplit_parts::host::Envelope;
+use netsplit_parts::maglev;
+
+/// Entries of a router's Maglev table.
+const TABLE: u32 = 65_537;
+/// Probes unanswered, the latest included, with which a balancer gets no traffic: it missed two in a row.
+pub(super) const MISSES: u32 = 3;
+
+/// How routers are set up.
+#[derive(Debug)]
+pub struct RouterConfig {
+    pub(super) balancers: Arc<[NodeId]>,
+    pub(super) maglev: bool,
+    pub(super) check: Nanos,
+    /// Hash of each client, and the node number of the first one.
+    pub(super) flows: Arc<Vec<u64>>,
+    pub(super) first_client: u32,
+}
+
+/// A router's timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RouterTimer {
+    /// Time to probe.
+    Check,
+}
+
+/// A router.
+#[derive(Clone, Debug)]
+pub struct Router {
+    pub(super) config: Arc<RouterConfig>,
+    /// Probes that each balancer has left unanswered since it last answered one.
+    pub(super) missed: Vec<u32>,
+    live: Vec<u32>,
+    table: Arc<Vec<u32>>,
+    probes: u64,
+    pub(super) forwarded: u64,
+    /// Flows that went elsewhere with a change of the set of balancers, all changes together.
+    pub(super) moved: u64,
+}
+
+impl Router {
+    pub(super) fn new(config: Arc<RouterConfig>) -> Self {
+        let missed = vec![0; config.balancers.len()];
+        let mut router = Self {
+            config,
+            missed,
+            live: Vec::new(),
+            table: Arc::default(),
+            probes: 0,
+            forwarded: 0,
+            moved: 0,
+        };
+        router.refresh();
+        router
+    }
+
+    fn refresh(&mut self) -> bool {
+        let up = |at: &u32| self.missed[*at as usize] < MISSES;
+        let live: Vec<u32> = (0..self.missed.len() as u32).filter(up).collect();
+        if live == self.live {
+            return false;
+        }
+        let before: Vec<Option<u32>> = self.config.flows.iter().map(|flow| self.balancer(*flow)).collect();
+        self.live = live;
+        if self.config.maglev {
+            let all: Vec<(u32, u64)> = self.live.iter().map(|at| (*at, 1)).collect();
+            self.table = Arc::new(maglev::table(&all, |at| format!("lb{}", at + 1), TABLE));
+        }
+        let after = self.config.flows.iter().map(|flow| self.balancer(*flow));
+        self.moved += before.iter().zip(after).filter(|(a, b)| a.is_some() && *a != b).count() as u64;
+        true
+    }
+
+    /// The balancer of a flow.
+    pub(super) fn balancer(&self, flow: u64) -> Option<u32> {
+        if self.config.maglev {
+            return self.table.get((flow % u64::from(TABLE)) as usize).copied();
+        }
+        let count = self.live.len() as u64;
+        (count > 0).then(|| self.live[(flow % count) as usize])
+    }
+
+    fn changed(&mut self, ctx: &mut Ctx<'_, Tier>) {
+        let before = self.moved;
+        if self.refresh() {
+            let (live, moved) = (self.live.len() as u64, self.moved - before);
+            let (me, all) = (ctx.me(), self.config.flows.len() as u64);
+            ctx.notable(|| {
+                let text = Text::new("lb-front-changed").with("node", me).with("live", live);
+                text.with("moved", moved).with("all", all)
+            });
+        }
+    }
+}
+
+impl Role<Tier> for Router {
+    fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Tier>) {
+        // An answer to a probe from before a restart must not match a new probe.
+        self.probes = u64::from(ctx.life()) << 32;
+        ctx.set_timer(self.config.check, TierTimer::Router(RouterTimer::Check));
+    }
+    fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Tier>) {
+        match message {
+            Envelope::Client(message) => {
+                let client = match message {
+                    ClientMessage::Request(request) => request.client,
+                    ClientMessage::Cancel(client, ..) => client,
+                    ClientMessage::Reply(_) => return,
+                };
+                let flow = client.0.checked_sub(self.config.first_client);
+                let flow = flow.and_then(|at| self.config.flows.get(at as usize)).copied().unwrap_or(0);
+                if let Some(balancer) = self.balancer(flow) {
+                    self.forwarded += 1;
+                    let to = self.config.balancers[balancer as usize];
+                    ctx.send(to, Envelope::Client(message));
+                }
+            }
+            Envelope::Server(Hop::Well(number, _)) => {
+                if let Some(at) = self.config.balancers.iter().position(|balancer| *balancer == from)
+                    && number == self.probes
+                {
+                    self.missed[at] = 0;
+                    self.changed(ctx);
+                }
+            }
+            _ => {}
+        }
+    }
+    fn timer(&mut self, _: TierTimer, ctx: &mut Ctx<'_, Tier>) {
+        self.missed.iter_mut().for_each(|missed| *missed = (*missed + 1).min(MISSES));
+        self.probes += 1;
+        let probe = Envelope::Server(Hop::Probe(self.probes, Check::Shallow, 0));
+        ctx.send_all(self.config.balancers.iter().copied(), &probe);
+        self.changed(ctx);
+        ctx.set_timer(self.config.check, TierTimer::Router(RouterTimer::Check));
+    }
+    fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Tier>) {
+        if let Some(at) = self.config.balancers.iter().position(|balancer| *balancer == peer) {
+            self.missed[at] = MISSES;
+            self.changed(ctx);
+        }
+    }
+    fn digest(&self) -> u64 {
+        let digest = Digest::new().add(self.probes).add(self.forwarded).add(self.moved);
+        digest.all(self.missed.iter().map(|missed| u64::from(*missed))).end()
+    }
+    fn heap(&self) -> usize {
+        size_of_val(&self.missed[..]) + size_of_val(&self.live[..])
+    }
+    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+        view::router(self, detail)
+    }
+}

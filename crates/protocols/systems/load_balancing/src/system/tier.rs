@@ -1,0 +1,49 @@
+//! A server of this pattern is a balancer, a backend, a router or the database.
+
+use netsplit_sim::view::ClusterView;
+
+use super::backend::{Backend, BackendTimer};
+use super::balancer::{Balancer, BalancerTimer, view};
+use super::message::Wire;
+use super::router::{Router, RouterTimer};
+use super::watch::Watch;
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::roles;
+
+roles! {
+    /// A server.
+    #[expect(
+        clippy::large_enum_variant,
+        reason = "there are few nodes, and boxes would cost every message a step"
+    )]
+    pub enum Tier(message: Wire, timer: TierTimer, disk: (), watch: Watch) {
+        /// In front of the backends.
+        balancer: Balancer(Balancer),
+        /// Works on requests; the database is one, too.
+        backend: Backend(Backend),
+        /// In front of the balancers.
+        router: Router(Router),
+    }
+}
+
+/// Timers of all of them.
+#[derive(Clone, Copy, Debug)]
+pub enum TierTimer {
+    /// A balancer's.
+    Balancer(BalancerTimer),
+    /// A backend's.
+    Backend(BackendTimer),
+    /// A router's.
+    Router(RouterTimer),
+}
+
+impl Overview for Tier {
+    fn overview(servers: &[(usize, &Self)], up: &[bool], clients: ClientTotals) -> ClusterView {
+        let up = |at: &usize| up.get(*at).copied().unwrap_or(false);
+        let live = servers.iter().filter(|(at, _)| up(at));
+        let balancers: Vec<&Balancer> = live.filter_map(|(_, server)| server.balancer()).collect();
+        let backends = servers.iter().filter_map(|(_, server)| server.backend());
+        let done = backends.filter(|backend| !backend.is_database()).map(Backend::done).sum();
+        view::overview(&balancers, done, clients)
+    }
+}

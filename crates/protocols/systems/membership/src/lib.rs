@@ -1,0 +1,203 @@
+//! Membership: each member keeps its own view of which others are up, and detects failures in one of three ways.
+//!
+//! - SWIM: in each period a member pings one other member. Without an answer it asks `helpers` others to ping it too. Findings travel
+//!   on pings and their answers. With suspicion (section 4.2), a silent member has time to refute it with a higher incarnation number,
+//!   which only it can raise. With round robin (4.3), every member is pinged within twice as many periods as there are members.
+//! - SWIM with Lifeguard: a member that notices its own slowness gives others more time, a suspicion lasts longer until others confirm
+//!   it, and a suspected member is told first.
+//! - Heartbeats to all members, with a fixed timeout or with the phi accrual detector. That detector learns how heartbeats usually
+//!   arrive, and phi is -log10 of the probability of the current silence.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod accrual;
+mod aliases;
+mod health;
+mod member;
+mod message;
+mod news;
+mod view;
+mod watch;
+
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{Aspect, Condition, NodeRole, Promise, Settings, Value};
+use netsplit_sim::network::Transport;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use member::Member;
+pub use message::{Gossip, State, Update};
+
+use netsplit_parts::declare::{count, real, span, switch};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, Setup, Start, Uses,
+};
+use netsplit_parts::switches::WORK;
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&MEMBERSHIP];
+
+/// Membership.
+pub static MEMBERSHIP: Algorithm = Algorithm {
+    id: "membership",
+    pattern: EVENTUAL_CONSISTENCY,
+    also: &[LEADER_ELECTION],
+    nodes: (2, 500, 8),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    products: &[("memberlist", "memberlist"), ("akka", "akka")],
+    presets: PRESETS,
+    roles: &[NodeRole { id: "member", prefix: "n", tier: 1, client: false }],
+    operations: &[Object::WORK],
+    messages: Gossip::KINDS,
+    series: view::Measured::SERIES,
+    lanes: &[("opinions", "")],
+    transport: Transport::Datagram,
+    uses: |_| Uses { clients: false, keys: false, work: true, disk: false, clock: false },
+    start: Start {
+        rate: 0.0,
+        params: &[
+            ("period", Value::Duration(100 * MILLISECOND)),
+            ("timeout", Value::Duration(40 * MILLISECOND)),
+        ],
+    },
+    promises,
+    invariants: &[
+        Invariant::all_of("complete", "dead_are_known"),
+        Invariant::all_of("accurate", "living_are_known"),
+    ],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a member.
+    pub struct Config {
+        detector: Detector = Detector::OPTION,
+        period: Nanos = span(SECOND, MILLISECOND, 3600 * SECOND),
+        timeout: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND).under("swim"),
+        helpers: u32 = count(3, 0, 100).under("swim"),
+        order: Order = Order::OPTION.under("swim"),
+        suspicion: bool = switch(true).under("swim"),
+        suspicion_mult: u32 = count(5, 1, 100).under("swim"),
+        retransmit_mult: u32 = count(4, 1, 100).under("swim"),
+        lifeguard: bool = switch(false).under("swim"),
+        suspicion_max: u32 = count(6, 1, 100).under("swim"),
+        compare_every: Nanos = span(30 * SECOND, 0, 3600 * SECOND).under("swim"),
+        patience: Nanos = span(5 * SECOND, MILLISECOND, 3600 * SECOND).under("heartbeats"),
+        threshold: f64 = real(8.0, 0.1, 100.0).under("heartbeats"),
+        deviation: Nanos = span(100 * MILLISECOND, MILLISECOND, 60 * SECOND).under("heartbeats"),
+        pause: Nanos = span(3 * SECOND, 0, 600 * SECOND).under("heartbeats"),
+        together: bool = switch(false).under("machine"),
+        service: Nanos = WORK.under("machine"),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// How failures are detected.
+    pub enum Detector {
+        /// A ping to one member a period, and others who help.
+        Swim = "swim",
+        /// Heartbeats to all, and a fixed timeout.
+        Heartbeats = "heartbeats",
+        /// Heartbeats to all, and phi.
+        Phi = "phi",
+    }
+}
+
+choices! {
+    /// Whom a member pings next.
+    pub enum Order {
+        /// Everybody once, in an order that is shuffled after each round.
+        RoundRobin = "round_robin",
+        /// Anybody.
+        Random = "random",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// Whatever arrives last is believed, whatever its incarnation number.
+        AnyIncarnation = "any_incarnation",
+    }
+}
+
+static PRESETS: &[Preset] = &[
+    Preset {
+        id: "memberlist",
+        values: &[
+            PresetValue {
+                param: "lifeguard",
+                value: Value::Bool(true),
+                source: "AwarenessMaxMultiplier 8; config.go, DefaultLANConfig (hashicorp/memberlist f236267)",
+            },
+            PresetValue {
+                param: "suspicion_mult",
+                value: Value::Int(4),
+                source: "SuspicionMult 4; config.go, DefaultLANConfig (hashicorp/memberlist f236267)",
+            },
+        ],
+    },
+    Preset {
+        id: "akka",
+        values: &[
+            PresetValue {
+                param: "detector",
+                value: Value::Choice("phi"),
+                source: "PhiAccrualFailureDetector.scala (akka 016c6ce)",
+            },
+            PresetValue {
+                param: "threshold",
+                value: Value::Real(8.0),
+                source: "failure-detector.threshold 8.0; akka-cluster, reference.conf (akka 00873ce)",
+            },
+        ],
+    },
+];
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    // A member that is drawn at random may be left out for any time.
+    let bounded = config.detector != Detector::Swim || config.order == Order::RoundRobin;
+    vec![
+        Promise {
+            id: "complete",
+            aspect: Aspect::Consistency,
+            promised: bounded,
+            assuming: &[Condition::NoMessageLost, Condition::DelaysBounded],
+            sentence: "",
+        },
+        Promise {
+            id: "accurate",
+            aspect: Aspect::Consistency,
+            promised: bounded,
+            assuming: &[Condition::NoMessageLost, Condition::DelaysBounded, Condition::SameRate],
+            sentence: "",
+        },
+    ]
+}
+
+/// The members in one world.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Member> {
+    let plain = Arc::new(Config::of(&setup.settings));
+    let member = |at: u32| {
+        let name = format!("n{}", at + 1);
+        let own = setup.overrides.iter().any(|(node, _)| *node == name);
+        let config = if own { Arc::new(Config::of(setup.settings_of(&name))) } else { Arc::clone(&plain) };
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        (meta, Member::new(config, at, setup.nodes))
+    };
+    Cluster::new(setup.seed, setup.network.clone(), (0..setup.nodes).map(member).collect())
+}

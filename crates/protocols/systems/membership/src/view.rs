@@ -1,0 +1,115 @@
+//! What a member shows of itself, and how its opinions compare with the truth.
+
+use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView};
+
+use super::member::{Member, Opinion};
+use super::message::State;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::measures;
+
+measures! {
+    /// What is measured of all members.
+    pub struct Measured {
+        /// Members that are up, and that somebody takes for dead.
+        wrongly_dead: gauge(),
+        /// Members that are up, and that somebody suspects.
+        suspected: gauge(),
+        /// Members that are down, and that somebody still takes for alive.
+        not_noticed: gauge(),
+        /// Messages that each member sent so far.
+        messages: gauge(),
+    }
+}
+
+/// Hue classes of opinions.
+fn hue(state: State) -> u32 {
+    match state {
+        State::Alive => 3,
+        State::Suspect => 2,
+        State::Dead => 1,
+    }
+}
+
+fn word(state: State) -> &'static str {
+    match state {
+        State::Alive => "alive",
+        State::Suspect => "suspect",
+        State::Dead => "dead",
+    }
+}
+
+/// What a member shows.
+pub(super) fn member(of: &Member, me: u32, look: &Look, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Ring, "role-member");
+    let others = || (0..).zip(&of.opinions).filter(|(at, _)| *at != me);
+    let worst = others().map(|(_, known)| known.state).max().unwrap_or_default();
+    view.hue = if look.up { hue(worst) } else { 0 };
+    if detail == Detail::Dot || !look.up {
+        return view;
+    }
+    let count = |state| others().filter(|(_, known)| known.state == state).count();
+    view.caption = match (count(State::Suspect), count(State::Dead)) {
+        (0, 0) => "all alive".to_owned(),
+        (0, dead) => format!("{dead} dead"),
+        (suspect, _) => format!("{suspect} suspect"),
+    };
+    let (next, period) = of.next;
+    view.items.push(Item::Timer("membership-next", next.saturating_sub(look.elapsed), period));
+    view.items.push(Item::Fact("membership-incarnation", of.opinions[me as usize].incarnation.to_string()));
+    view.items.push(Item::Fact("membership-news", of.news.len().to_string()));
+    if detail == Detail::Full {
+        view.items.push(Item::Fact("membership-patience", format!("{}×", of.health.factor())));
+        let row = |(at, known): (u32, &Opinion)| {
+            let phi = of.phi(at, look.elapsed).map(|phi| format!(", phi {phi:.1}")).unwrap_or_default();
+            let incarnation = if known.incarnation > 0 {
+                format!(", incarnation {}", known.incarnation)
+            } else {
+                String::new()
+            };
+            (at, format!("{}{incarnation}{phi}", word(known.state)), hue(known.state))
+        };
+        view.items.push(Item::Matrix("membership-opinions", others().map(row).collect()));
+    }
+    view
+}
+
+/// How all opinions compare with the truth.
+pub(super) fn overview(nodes: &[Member], up: &[bool]) -> ClusterView {
+    // Of each member the worst and the best that a living one thinks of it.
+    let (mut worst, mut best) = (vec![State::Alive; nodes.len()], vec![State::Dead; nodes.len()]);
+    for (me, node) in nodes.iter().enumerate().filter(|(me, _)| up[*me]) {
+        for (at, known) in node.opinions.iter().enumerate().filter(|(at, _)| *at != me) {
+            (worst[at], best[at]) = (worst[at].max(known.state), best[at].min(known.state));
+        }
+    }
+    let count = |living: bool, wrong: &dyn Fn(usize) -> bool| {
+        (0..nodes.len()).filter(|at| up[*at] == living && wrong(*at)).count() as f64
+    };
+    let measured = Measured {
+        wrongly_dead: count(true, &|at| worst[at] == State::Dead),
+        suspected: count(true, &|at| worst[at] == State::Suspect),
+        not_noticed: if up.contains(&true) { count(false, &|at| best[at] == State::Alive) } else { 0.0 },
+        messages: nodes.iter().map(|node| node.sent as f64).sum::<f64>() / nodes.len() as f64,
+    };
+    let (label, hue) = match measured {
+        Measured { wrongly_dead, .. } if wrongly_dead > 0.0 => ("a living one is taken for dead", 1),
+        Measured { not_noticed, .. } if not_noticed > 0.0 => ("a failure is not noticed", 2),
+        _ => ("as it is", 3),
+    };
+    ClusterView {
+        bands: vec![("opinions", label.to_owned(), hue)],
+        values: measured.values(),
+        held: (0..)
+            .zip(&worst)
+            .filter(|(at, state)| up[*at as usize] && **state == State::Dead)
+            .map(|(at, _)| (at, "left_out"))
+            .collect(),
+        ..ClusterView::default()
+    }
+}
+
+/// A member's name.
+pub(super) fn id(member: usize) -> NodeId {
+    NodeId(member as u32)
+}

@@ -1,0 +1,45 @@
+//! Whether opinions come to be true, checked by an observer who sees every member.
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::view::Text;
+use netsplit_sim::watch::{self, Breach};
+
+use super::member::Member;
+use super::message::State;
+use super::view::id;
+use netsplit_parts::calm::Calm;
+use netsplit_parts::host::Holds;
+
+/// Watches the members, event by event.
+#[derive(Clone, Debug, Default)]
+pub struct Watch {
+    calm: Calm,
+}
+
+impl<N: Holds<Member>> watch::Watch<N> for Watch {
+    /// Once nobody has come or gone for long enough:
+    ///
+    /// - `dead_are_known`: nobody takes a crashed member for alive;
+    /// - `living_are_known`: nobody takes a living member for dead.
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+        let me = who.index();
+        let member = nodes.get(me).filter(|_| up[me]).and_then(Holds::server)?;
+        if !self.calm.lasts(nodes.len(), up, (me, member.now), member.settles()) {
+            return None;
+        }
+        let wrong = |(at, state): &(usize, State)| {
+            *at != me && if up[*at] { *state == State::Dead } else { *state == State::Alive }
+        };
+        let states = member.opinions().iter().map(|known| known.state).enumerate();
+        let (other, state) = states.into_iter().find(wrong)?;
+        if !self.calm.tells() {
+            return None;
+        }
+        let (invariant, words) = match state {
+            State::Dead => ("living_are_known", "breach-membership-living"),
+            _ => ("dead_are_known", "breach-membership-dead"),
+        };
+        let text = Text::new(words).with("node", who).with("other", id(other));
+        Some(Breach::new(invariant, &[me, other], text))
+    }
+}

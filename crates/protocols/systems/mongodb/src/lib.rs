@@ -1,0 +1,153 @@
+//! MongoDB's replica set: a primary writes an oplog, which secondaries pull, and terms and priorities decide who the primary is.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`. The defaults are write concern `majority` and read concern `local`.
+//!
+//! - A write (`serve`, `source`, `fetch`, `report`): the primary applies it and sends the entry to the cursors of those who copy
+//!   from it. Each applies it, says so (`replSetUpdatePosition`), flushes its journal, and says that. Such a message waits until
+//!   the one before has been answered, so that a majority write costs two round trips where disks are fast. Once a majority has
+//!   the entry on disk, the client is answered, and an empty batch tells the secondaries.
+//! - A failover (`heartbeat`, `election`): who hears no primary for the election timeout asks who would vote for it, then begins
+//!   a term, votes for itself on disk and asks again. Elected, it sends heartbeats to all, and waits for every answer or its
+//!   timeout: whoever has more than it is copied from. Then it writes "new primary" and takes writes. So where a member is silent
+//!   and refuses no connection, that can be 10 s after it was elected; `catchUpTimeoutMillis: 0` does without. A primary steps down when it
+//!   was out of touch with a majority for the election timeout, directly and through others.
+//! - A rollback (`rollback`): the old primary looks for its last entry in its source's oplog and finds another one. It goes back
+//!   to the last entry that both have, by way of what a majority had, and becomes a secondary. It names each write that goes.
+//! - The journal (`server`): entries wait in a buffer inside the process until the next flush, which writes and syncs them. A flush
+//!   happens every 100 ms, after each replicated batch, and when a write waits for one. If the disk is full, mongod aborts.
+//! - Clients wait up to 30 s for a member that matches their read preference, and retry writes, which members deduplicate.
+
+mod aliases;
+mod disk;
+mod election;
+mod fetch;
+mod heartbeat;
+mod later;
+mod message;
+mod operator;
+mod oplog;
+mod params;
+mod report;
+mod rollback;
+mod serve;
+mod server;
+mod set;
+pub mod sharded;
+mod source;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::core::NodeMeta;
+use netsplit_sim::declare::ActionKind;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use disk::{Disk, Snapshot, Write};
+pub use election::{Candidacy, Why};
+pub use fetch::{Fetcher, Step};
+pub use heartbeat::Peer;
+pub use message::{Mongo, State};
+pub use oplog::{Entry, Noop, Op, OpTime, Oplog};
+pub use params::{Broken, Config, Member, Preference, ReadConcern, WriteConcern};
+pub use server::{Effect, Server, Timer, Undone};
+pub use set::{ReplicaSet, Seat};
+pub use sharded::SHARDED;
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, Near, REQUESTS, Readers, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&MONGODB, &SHARDED];
+
+const RESYNC: ActionKind = ActionKind { id: "resync", label: "", on_node: true };
+const INITIATE: ActionKind = ActionKind { id: "initiate", label: "", on_node: true };
+
+/// A replica set.
+pub static MONGODB: Algorithm = Algorithm {
+    id: "mongodb",
+    semantics: 2,
+    also: &[LEADER_ELECTION],
+    nodes: (1, 7, 3),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    presets: params::PRESETS,
+    operations: &[Object::COMPARED],
+    messages: &joined::<{ REQUESTS.len() + Mongo::KINDS.len() }>(&[REQUESTS, Mongo::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("primaries", "")],
+    actions: &[
+        ActionKind { id: "step_down", label: "", on_node: false },
+        ActionKind { id: "step_up", label: "", on_node: true },
+        RESYNC,
+        INITIATE,
+    ],
+    promises: params::promises,
+    invariants: &[Invariant::all_of("reads_stay", "reads_stay")],
+    warnings: |setup| operator::warnings(&replica_set(setup), &Config::of(&setup.settings)),
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// Drivers ask those members for reads whose round trip is longer than the shortest by less than this (`localThresholdMS`).
+const WINDOW: Nanos = 15 * MILLISECOND;
+
+/// How long a driver waits for a suitable server (`serverSelectionTimeoutMS`).
+const SELECTION_TIMEOUT: Nanos = 30 * SECOND;
+
+fn member_name(node: NodeId) -> String {
+    format!("n{}", node.0 + 1)
+}
+
+fn replica_set(setup: &Setup) -> ReplicaSet {
+    let seat = |node: NodeId| {
+        let config = Config::of(setup.settings_of(&member_name(node)));
+        let (votes, arbiter) = (config.member != Member::NonVoting, config.member == Member::Arbiter);
+        let priority = if config.member == Member::Voter { config.priority } else { 0 };
+        Seat { node, priority, votes, arbiter }
+    };
+    ReplicaSet((0..setup.nodes).map(NodeId).map(seat).collect())
+}
+
+/// The members of a set, on the first nodes.
+fn members(setup: &Setup) -> Vec<(NodeMeta, Server)> {
+    let set = Arc::new(replica_set(setup));
+    let member = |node: NodeId| {
+        let name = member_name(node);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        (meta.workers, meta.sync) = (1, config.sync.clone());
+        // A heartbeat's connection is given up with the heartbeat.
+        meta.patience = vec![(0, config.silence)];
+        (meta, Server::new(node, Arc::new(config), Arc::clone(&set)))
+    };
+    (0..setup.nodes).map(NodeId).map(member).collect()
+}
+
+/// The cluster itself, for tests that look into members.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let servers = members(setup);
+    let data = servers.iter().filter(|(_, server)| !server.arbiter()).map(|(_, server)| server.me);
+    let targets: Vec<NodeId> = data.collect();
+    let config = Config::of(&setup.settings);
+    let mut clients =
+        ClientConfig::new(setup.workload.clone(), targets.clone(), Route::Leader).asking(MONGODB.operations);
+    clients.selection_timeout = SELECTION_TIMEOUT;
+    if config.read_preference != Preference::Primary {
+        clients.first_target = replica_set(setup).first();
+        let writer = config.read_preference == Preference::Nearest;
+        clients.readers = Some(Readers::Near(Near::new(setup, setup.nodes, &targets, writer, WINDOW)));
+    }
+    hosted_cluster(setup, servers, clients, 1)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,168 @@
+//! MongoDB's settings, and what is promised under them.
+
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings, Value};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+
+use netsplit_parts::declare::{count, span, switch};
+use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
+use netsplit_parts::record::{Preset, PresetValue};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+parameters! {
+    /// Settings of a member, and of the clients' operations.
+    pub struct Config {
+        /// `w` of the clients' writes.
+        write_concern: WriteConcern = WriteConcern::OPTION.under("concerns"),
+        /// `j`: whether a number of members counts those that have a write on disk.
+        journaled: bool = switch(false).under("concerns"),
+        /// `wtimeout` (ns); 0 for none.
+        wtimeout: Nanos = span(0, 0, 3600 * SECOND).under("concerns"),
+        read_concern: ReadConcern = ReadConcern::OPTION.under("concerns"),
+        read_preference: Preference = Preference::OPTION.under("concerns"),
+        /// settings.electionTimeoutMillis (ns).
+        election: Nanos = span(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).under("elections"),
+        /// settings.heartbeatIntervalMillis (ns).
+        heartbeat: Nanos = span(2 * SECOND, MILLISECOND, 3600 * SECOND).under("elections"),
+        /// settings.heartbeatTimeoutSecs (ns).
+        silence: Nanos = span(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).under("elections"),
+        /// settings.catchUpTimeoutMillis: without limit, or 0.
+        catch_up: bool = switch(true).under("elections"),
+        /// members[n].priority.
+        priority: u64 = count(1, 0, 1000).under("member"),
+        member: Member = Member::OPTION.under("member"),
+        /// settings.chainingAllowed.
+        chaining: bool = switch(true).under("oplog"),
+        /// `oplogSizeMB`, in entries.
+        oplog: u64 = count(1_000_000, 10, 1_000_000_000).under("oplog"),
+        /// writeConcernMajorityJournalDefault.
+        majority_journals: bool = switch(true).under("oplog"),
+        /// `storage.journal.commitIntervalMs` (ns).
+        journal: Nanos = span(100 * MILLISECOND, MILLISECOND, 500 * MILLISECOND).under("machine"),
+        sync: Distribution = DISK.under("machine"),
+        service: Nanos = WORK.under("machine"),
+        broken: Broken = Broken::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// How many members must have a write before it is acknowledged.
+    pub enum WriteConcern {
+        /// A majority.
+        Majority = "majority",
+        /// The primary.
+        One = "1",
+        /// The primary and another one.
+        Two = "2",
+        /// The primary and two others.
+        Three = "3",
+    }
+}
+
+impl WriteConcern {
+    /// So many members; nothing for a majority.
+    pub(super) fn number(self) -> Option<usize> {
+        match self {
+            Self::Majority => None,
+            Self::One => Some(1),
+            Self::Two => Some(2),
+            Self::Three => Some(3),
+        }
+    }
+}
+
+choices! {
+    /// What a read may show.
+    pub enum ReadConcern {
+        /// All that the member has.
+        Local = "local",
+        /// What it knows a majority to have.
+        Majority = "majority",
+        /// All that the primary has, once it has proved that it is the primary.
+        Linearizable = "linearizable",
+    }
+}
+
+choices! {
+    /// Who is asked for a read.
+    pub enum Preference {
+        /// The primary.
+        Primary = "primary",
+        /// A secondary.
+        Secondary = "secondary",
+        /// One of the nearest members.
+        Nearest = "nearest",
+    }
+}
+
+choices! {
+    /// What a member is in its set; for single members.
+    pub enum Member {
+        /// It has data and a vote.
+        Voter = "voter",
+        /// It has data.
+        NonVoting = "non_voting",
+        /// It has a vote.
+        Arbiter = "arbiter",
+    }
+}
+
+choices! {
+    /// Deliberate mistakes.
+    pub enum Broken {
+        /// None.
+        Nothing = "none",
+        /// A vote goes to whoever asks first, also where it lacks what the voter has.
+        StaleVotes = "stale_votes",
+        /// A new primary counts who has an entry of an earlier term, and takes it for committed.
+        OldTerm = "old_term",
+        /// A linearizable read answers without the write after it.
+        NoProof = "no_proof",
+        /// A member takes the commit point of whoever tells it, also where its own oplog went another way.
+        AnyBranch = "any_branch",
+    }
+}
+
+/// A version whose defaults were others.
+pub(super) static PRESETS: &[Preset] = &[Preset {
+    id: "4.4",
+    values: &[PresetValue {
+        param: "write_concern",
+        value: Value::Choice("1"),
+        source: "Default MongoDB Read Concerns/Write Concerns, v4.4: w: 1",
+    }],
+}];
+
+/// A broken variant claims what the correct one does.
+pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    let majority = config.write_concern == WriteConcern::Majority && config.majority_journals;
+    let proved = config.read_concern == ReadConcern::Linearizable;
+    let stays = config.read_concern != ReadConcern::Local && config.majority_journals;
+    let linearizable = match (majority, proved) {
+        (true, true) => "",
+        (true, false) => "linearizable-reads",
+        (false, _) => "linearizable-writes",
+    };
+    vec![
+        Promise { promised: majority && proved, sentence: linearizable, ..LINEARIZABLE },
+        Promise {
+            id: "reads_stay",
+            aspect: Aspect::Consistency,
+            promised: stays,
+            assuming: &[Condition::NoDiskLost],
+            sentence: if stays { "reads-stay" } else { "reads-stay-local" },
+        },
+        Promise {
+            promised: majority,
+            sentence: match config.write_concern {
+                WriteConcern::Majority if majority => "",
+                WriteConcern::Majority => "durable-memory",
+                _ => "durable-number",
+            },
+            ..DURABLE
+        },
+        LIVE,
+    ]
+}

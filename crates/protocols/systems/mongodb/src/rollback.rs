@@ -1,0 +1,188 @@
+//! Rollback ("recover to a timestamp"), and the initial sync of a member that has nothing, or is too far behind.
+
+use std::sync::Arc;
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::view::Text;
+
+use super::disk::{Snapshot, Write};
+use super::fetch::Step;
+use super::message::{Mongo, State};
+use super::oplog::{Op, OpTime, Oplog};
+use super::server::{Effect, Server, ServerCtx, Undone};
+use netsplit_parts::store::Store;
+use netsplit_parts::words;
+
+/// Entries that are compared at once (`rollbackRemoteOplogQueryBatchSize`).
+const BATCH: u64 = 2000;
+
+impl Server {
+    /// The source has another entry where this member has its last one.
+    pub(super) fn roll_back(&mut self, from: NodeId, ctx: &mut ServerCtx<'_>) {
+        if self.state == State::Primary {
+            // Who is elected does not roll back: it goes on with what it has.
+            return self.lead(ctx);
+        }
+        self.state = State::Rollback;
+        self.election.stop();
+        self.reporter.stop();
+        ctx.notable(|| Text::new("mongodb-rolls-back").with("source", from));
+        self.close_cursors(ctx);
+        self.fetcher.step = Step::RollingBack;
+        Self::say(from, Mongo::FindBack(self.fetcher.number, u64::MAX), ctx);
+    }
+
+    /// The entries before a place, the newest first.
+    pub(super) fn find_back(&self, from: NodeId, number: u32, before: u64, ctx: &mut ServerCtx<'_>) {
+        let last = self.oplog.last().at.min(before.saturating_sub(1));
+        let first = self.oplog.base().at.max(last.saturating_sub(BATCH));
+        let times: Vec<OpTime> = (first..=last).rev().filter_map(|at| self.oplog.time(at)).collect();
+        Self::say(from, Mongo::FoundBack(number, times.into()), ctx);
+    }
+
+    /// Looks for the last entry that both have.
+    pub(super) fn found_back(
+        &mut self,
+        from: NodeId,
+        number: u32,
+        times: &[OpTime],
+        ctx: &mut ServerCtx<'_>,
+    ) {
+        if !self.awaits(from, number, Step::RollingBack) || self.state != State::Rollback {
+            return;
+        }
+        match (times.iter().find(|time| self.oplog.has(**time)), times.last()) {
+            (Some(common), _) if common.at >= self.stable_at => self.undo(*common, ctx),
+            (None, Some(oldest)) if oldest.at > self.oplog.base().at => {
+                Self::say(from, Mongo::FindBack(number, oldest.at), ctx);
+            }
+            // It was copied from somebody who had to roll back himself: it copies again.
+            _ if !self.snapshot => self.copy_all(ctx),
+            // What a majority had would go: nobody rolls that back.
+            _ => self.unrecoverable(ctx),
+        }
+    }
+
+    fn unrecoverable(&mut self, ctx: &mut ServerCtx<'_>) {
+        ctx.notable(|| Text::new("mongodb-unrecoverable"));
+        self.state = State::Recovering;
+        self.drop_source();
+        self.fetcher.stuck = true;
+    }
+
+    /// Gives up everything after the common point: the data goes back to what a majority has, and on to there.
+    fn undo(&mut self, common: OpTime, ctx: &mut ServerCtx<'_>) {
+        let last = self.oplog.last().at;
+        self.undone.clear();
+        for at in common.at + 1..=last {
+            let Some(Op::Write(client, operation)) = self.oplog.get(at).map(|entry| entry.op) else {
+                continue;
+            };
+            let (acknowledged, shown) = (self.told.contains(&at), self.shown.contains(&at));
+            self.undone.push(Undone { key: operation.key, value: operation.value, acknowledged, shown });
+            self.lost += u64::from(acknowledged);
+            ctx.notable(|| {
+                let id = match (acknowledged, shown) {
+                    (true, true) => "mongodb-undoes-both",
+                    (true, false) => "mongodb-undoes-acknowledged",
+                    (false, true) => "mongodb-undoes-shown",
+                    (false, false) => "mongodb-undoes",
+                };
+                let write = format!("{} = {}", words::key(operation.key), words::value(operation.value));
+                Text::new(id).with("client", client).with("write", write)
+            });
+        }
+        self.rolled_back += last - common.at;
+        self.oplog.cut(common.at);
+        self.rollbacks += 1;
+        self.journal_buffer.push(Write::Cut(common.at));
+        self.newest = self.stable.clone();
+        for at in self.stable_at + 1..=common.at {
+            if let Some(entry) = self.oplog.get(at) {
+                entry.apply(&mut self.newest);
+            }
+        }
+        self.durable = self.durable.min(common);
+        self.told.retain(|at, ()| *at <= common.at);
+        self.shown.retain(|at, ()| *at <= common.at);
+        ctx.notable(|| {
+            Text::new("mongodb-rolled-back").with("count", last - common.at).with("common", common.at)
+        });
+        self.restore(ctx);
+    }
+
+    fn restore(&mut self, ctx: &mut ServerCtx<'_>) {
+        if let Some(Effect::Restored(rollbacks)) = self.after_sync(Effect::Restored(self.rollbacks), ctx) {
+            self.restored(rollbacks, ctx);
+        }
+    }
+
+    /// Its disk has the state that it was brought to: it is a secondary again.
+    pub(super) fn restored(&mut self, rollbacks: u64, ctx: &mut ServerCtx<'_>) {
+        if rollbacks != self.rollbacks || !matches!(self.state, State::Rollback | State::Startup2) {
+            return;
+        }
+        self.durable = self.oplog.last();
+        self.state = State::Secondary;
+        self.postpone_election(ctx);
+        match self.fetcher.source {
+            Some(source) => self.fetch_from(source, ctx),
+            None => self.choose(ctx),
+        }
+    }
+
+    /// The operator empties its disk: it copies everything from another member.
+    pub(super) fn copy_anew(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
+        let may = matches!(self.state, State::Secondary | State::Recovering);
+        if may {
+            self.copy_all(ctx);
+        }
+        may
+    }
+
+    fn copy_all(&mut self, ctx: &mut ServerCtx<'_>) {
+        ctx.notable(|| Text::new("mongodb-copies-all"));
+        self.close_cursors(ctx);
+        self.drop_source();
+        self.election.stop();
+        self.state = State::Startup2;
+        (self.fetcher.too_stale, self.fetcher.stuck) = (false, false);
+        self.fetcher.denied.clear();
+        self.take(Snapshot::default());
+        self.flush(ctx);
+        self.choose(ctx);
+    }
+
+    /// Another member's data, instead of all that was here.
+    fn take(&mut self, copy: Snapshot) {
+        self.rollbacks += 1;
+        self.oplog = Oplog::after(copy.last);
+        (self.newest, self.stable, self.stable_at) = (copy.data.clone(), copy.data.clone(), copy.last.at);
+        (self.snapshot, self.durable, self.committed) = (false, OpTime::default(), OpTime::default());
+        self.told.clear();
+        self.shown.clear();
+        self.journal_buffer.push(Write::Copy(Arc::new(copy)));
+    }
+
+    pub(super) fn cloned(&mut self, from: NodeId, number: u32, copy: Arc<Snapshot>, ctx: &mut ServerCtx<'_>) {
+        if !self.awaits(from, number, Step::Copying) || self.state != State::Startup2 {
+            return;
+        }
+        let count = copy.data.iter().count() as u64;
+        ctx.notable(|| Text::new("mongodb-copied").with("count", count).with("source", from));
+        self.take(Arc::unwrap_or_clone(copy));
+        self.restore(ctx);
+    }
+
+    /// What its data is made of, for tests.
+    #[must_use]
+    pub fn replayed(&self) -> Store {
+        let mut data = self.stable.clone();
+        for at in self.stable_at + 1..=self.oplog.last().at {
+            if let Some(entry) = self.oplog.get(at) {
+                entry.apply(&mut data);
+            }
+        }
+        data
+    }
+}

@@ -1,0 +1,48 @@
+//! A member of a replica set inside a node of the cluster: it lives as it does by itself, and its primary writes documents of the
+//! cluster's own among the clients'.
+
+use netsplit_sim::history::{Function, Operation};
+use netsplit_sim::node::Ctx;
+
+use super::super::message::Mongo;
+use super::super::oplog::{Op, OpTime};
+use super::super::server::{Server, ServerCtx};
+use super::message::Sharded;
+use super::{Member, Timer};
+use netsplit_parts::host::Envelope;
+
+fn outside(message: Envelope<Mongo>) -> Envelope<Sharded> {
+    match message {
+        Envelope::Client(message) => Envelope::Client(message),
+        Envelope::Server(message) => Envelope::Server(Sharded::Member(message)),
+    }
+}
+
+/// Lets the member act in its own context.
+pub(super) fn serve<R>(
+    server: &mut Server,
+    ctx: &mut Ctx<'_, Member>,
+    run: impl FnOnce(&mut Server, &mut ServerCtx<'_>) -> R,
+) -> R {
+    ctx.scoped(0, &outside, &Timer::Member, &|write| write, |ctx| run(server, ctx))
+}
+
+/// Writes documents, or deletes those without a value; the time of the last entry.
+pub(super) fn put(
+    server: &mut Server,
+    documents: &[(u64, Option<u64>)],
+    ctx: &mut Ctx<'_, Member>,
+) -> OpTime {
+    let me = ctx.me();
+    serve(server, ctx, |server, ctx| {
+        for (key, value) in documents {
+            let function = if value.is_some() { Function::Write } else { Function::Delete };
+            let number = server.oplog.last().at + 1;
+            let operation = Operation { number, function, key: *key, value: value.unwrap_or(0), expected: 0 };
+            server.log(Op::Write(me, operation), ctx);
+        }
+        server.flush(ctx);
+        server.settle(ctx);
+        server.oplog.last()
+    })
+}

@@ -1,0 +1,316 @@
+//! MongoDB, sharded: routers, shards that are replica sets, and config servers that have the map and let ranges move.
+//!
+//! The replica sets are those of the folder above. Sources, assumptions and omissions are in its `fidelity.json`.
+//!
+//! - A request (`router`, `shard`): the router sends it to the shard that has its key as far as it knows, with that shard's version.
+//!   The shard compares major versions. Where its own is older it asks the config servers, where the router's is older it answers
+//!   StaleConfig: the router asks for the map, and sends the request again.
+//! - A move (`catalogue`, `donor`, `recipient`): every 10 s the balancer compares how much the shards have, and where two differ by
+//!   three ranges of 128 MB it has one move, cut to that size. Donor and recipient note it at a majority. The recipient pulls the
+//!   documents, then what was changed; the donor asks how far it is, holds up writes, has it take the rest, holds up reads, and asks
+//!   the config servers to commit. Both go on once they have the new map. The donor's copies go 15 minutes later.
+//! - A failure on the way: a new primary of the donor has the config servers refuse what the old one may have asked of them, learns by
+//!   that whether the range has moved, and ends the move one way or the other. A new primary of the recipient knows only that there
+//!   was one: the donor gives up, and the copies go.
+
+mod aliases;
+mod calls;
+mod catalogue;
+mod chart;
+mod data;
+mod donor;
+mod member;
+mod message;
+mod recipient;
+mod router;
+mod shard;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::core::NodeMeta;
+use netsplit_sim::declare::{NodeRole, Promise, Settings, Value};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::view::Text;
+use netsplit_sim::{Cluster, Simulation};
+
+pub use catalogue::Catalogue;
+pub use chart::{Chart, Chunk, Move, Place, Version};
+pub use donor::{Donation, Phase};
+pub use message::{Ask, Sharded, Told};
+pub use recipient::{Receipt, Stage};
+pub use router::Router;
+pub use shard::Shard;
+pub use watch::Watch;
+
+use super::disk::Disk;
+use super::params::{ReadConcern, WriteConcern};
+use super::server::{self, Server};
+use super::set::{ReplicaSet, Seat};
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{count, joined, span, switch};
+use netsplit_parts::declared::CLIENT;
+use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
+use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
+use netsplit_parts::keyhash::{Bson, mongodb_hashed};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, SHARDING, Setup, Start};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters, roles};
+
+/// The sharded cluster.
+pub static SHARDED: Algorithm = Algorithm {
+    id: "mongodb_sharded",
+    semantics: 2,
+    pattern: SHARDING,
+    nodes: (1, 15, 6),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: Leader::OfKey,
+    roles: &[
+        NodeRole { id: "mongod", prefix: "n", tier: 2, client: false },
+        NodeRole { id: "config", prefix: "cfg", tier: 0, client: false },
+        NodeRole { id: "router", prefix: "m", tier: 1, client: false },
+        CLIENT,
+    ],
+    operations: &[Object::DELETABLE],
+    messages: &joined::<{ REQUESTS.len() + Sharded::KINDS.len() }>(&[REQUESTS, Sharded::KINDS]),
+    hues: Hues::Shards,
+    start: Start { rate: 0.0, params: &[("shard_key", Value::Choice("hashed"))] },
+    series: view::Measured::SERIES,
+    actions: &[super::RESYNC, super::INITIATE],
+    promises,
+    invariants: &[Invariant::of("linearizable", "one_owner"), Invariant::of("durable", "moved_whole")],
+    warnings,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of the cluster.
+    pub struct Config {
+        members: u32 = count(3, 1, 7),
+        configs: u32 = count(3, 1, 7),
+        routers: u32 = count(2, 1, 10),
+        shard_key: ShardKey = ShardKey::OPTION.under("keys"),
+        rising: bool = switch(false).under("keys"),
+        same: u64 = count(1, 1, 1000).under("keys"),
+        balancer: bool = switch(true).under("moves"),
+        range: u64 = count(128, 1, 1024).under("moves"),
+        document: u64 = count(16, 1, 16).under("moves"),
+        round: Nanos = span(10 * SECOND, SECOND / 10, 3600 * SECOND).under("moves"),
+        orphans: Nanos = span(900 * SECOND, SECOND / 10, 36_000 * SECOND).under("moves"),
+        write_concern: WriteConcern = WriteConcern::OPTION.under("concerns"),
+        read_concern: ReadConcern = ReadConcern::OPTION.under("concerns"),
+        election: Nanos = span(10 * SECOND, SECOND / 100, 3600 * SECOND).under("elections"),
+        heartbeat: Nanos = span(2 * SECOND, SECOND / 1000, 3600 * SECOND).under("elections"),
+        silence: Nanos = span(10 * SECOND, SECOND / 100, 3600 * SECOND).under("elections"),
+        sync: Distribution = DISK.under("machine"),
+        service: Nanos = WORK.under("machine"),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// What decides where a document goes.
+    pub enum ShardKey {
+        /// Its key.
+        Ranged = "ranged",
+        /// Its key's hash.
+        Hashed = "hashed",
+    }
+}
+
+choices! {
+    /// Deliberate mistakes.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// The config servers are asked before the copy is complete.
+        Early = "early",
+        /// A shard answers whoever asks, whatever his map.
+        NoVersion = "no_version",
+        /// Where a range is cut, the first key of its rest goes with the other part.
+        Boundary = "boundary",
+        /// A range is given away twice at the same time.
+        TwoMoves = "two_moves",
+        /// Deletions during the copy are not sent on.
+        Deletes = "deletes",
+    }
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// Of the member of the replica set.
+    Member(server::Timer),
+    /// A call is made again.
+    Again(u64),
+    /// A donor asks how far the copy is.
+    Poll(u8),
+    /// A recipient asks whether something was changed.
+    Pull,
+    /// Documents that are somebody else's have to go.
+    Orphans,
+    /// The balancer's round.
+    Round,
+    /// One more, soon after a move.
+    Soon,
+    /// A router sends a request again.
+    Resend(u64),
+}
+
+roles! {
+    /// A node of the cluster.
+    pub enum Member(message: Envelope<Sharded>, timer: Timer, disk: Disk, watch: Watch) {
+        /// Has documents.
+        shard: Shard(Shard) boxed,
+        /// Has the map.
+        catalogue: Catalogue(Catalogue) boxed,
+        /// Sends requests on.
+        router: Router(Router),
+    }
+}
+
+/// Who is who, the same for all.
+#[derive(Debug)]
+pub struct Plan {
+    /// Settings.
+    pub config: Config,
+    /// The members of each shard, and last those of the config servers.
+    pub sets: Vec<Vec<NodeId>>,
+    /// All routers.
+    pub routers: Vec<NodeId>,
+}
+
+impl Plan {
+    /// How many shards there are.
+    #[must_use]
+    pub fn shards(&self) -> usize {
+        self.sets.len() - 1
+    }
+
+    /// The config servers' set.
+    fn configs(&self) -> u8 {
+        self.shards() as u8
+    }
+
+    fn set_of(&self, node: NodeId) -> Option<u8> {
+        self.sets.iter().position(|set| set.contains(&node)).map(|set| set as u8)
+    }
+
+    /// All nodes but those of this set.
+    fn others(&self, set: u8) -> Vec<NodeId> {
+        let sets = (0u8..).zip(&self.sets).filter(|(other, _)| *other != set);
+        sets.flat_map(|(_, nodes)| nodes).chain(&self.routers).copied().collect()
+    }
+
+    /// Where a key is in the order of shard keys.
+    #[must_use]
+    pub fn place(&self, key: u64) -> Place {
+        match self.config.shard_key {
+            ShardKey::Ranged => (key / self.config.same).min(u64::from(chart::END) - 1) as Place,
+            ShardKey::Hashed => {
+                let hash = mongodb_hashed(Bson::Number(key as i64)) as u64 ^ 1 << 63;
+                (hash >> 40) as Place
+            }
+        }
+    }
+
+    /// How many documents fill a range.
+    fn documents(&self) -> u64 {
+        (self.config.range / self.config.document).max(1)
+    }
+
+    /// How many fit into a message.
+    fn batch(&self) -> usize {
+        (16 / self.config.document).max(1) as usize
+    }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    let majority = config.write_concern == WriteConcern::Majority;
+    let linearizable = majority && config.read_concern == ReadConcern::Linearizable;
+    vec![
+        Promise {
+            promised: linearizable,
+            sentence: if linearizable { "" } else { "linearizable-weaker" },
+            ..LINEARIZABLE
+        },
+        Promise { promised: majority, sentence: if majority { "" } else { "durable-number" }, ..DURABLE },
+        LIVE,
+    ]
+}
+
+fn warnings(setup: &Setup) -> Vec<Text> {
+    let config = Config::of(&setup.settings);
+    let smallest_shard = ((setup.nodes - 1) % config.members + 1) as usize;
+    let too_many = config.write_concern.number().filter(|needed| *needed > smallest_shard);
+    too_many
+        .map(|needed| Text::new("mongodb-warning-write-concern").with("w", needed as u64))
+        .into_iter()
+        .collect()
+}
+
+/// The cluster itself, for tests that look into nodes.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let config = Config::of(&setup.settings);
+    let plain = super::Config::of(&Settings::defaults(super::Config::TABLE));
+    let mongod = Arc::new(super::Config {
+        write_concern: config.write_concern,
+        read_concern: config.read_concern,
+        election: config.election,
+        heartbeat: config.heartbeat,
+        silence: config.silence,
+        ..plain
+    });
+    let all: Vec<NodeId> = (0..setup.nodes + config.configs + config.routers).map(NodeId).collect();
+    let (members, others) = all.split_at(setup.nodes as usize);
+    let (configs, routers) = others.split_at(config.configs as usize);
+    let sets = members.chunks(config.members as usize).chain([configs]).map(<[NodeId]>::to_vec).collect();
+    let plan = Arc::new(Plan { config, sets, routers: routers.to_vec() });
+    let mut nodes = Vec::new();
+    for (at, set) in plan.sets.iter().enumerate() {
+        let seat = |node: &NodeId| Seat { node: *node, priority: 1, votes: true, arbiter: false };
+        let seats = Arc::new(ReplicaSet(set.iter().map(seat).collect()));
+        for node in set {
+            let server = Server::new(*node, Arc::clone(&mongod), Arc::clone(&seats));
+            if at < plan.shards() {
+                let shard = Shard::new(Arc::clone(&plan), at as u8, server);
+                nodes.push((
+                    meta(setup, &plan, format!("n{}", node.0 + 1), 0),
+                    Member::Shard(Box::new(shard)),
+                ));
+            } else {
+                let name = format!("cfg{}", node.0 + 1 - setup.nodes);
+                let catalogue = Catalogue::new(Arc::clone(&plan), server);
+                nodes.push((meta(setup, &plan, name, 1), Member::Catalogue(Box::new(catalogue))));
+            }
+        }
+    }
+    for at in 0..plan.routers.len() {
+        let router = Router::new(Arc::clone(&plan));
+        nodes.push((meta(setup, &plan, format!("m{}", at + 1), 2), Member::Router(router)));
+    }
+    let mut clients = ClientConfig::new(setup.workload.clone(), plan.routers.clone(), Route::Leader)
+        .asking(SHARDED.operations);
+    (clients.careful, clients.tells_patience, clients.rising) = (true, true, plan.config.rising);
+    clients.selection_timeout = super::SELECTION_TIMEOUT;
+    hosted_cluster(setup, nodes, clients, 3)
+}
+
+fn meta(setup: &Setup, plan: &Plan, name: String, role: u8) -> NodeMeta {
+    let mut meta = setup.meta(name, role);
+    (meta.workers, meta.sync) = (1, plan.config.sync.clone());
+    // A connection whose heartbeats are not answered is given up with them.
+    meta.patience = [0, 1, 2].map(|role| (role, plan.config.silence)).to_vec();
+    meta
+}
+
+#[cfg(test)]
+mod tests;

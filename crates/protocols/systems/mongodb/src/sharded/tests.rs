@@ -1,0 +1,233 @@
+//! What requests cost, ranges that move under load, failures on the way, and mistakes.
+
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::time::MILLISECOND;
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+const TRIP: Nanos = 7 * MILLISECOND;
+
+fn setup(nodes: u32, said: &[(&str, Value)], workload: Workload) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let always = [("service", Value::Duration(0)), ("sync", Value::Law(Distribution::Constant(MILLISECOND)))];
+    for (id, value) in always.iter().chain(said) {
+        settings.set(id, value.clone()).expect("declared");
+    }
+    Setup {
+        seed: 1,
+        nodes,
+        spares: 0,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
+        zones: Vec::new(),
+        workload,
+    }
+}
+
+/// What a run came to.
+#[derive(Debug, Default)]
+struct Seen {
+    took: Vec<(Function, Nanos, Outcome)>,
+    notes: Vec<&'static str>,
+    breaches: Vec<&'static str>,
+    /// Writes acknowledged: key and value.
+    acknowledged: Vec<(u64, u64)>,
+}
+
+fn seen(sim: &mut Cluster<Hosted<Member>>) -> Seen {
+    let (mut all, mut open, mut found) = (Vec::new(), Vec::new(), Seen::default());
+    sim.drain(&mut all);
+    for Observation { time, node, what, .. } in all {
+        match what {
+            What::Invoke(operation, _) => open.push((node, operation, time)),
+            What::Complete(number, outcome, _) => {
+                let of =
+                    open.iter().find(|(client, operation, _)| (*client, operation.number) == (node, number));
+                let (_, operation, began) = of.expect("it began");
+                found.took.push((operation.function, time - began, outcome));
+                if operation.function == Function::Write && matches!(outcome, Outcome::Ok(_)) {
+                    found.acknowledged.push((operation.key, operation.value));
+                }
+            }
+            What::Note(text, true) => found.notes.push(text.id),
+            What::Breach(breach) => found.breaches.push(breach.invariant),
+            _ => {}
+        }
+    }
+    found
+}
+
+fn run(setup: &Setup, faults: &[Fault], until: Nanos) -> Cluster<Hosted<Member>> {
+    let mut sim = cluster(setup);
+    sim.listen(true);
+    sim.watch(true);
+    for fault in faults {
+        sim.schedule_fault(fault.clone());
+    }
+    sim.run(until, u64::MAX);
+    sim
+}
+
+fn closed(read_share: f64) -> Workload {
+    let think = Distribution::Constant(SECOND);
+    Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 40, ..Workload::default() }
+}
+
+#[test]
+fn a_router_adds_two_ways() {
+    for (read_share, way) in [(1.0, 4 * TRIP), (0.0, 8 * TRIP)] {
+        let found = seen(&mut run(&setup(6, &[], closed(read_share)), &[], 9 * SECOND));
+        let rest = &found.took[1..];
+        assert!(rest.len() > 5 && rest.iter().all(|took| took.1 == way), "{:?}", found.took);
+    }
+}
+
+/// With 40 documents of 16 MB, five shards' worth of ranges, all on one shard at first.
+fn filled(said: &[(&str, Value)], nodes: u32, seed: u64) -> Setup {
+    let workload = Workload { clients: 3, rate: 60.0, keys: 64, read_share: 0.5, ..Workload::default() };
+    let mut all = vec![("round", Value::Duration(2 * SECOND))];
+    all.extend(said.iter().cloned());
+    let mut setup = setup(nodes, &all, workload);
+    setup.seed = seed;
+    setup
+}
+
+#[test]
+fn ranges_move_until_two_shards_differ_by_less_than_three() {
+    let mut sim = run(&filled(&[], 6, 1), &[], 40 * SECOND);
+    let found = seen(&mut sim);
+    let overview = sim.overview();
+    println!("{:?} {:?} {:?}", overview.split.shares, overview.values, found.notes);
+    let [one, other] = overview.split.shares[..] else { panic!("two shards") };
+    assert_eq!(one.keys + other.keys, 64);
+    assert!(one.keys.abs_diff(other.keys) < 24 && one.keys.min(other.keys) > 0);
+    assert_eq!(found.breaches, Vec::<&str>::new());
+    let ok = found.took.iter().filter(|took| matches!(took.2, Outcome::Ok(_))).count();
+    assert!(ok + 5 > found.took.len(), "{ok} of {}", found.took.len());
+    assert!(overview.split.misrouted.is_some_and(|stale| stale > 0));
+}
+
+/// All documents have the same shard key, so their range cannot be cut: it is marked as jumbo, and no balancer moves it.
+#[test]
+fn a_range_that_cannot_be_cut_stays() {
+    for (same, marks) in [(1000, 1), (1, 0)] {
+        let mut sim = run(&filled(&[("same", Value::Int(same))], 6, 1), &[], 30 * SECOND);
+        let found = seen(&mut sim);
+        let jumbo = |chart: &Chart| chart.0.iter().filter(|chunk| chunk.jumbo).count();
+        let charts = sim.nodes().iter().filter_map(|node| Some(node.server()?.catalogue()?.chart()));
+        assert!(charts.map(|chart| jumbo(&chart)).all(|count| count == marks));
+        assert_eq!(found.notes.iter().filter(|note| **note == "sharded-jumbo").count(), marks);
+        let moves = found.notes.iter().filter(|note| **note == "sharded-moved").count();
+        let [one, other] = sim.overview().split.shares[..] else { panic!("two shards") };
+        println!(
+            "{same} documents with a shard key: {moves} moves, {} and {} documents",
+            one.keys, other.keys
+        );
+        assert_eq!((moves == 0, one.keys.min(other.keys) == 0), (marks == 1, marks == 1));
+        assert_eq!(found.breaches, Vec::<&str>::new());
+    }
+}
+
+fn crash(at: Nanos, lasts: Nanos, node: u32) -> Fault {
+    let (kind, from) = (FaultKind::Crash { host: false }, vec![Selector::Node(NodeId(node))]);
+    Fault { at, duration: Some(lasts), kind, from, to: Vec::new(), message: None, directed: false }
+}
+
+/// Acknowledged values that no shard has any more where it should, though nothing was written to their keys later.
+fn lost(sim: &Cluster<Hosted<Member>>, found: &Seen) -> Vec<(u64, u64)> {
+    let data = sim.data();
+    let there = |key: u64| data.replicas.iter().flatten().find(|(known, _)| *known == key);
+    let last = |at: usize, key: u64| found.acknowledged[at + 1..].iter().all(|(later, _)| *later != key);
+    let kept = found.acknowledged.iter().enumerate().filter(|(at, (key, _))| last(*at, *key));
+    kept.map(|(_, write)| *write).filter(|(key, _)| there(*key).is_none()).collect()
+}
+
+#[test]
+fn a_move_ends_one_way_or_the_other_when_the_donor_dies() {
+    let short = [("election", SECOND), ("heartbeat", SECOND / 5), ("silence", SECOND)];
+    let short = short.map(|(id, span)| (id, Value::Duration(span)));
+    let (mut moved, mut stayed) = (0, 0);
+    for at in 0..30 {
+        let setup = filled(&short, 6, at);
+        // The first move begins at 2 s.
+        let faults = [crash(2 * SECOND + at * 12 * MILLISECOND, 4 * SECOND, 0)];
+        let mut sim = run(&setup, &faults, 30 * SECOND);
+        let found = seen(&mut sim);
+        assert_eq!(found.breaches, Vec::<&str>::new(), "{at}");
+        assert_eq!(lost(&sim, &found), [], "{at}");
+        let asks = found.notes.iter().position(|note| *note == "sharded-asks-what-became");
+        if let Some(end) = asks.and_then(|at| {
+            found.notes[at..]
+                .iter()
+                .find(|note| note.starts_with("sharded-moved") || **note == "sharded-stays")
+        }) {
+            moved += u32::from(*end == "sharded-moved");
+            stayed += u32::from(*end == "sharded-stays");
+        }
+        assert!(
+            sim.overview().split.shares.iter().all(|share| share.keys > 0),
+            "{at}: {:?}",
+            sim.overview().split
+        );
+    }
+    println!("of the moves whose donor died {moved} were done, {stayed} were not");
+    assert!(stayed > 0);
+}
+
+/// Crashes, cuts and pauses of shards' members, config servers and routers while ranges move.
+fn storm(seed: u64, broken: &'static str) -> Result<(usize, u64), String> {
+    let short = [
+        ("election", SECOND / 2),
+        ("heartbeat", SECOND / 10),
+        ("silence", SECOND / 2),
+        ("round", SECOND / 2),
+    ];
+    let mut said: Vec<(&str, Value)> = short.iter().map(|(id, span)| (*id, Value::Duration(*span))).collect();
+    said.push(("orphans", Value::Duration(SECOND)));
+    said.push(("range", Value::Int(32)));
+    said.push(("broken", Value::Choice(broken)));
+    let mut setup = filled(&said, [6, 9, 4][seed as usize % 3], seed);
+    setup.workload.stop = 11 * SECOND;
+    let latency = Distribution::Uniform { min: MILLISECOND, max: 12 * MILLISECOND };
+    setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
+    let kinds = ["crash", "pause", "partition"].map(str::to_owned).to_vec();
+    let storm = Chaos { kinds, rate: 1.2, max_at_once: 2, from: SECOND, until: 10 * SECOND, place: 0 };
+    let nodes: Vec<NodeId> = (0..setup.nodes + 5).map(NodeId).collect();
+    let mut faults = chaos::expand(seed, &storm, &nodes);
+    for fault in &mut faults {
+        let longest = 10 * SECOND - fault.at;
+        fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+    }
+    let mut sim = run(&setup, &faults, 25 * SECOND);
+    let found = seen(&mut sim);
+    if let Some(breach) = found.breaches.first() {
+        return Err(format!("seed {seed}: {breach}"));
+    }
+    let lost = lost(&sim, &found);
+    if !lost.is_empty() {
+        return Err(format!("seed {seed}: lost {lost:?}"));
+    }
+    let moved =
+        sim.overview().values.iter().find(|(id, _)| *id == "moved").map_or(0, |(_, moved)| *moved as u64);
+    Ok((found.took.iter().filter(|took| matches!(took.2, Outcome::Ok(_))).count(), moved))
+}
+
+#[test]
+fn nothing_is_lost_in_a_storm_of_moves_and_failures() {
+    let runs: Vec<Result<(usize, u64), String>> = (0..30).map(|seed| storm(seed, "none")).collect();
+    let wrong: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
+    let (answered, moved) = runs.iter().flatten().fold((0, 0), |sum, run| (sum.0 + run.0, sum.1 + run.1));
+    println!("30 storms: {answered} answers, {moved} moves");
+    assert!(wrong.is_empty(), "{} of 30: {:?}", wrong.len(), &wrong[..wrong.len().min(5)]);
+    assert!(answered > 30 * 150 && moved > 30);
+    for broken in ["early", "boundary", "two_moves"] {
+        let first = (0..60).find_map(|seed| storm(seed, broken).err());
+        println!("{broken}: {first:?}");
+        assert!(first.is_some(), "{broken}");
+    }
+}

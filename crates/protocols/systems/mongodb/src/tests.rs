@@ -1,0 +1,143 @@
+//! What writes and reads cost without faults, two sets in one cluster, and members of all kinds. `tests/all/mongodb.rs` has the schedules of faults.
+
+use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Observation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::time::SECOND;
+use netsplit_sim::trace::Kind;
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+mod members;
+
+/// How long a message takes.
+const TRIP: Nanos = 7 * MILLISECOND;
+
+fn setup(nodes: u32, sync: Nanos, concerns: [&'static str; 2], read_share: f64) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let mut set = |id, value| settings.set(id, value).expect("declared");
+    set("write_concern", Value::Choice(concerns[0]));
+    set("read_concern", Value::Choice(concerns[1]));
+    set("service", Value::Duration(0));
+    set("sync", Value::Law(Distribution::Constant(sync)));
+    let think = Distribution::Constant(SECOND);
+    Setup {
+        seed: 1,
+        nodes,
+        spares: 0,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
+        zones: Vec::new(),
+        workload: Workload {
+            clients: 1,
+            arrivals: Arrivals::Closed,
+            think,
+            read_share,
+            ..Workload::default()
+        },
+    }
+}
+
+/// How long each operation took, and how many messages arrived for it: all but heartbeats and their answers.
+fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
+    let mut sim = cluster(setup);
+    sim.listen(true);
+    sim.run(9 * SECOND, u64::MAX);
+    let (mut seen, mut began, mut spans) = (Vec::new(), 0, Vec::new());
+    sim.drain(&mut seen);
+    for Observation { time, what, .. } in seen {
+        match what {
+            What::Invoke(..) => began = time,
+            What::Complete(_, outcome, _) => {
+                assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
+                spans.push((began, time - began));
+            }
+            _ => {}
+        }
+    }
+    assert!(spans.len() >= 7, "{spans:?}");
+    let beats = [REQUESTS.len() as u8, REQUESTS.len() as u8 + 1];
+    // The first one finds the cursors only just open, and the last one's messages are still under way.
+    let counted = &spans[1..spans.len() - 1];
+    let messages = |from: Nanos| {
+        let for_it = |record: &&netsplit_sim::trace::Record| {
+            record.kind == Kind::Arrive
+                && !beats.contains(&record.label)
+                && (from..from + SECOND).contains(&record.sent)
+        };
+        sim.core().trace.iter().filter(for_it).count()
+    };
+    counted.iter().map(|(began, took)| (*took, messages(*began))).collect()
+}
+
+#[test]
+fn a_majority_costs_two_round_trips_more_than_one_member() {
+    for cost in costs(&setup(3, 2 * MILLISECOND, ["1", "local"], 0.0)) {
+        assert_eq!(cost.0, 2 * TRIP);
+    }
+    for nodes in [3, 5, 7] {
+        for sync in [2 * MILLISECOND, 40 * MILLISECOND] {
+            // The entry goes out; that it is on disk is told once it is, and once an answer to "applied" is there.
+            let way = 4 * TRIP + sync.max(2 * TRIP);
+            // For each secondary the entry, two positions with their answers, and how far a majority is.
+            let messages = 2 + 6 * (nodes as usize - 1);
+            for cost in costs(&setup(nodes, sync, ["majority", "local"], 0.0)) {
+                assert_eq!(cost, (way, messages), "{nodes} members, sync {sync} ns");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_linearizable_read_costs_as_much_as_a_write() {
+    // Between reads that need no other member, idle cursors are heard of now and then.
+    for concern in ["local", "majority"] {
+        let costs = costs(&setup(3, MILLISECOND, ["majority", concern], 1.0));
+        assert!(costs.iter().all(|cost| cost.0 == 2 * TRIP), "{concern}: {costs:?}");
+    }
+    for cost in costs(&setup(3, MILLISECOND, ["majority", "linearizable"], 1.0)) {
+        assert_eq!(cost, (6 * TRIP, 14));
+    }
+}
+
+/// Shards are replica sets of their own: what happens in one does not concern the other.
+#[test]
+fn two_sets_live_in_one_cluster() {
+    let mut setup = setup(6, MILLISECOND, ["majority", "local"], 0.0);
+    setup.workload.think = Distribution::Constant(50 * MILLISECOND);
+    let config = Arc::new(Config::of(&setup.settings));
+    let mut servers = Vec::new();
+    for first in [0, 3] {
+        let seat = |at| Seat { node: NodeId(at), priority: 1, votes: true, arbiter: false };
+        let set = Arc::new(ReplicaSet((first..first + 3).map(seat).collect()));
+        for at in first..first + 3 {
+            let server = Server::new(NodeId(at), Arc::clone(&config), Arc::clone(&set));
+            servers.push((setup.meta(format!("n{}", at + 1), 0), server));
+        }
+    }
+    let targets = (3..6).map(NodeId).collect();
+    let clients =
+        ClientConfig::new(setup.workload.clone(), targets, Route::Leader).asking(MONGODB.operations);
+    let mut sim = hosted_cluster(&setup, servers, clients, 1);
+    let (kind, from) = (FaultKind::Crash { host: false }, vec![Selector::Node(NodeId(0))]);
+    let duration = Some(60 * SECOND);
+    sim.schedule_fault(Fault {
+        at: SECOND,
+        duration,
+        kind,
+        from,
+        to: Vec::new(),
+        message: None,
+        directed: false,
+    });
+    sim.run(30 * SECOND, u64::MAX);
+    let servers: Vec<&Server> = sim.nodes().iter().filter_map(Hosted::server).collect();
+    let terms: Vec<u64> = servers.iter().skip(1).map(|server| server.term).collect();
+    assert_eq!(terms, [2, 2, 1, 1, 1]);
+    let writes: Vec<usize> = servers.iter().map(|server| server.newest.iter().count()).collect();
+    assert_eq!(writes, [0, 0, 0, 8, 8, 8]);
+}

@@ -1,0 +1,6 @@
+//! The names of these settings in MySQL.
+
+use netsplit_parts::aliases::{Alias, alias};
+
+pub(super) const ALIASES: &[Alias] =
+    &[alias("SOURCE_CONNECT_RETRY", "again").unit("s"), alias("replica_net_timeout", "silence").unit("s")];

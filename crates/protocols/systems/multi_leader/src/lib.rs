@@ -1,0 +1,189 @@
+//! Multi-leader replication: each site takes writes, answers at once, and streams them to the others afterwards.
+//!
+//! Changes travel as in MySQL (`channel`): each site copies the logs of its sources from the position that it has reached, and
+//! sends no acknowledgments. A site drops changes that carry its own id (`--replicate-same-server-id`), so none circles a ring
+//! forever. The center of a star is n1.
+//!
+//! - **A write** is on its site's disk before the client gets an answer. Its version vector records the writes to the key that
+//!   the site had seen. Two writes are concurrent if neither saw the other.
+//! - **Last writer wins**: of two versions, the one with the later timestamp stays. A site applies its own clients' writes without
+//!   comparing timestamps, so sites whose clocks differ may never converge.
+//! - **Precedence**: of concurrent writes, the one from the site with the higher number is shown.
+//! - **Both are kept**: all sites show the version with the longest history, until a write that saw all versions replaces them.
+//!
+//! A site that loses a source reconnects at once, and then at intervals (`SOURCE_CONNECT_RETRY`). A source that is silent for too
+//! long (`replica_net_timeout`) counts as lost. An idle source sends two heartbeats in that time (`SOURCE_HEARTBEAT_PERIOD`).
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod aliases;
+mod channel;
+mod site;
+mod state;
+mod view;
+mod watch;
+
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings, Value};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use site::{Copy, Site, Timer};
+pub use state::{Change, State};
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{joined, span};
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Preset, PresetValue, Setup, Uses,
+};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&MULTI_LEADER];
+
+/// Several leaders.
+pub static MULTI_LEADER: Algorithm = Algorithm {
+    id: "multi_leader",
+    semantics: 2,
+    also: &[EVENTUAL_CONSISTENCY],
+    nodes: (2, state::SITES as u32, 3),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: Leader::InState(&["role-site"]),
+    presets: &[MYSQL],
+    operations: &[Object::COMPARED],
+    messages: &joined::<{ REQUESTS.len() + Copy::KINDS.len() }>(&[REQUESTS, Copy::KINDS]),
+    former: &[("Got", "")],
+    series: view::Measured::SERIES,
+    lanes: &[("agreement", "")],
+    uses: |settings| Uses { clock: Config::of(settings).conflicts == Conflicts::LastWriter, ..Uses::DATA },
+    promises,
+    invariants: &[Invariant::all_of("concurrent_kept", "no_write_dropped")],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a site.
+    pub struct Config {
+        topology: Topology = Topology::OPTION,
+        conflicts: Conflicts = Conflicts::OPTION,
+        again: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        silence: Nanos = span(5 * SECOND, MILLISECOND, 3600 * SECOND),
+        sync: Distribution = DISK,
+        service: Nanos = WORK,
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+impl Config {
+    /// Who has nothing to send says so after this time (ns).
+    fn beat(&self) -> Nanos {
+        (self.silence / 2).max(1)
+    }
+}
+
+const fn lasts(param: &'static str, span: Nanos, source: &'static str) -> PresetValue {
+    PresetValue { param, value: Value::Duration(span), source }
+}
+
+/// The product's waiting times.
+const MYSQL: Preset = Preset {
+    id: "mysql",
+    values: &[
+        lasts(
+            "again",
+            60 * SECOND,
+            "SOURCE_CONNECT_RETRY: 60; https://dev.mysql.com/doc/refman/8.4/en/change-replication-source-to.html",
+        ),
+        lasts(
+            "silence",
+            60 * SECOND,
+            "replica_net_timeout: 60; https://dev.mysql.com/doc/refman/8.4/en/replication-options-replica.html",
+        ),
+    ],
+};
+
+choices! {
+    /// Who sends to whom.
+    pub enum Topology {
+        /// Each to all others.
+        AllToAll = "all_to_all",
+        /// Each to the next one.
+        Ring = "ring",
+        /// All to the first one, and it to all.
+        Star = "star",
+    }
+}
+
+choices! {
+    /// What becomes of writes that have not seen each other.
+    pub enum Conflicts {
+        /// The one with the later time wins.
+        LastWriter = "last_writer",
+        /// That of the site with the higher number wins.
+        Precedence = "precedence",
+        /// All are kept.
+        Merge = "merge",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// What arrives last wins, though it may be what the other one replaced.
+        LastArrival = "last_arrival",
+        /// Nobody drops a change that it knows.
+        Loop = "loop",
+    }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let clocks = Config::of(settings).conflicts == Conflicts::LastWriter;
+    let kept = Config::of(settings).conflicts == Conflicts::Merge;
+    let promise =
+        |id, aspect, promised, assuming, sentence| Promise { id, aspect, promised, assuming, sentence };
+    let agree: &[Condition] = if clocks {
+        &[Condition::WritesStop, Condition::AllReachable, Condition::ClocksLeftAlone, Condition::SameRate]
+    } else {
+        &[Condition::WritesStop, Condition::AllReachable]
+    };
+    vec![
+        promise("eventual", Aspect::Consistency, true, agree, if clocks { "eventual-clocks" } else { "" }),
+        promise("linearizable", Aspect::Consistency, false, &[], ""),
+        promise(
+            "concurrent_kept",
+            Aspect::Durability,
+            kept,
+            &[Condition::NoDiskLost],
+            if kept { "" } else { "concurrent-dropped" },
+        ),
+        promise("available", Aspect::Liveness, true, &[Condition::OneReachable], ""),
+    ]
+}
+
+/// The cluster itself, for tests that look into sites.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
+    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let sites = nodes.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta, Site::new(config, *me, setup.nodes))
+    });
+    let sites = sites.collect();
+    let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Session);
+    clients.careful = true;
+    hosted_cluster(setup, sites, clients.asking(MULTI_LEADER.operations), 1)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,86 @@
+//! What a site shows of itself, and what all of them together hold.
+
+use netsplit_sim::node::Look;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::view::{Body, ClusterView, Data, Detail, Item, NodeView};
+
+use super::site::Site;
+use super::state::Change;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all sites.
+    pub struct Measured {
+        /// Keys that not all sites show alike.
+        divergent_keys: gauge(),
+        /// Keys of which some site keeps several versions.
+        conflicts: gauge(),
+        /// Acknowledged writes that gave way to one that had not seen them.
+        dropped: gauge(),
+    }
+}
+
+/// What a site shows.
+pub(super) fn site(me: &Site, look: &Look, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Ring, "role-site");
+    if detail == Detail::Dot {
+        return view;
+    }
+    let keys = me.state.items.len();
+    view.caption = format!("{keys} key{}", if keys == 1 { "" } else { "s" });
+    let open = me.state.items.values().filter(|held| held.len() > 1).count();
+    view.items.push(Item::Fact("ml-open", open.to_string()));
+    if look.up {
+        view.items.push(Item::Fact("ml-dropped", me.dropped.to_string()));
+    }
+    if detail == Detail::Full {
+        let place = |site: u32| me.state.places.get(&site).copied().unwrap_or(0);
+        let rows = me.channels.sources().map(|site| (site, place(site).to_string(), 0));
+        view.items.push(Item::Matrix("ml-links", rows.collect()));
+        let told = |held: &Change| {
+            let (value, time) = (words::value(held.value), held.time / MILLISECOND);
+            format!("{value} of n{} at {time} ms", held.site + 1)
+        };
+        let rows = me.state.items.iter().map(|(key, held)| {
+            let versions: Vec<String> = held.iter().map(told).collect();
+            (words::key(*key), versions.join(", and "), held[0].site + 1)
+        });
+        view.items.push(Item::Table("values", rows.collect()));
+    }
+    view
+}
+
+impl Overview for Site {
+    fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
+        let mut keys: Map<u64, (u64, bool, usize, bool)> = Map::new();
+        for (_, site) in servers {
+            for (key, held) in site.state.items.iter() {
+                let entry = keys.slot(*key, || (held[0].value, true, 0, false));
+                entry.1 &= entry.0 == held[0].value;
+                entry.2 += 1;
+                entry.3 |= held.len() > 1;
+            }
+        }
+        let differ = keys.values().filter(|(_, same, count, _)| !same || *count < servers.len()).count();
+        let open = keys.values().filter(|key| key.3).count();
+        let dropped: u64 = servers.iter().map(|(_, site)| site.dropped).sum();
+        let label = if differ == 0 { "all agree" } else { "sites differ" };
+        let (divergent_keys, conflicts) = (differ as f64, open as f64);
+        ClusterView {
+            bands: vec![("agreement", label.to_owned(), if differ == 0 { 3 } else { 2 })],
+            values: Measured { divergent_keys, conflicts, dropped: dropped as f64 }.values(),
+            ..ClusterView::default()
+        }
+    }
+
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+        let holds = |(_, site): &(usize, &Self)| {
+            site.state.items.iter().map(|(key, held)| (*key, held[0].value)).collect()
+        };
+        Data { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+    }
+}

@@ -1,0 +1,117 @@
+//! Multi-Paxos: a replicated log in which a value that a majority accepts in one ballot is chosen forever.
+//!
+//! the `paxos` system is the single decree, and [`netsplit_parts::paxos`] is the log. The leader runs phase 1 once for all slots
+//! and fills the gaps that it finds with no-ops. After that it runs only phase 2, for several slots at once. It is also the
+//! distinguished learner, and tells the others what is decided.
+//!
+//! With several proposals outstanding, the log has no primary order: a leader's first proposal may be lost while its second is
+//! decided. Each such loss is counted.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod server;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use server::Server;
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{count, joined, span};
+use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE, timing_warnings};
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::parameters;
+use netsplit_parts::paxos::{self, Core, Mistake, Paxos};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
+use netsplit_parts::switches::{DISK, WORK};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&MULTI_PAXOS];
+
+/// Paxos with a leader, for a log.
+pub static MULTI_PAXOS: Algorithm = Algorithm {
+    id: "multi_paxos",
+    pattern: LEADER_ELECTION,
+    also: &[REPLICATION],
+    semantics: 3,
+    params: Config::TABLE,
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    messages: &joined::<{ REQUESTS.len() + Paxos::KINDS.len() }>(&[REQUESTS, Paxos::KINDS]),
+    series: server::Measured::SERIES,
+    lanes: &[("leaders", "")],
+    transport: Transport::Datagram,
+    promises,
+    invariants: &[Invariant::all_of("primary_order", "primary_order")],
+    warnings: |setup| {
+        let config = Config::of(&setup.settings);
+        timing_warnings(config.heartbeat, config.election_min, config.election_max)
+    },
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a server.
+    pub struct Config {
+        election_min: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        election_max: Nanos = span(600 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        heartbeat: Nanos = span(100 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        window: u64 = count(16, 1, 1000),
+        sync: Distribution = DISK,
+        service: Nanos = WORK,
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+impl Config {
+    /// What its log is told.
+    fn log(&self) -> paxos::Config {
+        paxos::Config {
+            election: (self.election_min, self.election_max.max(self.election_min)),
+            heartbeat: self.heartbeat,
+            window: self.window,
+            broken: self.broken,
+        }
+    }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    vec![
+        LINEARIZABLE,
+        Promise {
+            id: "primary_order",
+            aspect: Aspect::Consistency,
+            promised: Config::of(settings).window == 1,
+            assuming: &[],
+            sentence: "",
+        },
+        Promise { assuming: &[Condition::NoDiskLost], ..DURABLE },
+        Promise { assuming: &[Condition::MajorityConnected, Condition::QuickBesideTimeout], ..LIVE },
+    ]
+}
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let nodes = servers.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let peers = servers.iter().copied().filter(|peer| peer != me).collect();
+        let core = Core::new(Arc::new(config.log()), *me, peers);
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        meta.sync = config.sync;
+        (meta, Server::new(core, config.service))
+    });
+    let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader);
+    hosted_cluster(setup, nodes.collect(), clients, 1)
+}

@@ -1,0 +1,180 @@
+//! A key-value server on the log.
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::history::Cause;
+use netsplit_sim::node::{Ctx, Look, Node, NodeId};
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{ClusterView, Data, Detail, Item, NodeView};
+
+use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::declare::gauge;
+use netsplit_parts::host::{ClientTotals, Envelope, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::paxos::show::{in_slot, log_view, written_data};
+use netsplit_parts::paxos::{Command, Core, Disk, Paxos, PaxosCtx, Role, Timer};
+use netsplit_parts::store::Store;
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all servers.
+    pub struct Measured {
+        /// Servers that lead.
+        leaders: gauge(),
+        /// The highest round that was promised.
+        round: gauge(),
+        /// Slots that somebody knows to be decided.
+        decided: gauge(),
+        /// Commands that were lost before later ones of their leader.
+        order_lost: gauge(),
+    }
+}
+
+/// A server.
+#[derive(Clone, Debug)]
+pub struct Server {
+    /// Its part of the log.
+    pub core: Core,
+    /// What the decided commands made.
+    pub store: Store,
+    service: Nanos,
+    /// Clients that wait, by client and operation.
+    waiting: Map<(u32, u64), Request>,
+}
+
+impl Server {
+    pub(super) fn new(core: Core, service: Nanos) -> Self {
+        Self { core, store: Store::default(), service, waiting: Map::new() }
+    }
+
+    /// Lets the log act, then applies what it decided.
+    fn with(&mut self, ctx: &mut Ctx<'_, Self>, act: impl FnOnce(&mut Core, &mut PaxosCtx<'_>)) {
+        let core = &mut self.core;
+        ctx.scoped(0, &Envelope::Server, &|timer| timer, &|write| write, |ctx| act(core, ctx));
+        while let Some(value) = self.core.next_decided() {
+            let Command::Client(client, operation) = value.command else { continue };
+            let applied = self.store.apply(client.0, &operation);
+            if let Some(request) = self.waiting.remove(&(client.0, operation.number)) {
+                reply(&request, applied.answer(), ctx);
+            }
+        }
+        if self.core.role != Role::Leading {
+            self.waiting.clear();
+        }
+    }
+
+    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+        if self.core.role == Role::Leading {
+            // The reply is remembered first: alone, a leader may decide at once.
+            self.waiting.insert((request.client.0, request.operation.number), request);
+            let command = Command::Client(request.client, request.operation);
+            self.with(ctx, |core, ctx| {
+                core.propose(command, ctx);
+            });
+            return;
+        }
+        let leader = self.core.leader.filter(|leader| *leader != ctx.me());
+        let answer =
+            leader.map_or(Answer::Refused(Cause::Unavailable), |leader| Answer::Redirect(Some(leader)));
+        reply(&request, answer, ctx);
+    }
+}
+
+fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Server>) {
+    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
+    ctx.send(request.client, ClientMessage::Reply(reply).into());
+}
+
+impl Node for Server {
+    type Message = Envelope<Paxos>;
+    type Timer = Timer;
+    type Disk = Disk;
+    type Watch = super::watch::Watch;
+
+    fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
+        self.with(ctx, |core, ctx| core.start(disk, ctx));
+    }
+
+    fn recall(&mut self, disk: &Disk) -> bool {
+        self.core.recall(disk);
+        true
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Paxos>, ctx: &mut Ctx<'_, Self>) {
+        match message {
+            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
+            Envelope::Server(message) => self.with(ctx, |core, ctx| core.receive(from, message, ctx)),
+        }
+    }
+
+    fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
+        self.with(ctx, |core, ctx| core.timer(timer, ctx));
+    }
+
+    fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
+        self.with(ctx, |core, ctx| core.synced(ticket, ctx));
+    }
+
+    fn demand(&self, _: NodeId, _: &Envelope<Paxos>) -> Nanos {
+        self.service
+    }
+
+    fn heap(&self) -> usize {
+        self.store.heap() + 2 * self.core.chosen.heap()
+    }
+
+    fn digest(&self) -> u64 {
+        Digest::new().add(self.core.digest()).add(self.store.digest()).end()
+    }
+
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        let mut view = log_view(&self.core, look, detail);
+        if detail == Detail::Full && look.up {
+            let rows = self.store.iter().map(|(key, value)| (words::key(key), words::value(value), 0));
+            view.items.push(Item::Table("values", rows.collect()));
+        }
+        view
+    }
+}
+
+impl Overview for Server {
+    fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let mut view = ClusterView::default();
+        let (mut decided, mut lost, mut round) = (0, 0, 0);
+        for (at, server) in servers {
+            let core = &server.core;
+            decided = decided.max(core.decided());
+            lost = lost.max(core.order_lost);
+            round = round.max(core.promised >> 8);
+            if core.role == Role::Leading && up[*at] {
+                let label = format!("n{}, round {}", at + 1, core.ballot >> 8);
+                view.bands.push(("leaders", label, (core.ballot >> 8) as u32));
+            }
+        }
+        let measured = Measured {
+            leaders: view.bands.len() as f64,
+            round: round as f64,
+            decided: decided as f64,
+            order_lost: lost as f64,
+        };
+        view.values = measured.values();
+        view
+    }
+
+    /// Of any majority, somebody has accepted what was chosen in a slot, by the highest ballot of all that they have.
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+        let live: Vec<&Core> =
+            servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| &server.core).collect();
+        if live.len() * 2 <= servers.len() {
+            return Data::default();
+        }
+        let last = |core: &&Core| core.accepted.keys().last().copied().unwrap_or(0).max(core.decided());
+        let slots = 1..=live.iter().map(last).max().unwrap_or(0);
+        let value = |slot: u64| {
+            let all = live.iter().filter_map(|core| in_slot(core, slot));
+            all.max_by_key(|(ballot, _)| *ballot).map(|(_, value)| value)
+        };
+        written_data(slots.filter_map(value))
+    }
+}

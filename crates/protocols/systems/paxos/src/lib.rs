@@ -1,0 +1,106 @@
+//! Single-decree Paxos: every proposer runs both phases for every decree, so proposers can duel.
+//!
+//! A server proposes a client's command for the lowest decree that it does not know to be decided. If another command wins, it tries
+//! the next decree. Without a distinguished proposer, two proposers can preempt each other forever (section 2.4 of the paper): a
+//! refused proposer tries a higher ballot, at once or after a pause (`backoff`). Safety does not depend on any of that.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod message;
+mod server;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{Condition, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use message::{Acceptor, Decree, Disk, Write};
+pub use server::Server;
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{joined, span};
+use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::paxos::Mistake;
+use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&PAXOS];
+
+/// The single decree.
+pub static PAXOS: Algorithm = Algorithm {
+    id: "paxos",
+    pattern: LEADER_ELECTION,
+    semantics: 3,
+    params: Config::TABLE,
+    messages: &joined::<{ REQUESTS.len() + Decree::KINDS.len() }>(&[REQUESTS, Decree::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("proposers", "")],
+    transport: Transport::Datagram,
+    promises,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a server.
+    pub struct Config {
+        backoff: Backoff = Backoff::OPTION,
+        pause: Nanos = span(50 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        timeout: Nanos = span(500 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        sync: Distribution = DISK,
+        service: Nanos = WORK,
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// When a proposer whose ballot was refused tries a higher one.
+    pub enum Backoff {
+        /// After a pause that is drawn; the most that it can be doubles with each refusal.
+        Random = "random",
+        /// After the same pause each time.
+        Fixed = "fixed",
+        /// At once.
+        Nothing = "none",
+    }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let promised = Config::of(settings).backoff == Backoff::Random;
+    let sentence = if promised { "" } else { "live-duel" };
+    let assuming = &[Condition::MajorityConnected, Condition::QuickBesideTimeout];
+    vec![
+        LINEARIZABLE,
+        Promise { assuming: &[Condition::NoDiskLost], ..DURABLE },
+        Promise { promised, sentence, assuming, ..LIVE },
+    ]
+}
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let nodes = servers.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        meta.sync = config.sync.clone();
+        let peers = servers.iter().copied().filter(|peer| peer != me).collect();
+        let server = Server::new(Arc::new(config), *me, peers);
+        (meta, server)
+    });
+    let mut clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Sticky);
+    clients.tells_patience = true;
+    hosted_cluster(setup, nodes.collect(), clients, 1)
+}

@@ -1,0 +1,92 @@
+//! How a server wants to be seen.
+
+use netsplit_sim::node::Look;
+use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView};
+
+use super::server::Server;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::measures;
+use netsplit_parts::paxos::ballot_name;
+use netsplit_parts::paxos::show::{refused, written_data};
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all servers.
+    pub struct Measured {
+        /// Decrees that somebody knows to be decided.
+        decided: gauge(),
+        /// Ballots that were refused.
+        preempted: gauge(),
+        /// The highest round that was promised for an open decree.
+        round: gauge(),
+    }
+}
+
+pub(super) fn node(server: &Server, look: &Look, detail: Detail) -> NodeView {
+    let role = if server.attempt.is_some() { "role-proposer" } else { "role-acceptor" };
+    let mut view = NodeView::new(Body::Ring, role);
+    view.mark = if server.attempt.is_some() { Mark::Candidate } else { Mark::None };
+    let acceptor = server.open.get(&server.next()).copied().unwrap_or_default();
+    view.hue = (acceptor.promised >> 8) as u32;
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = format!("decree {}", server.next());
+    let cells = (server.decided.len().saturating_sub(6)..server.decided.len()).filter_map(|at| {
+        let round = (server.decided.get(at)?.origin >> 8) as u32;
+        Some(Cell { label: round.to_string(), hue: round, solid: true })
+    });
+    let open = acceptor.accepted.map(|(ballot, _)| Cell {
+        label: (ballot >> 8).to_string(),
+        hue: (ballot >> 8) as u32,
+        solid: false,
+    });
+    view.items.push(Item::Cells("decree-log", cells.chain(open).collect()));
+    view.items.push(Item::Fact("decree-promised", ballot_name(acceptor.promised)));
+    let accepted = acceptor.accepted.map_or(0, |(ballot, _)| ballot);
+    view.items.push(Item::Fact("decree-accepted", ballot_name(accepted)));
+    if detail == Detail::Full {
+        if look.up {
+            view.items.push(Item::Fact("decree-preempted", server.preempted.to_string()));
+            view.items.push(Item::Fact("decree-waiting", server.queue.len().to_string()));
+            view.items.extend(refused(server.durable.refused()));
+        }
+        let rows = server.store.iter().map(|(key, value)| (words::key(key), words::value(value), 0));
+        view.items.push(Item::Table("values", rows.collect()));
+    }
+    view
+}
+
+pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView {
+    let mut view = ClusterView::default();
+    let (mut decided, mut preempted, mut round) = (0, 0, 0);
+    for (at, server) in servers {
+        decided = decided.max(server.decided.len());
+        preempted += server.preempted;
+        round = server.open.values().map(|acceptor| acceptor.promised >> 8).max().unwrap_or(0).max(round);
+        if let Some(attempt) = server.attempt.filter(|_| up[*at]) {
+            let label = format!("n{}, decree {}, round {}", at + 1, attempt.decree, attempt.ballot >> 8);
+            view.bands.push(("proposers", label, *at as u32 + 1));
+        }
+    }
+    let measured = Measured { decided: decided as f64, preempted: preempted as f64, round: round as f64 };
+    view.values = measured.values();
+    view
+}
+
+/// The writes that the running servers would recover, if they are a majority: for each decree, the decided value or else the one
+/// accepted in the highest ballot.
+pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> Data {
+    let running: Vec<&Server> = servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server).collect();
+    if running.len() * 2 <= servers.len() {
+        return Data::default();
+    }
+    let value = |decree: u64| {
+        let decided = running
+            .iter()
+            .find_map(|server| server.decided.get(decree as usize - 1).or(server.later.get(&decree)));
+        let accepted = running.iter().filter_map(|server| server.open.get(&decree)?.accepted);
+        decided.copied().or_else(|| accepted.max_by_key(|(ballot, _)| *ballot).map(|(_, value)| value))
+    };
+    written_data((1..).map_while(value))
+}

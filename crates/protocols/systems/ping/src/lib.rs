@@ -1,0 +1,113 @@
+//! A distributed ping: machines ask each other for the time, and log each send and receive by their own clocks.
+//!
+//! Two logs side by side can show an impossible order. [`estimate`] computes what an exchange says about the other clock. A machine
+//! keeps its last eight exchanges with each peer and trusts the one with the lowest delay, like NTP's clock filter.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+pub mod estimate;
+mod protocol;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::Cluster;
+use netsplit_sim::declare::{Aspect, Condition, NodeRole, Promise, Settings};
+use netsplit_sim::network::Transport;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::{Arg, Text};
+
+pub use protocol::{Machine, Peer, Say, Wait};
+
+use netsplit_parts::declare::{count, span};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, Invariant, Setup, TIME, Uses};
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&PING];
+
+/// The distributed ping.
+pub static PING: Algorithm = Algorithm {
+    id: "ping",
+    pattern: TIME,
+    nodes: (2, 12, 3),
+    params: Config::TABLE,
+    roles: &[NodeRole { id: "machine", prefix: "n", tier: 1, client: false }],
+    operations: &[Object::WORK],
+    messages: Say::KINDS,
+    series: view::Measured::SERIES,
+    transport: Transport::Datagram,
+    uses: |_| Uses { clients: false, keys: false, work: false, disk: false, clock: true },
+    promises,
+    invariants: &[Invariant::all_of("offset_within_bound", "ping_bound")],
+    warnings,
+    build: |setup| Box::new(cluster(setup)),
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of the machines.
+    pub struct Config {
+        interval: Nanos = span(250 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        turnaround: Nanos = span(0, 0, 10 * SECOND),
+        least: Nanos = span(0, 0, 10 * SECOND),
+        /// Parts per million.
+        drift: u64 = count(200, 0, 100_000),
+        timeout: Nanos = span(2 * SECOND, MILLISECOND, 3600 * SECOND),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// NTP's test of the origin timestamp is left out (RFC 5905, section 8): whatever answer arrives counts as that to
+        /// the last ping.
+        AnyAnswer = "any_answer",
+    }
+}
+
+fn promises(_: &Settings) -> Vec<Promise> {
+    vec![
+        Promise {
+            id: "offset_within_bound",
+            aspect: Aspect::Consistency,
+            promised: true,
+            assuming: &[Condition::DriftBounded, Condition::NoJump],
+            sentence: "",
+        },
+        Promise {
+            id: "logs_in_order",
+            aspect: Aspect::Consistency,
+            promised: false,
+            assuming: &[],
+            sentence: "",
+        },
+    ]
+}
+
+fn warnings(setup: &Setup) -> Vec<Text> {
+    let Config { turnaround, timeout, least, .. } = Config::of(&setup.settings);
+    let fastest = setup.network.profiles.iter().map(|link| link.latency.sample(0)).min().unwrap_or(0);
+    let warning = |id, setting, limit| {
+        Text::new(id).with("setting", Arg::Time(setting)).with("limit", Arg::Time(limit))
+    };
+    let late = (turnaround >= timeout).then(|| warning("ping-warning-turnaround", turnaround, timeout));
+    let too_high = (least > fastest).then(|| warning("ping-warning-least", least, fastest));
+    late.into_iter().chain(too_high).collect()
+}
+
+/// The machines in one world.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Machine> {
+    let config = Arc::new(Config::of(&setup.settings));
+    let machine = |at: u32| {
+        let machine = Machine::new(Arc::clone(&config), setup.nodes);
+        (setup.meta(format!("n{}", at + 1), 0), machine)
+    };
+    Cluster::new(setup.seed, setup.network.clone(), (0..setup.nodes).map(machine).collect())
+}

@@ -1,0 +1,226 @@
+//! Quorum registers: each key has N copies; a write is done once W of them have it, a read takes the newest of R answers.
+//!
+//! By default this is multi-writer ABD. A writer asks R servers for the highest tag, and sends its value to all servers with the
+//! next tag. A reader asks R servers, writes the newest version back to all of them, and answers once W have it. If no server has
+//! a version, there is nothing to write back.
+//!
+//! Without the tag query and the write-back, it is the model of probabilistically bounded staleness (PBS): all copies are asked,
+//! and the first answers count. The four delays of that model are the four kinds of message here: W is `Write`, A is `Ack`, R is
+//! `Read` and S is `Response`.
+//!
+//! With a sloppy quorum, a server that holds no copy stands in for a silent one, and hands the data over when that one is back.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod coordinator;
+mod copies;
+mod message;
+mod server;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{Aspect, Condition, Law, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::{Arg, Text};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use coordinator::Open;
+pub use copies::Copies;
+pub use message::{Held, Quorum, Tag, Update};
+pub use server::Server;
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{count, joined, law, span, switch};
+use netsplit_parts::host::{Hosted, hosted_cluster, library_cluster};
+use netsplit_parts::record::{Algorithm, Invariant, Setup, Uses};
+use netsplit_parts::workload::Arrivals;
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&QUORUM_REGISTERS];
+
+/// Quorum registers.
+pub static QUORUM_REGISTERS: Algorithm = Algorithm {
+    id: "quorum_registers",
+    nodes: (1, 15, 3),
+    params: Config::TABLE,
+    messages: &joined::<{ REQUESTS.len() + Quorum::KINDS.len() }>(&[REQUESTS, Quorum::KINDS]),
+    series: view::Measured::SERIES,
+    transport: Transport::Datagram,
+    uses: |settings| {
+        let config = Config::of(settings);
+        Uses { work: config.service > 0, clock: config.tags == Tags::Clock, ..Uses::DATA }
+    },
+    promises,
+    warnings,
+    invariants: &[Invariant::of("linearizable", "tags_rise")],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of all nodes.
+    pub struct Config {
+        copies: u32 = count(3, 1, 15),
+        r: u32 = count(0, 0, 15),
+        w: u32 = count(0, 0, 15),
+        write_back: bool = switch(true),
+        tags: Tags = Tags::OPTION,
+        coordinator: Place = Place::OPTION,
+        ask: Ask = Ask::OPTION,
+        sloppy: bool = switch(false),
+        patience: Nanos = span(100 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        service: Nanos = span(0, 0, SECOND).under("machine"),
+        sync: Distribution = law(Law::Constant(0), 10 * SECOND).under("machine"),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// Where a writer has its tags from.
+    pub enum Tags {
+        /// From R servers, whose highest it exceeds.
+        Query = "query",
+        /// From the coordinator's own clock.
+        Clock = "clock",
+    }
+}
+
+choices! {
+    /// Who runs the protocol for a client.
+    pub enum Place {
+        /// The client itself.
+        Client = "client",
+        /// The server that it asks, another one each time.
+        Asked = "asked",
+        /// The first server, for all of them.
+        First = "first",
+    }
+}
+
+choices! {
+    /// How many servers are asked.
+    pub enum Ask {
+        /// All that hold a copy.
+        All = "all",
+        /// As many as have to answer, drawn anew for each step.
+        Quorum = "quorum",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// A writer goes on from the highest tag that it has met itself.
+        NoQuery = "no_query",
+    }
+}
+
+impl Config {
+    /// How many answers a read and a write wait for, where there are so many servers.
+    #[must_use]
+    pub fn quorums(&self, servers: u32) -> (u32, u32) {
+        let copies = self.copies.min(servers);
+        let size = |said: u32| if said == 0 { copies / 2 + 1 } else { said.min(copies) };
+        (size(self.r), size(self.w))
+    }
+}
+
+const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
+    Promise { id, aspect, promised: true, assuming, sentence: "" }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    let (r, w) = config.quorums(config.copies);
+    let meet = r + w > config.copies && !config.sloppy;
+    let majority = config.copies / 2 + 1;
+    let clocks = &[Condition::NoDiskLost, Condition::ClocksLeftAlone, Condition::SameRate];
+    let (fresh, asks) = match config.tags {
+        Tags::Query => (&[Condition::NoDiskLost][..], true),
+        Tags::Clock => (&clocks[..], false),
+    };
+    let live: &[Condition] = if r.max(w) <= majority && config.ask == Ask::All {
+        &[Condition::MajorityConnected]
+    } else {
+        &[Condition::AllReachable]
+    };
+    vec![
+        Promise {
+            promised: meet && config.write_back && asks,
+            ..promise("linearizable", Aspect::Consistency, &[Condition::NoDiskLost])
+        },
+        Promise { promised: meet, ..promise("fresh_reads", Aspect::Consistency, fresh) },
+        Promise {
+            promised: w >= majority && !config.sloppy,
+            ..promise("durable", Aspect::Durability, &[Condition::FewDisksLost])
+        },
+        promise("live", Aspect::Liveness, live),
+    ]
+}
+
+/// Warns if the busiest server cannot handle the workload's messages even without faults.
+fn warnings(setup: &Setup) -> Vec<Text> {
+    let (config, workload) = (Config::of(&setup.settings), &setup.workload);
+    let copies = f64::from(config.copies.min(setup.nodes));
+    let (r, w) = config.quorums(setup.nodes);
+    let asked = if config.ask == Ask::All { copies } else { f64::from(r.max(w)) };
+    let rounds = if config.write_back || config.tags == Tags::Query { 2.0 } else { 1.0 };
+    let coordinated_share = match config.coordinator {
+        Place::Client => 0.0,
+        Place::Asked => 1.0 / f64::from(setup.nodes),
+        Place::First => 1.0,
+    };
+    let messages = rounds * asked / copies + coordinated_share * (1.0 + rounds * asked);
+    let work = messages * config.service as f64;
+    let overloaded = match workload.arrivals {
+        Arrivals::Open => work * workload.rate >= SECOND as f64,
+        _ => workload.timeout > 0 && work * f64::from(workload.clients) >= workload.timeout as f64,
+    };
+    let warning = || Text::new("quorum-overloaded").with("time", Arg::Time(config.service));
+    overloaded.then(warning).into_iter().collect()
+}
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let servers: Arc<[NodeId]> = (0..setup.nodes).map(NodeId).collect();
+    let config = Arc::new(Config::of(&setup.settings));
+    let nodes = servers.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let own = Arc::new(Config::of(setup.settings_of(&name)));
+        let mut meta = setup.meta(name, 0);
+        (meta.workers, meta.sync) = (1, own.sync.clone());
+        let keeps = me.0 < own.copies;
+        (meta, Server::new(own, Arc::clone(&servers), keeps))
+    });
+    let nodes = nodes.collect();
+    let (targets, route) = match config.coordinator {
+        Place::Client => (servers.to_vec(), Route::Own),
+        Place::Asked => (servers.to_vec(), Route::Any),
+        Place::First => (vec![NodeId(0)], Route::Sticky),
+    };
+    let mut clients =
+        ClientConfig::new(setup.workload.clone(), targets, route).asking(QUORUM_REGISTERS.operations);
+    // A write that is done twice has two tags, and what was written in between would be gone.
+    clients.careful = true;
+    clients.tells_patience = true;
+    clients.opaque = true;
+    if config.coordinator == Place::Client {
+        return library_cluster(setup, nodes, clients, 1, || {
+            Server::new(Arc::clone(&config), Arc::clone(&servers), false)
+        });
+    }
+    hosted_cluster(setup, nodes, clients, 1)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,307 @@
+//! What reads and writes cost, how stale drawn quorums are, one server on the bench, and random schedules.
+
+use netsplit_sim::Bench;
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::Value;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::network::{Network, Own, Profile};
+use netsplit_sim::trace::Kind;
+
+use super::*;
+use netsplit_parts::host::Envelope;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+fn settings(said: &[(&str, Value)]) -> Settings {
+    let mut settings = Settings::defaults(Config::TABLE);
+    for (id, value) in said {
+        settings.set(id, value.clone()).expect("declared");
+    }
+    settings
+}
+
+fn setup(nodes: u32, said: &[(&str, Value)], latency: Distribution, workload: Workload) -> Setup {
+    Setup {
+        seed: 1,
+        nodes,
+        spares: 0,
+        settings: settings(said),
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(latency, Transport::Datagram)),
+        zones: Vec::new(),
+        workload,
+    }
+}
+
+/// One client after the other, a second between two operations of each.
+fn calm(read_share: f64) -> Workload {
+    let think = Distribution::Constant(SECOND);
+    // Whatever was begun has come to its end when messages are counted.
+    let stop = 9 * SECOND;
+    Workload {
+        clients: 1,
+        arrivals: Arrivals::Closed,
+        think,
+        read_share,
+        keys: 1,
+        stop,
+        ..Workload::default()
+    }
+}
+
+/// Places of `Quorum`'s kinds behind the clients' own: R, S, W, A.
+const KINDS: [u8; 4] = [2, 3, 4, 5];
+
+/// How long a message of one of the four kinds takes to or from the copy with this number (ns): all different.
+fn trip(kind: usize, copy: u32) -> Nanos {
+    const EACH: [[u64; 7]; 4] = [
+        [9, 3, 17, 5, 40, 2, 23],
+        [4, 31, 6, 12, 1, 8, 2],
+        [14, 5, 2, 33, 7, 21, 3],
+        [1, 11, 19, 2, 26, 3, 13],
+    ];
+    EACH[kind][copy as usize] * MILLISECOND + Nanos::from(copy) + 1
+}
+
+/// Latencies of operations, after the first, and how many messages arrived for each.
+fn costs(setup: &mut Setup) -> (Vec<Nanos>, f64) {
+    let client = setup.nodes;
+    for copy in 0..setup.nodes {
+        for (ways, (from, to)) in [([0, 2], (client, copy)), ([1, 3], (copy, client))] {
+            let own = |kind: usize| Own {
+                kind: KINDS[kind],
+                latency: Distribution::Constant(trip(kind, copy)),
+                adds: false,
+            };
+            let profile = Profile::new(Distribution::Constant(0), Transport::Datagram);
+            setup.network.profiles.push(Profile { own: ways.map(own).to_vec(), ..profile });
+            setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
+        }
+    }
+    let mut sim = cluster(setup);
+    sim.listen(true);
+    sim.run(9 * SECOND + SECOND / 2, u64::MAX);
+    let (mut seen, mut began, mut took) = (Vec::new(), 0, Vec::new());
+    sim.drain(&mut seen);
+    for Observation { time, what, .. } in seen {
+        match what {
+            What::Invoke(..) => began = time,
+            What::Complete(_, Outcome::Ok(_), _) => took.push(time - began),
+            _ => {}
+        }
+    }
+    let messages = sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive).count();
+    assert!(took.len() >= 8, "{took:?}");
+    let each = messages as f64 / took.len() as f64;
+    (took, each)
+}
+
+/// The n-th fastest way there and back.
+fn nth(copies: u32, [there, back]: [usize; 2], needed: u32, disk: Nanos) -> Nanos {
+    let mut trips: Vec<Nanos> = (0..copies).map(|copy| trip(there, copy) + disk + trip(back, copy)).collect();
+    trips.sort_unstable();
+    trips[needed as usize - 1]
+}
+
+#[test]
+fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
+    let disk = 2 * MILLISECOND;
+    for copies in 1..=7 {
+        for (r, w) in [(1, 1), (1, copies), (copies, 1), (copies / 2 + 1, copies / 2 + 1)] {
+            let said = |write_back: bool, tags: &'static str| {
+                [
+                    ("copies", Value::Int(i64::from(copies))),
+                    ("r", Value::Int(i64::from(r))),
+                    ("w", Value::Int(i64::from(w))),
+                    ("write_back", Value::Bool(write_back)),
+                    ("tags", Value::Choice(tags)),
+                    ("sync", Value::Law(Distribution::Constant(disk))),
+                ]
+            };
+            let (read, write) = (nth(copies, [0, 1], r, 0), nth(copies, [2, 3], w, disk));
+            let cost = |said: &[(&str, Value)], share| {
+                costs(&mut setup(copies, said, Distribution::Constant(0), calm(share)))
+            };
+            // A request and its answer stay within the client.
+            let each = f64::from(copies) * 2.0;
+            for (said, share, took, messages) in [
+                (said(false, "clock"), 0.0, write, 2.0 + each),
+                (said(true, "query"), 0.0, read + write, 2.0 + 2.0 * each),
+                (said(false, "query"), 1.0, read, 2.0 + each),
+            ] {
+                let (all, count) = cost(&said, share);
+                assert!(all.iter().all(|one| *one == took), "N {copies}, R {r}, W {w}: {all:?}, not {took}");
+                assert!((count - messages).abs() < 1e-9, "N {copies}, R {r}, W {w}: {count} messages");
+            }
+            // Who writes back takes both steps, once there is something to write back; what is on a disk needs no sync.
+            let back = read + nth(copies, [2, 3], w, 0);
+            let (all, _) = cost(&said(true, "query"), 0.5);
+            let known = |one: &Nanos| [read, read + write, back].contains(one);
+            assert!(all.iter().all(known), "{all:?}");
+            assert!(all.contains(&back), "{all:?}");
+        }
+    }
+}
+
+/// Bailis et al. 2012, section 3.1: where quorums are drawn, a read misses the last k versions with the probability
+/// (C(N-W, R) / C(N, R))^k.
+#[test]
+fn drawn_quorums_miss_versions_as_often_as_the_formula_says() {
+    for (copies, r, w, misses) in [(3, 1, 1, 2.0 / 3.0), (3, 2, 1, 1.0 / 3.0), (5, 2, 2, 0.3), (3, 2, 2, 0.0)]
+    {
+        let said = [
+            ("copies", Value::Int(copies)),
+            ("r", Value::Int(r)),
+            ("w", Value::Int(w)),
+            ("write_back", Value::Bool(false)),
+            ("tags", Value::Choice("clock")),
+            ("ask", Value::Choice("quorum")),
+        ];
+        let think = Distribution::Constant(MILLISECOND);
+        let workload = Workload { think, ..calm(0.5) };
+        let mut sim = cluster(&setup(copies as u32, &said, Distribution::Constant(MILLISECOND), workload));
+        sim.listen(true);
+        sim.run(150 * SECOND, u64::MAX);
+        let mut seen = Vec::new();
+        sim.drain(&mut seen);
+        let (mut written, mut reads, mut missed) = (Vec::new(), 0_u32, [0_u32; 4]);
+        for Observation { what, .. } in seen {
+            match what {
+                What::Invoke(operation, _) if operation.function == Function::Write => {
+                    written.push(operation.value)
+                }
+                What::Complete(_, Outcome::Ok(value), _) if written.len() > 100 => {
+                    // A write answers nothing.
+                    let Some(value) = value else { continue };
+                    let behind = written.iter().rev().position(|known| *known == value).expect("written");
+                    reads += 1;
+                    (1..4).for_each(|k| missed[k] += u32::from(behind >= k));
+                }
+                _ => {}
+            }
+        }
+        let mut expected = 1.0;
+        for (k, missed) in missed.into_iter().enumerate().skip(1) {
+            expected *= misses;
+            let share = f64::from(missed) / f64::from(reads);
+            let error = 4.0 * (expected * (1.0 - expected) / f64::from(reads)).sqrt() + 1e-12;
+            println!("N {copies} R {r} W {w} k {k}: {share:.4}, formula {expected:.4}, {reads} reads");
+            assert!((share - expected).abs() <= error, "{share} {expected}");
+        }
+    }
+}
+
+#[test]
+fn a_server_acknowledges_what_is_on_its_disk_and_keeps_the_newest() {
+    let servers: Arc<[NodeId]> = (0..3).map(NodeId).collect();
+    let config = Arc::new(Config::of(&settings(&[])));
+    let (mut bench, _) = Bench::new(&Server::new(config, servers, true), NodeId(0), 5);
+    let client = NodeId(3);
+    let held = |time, value| Held { tag: Tag { time, writer: 3, operation: value }, value };
+    let mut write = |step, held| {
+        let update = Update { key: 1, held, home: None };
+        let sent = bench.receive(client, Envelope::Server(Quorum::Write(step, update))).sent;
+        assert!(sent.is_empty(), "first it is on disk");
+        bench.sync().expect("a sync is under way").sent
+    };
+    let acks = |step| [(client, Envelope::Server(Quorum::Ack(step)))];
+    assert_eq!(write(1, held(5, 50)), acks(1));
+    assert_eq!(write(2, held(4, 40)), acks(2));
+    let read = || Envelope::Server(Quorum::Read(3, 1));
+    let says = [(client, Envelope::Server(Quorum::Response(3, Some(held(5, 50)))))];
+    assert_eq!(bench.receive(client, read()).sent, says);
+    bench.restart();
+    assert_eq!(bench.receive(client, read()).sent, says);
+}
+
+/// What became of a run: whether tags fell, how many acknowledged writes are on no disk, and how many operations were answered.
+fn storm(seed: u64, said: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, usize) {
+    let workload = Workload { clients: 4, rate: 120.0, keys: 2, stop: 5 * SECOND, ..Workload::default() };
+    let latency = Distribution::Uniform { min: MILLISECOND, max: 40 * MILLISECOND };
+    let mut setup = setup(3 + 2 * (seed % 2) as u32, said, latency, workload);
+    setup.seed = seed;
+    let mut sim = cluster(&setup);
+    sim.listen(true);
+    sim.watch(true);
+    let kinds: Vec<String> = kinds.iter().map(|kind| (*kind).to_owned()).collect();
+    let chaos = Chaos { kinds, rate: 3.0, max_at_once: 3, from: SECOND / 2, until: 5 * SECOND, place: 0 };
+    let nodes: Vec<NodeId> = (0..setup.nodes + 4).map(NodeId).collect();
+    for fault in chaos::expand(seed, &chaos, &nodes) {
+        sim.schedule_fault(fault);
+    }
+    // One disk is lost in the end, when nothing is under way.
+    let kind = FaultKind::LoseDisk;
+    let from = vec![Selector::Node(NodeId((seed % 3) as u32))];
+    sim.schedule_fault(Fault {
+        at: 20 * SECOND,
+        duration: None,
+        kind,
+        from,
+        to: Vec::new(),
+        message: None,
+        directed: false,
+    });
+    sim.run(21 * SECOND, u64::MAX);
+    let (mut seen, mut open, mut falls, mut answered, mut done) =
+        (Vec::new(), Vec::new(), false, 0, Vec::new());
+    sim.drain(&mut seen);
+    for Observation { node, what, .. } in seen {
+        match what {
+            What::Breach(breach) => falls |= breach.invariant == "tags_rise",
+            What::Invoke(operation, _) => open.push((node, operation)),
+            What::Complete(number, Outcome::Ok(_), _) => {
+                answered += 1;
+                let of =
+                    open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));
+                done.extend(
+                    of.filter(|(_, operation)| operation.function == Function::Write)
+                        .map(|(_, operation)| (operation.key, operation.value)),
+                );
+            }
+            _ => {}
+        }
+    }
+    let versions = sim.data().versions.unwrap_or_default();
+    let there = |(key, value): &&(u64, u64)| {
+        versions.iter().any(|(known, values)| known == key && values.contains(value))
+    };
+    (falls, done.iter().filter(|write| !there(write)).count(), answered)
+}
+
+/// ABD keeps its order whatever fails; each weaker setting loses it within 200 seeds, or a write with one disk.
+#[test]
+fn what_is_promised_holds_and_what_is_not_breaks() {
+    let (all, choice) = (chaos::KINDS, Value::Choice);
+    let mut answers = 0;
+    for seed in 0..150 {
+        for coordinator in ["client", "asked"] {
+            let said = [
+                ("coordinator", choice(coordinator)),
+                ("sync", Value::Law(Distribution::Constant(MILLISECOND))),
+            ];
+            let (falls, gone, answered) = storm(seed, &said, all);
+            assert!(!falls && gone == 0, "seed {seed}, {coordinator}: {gone} lost");
+            answers += answered;
+        }
+    }
+    println!("ABD: 300 schedules, {answers} answers");
+    assert!(answers > 300 * 150, "{answers}");
+    let one = [("r", Value::Int(1)), ("w", Value::Int(1))];
+    let weaker: [(&str, &[(&str, Value)], &[&str]); 6] = [
+        ("no write-back", &[("write_back", Value::Bool(false))], &["latency"]),
+        ("clocks", &[("tags", choice("clock"))], &["clock_offset"]),
+        ("R + W = N", &[("w", Value::Int(1))], &["latency"]),
+        ("R = W = 1", &one, &["latency"]),
+        ("sloppy", &[("sloppy", Value::Bool(true))], &["partition", "cut"]),
+        ("no tag query", &[("broken", choice("no_query"))], &["latency"]),
+    ];
+    for (name, said, kinds) in weaker {
+        let first = (0..200).find(|seed| storm(*seed, said, kinds).0);
+        println!("{name}: broken by seed {first:?}");
+        assert!(first.is_some(), "{name}");
+    }
+    let first =
+        (0..200).find(|seed| storm(*seed, &[("w", Value::Int(1))], &["loss", "partition", "cut"]).1 > 0);
+    println!("W = 1 and one lost disk: a write is gone with seed {first:?}");
+    assert!(first.is_some());
+}

@@ -1,0 +1,141 @@
+//! What a server shows of itself, and what all of them together hold.
+
+use netsplit_sim::node::Look;
+use netsplit_sim::small::{self, Map};
+use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, NodeView};
+
+use super::coordinator::Open;
+use super::message::{Held, Tag};
+use super::server::Server;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::words;
+
+measures! {
+    /// What is measured of all nodes.
+    pub struct Measured {
+        /// Of the first reads after a client's own write, those that saw it (%).
+        sees_own_write: gauge(),
+        /// Copies that lack the newest version of their key.
+        behind: gauge(),
+        /// Versions that are kept for silent servers.
+        hints: gauge(),
+    }
+}
+
+/// Equal versions have the same colour wherever they are.
+fn hue(held: &Held) -> u32 {
+    (held.value % 89) as u32 + 1
+}
+
+fn under_way(open: &Open, (r, w): (u32, u32)) -> (String, String, u32) {
+    let key = words::key(open.request.operation.key);
+    match open.tells {
+        Some(held) => (
+            format!("{key} = {}", words::value(held.value)),
+            format!("{} of {w} have it", open.heard.len()),
+            hue(&held),
+        ),
+        None => (key, format!("{} of {r} answers", open.heard.len()), 0),
+    }
+}
+
+/// What a server shows.
+pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
+    let held = &me.copies.held;
+    let mut view = NodeView::new(Body::Ring, if me.keeps { "role-copy" } else { "role-no-copy" });
+    let newest = held.values().max_by_key(|held| held.tag);
+    view.hue = newest.map_or(0, hue);
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = match (held.len(), newest) {
+        (1, Some(newest)) => words::value(newest.value),
+        (0, _) => String::new(),
+        (keys, _) => format!("{keys} keys"),
+    };
+    let cells = held.iter().map(|(key, held)| Cell { label: words::key(*key), hue: hue(held), solid: true });
+    if !held.is_empty() {
+        view.items.push(Item::Cells("quorum-copies", cells.collect()));
+    }
+    if !me.copies.hints.is_empty() {
+        view.items.push(Item::Fact("quorum-hints", me.copies.hints.len().to_string()));
+    }
+    if look.up && !me.open.is_empty() {
+        let rows = me.open.values().take(8).map(|open| under_way(open, me.quorums));
+        view.items.push(Item::Table("quorum-open", rows.collect()));
+    }
+    if detail == Detail::Full && me.keeps && look.up {
+        view.items.push(Item::Fact("quorum-answers", me.answers.to_string()));
+    }
+    if detail == Detail::Full && !held.is_empty() {
+        let rows = held.iter().map(|(key, held)| {
+            let version =
+                format!("{}, tag {} by c{}", words::value(held.value), held.tag.time, client(me, held.tag));
+            (words::key(*key), version, hue(held))
+        });
+        view.items.push(Item::Table("values", rows.collect()));
+    }
+    view
+}
+
+/// Clients follow the servers.
+fn client(me: &Server, tag: Tag) -> usize {
+    (tag.writer as usize + 1).saturating_sub(me.servers.len())
+}
+
+/// The servers that keep copies and are up.
+fn homes<'a>(
+    nodes: &'a [(usize, &'a Server)],
+    up: &'a [bool],
+) -> impl Iterator<Item = &'a (usize, &'a Server)> {
+    nodes.iter().filter(|(at, node)| up[*at] && node.keeps)
+}
+
+impl Overview for Server {
+    fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let (mut checked, mut missed, mut hints) = (0, 0, 0);
+        let mut newest: Map<u64, Tag> = Map::new();
+        for (_, node) in nodes {
+            (checked, missed) = (checked + node.checked.0, missed + node.checked.1);
+            hints += node.copies.hints.len();
+            for (key, held) in node.copies.held.iter() {
+                let tag = newest.slot(*key, || held.tag);
+                *tag = held.tag.max(*tag);
+            }
+        }
+        let lacks = |node: &Self| {
+            newest
+                .iter()
+                .filter(|(key, tag)| node.copies.held.get(*key).is_none_or(|held| held.tag < **tag))
+                .count()
+        };
+        let measured = Measured {
+            sees_own_write: if checked == 0 {
+                f64::NAN
+            } else {
+                100.0 * (checked - missed) as f64 / checked as f64
+            },
+            behind: homes(nodes, up).map(|(_, node)| lacks(node)).sum::<usize>() as f64,
+            hints: hints as f64,
+        };
+        ClusterView { values: measured.values(), ..ClusterView::default() }
+    }
+
+    /// Tags are the order of the versions.
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+        let told = nodes.iter().flat_map(|(_, node)| node.copies.told.iter());
+        let mut versions: Vec<(u64, Held)> = told.copied().collect();
+        small::sort_by_key(&mut versions, |(_, held)| u64::from(held.tag.writer) << 32 | held.tag.operation);
+        small::sort_by_key(&mut versions, |(_, held)| held.tag.time);
+        versions.dedup();
+        let holds = |(_, node): &(usize, &Self)| {
+            node.copies.held.iter().map(|(key, held)| (*key, held.value)).collect()
+        };
+        Data {
+            replicas: homes(nodes, up).map(holds).collect(),
+            ..Data::of_writes(versions.into_iter().map(|(key, held)| (key, held.value)).collect())
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! What makes the registers linearizable, checked by an observer who sees every node.
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small::Map;
+use netsplit_sim::view::Text;
+use netsplit_sim::watch::{self, Breach};
+
+use super::message::Tag;
+use super::server::Server;
+use netsplit_parts::host::Holds;
+use netsplit_parts::words;
+
+/// Watches the operations.
+#[derive(Clone, Debug, Default)]
+pub struct Watch {
+    /// Of each key the highest tag of an operation that has ended.
+    ended: Map<u64, Tag>,
+    /// What that was as an operation began, by its coordinator and its number.
+    before: Map<(usize, u64), Tag>,
+    told: bool,
+}
+
+impl<N: Holds<Server>> watch::Watch<N> for Watch {
+    /// `tags_rise`: no operation ends with a lower tag than one that had ended before it began, and no write with the same.
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+        let me = who.index();
+        let server = nodes[me].server()?;
+        if let Some((operation, key)) = server.begun {
+            let ended = self.ended.get(&key).copied().unwrap_or_default();
+            self.before.slot((me, operation), || ended);
+            if self.before.len() > 256 {
+                // Of those that never ended.
+                let old = |operation: u64| (operation & 0xffff_ffff) + 1_024 < server.steps;
+                self.before.retain(|(node, operation), _| *node != me || !old(*operation));
+            }
+        }
+        let done = server.done?;
+        let before = self.before.remove(&(me, done.operation))?;
+        let ended = self.ended.slot(done.key, Tag::default);
+        *ended = done.tag.max(*ended);
+        let rises = done.tag > before || done.tag == before && !done.wrote;
+        if rises || std::mem::replace(&mut self.told, true) {
+            return None;
+        }
+        let id = if done.wrote { "breach-quorum-write" } else { "breach-quorum-read" };
+        Some(Breach::new(
+            "tags_rise",
+            &[me],
+            Text::new(id).with("node", who).with("key", words::key(done.key)),
+        ))
+    }
+
+    fn heap(&self) -> usize {
+        self.ended.len() * size_of::<(u64, Tag)>() + self.before.len() * size_of::<((usize, u64), Tag)>()
+    }
+}

@@ -1,0 +1,62 @@
+//! Storage of a classic queue (`rabbit_classic_queue_index_v2`).
+//!
+//! The queue writes a persistent message to its files and confirms it without fsync. A confirmed message therefore survives a killed
+//! process, but a power failure loses it unless the kernel has written it back. The files are modeled as a journal of the queue's
+//! commands. The journal uses the log type of quorum queues, but no Raft protocol runs on it.
+
+use netsplit_sim::node::{Ctx, DiskFull};
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::view::Text;
+
+use super::order::{Order, Writer};
+use super::params::Delivery;
+use super::{Broker, MAIN, Member, Write};
+use netsplit_parts::raft::{self, Command, Entry, Payload};
+
+/// How long the supervisor waits before it restarts a broker that crashed (ns).
+const RESTART_DELAY: Nanos = SECOND;
+/// The ticket of the sync that makes the queue's declaration durable. It belongs to no Raft group, and nothing waits for it.
+const DECLARATION_TICKET: u64 = u64::MAX;
+
+impl Broker {
+    /// Starts the queue with what its journal holds.
+    pub(super) fn recover_classic(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let is_new = self.queues[MAIN as usize].replica.log.last() == 0;
+        let steps = [
+            (is_new && self.life > 0, Order::Anew),
+            (true, Order::Recover),
+            (!is_new && self.plan.config.delivery_mode == Delivery::Transient, Order::Restart),
+        ];
+        for (_, order) in steps.into_iter().filter(|(applies, _)| *applies) {
+            self.propose(MAIN, order.command(Writer::default()), ctx);
+        }
+        if is_new {
+            ctx.sync(DECLARATION_TICKET);
+        }
+    }
+
+    /// Adds a command to the journal, where it takes effect at once.
+    ///
+    /// If the disk has no room for a persistent message, the broker crashes. Other commands need no new disk space in the product, so
+    /// they take effect anyway and are written later.
+    pub(super) fn journal(&mut self, command: Command, ctx: &mut Ctx<'_, Member>) -> Result<(), DiskFull> {
+        let replica = &mut self.queues[MAIN as usize].replica;
+        let entry = Entry { term: 0, payload: Payload::Command(command) };
+        let mut unwritten = replica.log.slice(replica.stable, replica.log.last());
+        unwritten.push(entry);
+        let needs_space = matches!(Order::of(&command).0, Order::Enqueue(..))
+            && self.plan.config.delivery_mode == Delivery::Persistent;
+        match ctx.write(Write::Log(MAIN, raft::Write::Log(replica.stable, unwritten))) {
+            Ok(()) => replica.stable = replica.log.last() + 1,
+            Err(full) if needs_space => {
+                ctx.notable(|| Text::new("rabbitmq-write-failed"));
+                ctx.exit(RESTART_DELAY);
+                return Err(full);
+            }
+            Err(DiskFull) => {}
+        }
+        replica.log.push(entry);
+        replica.commit = replica.log.last();
+        Ok(())
+    }
+}

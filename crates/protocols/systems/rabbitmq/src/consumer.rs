@@ -1,0 +1,239 @@
+//! A consumer: it subscribes at a broker, processes one message after the other, and acknowledges each.
+//!
+//! If its connection breaks, it finishes the message in hand, forgets the others, and connects to the next broker. If it is
+//! canceled after a consumer timeout, it subscribes again. It cannot tell which messages timed out, so it still processes all that it has.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::history::{Cause, Function, Operation, Outcome};
+use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Detail, NodeView, Text};
+
+use super::fifo::Message;
+use super::message::{Rabbit, Talk};
+use super::order::Verdict;
+use super::params::{Answers, Config, Kind, Trouble};
+use super::{Disk, Member, Plan, Timer, say, view};
+use netsplit_parts::chunked::Chunked;
+use netsplit_parts::declare::Role;
+use netsplit_parts::host::Envelope;
+use netsplit_parts::words;
+
+/// What may differ from one consumer to the other.
+#[derive(Clone, Copy, Debug)]
+struct Own {
+    processing: Nanos,
+    prefetch: u32,
+    join: Nanos,
+}
+
+/// A consumer.
+#[derive(Clone, Debug)]
+pub struct Consumer {
+    plan: Arc<Plan>,
+    own: Own,
+    /// The broker that it asks.
+    pub broker: u32,
+    /// Sessions that it has opened in this life.
+    opened: u64,
+    /// The open one.
+    pub session: Option<u64>,
+    /// What it got and has not begun with.
+    pub held: VecDeque<Message>,
+    /// Messages of canceled sessions that it has not begun with. They come before `held`.
+    pub(super) leftovers: VecDeque<(u64, Message)>,
+    /// The first session of the current connection. Deliveries of earlier sessions cannot be acknowledged.
+    first_session: Option<u64>,
+    /// Key and content of the messages that it took from a classic queue and finished. A power failure at the broker cannot lose these.
+    pub(super) finished: Chunked<(u64, u64)>,
+    /// What it works on, and the session that it came by.
+    pub work: Option<(u64, Message)>,
+    /// It got a message in the latest event.
+    pub got: bool,
+    /// Messages that it has processed in this life.
+    pub processed: u64,
+}
+
+impl Consumer {
+    pub(super) fn new(plan: Arc<Plan>, own: &Config, index: u32) -> Self {
+        Self {
+            own: Own { processing: own.processing, prefetch: own.prefetch, join: own.join },
+            broker: index % plan.brokers,
+            opened: 0,
+            session: None,
+            held: VecDeque::new(),
+            leftovers: VecDeque::new(),
+            first_session: None,
+            finished: Chunked::default(),
+            work: None,
+            got: false,
+            processed: 0,
+            plan,
+        }
+    }
+
+    /// What it has not acknowledged, of its open session.
+    #[must_use]
+    pub fn unacknowledged(&self) -> usize {
+        self.held.len() + usize::from(self.work.is_some_and(|(session, _)| self.session == Some(session)))
+    }
+
+    /// The most that it is to have.
+    #[must_use]
+    pub fn most(&self) -> usize {
+        (if self.own.prefetch == 0 { self.plan.config.unlimited_prefetch() } else { self.own.prefetch })
+            as usize
+    }
+
+    /// Whether it has this message, and somebody waits to hear of it.
+    #[must_use]
+    pub fn has(&self, place: u64) -> bool {
+        let works = self.work.is_some_and(|(by, message)| self.session == Some(by) && message.place == place);
+        works || self.held.iter().any(|message| message.place == place)
+    }
+
+    fn say(&self, talk: Talk, ctx: &mut Ctx<'_, Member>) {
+        ctx.send(NodeId(self.broker), say(Rabbit::Talk(talk)));
+    }
+
+    fn subscribe(&mut self, ctx: &mut Ctx<'_, Member>) {
+        if self.session.is_some() {
+            return;
+        }
+        self.opened += 1;
+        let life = u64::from(ctx.life() & 0xff);
+        let session = u64::from(ctx.me().0) << 32 | life << 24 | self.opened;
+        self.session = Some(session);
+        self.first_session.get_or_insert(session);
+        self.say(Talk::Consume(session, self.own.prefetch), ctx);
+    }
+
+    fn operation(&self, ctx: &Ctx<'_, Member>) -> u64 {
+        Operation::ASIDE | u64::from(ctx.life() & 0xff) << 32 | self.processed
+    }
+
+    /// Begins with the next message.
+    fn go_on(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let (None, Some(session)) = (self.work, self.session) else { return };
+        let next = self.leftovers.pop_front().or_else(|| Some((session, self.held.pop_front()?)));
+        let Some((session, message)) = next else { return };
+        self.work = Some((session, message));
+        let (number, key) = (self.operation(ctx), words::name("queue").unwrap_or_default());
+        let operation =
+            Operation { number, function: Function::Deliver, key, value: 1, expected: message.place };
+        ctx.invoke(operation, ctx.elapsed());
+        ctx.work(self.own.processing, Timer::Processed);
+    }
+
+    fn processed(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let Some((session, message)) = self.work.take() else { return };
+        let (number, place) = (self.operation(ctx), message.place);
+        self.processed += 1;
+        let config = &self.plan.config;
+        let poison = u64::from(config.poison) == place;
+        let verdict = match config.trouble {
+            Trouble::Crashes if poison => {
+                ctx.complete(number, Outcome::Fail(Cause::ClientCrash), 1);
+                return self.crash(place, ctx);
+            }
+            Trouble::Requeues if poison => Verdict::Requeue,
+            Trouble::Rejects if poison => Verdict::Reject,
+            _ => Verdict::Done,
+        };
+        ctx.complete(number, if poison { Outcome::Fail(Cause::Error) } else { Outcome::Ok(None) }, 1);
+        if config.kind == Kind::Classic && !poison {
+            self.finished.push((message.key, message.value));
+        }
+        if config.answers != Answers::Never {
+            self.say(Talk::Publish(config.answers == Answers::Shared), ctx);
+        }
+        if self.first_session.is_some_and(|first| first <= session) {
+            self.say(Talk::Settle(session, place, verdict), ctx);
+        } else {
+            ctx.note(|| Text::new("rabbitmq-too-late").with("place", place));
+        }
+        self.go_on(ctx);
+    }
+
+    /// Its process ends: its connection is closed, and another one starts.
+    fn crash(&mut self, place: u64, ctx: &mut Ctx<'_, Member>) {
+        let lost = (self.leftovers.len() + self.held.len()) as u64;
+        ctx.notable(|| Text::new("rabbitmq-crashes").with("place", place).with("count", lost));
+        if let Some(session) = self.session {
+            self.say(Talk::Close(session), ctx);
+        }
+        self.disconnected(ctx);
+    }
+
+    /// It forgets what it has not begun with, and connects again after a while.
+    fn disconnected(&mut self, ctx: &mut Ctx<'_, Member>) {
+        (self.session, self.first_session) = (None, None);
+        self.held.clear();
+        self.leftovers.clear();
+        ctx.set_timer(self.plan.config.recovery, Timer::Subscribe);
+    }
+}
+
+impl Role<Member> for Consumer {
+    fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
+        let wait = if ctx.life() == 0 { self.own.join } else { 0 };
+        ctx.set_timer(wait, Timer::Subscribe);
+    }
+
+    fn receive(&mut self, _: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
+        self.got = false;
+        match message {
+            Envelope::Server(Rabbit::Talk(Talk::Deliver(session, message)))
+                if self.session == Some(session) =>
+            {
+                self.got = true;
+                self.held.push_back(message);
+                self.go_on(ctx);
+            }
+            Envelope::Server(Rabbit::Talk(Talk::Cancel(session))) if self.session == Some(session) => {
+                ctx.notable(|| Text::new("rabbitmq-cancelled").with("broker", NodeId(self.broker)));
+                self.session = None;
+                self.leftovers.extend(self.held.drain(..).map(|message| (session, message)));
+                self.subscribe(ctx);
+            }
+            Envelope::Server(Rabbit::Talk(Talk::Close(session))) if self.session == Some(session) => {
+                self.disconnected(ctx);
+            }
+            _ => {}
+        }
+    }
+
+    fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
+        self.got = false;
+        match timer {
+            Timer::Subscribe => self.subscribe(ctx),
+            Timer::Processed => self.processed(ctx),
+            Timer::Raft(..) | Timer::Beat | Timer::Look | Timer::Poll => {}
+        }
+    }
+
+    fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
+        self.got = false;
+        if peer.0 == self.broker && self.session.is_some() {
+            self.broker = (self.broker + 1) % self.plan.brokers;
+            self.disconnected(ctx);
+        }
+    }
+
+    fn digest(&self) -> u64 {
+        let held = self.held.iter().map(|message| message.place);
+        Digest::new().all(held).add(self.session.unwrap_or(0)).add(self.processed).end()
+    }
+
+    fn heap(&self) -> usize {
+        let messages = self.held.len() + self.leftovers.len();
+        size_of::<Self>() + messages * size_of::<Message>() + self.finished.heap()
+    }
+
+    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+        view::consumer(self, detail)
+    }
+}

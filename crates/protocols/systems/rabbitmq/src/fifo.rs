@@ -1,0 +1,437 @@
+//! The state machine of a queue (`rabbit_fifo`): all its replicas do the same commands in the same order, and come to the same.
+//!
+//! What came back is delivered first. Consumers take turns: who has room for more stands behind the others that have.
+
+use std::collections::VecDeque;
+
+use netsplit_sim::digest;
+use netsplit_sim::small::{Map, Set};
+use netsplit_sim::time::Nanos;
+
+use super::order::{Order, Verdict};
+use super::params::{Config, Letters};
+use netsplit_parts::raft::Command;
+
+/// The prefetch that a quorum queue uses for a consumer without a limit (`UNLIMITED_PREFETCH_COUNT`).
+pub const UNLIMITED: u32 = 2_000;
+
+/// A message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Message {
+    /// Its place among all that ever came in, from 1 on.
+    pub place: u64,
+    /// Its key.
+    pub key: u64,
+    /// Its content.
+    pub value: u64,
+    /// Deliveries of it that failed (`x-delivery-count`).
+    pub failed: u32,
+    /// It was delivered before.
+    pub again: bool,
+}
+
+/// A consumer, as a queue knows it.
+#[derive(Clone, Debug)]
+pub struct Consumer {
+    /// The broker that it is connected to, and that one's life.
+    pub broker: (u32, u32),
+    /// It gets so many messages before it is done with one.
+    pub prefetch: u32,
+    /// What it is not done with, and since when it has that (ns of the leader's wall clock).
+    pub held: Map<u64, (Message, Nanos)>,
+    /// Since when its broker cannot be reached (ns of the leader's wall clock).
+    pub away: Option<Nanos>,
+    /// It was canceled after a consumer timeout. It gets no more messages, but can still acknowledge those that it holds.
+    pub canceled: bool,
+}
+
+impl Consumer {
+    fn is_ready(&self) -> bool {
+        self.away.is_none() && !self.canceled && self.held.len() < self.prefetch as usize
+    }
+}
+
+/// What follows from a command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Effect {
+    /// This message is new in the queue.
+    Entered(Message),
+    /// The consumer of this session gets a message.
+    Deliver(u64, Message),
+    /// A message has become a dead letter.
+    Dead(Message),
+    /// One is gone, and nobody has processed it.
+    Dropped(Message),
+    /// One was only in the memory of a broker that has started again, and nobody has processed it.
+    Lost(Message),
+    /// One is in the queue for dead letters, and not in this one any more.
+    Buried(Message),
+    /// The queue delivers nothing more to this session.
+    Cancel(u64),
+}
+
+/// Which messages of a publisher came in. No queue remembers that: it is for those who look on.
+#[derive(Clone, Debug, Default)]
+struct Seen {
+    next: u64,
+    missing: Set<u64>,
+}
+
+impl Seen {
+    /// Longest gap in the numbers of a publisher's messages: beyond it they are no numbers.
+    const GAP: u64 = 10_000;
+
+    /// Whether this number is new.
+    fn add(&mut self, number: u64) -> bool {
+        if number < self.next {
+            return self.missing.remove(&number).is_some();
+        }
+        if number - self.next < Self::GAP {
+            (self.next..number).for_each(|skipped| _ = self.missing.add(skipped));
+        }
+        self.next = number + 1;
+        true
+    }
+}
+
+/// What a queue has counted.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Counts {
+    /// Messages that came in.
+    pub entered: u64,
+    /// Of them, those that a publisher had sent before.
+    pub repeated: u64,
+    /// Deliveries.
+    pub delivered: u64,
+    /// Of them, those of messages that had been delivered before.
+    pub redelivered: u64,
+    /// Of them, those that came after a later message with the same key.
+    pub disordered: u64,
+    /// Messages that consumers have processed.
+    pub done: u64,
+    /// Messages that became dead letters.
+    pub dead: u64,
+    /// Messages that were dropped.
+    pub dropped: u64,
+    /// Messages that were only in the memory of a broker that has started again.
+    pub lost: u64,
+}
+
+/// A queue.
+#[derive(Clone, Debug)]
+pub struct Fifo {
+    limit: Option<u32>,
+    unlimited_prefetch: u32,
+    ack_timeout: Nanos,
+    letters: Letters,
+    /// What waits, in its order.
+    pub ready: VecDeque<Message>,
+    /// What came back, and goes first.
+    pub returned: VecDeque<Message>,
+    /// Consumers by their sessions.
+    pub consumers: Map<u64, Consumer>,
+    /// Sessions with room for more, in their order.
+    turn: VecDeque<u64>,
+    /// Dead letters that have to be in their queue before they leave this one.
+    pub dying: Map<u64, Message>,
+    /// By broker and life: the number of its next command.
+    writers: Map<(u32, u32), u64>,
+    /// It does not know which commands came before: the first one that comes is the next.
+    anew: bool,
+    seen: Map<u64, Seen>,
+    /// The last place delivered, by key.
+    last: Map<u64, u64>,
+    /// Key and content of what is lost.
+    pub lost: Set<(u64, u64)>,
+    /// What it has counted.
+    pub counts: Counts,
+    /// What follows from the latest command.
+    pub effects: Vec<Effect>,
+    /// Digest of all that has followed from all commands.
+    pub print: u64,
+}
+
+impl Fifo {
+    /// A queue with so many messages in it.
+    #[must_use]
+    pub fn new(config: &Config, waiting: u32, keys: u64) -> Self {
+        let message = |place: u64| Message {
+            place,
+            key: (place - 1) % keys.max(1),
+            value: place,
+            failed: 0,
+            again: false,
+        };
+        Self {
+            limit: config.failure_limit(),
+            unlimited_prefetch: config.unlimited_prefetch(),
+            ack_timeout: config.ack_timeout,
+            letters: config.dead_lettering(),
+            ready: (1..=u64::from(waiting)).map(message).collect(),
+            returned: VecDeque::new(),
+            consumers: Map::new(),
+            turn: VecDeque::new(),
+            dying: Map::new(),
+            writers: Map::new(),
+            anew: false,
+            seen: Map::new(),
+            last: Map::new(),
+            lost: Set::new(),
+            counts: Counts { entered: u64::from(waiting), ..Counts::default() },
+            effects: Vec::new(),
+            print: 0,
+        }
+    }
+
+    /// How many messages wait.
+    #[must_use]
+    pub fn waiting(&self) -> usize {
+        self.ready.len() + self.returned.len()
+    }
+
+    /// How many consumers have and are not done with.
+    #[must_use]
+    pub fn unacknowledged(&self) -> usize {
+        self.consumers.values().map(|consumer| consumer.held.len()).sum()
+    }
+
+    /// How many messages are here, whoever has them.
+    #[must_use]
+    pub fn kept(&self) -> usize {
+        self.waiting() + self.unacknowledged() + self.dying.len()
+    }
+
+    /// The place of the newest message that no consumer has finished with.
+    pub(super) fn newest_unsettled(&self) -> Option<u64> {
+        let held = self.consumers.values().filter_map(|consumer| consumer.held.keys().last().copied());
+        let waiting = self.returned.iter().chain(self.ready.back()).map(|message| message.place);
+        held.chain(waiting).max()
+    }
+
+    /// The number of the last command of a broker's life that was done.
+    #[must_use]
+    pub fn done_of(&self, broker: u32, life: u32) -> u64 {
+        self.writers.get(&(broker, life)).map_or(0, |next| next - 1)
+    }
+
+    /// Does a command; what follows from it is in `effects`. One that came before, or before which one is missing, does nothing.
+    pub fn apply(&mut self, command: &Command) {
+        let (order, writer) = Order::of(command);
+        if writer.number > 0 {
+            let first = if self.anew { writer.number } else { 1 };
+            let next = self.writers.slot((writer.broker, writer.life), || first);
+            if writer.number != *next {
+                return;
+            }
+            *next += 1;
+        }
+        let now = command.operation.expected;
+        match order {
+            Order::Enqueue(key, value) => self.enqueue(key, value),
+            Order::Checkout(session, prefetch) => {
+                let prefetch = if prefetch == 0 { self.unlimited_prefetch } else { prefetch };
+                let broker = (writer.broker, writer.life);
+                let consumer = Consumer { broker, prefetch, held: Map::new(), away: None, canceled: false };
+                self.consumers.insert(session, consumer);
+                self.wake(session);
+            }
+            Order::Settle(session, place, verdict) => self.settle(session, place, verdict),
+            Order::Down(session) => self.leave(session, true),
+            Order::Reborn => {
+                let gone = |consumer: &Consumer| {
+                    consumer.broker.0 == writer.broker && consumer.broker.1 < writer.life
+                };
+                self.leave_all(gone, true);
+                self.writers.retain(|(broker, life), _| *broker != writer.broker || *life >= writer.life);
+            }
+            Order::Away(broker) => self.reach(broker, Some(now)),
+            Order::Back(broker) => self.reach(broker, None),
+            Order::Expire(session) => {
+                self.cancel(session);
+                self.leave(session, false);
+            }
+            Order::Timeout(session) => self.time_out(session, now),
+            Order::Buried(place) => {
+                if let Some(message) = self.dying.remove(&place) {
+                    self.tell(Effect::Buried(message));
+                }
+            }
+            Order::Restart => self.lose_all(),
+            Order::Anew => self.ready.clear(),
+            Order::Recover => {
+                self.anew = true;
+                self.writers.clear();
+                self.leave_all(|_| true, true);
+            }
+            Order::Nothing => {}
+        }
+        self.deliver(now);
+    }
+
+    fn tell(&mut self, effect: Effect) {
+        let words = match effect {
+            Effect::Entered(message) => [1, 0, message.place],
+            Effect::Deliver(session, message) => [2, session, message.place],
+            Effect::Dead(message) => [3, 0, message.place],
+            Effect::Dropped(message) => [4, 0, message.place],
+            Effect::Buried(message) => [5, 0, message.place],
+            Effect::Cancel(session) => [6, session, 0],
+            Effect::Lost(message) => [8, 0, message.place],
+        };
+        self.print = digest::of(&[self.print, words[0], words[1], words[2]]);
+        self.effects.push(effect);
+    }
+
+    fn enqueue(&mut self, key: u64, value: u64) {
+        self.counts.entered += 1;
+        let new = self.seen.slot(value >> 24, Seen::default).add(value & 0xff_ffff);
+        self.counts.repeated += u64::from(!new);
+        let message = Message { place: self.counts.entered, key, value, failed: 0, again: false };
+        self.lost.remove(&(key, value));
+        self.ready.push_back(message);
+        self.tell(Effect::Entered(message));
+    }
+
+    fn settle(&mut self, session: u64, place: u64, verdict: Verdict) {
+        let held = self.consumers.get_mut(&session).and_then(|consumer| consumer.held.remove(&place));
+        let Some((message, _)) = held else { return };
+        match verdict {
+            Verdict::Done => {
+                self.counts.done += 1;
+                self.print = digest::of(&[self.print, 7, session, place]);
+            }
+            Verdict::Requeue => self.give_back(message, false),
+            Verdict::Reject => self.discard(message),
+        }
+        self.wake(session);
+        self.remove_if_drained(session);
+    }
+
+    fn cancel(&mut self, session: u64) {
+        if let Some(consumer) = self.consumers.get_mut(&session).filter(|consumer| !consumer.canceled) {
+            consumer.canceled = true;
+            self.tell(Effect::Cancel(session));
+        }
+    }
+
+    /// Returns a consumer's overdue messages to the queue. The others stay with it until they are acknowledged or overdue too.
+    fn time_out(&mut self, session: u64, now: Nanos) {
+        let Some(consumer) = self.consumers.get_mut(&session) else { return };
+        let is_overdue = |since: Nanos| now >= since.saturating_add(self.ack_timeout);
+        let overdue = consumer.held.values().filter(|(_, since)| is_overdue(*since));
+        let overdue: Vec<Message> = overdue.map(|(message, _)| *message).collect();
+        if overdue.is_empty() {
+            return;
+        }
+        consumer.held.retain(|_, (_, since)| !is_overdue(*since));
+        self.cancel(session);
+        overdue.into_iter().for_each(|message| self.give_back(message, false));
+        self.remove_if_drained(session);
+    }
+
+    fn remove_if_drained(&mut self, session: u64) {
+        if self.consumers.get(&session).is_some_and(|consumer| consumer.canceled && consumer.held.is_empty())
+        {
+            self.leave(session, false);
+        }
+    }
+
+    /// A consumer is gone: what it has is somebody else's. Whether that counts as deliveries that failed is the cause's matter.
+    fn leave(&mut self, session: u64, failed: bool) {
+        let Some(consumer) = self.consumers.remove(&session) else { return };
+        self.turn.retain(|other| *other != session);
+        for (_, (message, _)) in consumer.held {
+            self.give_back(message, failed);
+        }
+    }
+
+    fn leave_all(&mut self, gone: impl Fn(&Consumer) -> bool, failed: bool) {
+        let sessions = self.consumers.iter().filter(|(_, consumer)| gone(consumer));
+        let sessions: Vec<u64> = sessions.map(|(session, _)| *session).collect();
+        sessions.into_iter().for_each(|session| self.leave(session, failed));
+    }
+
+    fn give_back(&mut self, message: Message, failed: bool) {
+        let message = Message { failed: message.failed + u32::from(failed), again: true, ..message };
+        if self.limit.is_some_and(|limit| message.failed > limit) {
+            self.discard(message);
+        } else {
+            self.returned.push_back(message);
+        }
+    }
+
+    /// Discards all messages. This follows `Order::Recover`, so no consumer holds any.
+    fn lose_all(&mut self) {
+        let mut all: Vec<Message> = self.returned.drain(..).chain(self.ready.drain(..)).collect();
+        all.extend(std::mem::take(&mut self.dying).into_iter().map(|(_, message)| message));
+        self.counts.lost += all.len() as u64;
+        for message in all {
+            self.lost.add((message.key, message.value));
+            self.tell(Effect::Lost(message));
+        }
+    }
+
+    fn discard(&mut self, message: Message) {
+        match self.letters {
+            Letters::Dropped => {
+                self.counts.dropped += 1;
+                return self.tell(Effect::Dropped(message));
+            }
+            Letters::AtMostOnce => {}
+            Letters::AtLeastOnce => _ = self.dying.insert(message.place, message),
+        }
+        self.counts.dead += 1;
+        self.tell(Effect::Dead(message));
+    }
+
+    fn reach(&mut self, broker: u32, away: Option<Nanos>) {
+        let of = self.consumers.iter_mut().filter(|(_, consumer)| consumer.broker.0 == broker);
+        let sessions: Vec<u64> = of
+            .map(|(session, consumer)| {
+                consumer.away = away;
+                *session
+            })
+            .collect();
+        sessions.into_iter().for_each(|session| self.wake(session));
+    }
+
+    /// A consumer stands in line again, where it has room for more.
+    fn wake(&mut self, session: u64) {
+        if self.consumers.get(&session).is_some_and(Consumer::is_ready) && !self.turn.contains(&session) {
+            self.turn.push_back(session);
+        }
+    }
+
+    /// Whoever has room gets what waits.
+    fn deliver(&mut self, now: Nanos) {
+        while self.waiting() > 0
+            && let Some(session) = self.turn.pop_front()
+        {
+            let Some(consumer) = self.consumers.get_mut(&session) else { continue };
+            if !consumer.is_ready() {
+                continue;
+            }
+            let Some(message) = self.returned.pop_front().or_else(|| self.ready.pop_front()) else { return };
+            consumer.held.insert(message.place, (message, now));
+            if consumer.held.len() < consumer.prefetch as usize {
+                self.turn.push_back(session);
+            }
+            let last = self.last.slot(message.key, || 0);
+            self.counts.disordered += u64::from(message.place < *last);
+            *last = message.place.max(*last);
+            self.counts.delivered += 1;
+            self.counts.redelivered += u64::from(message.again);
+            self.tell(Effect::Deliver(session, message));
+        }
+    }
+
+    /// About how many bytes a copy takes beyond its own size.
+    #[must_use]
+    pub fn heap(&self) -> usize {
+        let message = size_of::<Message>();
+        let consumers = self.consumers.len() * size_of::<(u64, Consumer)>();
+        let held = self.unacknowledged() * (message + 16);
+        let seen = self.seen.values().map(|seen| 64 + 8 * seen.missing.len()).sum::<usize>();
+        self.waiting() * message + consumers + held + seen + 16 * (self.last.len() + self.lost.len())
+    }
+}

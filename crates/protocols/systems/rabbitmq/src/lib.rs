@@ -1,0 +1,252 @@
+//! RabbitMQ 4.3: queues with publisher confirms and consumer acknowledgements.
+//!
+//! - A publisher sends a message to any broker. That broker forwards it to the queue's leader (`line`) and confirms it once the leader
+//!   has applied it. A publisher that misses a confirm may send the message again, and then the queue holds it twice.
+//! - A quorum queue (`fifo`) is the state machine of a Raft log, which also records deliveries and acknowledgements. A confirm means
+//!   that a majority has synced the message. Each broker delivers to its own consumers from its own replica.
+//! - When a consumer's connection breaks, its unacknowledged messages return to the head of the queue, marked as redelivered. That
+//!   counts as a failed delivery, and after the delivery limit (20) a message is dropped or dead-lettered. If only the consumer's broker
+//!   is unreachable, its messages return after 60 s. A message that stays unacknowledged for 30 minutes returns too, and its consumer
+//!   is canceled. Neither case counts as a failure.
+//! - Followers do not wait for heartbeats from their leader. Brokers monitor each other (`detector`), and a follower starts a pre-vote
+//!   only if the leader's broker falls silent or its connection breaks. A leader never steps down on its own.
+//! - Back-pressure (`gate`): a broker stops reading from a publishing connection while any broker has a memory or disk alarm (`room`),
+//!   or while too many of the connection's messages are in flight.
+//! - Dead letters go to a second quorum queue with its own leader, either at most once or at least once.
+//! - A classic queue lives on one broker and confirms without fsync (`classic`). `home` handles partitions between that broker and the
+//!   others, and `remedy` finds the situations that need an operator.
+//!
+//! `fidelity.json` lists the sources, assumptions and omissions.
+
+mod aliases;
+mod apply;
+mod broker;
+mod classic;
+mod consumer;
+mod credit;
+mod detector;
+mod fifo;
+mod gate;
+mod home;
+mod line;
+mod message;
+mod order;
+mod params;
+mod remedy;
+mod room;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::core::NodeMeta;
+use netsplit_sim::declare::{ActionKind, NodeRole};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::history::Function;
+use netsplit_sim::node::{NodeId, Storage};
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use broker::{Broker, Queue};
+pub use consumer::Consumer;
+pub use credit::Credit;
+pub use detector::Detector;
+pub use fifo::Fifo;
+pub use gate::Gate;
+pub use home::Union;
+pub use line::Line;
+pub use message::Rabbit;
+pub use params::{Answers, Config, Delivery, Kind, Letters, Mistake, Partitions, Trouble};
+pub use room::{Full, Room};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::declared::{CLIENT, SERVER};
+use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::raft::{self, Members};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
+use netsplit_parts::roles;
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&RABBITMQ];
+
+/// What consumers do with a queue. Each delivery ends when the consumer is done with the message.
+const CONSUMERS: Object =
+    Object { functions: &[(Function::Deliver, 1)], promise: "delivered_once", aside: true, ..Object::TOPIC };
+
+/// RabbitMQ.
+pub static RABBITMQ: Algorithm = Algorithm {
+    id: "rabbitmq",
+    semantics: 3,
+    also: &[LEADER_ELECTION],
+    nodes: (1, 9, 3),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: netsplit_parts::record::Leader::InState(&["role-leader", "role-rabbitmq-home"]),
+    roles: &[SERVER, NodeRole { id: "consumer", prefix: "k", tier: 0, client: false }, CLIENT],
+    operations: &[Object::TOPIC, CONSUMERS],
+    messages: &joined::<{ REQUESTS.len() + Rabbit::KINDS.len() }>(&[REQUESTS, Rabbit::KINDS]),
+    former: &[("Memory alarm", "Resource alarm")],
+    series: view::Measured::SERIES,
+    lanes: &[("leaders", "")],
+    amounts: &["ready"],
+    actions: &[
+        ActionKind { id: "transfer_leadership", label: "", on_node: false },
+        ActionKind { id: remedy::RESTART, label: "", on_node: true },
+        ActionKind { id: remedy::ADD_CAPACITY, label: "", on_node: true },
+    ],
+    promises: params::promises,
+    warnings: params::warnings,
+    invariants: &[
+        Invariant::all_of("handled", "handled"),
+        Invariant::all_of("delivered_once", "delivered_once"),
+        Invariant::all_of("in_order", "in_order"),
+    ],
+    // All messages go through one queue.
+    uses: |_| Uses { keys: false, ..Uses::DATA },
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// The queue to which clients publish.
+pub const MAIN: u32 = 0;
+/// The queue for dead letters.
+pub const DEAD: u32 = 1;
+/// How many queues there are.
+pub const QUEUES: u32 = 2;
+
+/// Who hears nothing for so long closes the connection (ns).
+const SILENCE: Nanos = 60 * SECOND;
+
+/// What all nodes know from the start.
+#[derive(Debug)]
+pub struct Plan {
+    /// Settings.
+    pub config: Config,
+    /// How many brokers there are: they are the first nodes.
+    pub brokers: u32,
+    /// How many keys there are.
+    pub keys: u64,
+}
+
+impl Plan {
+    /// The broker whose replica of a queue leads at first.
+    #[must_use]
+    pub fn first(&self, queue: u32) -> u32 {
+        queue % self.brokers
+    }
+
+    /// Whether a broker has a replica of a queue. A classic queue is on one broker, and the dead-letter queue exists only if dead
+    /// letters are kept.
+    #[must_use]
+    pub fn has(&self, broker: u32, queue: u32) -> bool {
+        match queue {
+            MAIN => self.config.kind == Kind::Quorum || broker == self.first(MAIN),
+            _ => self.config.letters != Letters::Dropped,
+        }
+    }
+
+    /// The replicas of a queue.
+    #[must_use]
+    pub fn members(&self, queue: u32) -> Members {
+        Members::of((0..self.brokers).filter(|broker| self.has(*broker, queue)).map(NodeId))
+    }
+}
+
+/// What nodes have on their disks.
+#[derive(Clone, Debug, Default)]
+pub struct Disk([raft::Disk; QUEUES as usize]);
+
+impl Disk {
+    /// The log of a queue.
+    #[must_use]
+    pub fn log(&self, queue: u32) -> &raft::Disk {
+        &self.0[queue as usize]
+    }
+}
+
+/// A write.
+#[derive(Clone, Debug)]
+pub enum Write {
+    /// To the log of a queue.
+    Log(u32, raft::Write),
+}
+
+impl Storage for Disk {
+    type Write = Write;
+    fn apply(&mut self, Write::Log(queue, write): Write) {
+        self.0[queue as usize].apply(write);
+    }
+
+    /// Only a Raft log, which always has a term, is synced in recovery. A classic queue's files stay in the page cache.
+    fn recovery_syncs(&self) -> bool {
+        self.0.iter().any(|log| log.term > 0)
+    }
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// Of a queue's log.
+    Raft(u32, raft::Timer),
+    /// A broker tells the others that it lives.
+    Beat,
+    /// It checks alarms, timeouts and partitions.
+    Look,
+    /// It polls its failure detector.
+    Poll,
+    /// A consumer subscribes.
+    Subscribe,
+    /// It has processed a message.
+    Processed,
+}
+
+/// A message between nodes.
+fn say(message: Rabbit) -> Envelope<Rabbit> {
+    Envelope::Server(message)
+}
+
+roles! {
+    /// A node that is no publisher.
+    pub enum Member(message: Envelope<Rabbit>, timer: Timer, disk: Disk, watch: Watch) {
+        /// Keeps queues.
+        broker: Broker(Broker) boxed,
+        /// Processes messages.
+        consumer: Consumer(Consumer) boxed,
+    }
+}
+
+/// The cluster itself, for tests that look into nodes.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let brokers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let plan = Arc::new(Plan {
+        config: Config::of(&setup.settings),
+        brokers: setup.nodes,
+        keys: setup.workload.keys,
+    });
+    let meta = |name: String, role: u8, sync: &Distribution| {
+        let patience = (0..=2).map(|other| (other, SILENCE)).collect();
+        NodeMeta { workers: 1, sync: sync.clone(), patience, ..setup.meta(name, role) }
+    };
+    let mut nodes = Vec::new();
+    for broker in &brokers {
+        let name = format!("n{}", broker.0 + 1);
+        let room = Room::new(&Config::of(setup.settings_of(&name)));
+        let node = Member::Broker(Box::new(Broker::new(Arc::clone(&plan), broker.0, room)));
+        nodes.push((meta(name, 0, &plan.config.sync), node));
+    }
+    for index in 0..plan.config.consumers {
+        let name = format!("k{}", index + 1);
+        let own = Config::of(setup.settings_of(&name));
+        let node = Member::Consumer(Box::new(Consumer::new(Arc::clone(&plan), &own, index)));
+        nodes.push((meta(name, 1, &Distribution::Constant(0)), node));
+    }
+    let clients = ClientConfig::new(setup.workload.clone(), brokers, Route::Leader);
+    hosted_cluster(setup, nodes, clients.asking(RABBITMQ.operations), 2)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,224 @@
+//! What a broker asks of a queue for the clients and consumers that are connected to it (`rabbit_fifo_client`): it keeps each command
+//! until the queue's leader has done it, and sends all of them again, in their order, to a new leader.
+
+use std::collections::VecDeque;
+
+use netsplit_sim::digest;
+use netsplit_sim::history::Cause;
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::time::{Nanos, SECOND};
+
+use super::broker::reply;
+use super::message::{Rabbit, Talk};
+use super::order::{Order, Writer};
+use super::params::{Letters, Mistake};
+use super::{Broker, DEAD, MAIN, Member, say};
+use netsplit_parts::client::{Answer, Request};
+use netsplit_parts::raft::Command;
+
+/// Who has not heard anything of its commands for so long sends them again (ns; `TIMER_TIME`).
+const AGAIN: Nanos = 10 * SECOND;
+/// So many dead letters are on their way to their queue (`dead_letter_worker_consumer_prefetch`).
+const BURIALS: usize = 32;
+
+/// For whom a command is.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Origin {
+    /// For a publisher, who waits for a confirm.
+    Client(Request),
+    /// For the dead letter of this place.
+    Letter(u64),
+    /// Nobody waits.
+    Nobody,
+}
+
+/// A queue's commands that are not done.
+#[derive(Clone, Debug, Default)]
+pub struct Line {
+    /// How many there were.
+    numbers: u64,
+    /// The leader that they were sent to, and its term.
+    to: Option<(NodeId, u64)>,
+    pending: VecDeque<(u64, Command, Origin)>,
+    /// When the oldest was sent, or one was done (ns of elapsed time).
+    since: Nanos,
+}
+
+impl Line {
+    pub(super) fn digest(&self) -> u64 {
+        digest::of(&[self.numbers, self.pending.len() as u64])
+    }
+
+    pub(super) fn heap(&self) -> usize {
+        self.pending.len() * size_of::<(u64, Command, Origin)>()
+    }
+
+    /// How many there are.
+    #[must_use]
+    pub fn waiting(&self) -> usize {
+        self.pending.len()
+    }
+
+    /// How many there are for somebody.
+    pub(super) fn waiting_for(&self, whom: impl Fn(&Origin) -> bool) -> usize {
+        self.pending.iter().filter(|(.., origin)| whom(origin)).count()
+    }
+
+    /// Messages on the way are gone, and nobody waits for anything from now on; who did. What takes a message's place keeps its number:
+    /// the queue does nothing before which one is missing.
+    pub(super) fn abandon(&mut self) -> Vec<Origin> {
+        let abandoned = |(_, command, origin): &mut (u64, Command, Origin)| {
+            if let (Order::Enqueue(..), writer) = Order::of(command) {
+                *command = Order::Nothing.command(writer);
+            }
+            std::mem::replace(origin, Origin::Nobody)
+        };
+        self.pending.iter_mut().map(abandoned).collect()
+    }
+}
+
+impl Broker {
+    /// Asks something of a queue.
+    pub(super) fn order(&mut self, queue: u32, order: Order, origin: Origin, ctx: &mut Ctx<'_, Member>) {
+        let line = &mut self.lines[queue as usize];
+        line.numbers += 1;
+        if line.pending.is_empty() {
+            line.since = ctx.elapsed();
+        }
+        let command = order.command(Writer { broker: self.me, life: self.life, number: line.numbers });
+        line.pending.push_back((line.numbers, command, origin));
+        self.pass(queue, command, ctx);
+    }
+
+    fn pass(&mut self, queue: u32, command: Command, ctx: &mut Ctx<'_, Member>) {
+        match self.lines[queue as usize].to {
+            Some((leader, _)) if leader.0 == self.me => self.propose(queue, command, ctx),
+            Some((leader, _)) => ctx.send(leader, say(Rabbit::Talk(Talk::Order(queue, command)))),
+            None => {}
+        }
+    }
+
+    /// The queue's leader has done all up to this number that this life of this broker had asked.
+    pub(super) fn ordered(&mut self, queue: u32, life: u32, done: u64, ctx: &mut Ctx<'_, Member>) {
+        if life != self.life {
+            return;
+        }
+        // A remote classic queue reports each command on its own, so a command that it passes over was lost in a restart.
+        let reports_each = queue == MAIN && self.is_classic() && !self.leads(MAIN);
+        while let Some((number, _, origin)) = {
+            let pending = &mut self.lines[queue as usize].pending;
+            if pending.front().is_some_and(|(number, ..)| *number <= done) {
+                pending.pop_front()
+            } else {
+                None
+            }
+        } {
+            // Only progress postpones a resend. Otherwise, replies to later commands would hide a gap forever.
+            self.lines[queue as usize].since = ctx.elapsed();
+            match origin {
+                Origin::Client(request) if reports_each && number < done => {
+                    reply(&request, Answer::Unsure(Cause::Error), ctx);
+                }
+                Origin::Client(request) => reply(&request, Answer::Ok(None), ctx),
+                Origin::Letter(place) => self.order(MAIN, Order::Buried(place), Origin::Nobody, ctx),
+                Origin::Nobody => {}
+            }
+        }
+    }
+
+    /// A leader's mistake: it confirms a message of its own publisher that nobody else has.
+    pub(super) fn confirm_early(&mut self, queue: u32, number: u64, ctx: &mut Ctx<'_, Member>) {
+        let own = self.lines[queue as usize].pending.iter_mut().find(|(known, ..)| *known == number);
+        if let Some((_, _, origin)) = own
+            && let Origin::Client(request) = *origin
+        {
+            *origin = Origin::Nobody;
+            reply(&request, Answer::Ok(None), ctx);
+        }
+    }
+
+    /// Looks who leads each queue now: a new leader gets all that the one before has not done.
+    pub(super) fn find_leaders(&mut self, ctx: &mut Ctx<'_, Member>) {
+        for queue in 0..self.queues.len() as u32 {
+            let replica = &self.queues[queue as usize].replica;
+            let there = |leader: &NodeId| leader.0 == self.me || self.peers.connected(leader.0);
+            let mut leader = replica.leader.filter(there).map(|leader| (leader, replica.term));
+            if queue == MAIN && self.is_classic() {
+                leader = self.home().map(|home| (home, 0));
+            }
+            let line = &mut self.lines[queue as usize];
+            if line.to == leader {
+                continue;
+            }
+            line.to = leader;
+            let pending: Vec<Command> = line.pending.iter().map(|(_, command, _)| *command).collect();
+            pending.into_iter().for_each(|command| self.pass(queue, command, ctx));
+        }
+    }
+
+    /// What nobody has answered is sent again.
+    pub(super) fn order_again(&mut self, ctx: &Ctx<'_, Member>) {
+        for line in &mut self.lines {
+            if !line.pending.is_empty() && ctx.elapsed() - line.since >= AGAIN {
+                (line.to, line.since) = (None, ctx.elapsed());
+            }
+        }
+    }
+
+    /// The leader brings dead letters to their queue, and has them leave the other one once they are there.
+    pub(super) fn bury(&mut self, ctx: &mut Ctx<'_, Member>) {
+        if self.plan.config.dead_lettering() != Letters::AtLeastOnce {
+            return;
+        }
+        if !self.leads(MAIN) {
+            return self.burying.clear();
+        }
+        let dying = &self.queues[MAIN as usize].fifo.dying;
+        self.burying.retain(|place, ()| dying.contains_key(place));
+        let new = dying.values().take(BURIALS).filter(|letter| !self.burying.contains(&letter.place));
+        for letter in new.copied().collect::<Vec<_>>() {
+            self.burying.add(letter.place);
+            self.order(DEAD, Order::Enqueue(letter.key, letter.value), Origin::Letter(letter.place), ctx);
+            if self.plan.config.broken == Mistake::EarlyDelete {
+                self.order(MAIN, Order::Buried(letter.place), Origin::Nobody, ctx);
+            }
+        }
+    }
+
+    /// What a leader finds out for its queue: which brokers cannot be reached, and who has had messages for too long.
+    pub(super) fn look_after(&mut self, ctx: &mut Ctx<'_, Member>) {
+        if !self.leads(MAIN) {
+            return;
+        }
+        let (config, now) = (&self.plan.config, ctx.clock());
+        // Only a quorum queue waits for brokers, and looks how long consumers take.
+        let classic = self.is_classic();
+        let away_timeout = if classic { 0 } else { config.away_timeout };
+        let consumers = &self.queues[MAIN as usize].fifo.consumers;
+        let mut orders: Vec<Order> = Vec::new();
+        for broker in 0..self.plan.brokers {
+            let there = broker == self.me || self.peers.connected(broker);
+            let wrong = |consumer: &super::fifo::Consumer| {
+                consumer.broker.0 == broker && consumer.away.is_none() != there
+            };
+            if consumers.values().any(wrong) {
+                orders.push(if there { Order::Back(broker) } else { Order::Away(broker) });
+            }
+        }
+        for (session, consumer) in consumers.iter() {
+            let late = |(_, since): &(_, Nanos)| now >= since.saturating_add(config.ack_timeout);
+            if consumer.away.is_some_and(|since| now >= since.saturating_add(away_timeout)) {
+                orders.push(Order::Expire(*session));
+                if classic && self.peers.connected(consumer.broker.0) {
+                    // The consumer's broker has no replica from which it could learn of this.
+                    ctx.send(NodeId(consumer.broker.0), say(Rabbit::Talk(Talk::Cancel(*session))));
+                }
+            } else if !classic && consumer.away.is_none() && consumer.held.values().any(late) {
+                orders.push(Order::Timeout(*session));
+            }
+        }
+        for order in orders {
+            self.propose(MAIN, order.command(Writer::default()), ctx);
+        }
+    }
+}

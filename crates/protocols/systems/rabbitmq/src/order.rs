@@ -1,0 +1,144 @@
+//! What a queue is asked to do, as commands of its log.
+
+use netsplit_sim::history::{Function, Operation};
+use netsplit_sim::node::NodeId;
+
+use netsplit_parts::raft::Command;
+
+/// How a consumer is done with a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Verdict {
+    /// It is processed (`basic.ack`).
+    Done,
+    /// Somebody is to have it again (`basic.nack`).
+    Requeue,
+    /// Nobody is (`basic.reject`, without requeue).
+    Reject,
+}
+
+/// A command. Consumers go by their sessions, messages by their places.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Order {
+    /// A message comes in: key, value.
+    Enqueue(u64, u64),
+    /// A consumer subscribes, and takes so many messages at most before it is done with one.
+    Checkout(u64, u32),
+    /// A consumer is done with a message.
+    Settle(u64, u64, Verdict),
+    /// A consumer's connection is gone.
+    Down(u64),
+    /// The broker that says so has started again: none of its earlier connections is left.
+    Reborn,
+    /// The leader cannot reach this broker.
+    Away(u32),
+    /// It can again.
+    Back(u32),
+    /// A consumer's broker was away for too long.
+    Expire(u64),
+    /// A consumer has exceeded the consumer timeout. It is canceled, and its overdue messages return to the queue.
+    Timeout(u64),
+    /// A dead letter is in its queue.
+    Buried(u64),
+    /// The broker of a classic queue has started again: what was only in its memory is gone.
+    Restart,
+    /// It has lost its disk, including the messages that were there from the start.
+    Anew,
+    /// A classic queue starts. It has no consumers, and does not know which commands it has missed.
+    Recover,
+    /// What was asked is not wanted any more.
+    Nothing,
+}
+
+/// Who sends a command, and which of its commands it is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Writer {
+    /// The broker.
+    pub broker: u32,
+    /// Its life.
+    pub life: u32,
+    /// Counts its commands for a queue from 1. What a leader finds out for itself has 0.
+    pub number: u64,
+}
+
+impl Order {
+    /// As an entry of the log.
+    #[must_use]
+    pub fn command(self, writer: Writer) -> Command {
+        let (kind, key, value) = match self {
+            Self::Enqueue(key, value) => (0, key, value),
+            Self::Checkout(session, prefetch) => (1, session, u64::from(prefetch)),
+            Self::Settle(session, place, Verdict::Done) => (2, session, place),
+            Self::Settle(session, place, Verdict::Requeue) => (3, session, place),
+            Self::Settle(session, place, Verdict::Reject) => (4, session, place),
+            Self::Down(session) => (5, session, 0),
+            Self::Reborn => (6, 0, 0),
+            Self::Away(broker) => (7, u64::from(broker), 0),
+            Self::Back(broker) => (8, u64::from(broker), 0),
+            Self::Expire(session) => (9, session, 0),
+            Self::Timeout(session) => (10, session, 0),
+            Self::Buried(place) => (11, place, 0),
+            Self::Restart => (12, 0, 0),
+            Self::Anew => (13, 0, 0),
+            Self::Nothing => (14, 0, 0),
+            Self::Recover => (15, 0, 0),
+        };
+        let function = if kind == 0 { Function::Publish } else { Function::Deliver };
+        let operation = Operation { number: writer.number, function, key, value, expected: 0 };
+        Command { client: NodeId(writer.broker), operation, tag: u64::from(writer.life) << 8 | kind }
+    }
+
+    /// The command that an entry of the log is, and whose.
+    #[must_use]
+    pub fn of(command: &Command) -> (Self, Writer) {
+        let Operation { number, key, value, .. } = command.operation;
+        let order = match command.tag & 0xff {
+            0 => Self::Enqueue(key, value),
+            1 => Self::Checkout(key, value as u32),
+            2 => Self::Settle(key, value, Verdict::Done),
+            3 => Self::Settle(key, value, Verdict::Requeue),
+            4 => Self::Settle(key, value, Verdict::Reject),
+            5 => Self::Down(key),
+            6 => Self::Reborn,
+            7 => Self::Away(key as u32),
+            8 => Self::Back(key as u32),
+            9 => Self::Expire(key),
+            10 => Self::Timeout(key),
+            11 => Self::Buried(key),
+            12 => Self::Restart,
+            13 => Self::Anew,
+            15 => Self::Recover,
+            _ => Self::Nothing,
+        };
+        (order, Writer { broker: command.client.0, life: (command.tag >> 8) as u32, number })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn commands_come_back_as_they_went_in() {
+        let writer = Writer { broker: 2, life: 3, number: 9 };
+        let verdicts = [Verdict::Done, Verdict::Requeue, Verdict::Reject];
+        let settled = verdicts.map(|verdict| Order::Settle(7 << 32, 5, verdict));
+        let others = [
+            Order::Enqueue(1, 2),
+            Order::Checkout(7 << 32, 10),
+            Order::Down(7 << 32),
+            Order::Reborn,
+            Order::Away(1),
+            Order::Back(1),
+            Order::Expire(7 << 32),
+            Order::Timeout(7 << 32),
+            Order::Buried(5),
+            Order::Restart,
+            Order::Anew,
+            Order::Recover,
+            Order::Nothing,
+        ];
+        for order in settled.into_iter().chain(others) {
+            assert_eq!(Order::of(&order.command(writer)), (order, writer));
+        }
+    }
+}

@@ -1,0 +1,375 @@
+//! What a confirm and a delivery cost, what consumers do to each other, and random schedules.
+
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Observation, Operation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::time::{MICROSECOND, MILLISECOND};
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+mod room;
+
+const TRIP: Nanos = 10 * MILLISECOND;
+
+fn quiet() -> Workload {
+    Workload { clients: 0, ..Workload::default() }
+}
+
+/// So many messages a second.
+fn steady(rate: f64) -> Workload {
+    Workload { clients: 3, arrivals: Arrivals::Open, rate, timeout: 5 * SECOND, ..Workload::default() }
+}
+
+fn setup(nodes: u32, said: &[(&str, Value)], workload: Workload) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let free = [("service", Value::Duration(0)), ("sync", Value::Law(Distribution::Constant(0)))];
+    for (id, value) in free.iter().chain(said) {
+        settings.set(id, value.clone()).expect("declared");
+    }
+    Setup {
+        seed: 1,
+        nodes,
+        spares: 0,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
+        zones: Vec::new(),
+        workload,
+    }
+}
+
+fn run(setup: &Setup, faults: &[Fault], until: Nanos) -> Cluster<Hosted<Member>> {
+    let mut sim = cluster(setup);
+    sim.listen(true);
+    sim.watch(true);
+    for fault in faults {
+        sim.schedule_fault(fault.clone());
+    }
+    sim.run(until, u64::MAX);
+    sim
+}
+
+fn value(sim: &Cluster<Hosted<Member>>, series: &str) -> f64 {
+    sim.overview().values.iter().find(|(id, _)| *id == series).map_or(f64::NAN, |(_, value)| *value)
+}
+
+/// How long confirms took, and which invariants broke.
+fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
+    let (mut all, mut began, mut took, mut breaches) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    sim.drain(&mut all);
+    for Observation { time, node, what, .. } in all {
+        match what {
+            What::Invoke(operation, _) => began.push((node, operation.number, time)),
+            What::Complete(number, Outcome::Ok(_), _) if number < Operation::ASIDE => {
+                let of = began.iter().rev().find(|(client, known, _)| (*client, *known) == (node, number));
+                took.push(time - of.expect("begun").2);
+            }
+            What::Breach(breach) => breaches.push(breach.invariant),
+            _ => {}
+        }
+    }
+    (took, breaches)
+}
+
+/// Invariants that hold whatever happens.
+fn grave(breaches: &[&'static str]) -> Vec<&'static str> {
+    let mild = ["handled", "delivered_once", "in_order"];
+    breaches.iter().copied().filter(|breach| !mild.contains(breach)).collect()
+}
+
+/// Messages that are processed in ten seconds.
+fn processed(setup: &Setup) -> f64 {
+    let mut sim = run(setup, &[], 2 * SECOND);
+    let before = value(&sim, "done");
+    sim.run(12 * SECOND, u64::MAX);
+    assert_eq!(seen(&mut sim).1, [""; 0]);
+    value(&sim, "done") - before
+}
+
+#[test]
+fn a_consumers_throughput_follows_prefetch() {
+    let work = 5 * MILLISECOND;
+    for (prefetch, rate) in [(1, 20.0), (2, 40.0), (10, 200.0), (1_000, 200.0)] {
+        let said = [
+            ("prefetch", Value::Int(prefetch)),
+            ("processing", Value::Duration(work)),
+            ("waiting", Value::Int(5_000)),
+            ("consumers", Value::Int(1)),
+        ];
+        // One broker without followers: a round trip is that of the consumer's connection.
+        let mut setup = setup(1, &said, quiet());
+        let trip = Distribution::Constant(22_500 * MICROSECOND);
+        setup.network = Network::uniform(Profile::new(trip, Transport::Stream));
+        let done = processed(&setup);
+        println!("prefetch {prefetch}: {} a second", done / 10.0);
+        assert!((done - 10.0 * rate).abs() < 0.1, "{prefetch}: {done}");
+    }
+}
+
+#[test]
+fn an_acknowledgement_goes_through_the_log_before_the_next_delivery() {
+    let said = [
+        ("prefetch", Value::Int(1)),
+        ("processing", Value::Duration(5 * MILLISECOND)),
+        ("waiting", Value::Int(5_000)),
+        ("consumers", Value::Int(1)),
+    ];
+    let mut one = setup(3, &said, quiet());
+    // To the leader, to its followers, back, and to the consumer.
+    assert!((processed(&one) - 10_000.0 / 45.0).abs() < 1.0);
+    // A follower's consumer waits for two more: its broker asks the leader, and hears from it.
+    let home = setup(3, &[("consumers", Value::Int(2)), ("join", Value::Duration(3_000 * SECOND))], quiet());
+    one.settings.set("consumers", Value::Int(2)).expect("declared");
+    let mut late = one.settings.clone();
+    late.set("join", home.settings.get("join").expect("declared").clone()).expect("declared");
+    one.overrides = vec![("k1".to_owned(), late)];
+    assert!((processed(&one) - 10_000.0 / 65.0).abs() < 1.0);
+}
+
+#[test]
+fn a_confirm_costs_the_clients_way_and_that_to_a_majority() {
+    let think = Distribution::Constant(700 * MILLISECOND);
+    let calm = Workload { clients: 1, arrivals: Arrivals::Closed, think, ..Workload::default() };
+    let sync = Value::Law(Distribution::Constant(3 * MILLISECOND));
+    let mut sim = run(&setup(3, &[("sync", sync)], calm), &[], 20 * SECOND);
+    let (took, breaches) = seen(&mut sim);
+    assert!(took.len() > 20 && took.iter().all(|took| *took == 4 * TRIP + 3 * MILLISECOND), "{took:?}");
+    assert_eq!(breaches, [""; 0]);
+}
+
+#[test]
+fn a_greedy_consumer_leaves_nothing_for_the_others() {
+    for (prefetch, least, most) in [(0, 99.0, 102.0), (10, 9.0, 12.0)] {
+        let said = [("waiting", Value::Int(1_000)), ("prefetch", Value::Int(prefetch))];
+        let mut setup = setup(3, &said, quiet());
+        let own = |processing: Nanos, join: Nanos| {
+            let mut own = setup.settings.clone();
+            own.set("processing", Value::Duration(processing)).expect("declared");
+            own.set("join", Value::Duration(join)).expect("declared");
+            own
+        };
+        let both = [own(100 * MILLISECOND, 0), own(TRIP, SECOND)];
+        setup.overrides = ["k1", "k2"].map(str::to_owned).into_iter().zip(both).collect();
+        let (mut sim, mut at) = (run(&setup, &[], 0), 0);
+        while value(&sim, "done") < 1_000.0 && at < 200 * SECOND {
+            at += 100 * MILLISECOND;
+            sim.run(at, u64::MAX);
+        }
+        let took = at as f64 / 1e9;
+        println!("prefetch {prefetch}: all is done after {took} s");
+        assert!((least..most).contains(&took), "{prefetch}: {took}");
+    }
+}
+
+#[test]
+fn a_poison_message_takes_all_with_it_that_its_consumer_has() {
+    for (prefetch, dropped) in [(100, 100.0), (1, 1.0)] {
+        let said = [
+            ("waiting", Value::Int(150)),
+            ("prefetch", Value::Int(prefetch)),
+            ("poison", Value::Int(1)),
+            ("consumers", Value::Int(1)),
+            ("recovery", Value::Duration(SECOND)),
+        ];
+        let mut sim = run(&setup(3, &said, quiet()), &[], 20 * SECOND);
+        assert!(value(&sim, "dropped") < 0.1);
+        sim.run(40 * SECOND, u64::MAX);
+        let (_, breaches) = seen(&mut sim);
+        assert_eq!((value(&sim, "dropped"), value(&sim, "done")), (dropped, 150.0 - dropped));
+        assert!(grave(&breaches).is_empty() && breaches.contains(&"handled"), "{breaches:?}");
+    }
+    // With a queue for dead letters it is not lost; who says that it is poison needs no second look.
+    for letters in ["at_most_once", "at_least_once"] {
+        let said = [
+            ("waiting", Value::Int(50)),
+            ("letters", Value::Choice(letters)),
+            ("poison", Value::Int(7)),
+            ("trouble", Value::Choice("rejects")),
+        ];
+        let mut sim = run(&setup(3, &said, quiet()), &[], 20 * SECOND);
+        let (_, breaches) = seen(&mut sim);
+        assert_eq!((value(&sim, "dead"), value(&sim, "done")), (1.0, 49.0), "{letters}");
+        assert_eq!(breaches, [""; 0]);
+    }
+}
+
+#[test]
+fn another_leader_stands_within_seconds_and_nothing_confirmed_is_lost() {
+    let (mut gaps, host) = (Vec::new(), |silent| FaultKind::Crash { host: silent });
+    for seed in 0..20 {
+        let mut setup = setup(3, &[], Workload { timeout: 15 * SECOND, ..steady(50.0) });
+        setup.seed = seed;
+        let at = 5 * SECOND + seed * 37 * MILLISECOND;
+        let (kind, from) = (host(seed % 2 == 1), vec![Selector::Node(NodeId(0))]);
+        let crash = Fault {
+            at,
+            duration: Some(10 * SECOND),
+            kind,
+            from,
+            to: Vec::new(),
+            message: None,
+            directed: false,
+        };
+        let mut sim = run(&setup, &[crash], 30 * SECOND);
+        let (took, breaches) = seen(&mut sim);
+        // Of about 1,500 messages, only those fail that one publisher sends to the dead broker in 10 s.
+        assert!(grave(&breaches).is_empty() && took.len() > 1_100, "{seed}: {breaches:?}, {}", took.len());
+        gaps.push(took.iter().max().copied().unwrap_or(0) / MILLISECOND);
+    }
+    println!("the longest confirm of each run took so many ms: {gaps:?}");
+    // A killed process resets its connections. A machine without power is silent, and only the failure detector notices.
+    assert!(gaps.chunks(2).all(|pair| pair[0] < 3_000 && (5_000..13_000).contains(&pair[1])), "{gaps:?}");
+}
+
+/// What random faults lead to: messages confirmed, and those that are processed once the storm is over.
+fn storm(seed: u64, said: &[(&str, Value)]) -> (usize, f64) {
+    let all = [
+        ("away_timeout", Value::Duration(5 * SECOND)),
+        ("recovery", Value::Duration(SECOND)),
+        ("consumers", Value::Int(4)),
+        ("prefetch", Value::Int(1 + seed as i64 % 20)),
+    ];
+    let said: Vec<(&str, Value)> = all.into_iter().chain(said.iter().cloned()).collect();
+    let mut setup = setup(3 + seed as u32 % 3, &said, Workload { retries: 2, ..steady(40.0) });
+    (setup.seed, setup.workload.stop) = (seed, 35 * SECOND);
+    let chaos = Chaos {
+        kinds: chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
+        rate: 1.0,
+        max_at_once: 2,
+        from: SECOND,
+        until: 25 * SECOND,
+        place: 0,
+    };
+    let nodes: Vec<NodeId> = (0..setup.nodes + 4).map(NodeId).collect();
+    let mut sim = run(&setup, &chaos::expand(seed, &chaos, &nodes), 90 * SECOND);
+    let (took, breaches) = seen(&mut sim);
+    assert_eq!(grave(&breaches), [""; 0], "{seed}");
+    let left = value(&sim, "ready") + value(&sim, "unacknowledged");
+    // Who believes that it is subscribed is.
+    let queue = &sim.nodes()[0].server().and_then(Member::broker).expect("a broker").queues[0];
+    for consumer in sim.nodes().iter().filter_map(|node| node.server()?.consumer()) {
+        let known = consumer.session.is_none_or(|session| queue.fifo.consumers.contains_key(&session));
+        assert!(known, "{seed}: {:?}", consumer.session);
+    }
+    (took.len(), left)
+}
+
+#[test]
+fn random_schedules_keep_what_is_promised_and_leave_nothing_behind() {
+    let mut confirmed = 0;
+    for seed in 0..100 {
+        let letters = ["dropped", "at_most_once", "at_least_once"][seed as usize % 3];
+        let trouble = ["crashes", "rejects"][seed as usize % 2];
+        let said = [
+            ("letters", Value::Choice(letters)),
+            ("trouble", Value::Choice(trouble)),
+            ("poison", Value::Int(50)),
+            ("delivery_limit", Value::Int(3)),
+        ];
+        let (count, left) = storm(seed, &said);
+        assert!(left < 0.1, "{seed}: {left} messages are left");
+        confirmed += count;
+    }
+    println!("{confirmed} messages confirmed");
+    assert!(confirmed > 100 * 700);
+}
+
+/// A run in which messages come faster than the consumer works, and one broker's memory has room for 100.
+fn crowded(answers: &'static str) -> Setup {
+    let said = [
+        ("consumers", Value::Int(1)),
+        ("processing", Value::Duration(20 * MILLISECOND)),
+        ("answers", Value::Choice(answers)),
+    ];
+    let mut setup = setup(3, &said, steady(80.0));
+    let mut small = setup.settings.clone();
+    small.set("memory", Value::Int(100)).expect("declared");
+    setup.overrides = vec![("n2".to_owned(), small)];
+    setup
+}
+
+#[test]
+fn an_alarm_clears_unless_acknowledgements_wait_with_what_is_published() {
+    for (answers, least, most) in
+        [("shared", 0.0, 1.0), ("own", 1_400.0, 1_510.0), ("never", 1_400.0, 1_510.0)]
+    {
+        let mut sim = run(&crowded(answers), &[], 10 * SECOND);
+        let before = value(&sim, "done");
+        sim.run(40 * SECOND, u64::MAX);
+        let (done, breaches) = (value(&sim, "done") - before, seen(&mut sim).1);
+        println!("{answers}: {done} processed from 10 s to 40 s, {} wait", value(&sim, "ready"));
+        assert!((least..most).contains(&done) && breaches.is_empty(), "{answers}: {done}, {breaches:?}");
+    }
+}
+
+#[test]
+fn a_publisher_has_32_messages_on_their_way_at_most() {
+    let many = Workload { clients: 1, arrivals: Arrivals::Open, rate: 4_000.0, ..steady(0.0) };
+    let mut sim = run(&setup(3, &[("consumers", Value::Int(0))], many), &[], 2 * SECOND);
+    let before = value(&sim, "entered");
+    sim.run(4 * SECOND, u64::MAX);
+    // From one broker to a majority and back takes 20 ms.
+    let rate = (value(&sim, "entered") - before) / 2.0;
+    println!("{rate} a second");
+    assert!((rate - 32.0 / 0.02).abs() < 20.0, "{rate}");
+    assert_eq!(seen(&mut sim).1, [""; 0]);
+}
+
+/// A partition of 75 s on a classic queue: publishers that are answered in the ten seconds before it, in its midst, after it, and
+/// after the queue's broker has started again.
+fn parted(partitions: &'static str) -> [usize; 4] {
+    let said = [("kind", Value::Choice("classic")), ("partitions", Value::Choice(partitions))];
+    let think = Distribution::Constant(500 * MILLISECOND);
+    let calm = Workload { arrivals: Arrivals::Closed, think, clients: 3, ..steady(1.0) };
+    let nodes = |nodes: &[u32]| nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect::<Vec<_>>();
+    let fault = |at: Nanos, lasts: Nanos, kind, from| Fault {
+        at: at * SECOND,
+        duration: Some(lasts * SECOND),
+        kind,
+        from,
+        to: Vec::new(),
+        message: None,
+        directed: false,
+    };
+    // n1 with k1 and c1, the others with theirs.
+    let sides = vec![nodes(&[0, 3, 5]), nodes(&[1, 2, 4, 6, 7])];
+    let cut = fault(10, 75, FaultKind::Partition(sides), Vec::new());
+    let crash = fault(130, 1, FaultKind::Crash { host: false }, nodes(&[0]));
+    let mut sim = run(&setup(3, &said, calm), &[cut, crash], 160 * SECOND);
+    let (mut all, mut answered) = (Vec::new(), [0; 4]);
+    sim.drain(&mut all);
+    let mut served = [(); 4].map(|()| Vec::new());
+    for Observation { time, node, what, .. } in all {
+        match what {
+            What::Complete(number, Outcome::Ok(_), _) if number < Operation::ASIDE => {
+                let spans = [(0, 10), (75, 85), (110, 120), (145, 155)];
+                for (span, served) in spans.into_iter().zip(&mut served) {
+                    if (span.0 * SECOND..span.1 * SECOND).contains(&time) && !served.contains(&node) {
+                        served.push(node);
+                    }
+                }
+            }
+            What::Breach(breach) => assert!(grave(&[breach.invariant]).is_empty(), "{breach:?}"),
+            _ => {}
+        }
+    }
+    served.iter().zip(&mut answered).for_each(|(served, answered)| *answered = served.len());
+    answered
+}
+
+#[test]
+fn a_cluster_with_a_classic_queue_heals_as_its_setting_says() {
+    for (partitions, expected) in [
+        ("khepri", [3, 1, 3, 3]),
+        ("ignore", [3, 1, 1, 3]),
+        ("pause_minority", [3, 0, 3, 3]),
+        ("autoheal", [3, 1, 3, 3]),
+    ] {
+        let found = parted(partitions);
+        println!("{partitions}: {found:?}");
+        assert_eq!(found, expected, "{partitions}");
+    }
+}

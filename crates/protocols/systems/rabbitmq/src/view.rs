@@ -1,0 +1,247 @@
+//! What nodes show of themselves, and what is measured of all of them.
+
+use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView};
+
+use super::broker::node_of;
+use super::fifo::{Counts, Fifo, Message};
+use super::order::Order;
+use super::room::Full;
+use super::{Broker, Consumer, DEAD, MAIN, Member, Queue, remedy};
+use netsplit_parts::declare::{gauge, total};
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::raft::{Payload, Role, show};
+
+/// Messages that fit into a picture.
+const CELLS: usize = 8;
+
+measures! {
+    /// What is measured of all nodes.
+    pub struct Measured {
+        /// Messages that wait in the queue.
+        ready: gauge().on("queue"),
+        /// Messages that consumers have.
+        unacknowledged: gauge().on("queue"),
+        /// Messages in the queue for dead letters.
+        dead: gauge(),
+        /// Messages published.
+        entered: total().on("messages"),
+        /// Messages that consumers have processed.
+        done: total().on("messages"),
+        /// Deliveries of messages that had been delivered before.
+        redelivered: total(),
+        /// Messages that publishers sent twice, and that are in the queue twice.
+        repeated: total(),
+        /// Deliveries after that of a later message with the same key.
+        disordered: total(),
+        /// Messages dropped that nobody has processed.
+        dropped: total(),
+        /// Messages that were only in the memory of a broker that started again.
+        lost: total(),
+        /// Connections from which brokers do not read.
+        shut: gauge(),
+    }
+}
+
+/// One more fact: a function of its own, so that many cost little.
+#[inline(never)]
+fn fact(view: &mut NodeView, label: &'static str, number: usize) {
+    view.items.push(Item::Fact(label, number.to_string()));
+}
+
+/// What a node is called.
+fn name(me: &Broker, node: u32) -> String {
+    let (brokers, consumers) = (me.plan.brokers, me.plan.config.consumers);
+    match node.checked_sub(brokers) {
+        None => format!("n{}", node + 1),
+        Some(at) if at < consumers => format!("k{}", at + 1),
+        Some(at) => format!("c{}", at - consumers + 1),
+    }
+}
+
+/// One more fact: some nodes, if there are any.
+fn nodes(view: &mut NodeView, me: &Broker, label: &'static str, nodes: impl Iterator<Item = u32>) {
+    let names: Vec<String> = nodes.map(|node| name(me, node)).collect();
+    if !names.is_empty() {
+        view.items.push(Item::Fact(label, names.join(" ")));
+    }
+}
+
+/// The messages that are delivered next.
+fn cells(fifo: &Fifo) -> Vec<Cell> {
+    let cell = |message: &Message| Cell {
+        label: message.place.to_string(),
+        hue: message.key as u32 + 1,
+        solid: !message.again,
+    };
+    fifo.returned.iter().chain(&fifo.ready).take(CELLS).map(cell).collect()
+}
+
+/// Key and content of every message in a queue's log.
+fn stored_messages(queue: &Queue) -> impl Iterator<Item = (u64, u64)> {
+    queue.replica.log.iter().filter_map(|(_, entry)| match &entry.payload {
+        Payload::Command(command) => match Order::of(command).0 {
+            Order::Enqueue(key, value) => Some((key, value)),
+            _ => None,
+        },
+        _ => None,
+    })
+}
+
+pub(super) fn broker(me: &Broker, look: &Look, detail: Detail) -> NodeView {
+    let own = &me.queues[MAIN as usize];
+    let (replica, fifo) = (&own.replica, &own.fifo);
+    let mut view = show::node(replica, look, Detail::Dot);
+    let others = (0..me.plan.brokers).filter(|peer| *peer != me.me && me.peers.alive(*peer)).count();
+    if me.is_classic() {
+        let home = me.plan.has(me.me, MAIN);
+        view.mark = if home && look.up { Mark::Leader } else { Mark::None };
+        view.role = match () {
+            () if me.union.paused => "role-rabbitmq-paused",
+            () if home => "role-rabbitmq-home",
+            () => "role-rabbitmq-broker",
+        };
+    } else if replica.role == Role::Leader && (others + 1) * 2 <= me.plan.brokers as usize {
+        view.mark = Mark::LeaderInDoubt;
+    }
+    if detail == Detail::Dot {
+        return view;
+    }
+    if !look.up {
+        view.caption = if me.is_classic() {
+            format!("{} stored", stored_messages(own).count())
+        } else {
+            format!("term {}", replica.term)
+        };
+        fact(&mut view, "entries", replica.log.last() as usize);
+        return view;
+    }
+    if me.plan.has(me.me, MAIN) {
+        view.caption = format!("{} ready", fifo.waiting());
+    }
+    let full = |which: fn(&Full) -> bool| {
+        me.gate.full.iter().filter(move |(_, full)| which(full)).map(|(broker, _)| *broker)
+    };
+    nodes(&mut view, me, "rabbitmq-memory", full(|full| full.memory));
+    nodes(&mut view, me, "rabbitmq-disk", full(|full| full.disk));
+    if let Some(free) = me.free() {
+        view.items.push(Item::Fact("rabbitmq-free", format!("{free} MB")));
+    }
+    let shut = me.gate.shut();
+    if !shut.is_empty() {
+        nodes(&mut view, me, "rabbitmq-shut", shut.keys().copied());
+        fact(&mut view, "rabbitmq-unread", me.gate.unread());
+    }
+    if replica.election_span > 0 {
+        let waited = look.elapsed.saturating_sub(replica.election_started);
+        let left = replica.election_span.saturating_sub(waited);
+        view.items.push(Item::Timer("election", left, replica.election_span));
+    }
+    view.items.push(Item::Cells("rabbitmq-next", cells(fifo)));
+    fact(&mut view, "rabbitmq-unacknowledged", fifo.unacknowledged());
+    fact(&mut view, "rabbitmq-dead", me.queues[DEAD as usize].fifo.waiting());
+    if detail < Detail::Full {
+        return view;
+    }
+    fact(&mut view, "rabbitmq-pending", me.lines.iter().map(super::Line::waiting).sum());
+    let rows = fifo.consumers.iter().map(|(session, consumer)| {
+        let away = if consumer.away.is_some() { ", cannot be reached" } else { "" };
+        let limit =
+            if consumer.prefetch == u32::MAX { "∞".to_owned() } else { consumer.prefetch.to_string() };
+        let said = format!("{} of {limit} at n{}{away}", consumer.held.len(), consumer.broker.0 + 1);
+        (name(me, node_of(*session).0), said, 0)
+    });
+    view.items.push(Item::Table("rabbitmq-consumers", rows.collect()));
+    let peers = (0..me.plan.brokers).filter(|peer| *peer != me.me).map(|peer| {
+        let state = match (me.peers.connected(peer), me.peers.alive(peer)) {
+            (false, _) => "not connected",
+            (true, false) => "silent",
+            (true, true) => "alive",
+        };
+        (peer, state.to_owned(), u32::from(!me.peers.alive(peer)))
+    });
+    view.items.push(Item::Matrix("rabbitmq-peers", peers.collect()));
+    show::followers(replica, &mut view);
+    view
+}
+
+pub(super) fn consumer(me: &Consumer, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Client, "role-rabbitmq-consumer");
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = match (&me.work, me.session) {
+        (Some((_, message)), _) => format!("works on {}", message.place),
+        (None, Some(_)) => "waits".to_owned(),
+        (None, None) => "not connected".to_owned(),
+    };
+    view.items.push(Item::Queue(
+        u32::from(me.work.is_some()),
+        (me.leftovers.len() + me.held.len()) as u32,
+        0,
+    ));
+    fact(&mut view, "rabbitmq-processed", me.processed as usize);
+    if me.session.is_some() {
+        view.items.push(Item::Fact("rabbitmq-broker", show::name(NodeId(me.broker))));
+    }
+    view
+}
+
+impl Overview for Member {
+    fn overview(members: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let brokers = || members.iter().filter_map(|(at, member)| Some((*at, member.broker()?)));
+        let mut view = ClusterView::default();
+        for (at, broker) in brokers().filter(|(at, broker)| up[*at] && broker.leads(MAIN)) {
+            let term = broker.queues[MAIN as usize].replica.term;
+            let name = show::name(NodeId(at as u32));
+            let label = if broker.is_classic() { name } else { format!("{name}, term {term}") };
+            view.bands.push(("leaders", label, term.max(1) as u32));
+        }
+        let running: Vec<&Broker> = brokers().filter(|(at, _)| up[*at]).map(|(_, broker)| broker).collect();
+        view.remedy = remedy::find(&running);
+        let newest = |queue: u32| {
+            let live = brokers().filter(|(at, _)| up[*at]).map(|(_, broker)| &broker.queues[queue as usize]);
+            live.max_by_key(|queue| queue.applied).map(|queue| &queue.fifo)
+        };
+        let (main, dead) = (newest(MAIN), newest(DEAD));
+        let counts = main.map_or_else(Counts::default, |fifo| fifo.counts);
+        let measured = Measured {
+            ready: main.map_or(0, Fifo::waiting) as f64,
+            unacknowledged: main.map_or(0, Fifo::unacknowledged) as f64,
+            dead: dead.map_or(0, Fifo::waiting) as f64,
+            entered: counts.entered as f64,
+            done: counts.done as f64,
+            redelivered: counts.redelivered as f64,
+            repeated: counts.repeated as f64,
+            disordered: counts.disordered as f64,
+            dropped: counts.dropped as f64,
+            lost: counts.lost as f64,
+            shut: brokers()
+                .filter(|(at, _)| up[*at])
+                .map(|(_, broker)| broker.gate.shut().len())
+                .sum::<usize>() as f64,
+        };
+        view.values = measured.values();
+        view
+    }
+
+    /// All messages that ever came in and were not lost with a memory, as the log has them whose broker would be elected by those
+    /// that run, and those that consumers took from a classic queue. What becomes of them there is another promise's matter.
+    fn data(members: &[(usize, &Self)], up: &[bool]) -> Data {
+        let brokers = || members.iter().filter_map(|(at, member)| Some((*at, member.broker()?)));
+        let live: Vec<_> =
+            brokers().filter(|(at, _)| up[*at]).map(|(_, broker)| &broker.queues[MAIN as usize]).collect();
+        let most = live.iter().max_by_key(|own| (own.replica.log.last_term(), own.replica.log.last()));
+        // A classic queue is on one broker.
+        let away =
+            brokers().any(|(at, broker)| !up[at] && broker.is_classic() && broker.plan.has(broker.me, MAIN));
+        let is_classic = brokers().any(|(_, broker)| broker.is_classic());
+        let enough = if is_classic { !away } else { live.len() * 2 > brokers().count() };
+        let Some(own) = most.filter(|_| enough) else { return Data::default() };
+        let consumers = members.iter().filter_map(|(_, member)| member.consumer());
+        let finished = consumers.flat_map(|consumer| consumer.finished.iter().copied());
+        let writes = finished.chain(stored_messages(own)).filter(|message| !own.fifo.lost.contains(message));
+        Data::of_writes(writes.collect())
+    }
+}

@@ -1,0 +1,83 @@
+//! Raft: one leader per term replicates a log, and an entry is committed once a majority stores it.
+//!
+//! The state machine is a key-value store with client sessions. The log itself is [`netsplit_parts::raft`].
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod params;
+mod server;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::ActionKind;
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::{Cluster, Simulation};
+
+pub use netsplit_parts::store::{Applied, Store};
+pub use params::{Config, Reads};
+pub use server::{Deed, Server};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::raft::{Members, Raft};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&RAFT];
+
+/// Raft, with a key-value store on it.
+pub static RAFT: Algorithm = Algorithm {
+    id: "raft",
+    pattern: LEADER_ELECTION,
+    also: &[REPLICATION],
+    semantics: 6,
+    nodes: (1, 100, 5),
+    spares: 4,
+    params: Config::TABLE,
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    messages: &joined::<{ REQUESTS.len() + Raft::KINDS.len() }>(&[REQUESTS, Raft::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("leaders", "")],
+    actions: &[
+        ActionKind { id: "transfer_leadership", label: "", on_node: false },
+        ActionKind { id: "add_node", label: "", on_node: false },
+        ActionKind { id: "remove_node", label: "", on_node: true },
+        ActionKind { id: "remove_silent", label: "", on_node: false },
+    ],
+    transport: Transport::Datagram,
+    promises: params::promises,
+    invariants: &[Invariant::of("linearizable", "fresh_reads")],
+    warnings: params::warnings,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let first: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let initial = Members::of(first.iter().copied());
+    let all = (0..setup.nodes + setup.spares).map(|at| {
+        let name = format!("n{}", at + 1);
+        let config = Config::of(setup.settings_of(&name));
+        (NodeId(at), name, config)
+    });
+    let all: Vec<(NodeId, String, Config)> = all.collect();
+    // What a leader may rest on is the shortest timeout of all.
+    let quickest = all.iter().map(|(.., config)| config.election_min).min().unwrap_or(0);
+    let nodes = all.into_iter().map(|(me, name, config)| {
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        meta.absent = me.0 >= setup.nodes;
+        meta.sync = config.sync.clone();
+        let rules = Arc::new(config.rules(quickest));
+        (meta, Server::new(me, Arc::new(config), rules, initial))
+    });
+    let clients = ClientConfig::new(setup.workload.clone(), first.clone(), Route::Leader);
+    hosted_cluster(setup, nodes.collect(), clients, 1)
+}

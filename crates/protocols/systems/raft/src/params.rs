@@ -1,0 +1,116 @@
+//! Raft's switches, and what is promised under them.
+
+use netsplit_sim::declare::{Condition, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::{Arg, Text};
+
+use netsplit_parts::declare::{count, real, span, switch};
+use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE, timing_warnings};
+use netsplit_parts::raft::{Broken, Rules};
+use netsplit_parts::record::Setup;
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+parameters! {
+    /// Settings of a server.
+    pub struct Config {
+        election_min: Nanos = span(150 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        election_max: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        heartbeat: Nanos = span(50 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        pre_vote: bool = switch(false).under("elections"),
+        check_quorum: bool = switch(false).under("elections"),
+        refuse_votes: bool = switch(false).under("elections"),
+        reads: Reads = Reads::OPTION,
+        drift: f64 = real(1000.0, 0.0, 500_000.0).under("reads"),
+        max_entries: u64 = count(64, 1, 1024).under("log"),
+        inflight: u64 = count(64, 1, 1024).under("log"),
+        batch: Nanos = span(0, 0, SECOND).under("log"),
+        snapshot_every: u64 = count(1000, 0, 1_000_000).under("log"),
+        snapshot_chunk: u64 = count(65_536, 64, 1_048_576).under("log"),
+        membership: Membership = Membership::OPTION.under("log"),
+        sync: Distribution = DISK.under("machine"),
+        service: Nanos = WORK.under("machine"),
+        measure_from: Nanos = span(0, 0, 3600 * SECOND).under("machine"),
+        broken: Broken = Broken::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// How a leader answers reads.
+    pub enum Reads {
+        /// Through the log.
+        Log = "log",
+        /// After a round of heartbeats.
+        ReadIndex = "read_index",
+        /// The same, and without that round as long as its lease lasts.
+        Lease = "lease",
+        /// From its own state, without asking anybody: fast, and not linearizable.
+        LeaderLocal = "leader_local",
+    }
+}
+
+choices! {
+    /// How servers join and leave.
+    pub enum Membership {
+        /// One at a time.
+        Single = "single",
+        /// By joint consensus.
+        Joint = "joint",
+    }
+}
+
+impl Config {
+    /// What its log is told, where no server's election timeout is shorter than `quickest` (ns).
+    pub(super) fn rules(&self, quickest: Nanos) -> Rules {
+        let lease = (quickest as f64 / (1.0 + self.drift / 1e6)) as u64;
+        Rules {
+            election_min: self.election_min,
+            election_max: self.election_max.max(self.election_min),
+            heartbeat: self.heartbeat,
+            pre_vote: self.pre_vote,
+            check_quorum: self.check_quorum,
+            refuse: self.refuse_votes,
+            lease: if self.reads == Reads::Lease { lease } else { 0 },
+            joint: self.membership == Membership::Joint,
+            max_entries: self.max_entries as usize,
+            inflight: self.inflight as u32,
+            batch: self.batch,
+            announce: false,
+            in_turn: false,
+            compact: self.snapshot_every,
+            keep: self.snapshot_every / 2,
+            chunk: self.snapshot_chunk as u32,
+            measure_from: self.measure_from,
+            broken: self.broken,
+        }
+    }
+}
+
+pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    let linearizable = match config.reads {
+        Reads::LeaderLocal => Promise { promised: false, sentence: "linearizable-local", ..LINEARIZABLE },
+        Reads::Lease => {
+            Promise { assuming: &[Condition::NoDiskLost, Condition::DriftBounded], ..LINEARIZABLE }
+        }
+        Reads::Log | Reads::ReadIndex => LINEARIZABLE,
+    };
+    // Without randomized timeouts, repeated split votes made elections take over 10 s (Raft paper, section 9.3 and figure 16).
+    let live = if config.election_max > config.election_min {
+        LIVE
+    } else {
+        Promise { promised: false, sentence: "live-fixed-timeout", ..LIVE }
+    };
+    vec![linearizable, DURABLE, live]
+}
+
+pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
+    let (config, timeout) = (Config::of(&setup.settings), setup.workload.timeout);
+    let mut warnings = timing_warnings(config.heartbeat, config.election_min, config.election_max);
+    if timeout > 0 && config.batch >= timeout {
+        let text = Text::new("raft-warning-batch").with("batch", Arg::Time(config.batch));
+        warnings.push(text.with("timeout", Arg::Time(timeout)));
+    }
+    warnings
+}

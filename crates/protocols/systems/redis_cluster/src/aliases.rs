@@ -1,0 +1,15 @@
+//! The names of these settings in Redis.
+
+use netsplit_sim::declare::Value;
+
+use netsplit_parts::aliases::{Alias, alias};
+
+pub(super) const ALIASES: &[Alias] = &[
+    alias("cluster-node-timeout", "timeout").unit("ms"),
+    alias("cluster-require-full-coverage", "full_coverage"),
+    alias("cluster-replica-validity-factor", "validity"),
+    alias("cluster-replicas", "replicas"),
+    // Naming a sync policy implies `appendonly yes`. The model has no counterpart of `appendfsync no`.
+    alias("appendfsync", "appendonly")
+        .values(&[("everysec", Value::Choice("everysec")), ("always", Value::Choice("always"))]),
+];

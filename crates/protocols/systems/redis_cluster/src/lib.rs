@@ -1,0 +1,175 @@
+//! Redis Cluster: 16,384 slots on masters that replicate asynchronously, gossip about who is there, and votes of the masters on who
+//! takes over.
+//!
+//! - **A write** (`serve`, `replicate`): the master of the key's slot executes it, answers, and sends it to its replicas. It waits for
+//!   none of them, unless the client says WAIT. Any other server answers MOVED with the one that it takes for the owner.
+//! - **A failover** (`bus`, `failover`): every server pings another one each second, and all of them within half the node timeout.
+//!   Who owes an answer for longer is suspected (PFAIL), and failed (FAIL) once a majority of the masters says so in its gossip. Its
+//!   replicas wait for 0.5 s, up to 0.5 s more, and 1 s for each other replica that has more. Then they ask all masters for their
+//!   vote, which each of them gives once in an epoch. The winner claims the slots under that epoch, and whoever has an older one
+//!   learns of it by PONG or UPDATE.
+//! - **A move of slots** (`migrate`, `operator`): redis-cli, started on a server's machine, opens a slot at its target
+//!   (IMPORTING) and source (MIGRATING), has the source send ten keys at a time, and closes it at the target, the source and all
+//!   other masters, in this order. Meanwhile the source answers ASK for what it has not got, and the target answers only those who
+//!   say ASKING.
+//! - **The disk** (`persist`): a server blocks while it syncs `nodes.conf`, or the append-only file (AOF) with `appendfsync always`.
+//!   With the default, `appendonly no`, a server that crashes comes back empty.
+//!
+//! `fidelity.json` lists the sources, assumptions and omissions.
+
+mod aliases;
+mod bus;
+mod disk;
+mod failover;
+mod message;
+mod migrate;
+mod operator;
+mod params;
+mod persist;
+mod remedy;
+mod replicate;
+mod serve;
+mod server;
+mod slots;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{ActionKind, Layout};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::{Cluster, Simulation};
+
+pub use disk::{Disk, Write};
+pub use message::Redis;
+pub use params::{Append, Broken, Config};
+pub use server::{Server, State};
+pub use slots::{Slots, Span};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::keyhash::redis_slot;
+use netsplit_parts::record::{
+    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, SHARDING, Setup,
+};
+use netsplit_parts::words;
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&REDIS_CLUSTER];
+
+/// Redis Cluster.
+pub static REDIS_CLUSTER: Algorithm = Algorithm {
+    id: "redis_cluster",
+    semantics: 2,
+    pattern: SHARDING,
+    also: &[REPLICATION, LEADER_ELECTION],
+    nodes: (3, 30, 6),
+    spares: 2,
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    products: &[("redis", "")],
+    leader: Leader::OfKey,
+    messages: &joined::<{ REQUESTS.len() + Redis::KINDS.len() }>(&[REQUESTS, Redis::KINDS]),
+    layout: Layout::Ring,
+    hues: Hues::Shards,
+    series: view::Measured::SERIES,
+    lanes: &[("masters", "")],
+    actions: &[
+        ActionKind { id: "add_node", label: "", on_node: false },
+        ActionKind { id: "reshard", label: "", on_node: true },
+        ActionKind { id: "drain", label: "", on_node: true },
+        ActionKind { id: remedy::FORCE_FAILOVER, label: "", on_node: true },
+        ActionKind { id: remedy::FIX_SLOTS, label: "", on_node: true },
+    ],
+    promises: params::promises,
+    warnings: params::warnings,
+    invariants: &[Invariant::all_of("one_owner", "one_owner"), Invariant::all_of("one_place", "one_place")],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// What all nodes know from the start.
+#[derive(Debug)]
+pub struct Plan {
+    /// Settings.
+    pub config: Config,
+    /// Servers that are there from the start. The first of them are masters.
+    pub first: u32,
+    /// How many masters.
+    pub masters: u32,
+    /// All servers, with those that may join.
+    pub servers: u32,
+}
+
+impl Plan {
+    /// The slot of a key.
+    fn slot(&self, key: u64) -> u16 {
+        redis_slot(name(key, self.config.tags).as_bytes())
+    }
+
+    /// Who has which slot at first, as `redis-cli --cluster create` deals them.
+    fn dealt(&self) -> Slots {
+        let mut slots = Slots::none();
+        let end =
+            |master: u32| (f64::from(master + 1) * f64::from(slots::SLOTS) / f64::from(self.masters)).round();
+        let mut from = 0;
+        for master in 0..self.masters {
+            let next = end(master) as u16;
+            slots.set(Span { from, to: next - 1 }, Some(master));
+            from = next;
+        }
+        slots
+    }
+
+    /// Whose replica a server is at first.
+    fn master_of(&self, server: u32) -> Option<u32> {
+        (server >= self.masters && server < self.first).then(|| (server - self.masters) % self.masters)
+    }
+}
+
+/// A key's name. With hash tags there are four groups of keys, each in one slot.
+fn name(key: u64, tags: bool) -> String {
+    if tags { format!("{{g{}}}:{}", key % 4, words::key(key)) } else { words::key(key) }
+}
+
+fn plain_slot(key: u64) -> u64 {
+    redis_slot(name(key, false).as_bytes()).into()
+}
+
+fn tagged_slot(key: u64) -> u64 {
+    redis_slot(name(key, true).as_bytes()).into()
+}
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// `clusterCron`, ten times a second.
+    Cron,
+    /// redis-cli has had no answer to the command of this number.
+    Silent(u64),
+}
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let config = Config::of(&setup.settings);
+    let masters = config.masters(setup.nodes);
+    let plan = Arc::new(Plan { first: setup.nodes, masters, servers: setup.nodes + setup.spares, config });
+    let mut nodes = Vec::new();
+    for server in 0..plan.servers {
+        let name = format!("n{}", server + 1);
+        let own = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        (meta.workers, meta.absent, meta.sync) = (1, server >= plan.first, own.sync);
+        nodes.push((meta, Server::new(Arc::clone(&plan), server)));
+    }
+    let targets = (0..plan.first).map(NodeId).collect();
+    let mut clients = ClientConfig::new(setup.workload.clone(), targets, Route::Map);
+    (clients.slot, clients.says_once) = (if plan.config.tags { tagged_slot } else { plain_slot }, true);
+    hosted_cluster(setup, nodes, clients, 1)
+}
+
+#[cfg(test)]
+mod tests;

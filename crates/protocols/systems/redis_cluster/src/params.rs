@@ -1,0 +1,88 @@
+//! Settings, with the defaults of `redis.conf`, and what is promised under them.
+
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::Text;
+
+use netsplit_parts::declare::{count, span, switch};
+use netsplit_parts::record::Setup;
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+parameters! {
+    /// Settings of a server, and of the clients' commands.
+    pub struct Config {
+        /// `--cluster-replicas` of `redis-cli --cluster create`.
+        replicas: u32 = count(1, 0, 5),
+        /// cluster-node-timeout (ns).
+        timeout: Nanos = span(15 * SECOND, 100 * MILLISECOND, 3600 * SECOND),
+        /// cluster-require-full-coverage.
+        full_coverage: bool = switch(true),
+        /// cluster-replica-validity-factor.
+        validity: u32 = count(10, 0, 1000),
+        /// WAIT after each write, for so many replicas and one second.
+        wait: u32 = count(0, 0, 5).under("commands"),
+        /// Keys have hash tags.
+        tags: bool = switch(false).under("commands"),
+        /// Slots that redis-cli moves at once.
+        slots_at_once: u32 = count(1, 1, 16_384).under("commands"),
+        /// appendonly, and appendfsync.
+        appendonly: Append = Append::OPTION.under("machine"),
+        service: Nanos = WORK.under("machine"),
+        sync: Distribution = DISK.under("machine"),
+        broken: Broken = Broken::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// Whether there is a log of writes on disk, and how often it is synced.
+    pub enum Append {
+        /// There is none.
+        No = "no",
+        /// Each second.
+        EverySecond = "everysec",
+        /// Before each answer.
+        Always = "always",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Broken {
+        /// None.
+        Nothing = "none",
+        /// Who imports a slot answers for its keys also without ASKING.
+        NoAsking = "no_asking",
+    }
+}
+
+impl Config {
+    /// The number of masters in a new cluster of this size.
+    pub(super) fn masters(&self, servers: u32) -> u32 {
+        (servers / (self.replicas + 1)).max(3).min(servers)
+    }
+}
+
+/// Settings that make no sense together.
+pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
+    let config = Config::of(&setup.settings);
+    let fewest_replicas = setup.nodes / config.masters(setup.nodes) - 1;
+    (config.wait > fewest_replicas).then(|| Text::new("redis-warning-wait")).into_iter().collect()
+}
+
+/// Nobody fails while slots move.
+const QUIET_MOVE: &[Condition] =
+    &[Condition::NoCrashInMove, Condition::NoMessageLost, Condition::NobodyPauses];
+
+/// Redis Cluster promises no more than its documentation: no strong consistency, and acknowledged writes may be lost.
+pub(super) fn promises(_: &Settings) -> Vec<Promise> {
+    let row = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };
+    vec![
+        Promise { promised: false, ..row("linearizable", Aspect::Consistency, &[]) },
+        row("one_owner", Aspect::Consistency, QUIET_MOVE),
+        row("one_place", Aspect::Consistency, QUIET_MOVE),
+        Promise { promised: false, ..row("durable", Aspect::Durability, &[]) },
+        row("live", Aspect::Liveness, &[Condition::OwnerReachable]),
+    ]
+}

@@ -1,0 +1,122 @@
+//! Who has which slots. They come in long runs, so runs are what is kept.
+
+use netsplit_parts::keyhash::REDIS_SLOTS;
+
+/// How many slots there are.
+pub const SLOTS: u16 = REDIS_SLOTS;
+
+/// Slots from the first to the last, both included.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Span {
+    /// The first.
+    pub from: u16,
+    /// The last.
+    pub to: u16,
+}
+
+impl Span {
+    /// All slots.
+    pub const ALL: Self = Self { from: 0, to: SLOTS - 1 };
+
+    /// How many.
+    #[must_use]
+    pub fn width(&self) -> u32 {
+        u32::from(self.to - self.from) + 1
+    }
+
+    /// Whether a slot is among them.
+    #[must_use]
+    pub fn has(&self, slot: u16) -> bool {
+        (self.from..=self.to).contains(&slot)
+    }
+}
+
+/// A server, or nobody, for each slot.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Slots {
+    /// Where each run begins, and whose it is; no two neighbours are the same.
+    runs: Vec<(u16, Option<u32>)>,
+}
+
+impl Slots {
+    /// Nobody has any.
+    #[must_use]
+    pub fn none() -> Self {
+        Self { runs: vec![(0, None)] }
+    }
+
+    /// Who has a slot.
+    #[must_use]
+    pub fn owner(&self, slot: u16) -> Option<u32> {
+        let after = self.runs.partition_point(|(from, _)| *from <= slot);
+        self.runs[after - 1].1
+    }
+
+    /// These have another owner now.
+    pub fn set(&mut self, span: Span, owner: Option<u32>) {
+        let next = span.to + 1;
+        let rest = (next < SLOTS).then(|| (next, self.owner(next)));
+        let old = std::mem::take(&mut self.runs);
+        self.runs.extend(old.iter().filter(|(from, _)| *from < span.from));
+        self.runs.push((span.from, owner));
+        self.runs.extend(rest);
+        self.runs.extend(old.iter().filter(|(from, _)| *from > next));
+        self.runs.dedup_by(|later, earlier| later.1 == earlier.1);
+    }
+
+    /// The runs within these slots.
+    #[must_use]
+    pub fn parts(&self, span: Span) -> Vec<(Span, Option<u32>)> {
+        let ends = self.runs.iter().skip(1).map(|(next, _)| next - 1).chain([SLOTS - 1]);
+        let runs = self.runs.iter().zip(ends).map(|((from, owner), to)| (Span { from: *from, to }, *owner));
+        let within = runs.filter(|(run, _)| run.from <= span.to && run.to >= span.from);
+        within
+            .map(|(run, owner)| (Span { from: run.from.max(span.from), to: run.to.min(span.to) }, owner))
+            .collect()
+    }
+
+    /// All that a server has.
+    #[must_use]
+    pub fn of(&self, server: u32) -> Vec<Span> {
+        let all = self.parts(Span::ALL).into_iter();
+        all.filter(|(_, owner)| *owner == Some(server)).map(|(span, _)| span).collect()
+    }
+
+    /// How many slots a server has.
+    #[must_use]
+    pub fn count(&self, server: u32) -> u32 {
+        self.of(server).iter().map(Span::width).sum()
+    }
+
+    /// Whether nobody has any.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.runs.len() == 1 && self.runs[0].1.is_none()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn runs_are_what_single_slots_would_be() {
+        let (mut slots, mut plain) = (Slots::none(), vec![None; usize::from(SLOTS)]);
+        for round in 0..300u64 {
+            let word = netsplit_sim::draw::word(7, round);
+            let (a, b) = ((word % 16_384) as u16, (word >> 20) % 3000);
+            let span = Span { from: a, to: (u64::from(a) + b).min(16_383) as u16 };
+            let owner = (word >> 40 & 3 != 0).then_some((word >> 42) as u32 % 4);
+            slots.set(span, owner);
+            plain[usize::from(span.from)..=usize::from(span.to)].fill(owner);
+            assert!(slots.runs.windows(2).all(|two| two[0].0 < two[1].0 && two[0].1 != two[1].1));
+            for slot in (0..SLOTS).step_by(97).chain([span.from, span.to, SLOTS - 1]) {
+                assert_eq!(slots.owner(slot), plain[usize::from(slot)], "{round} {slot}");
+            }
+            for server in 0..4 {
+                let count = plain.iter().filter(|owner| **owner == Some(server)).count();
+                assert_eq!(slots.count(server), count as u32);
+            }
+        }
+    }
+}

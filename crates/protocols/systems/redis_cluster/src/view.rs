@@ -1,0 +1,239 @@
+//! What servers show of themselves, and who really has which slots.
+
+use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::view::{
+    Arc as RingArc, Body, ClusterView, Data, Detail, Item, Mark, NodeView, Range, Share, Split, Text,
+    Whereabouts,
+};
+
+use super::replicate::Link;
+use super::slots::{SLOTS, Slots, Span};
+use super::{Server, State, name, remedy};
+use netsplit_parts::declare::{gauge, total};
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::keyhash::{crc16, redis_tag};
+use netsplit_parts::measures;
+use netsplit_parts::{split, words};
+
+measures! {
+    /// What is measured of all servers.
+    pub struct Measured {
+        /// MOVED and ASK.
+        redirects: total(),
+        /// CLUSTERDOWN.
+        refused: total(),
+        /// Changes that the slowest replica lacks.
+        lag: gauge(),
+    }
+}
+
+fn spans(spans: &[Span]) -> String {
+    let one = |span: &Span| {
+        if span.from == span.to { span.from.to_string() } else { format!("{}–{}", span.from, span.to) }
+    };
+    match spans {
+        [] => "no slots".to_owned(),
+        [first] => one(first),
+        [first, rest @ ..] => format!("{} +{}", one(first), rest.len()),
+    }
+}
+
+pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
+    let mut view =
+        NodeView::new(Body::Ring, if me.leads() { "role-redis-master" } else { "role-redis-replica" });
+    view.hue = me.own.shard + 1;
+    view.mark = match (me.leads() && me.slots.count(me.me) > 0, me.fine) {
+        (false, _) => Mark::None,
+        (_, true) => Mark::Leader,
+        (_, false) => Mark::LeaderInDoubt,
+    };
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = match me.own.master {
+        Some(master) => format!("copies n{}", master + 1),
+        None => spans(&me.slots.of(me.me)),
+    };
+    let state = if me.fine { "ok" } else { "fail" };
+    view.items.push(Item::Fact("redis-state", state.to_owned()));
+    if let Some((moved, left)) = me.cli.progress() {
+        view.items.push(Item::Fact("redis-cli-moved", format!("{moved} of {}", moved + left)));
+    }
+    view.items.push(Item::Fact("redis-epoch", me.config_epoch(me.leader()).to_string()));
+    if detail < Detail::Full {
+        return view;
+    }
+    view.items.push(Item::Fact("redis-current-epoch", me.epoch.to_string()));
+    view.items.push(Item::Fact("redis-offset", me.data.offset.to_string()));
+    if !me.leads() {
+        let link = if me.data.link == Link::Up { "up" } else { "down" };
+        view.items.push(Item::Fact("redis-link", link.to_owned()));
+    }
+    let range = |(span, owner): (Span, Option<u32>)| Range {
+        label: owner.map_or_else(|| "nobody".to_owned(), |owner| format!("n{}", owner + 1)),
+        width: span.width(),
+        hue: owner.and_then(|owner| me.about(owner)).map_or(0, |peer| peer.shard + 1),
+        solid: owner.is_some() && me.migrating.parts(span).iter().all(|(_, target)| target.is_none()),
+    };
+    let map = me.slots.parts(Span::ALL).into_iter().map(range).collect();
+    view.items.push(Item::Strip("redis-map", map));
+    if look.up {
+        let state = |state: State| match state {
+            State::Fine => ("ok", 0),
+            State::Suspected => ("fail?", 2),
+            State::Failed => ("fail", 1),
+        };
+        let rows =
+            me.peers.iter().map(|(node, peer)| (*node, state(peer.state).0.to_owned(), state(peer.state).1));
+        view.items.push(Item::Matrix("redis-peers", rows.collect()));
+    }
+    let last = me.data.items.iter().filter_map(|(key, values)| Some((key, values.last()?)));
+    let rows = last.map(|(key, value)| {
+        let slot = me.plan.slot(*key);
+        (name(*key, me.plan.config.tags), format!("{}, slot {slot}", words::value(*value)), 0)
+    });
+    view.items.push(Item::Table("values", rows.collect()));
+    view
+}
+
+fn servers<'a>(nodes: &[(usize, &'a Server)]) -> Vec<(u32, &'a Server)> {
+    nodes.iter().map(|(at, server)| (*at as u32, *server)).collect()
+}
+
+/// Whose the slots are: of all masters that claim one, the one with the highest epoch has it.
+fn owners(servers: &[(u32, &Server)]) -> Slots {
+    let mut masters: Vec<&(u32, &Server)> = servers.iter().filter(|(_, server)| server.leads()).collect();
+    netsplit_sim::small::sort_by_key(&mut masters, |(_, server)| server.own.config_epoch);
+    let mut slots = Slots::none();
+    for (node, server) in masters {
+        server.slots.of(*node).into_iter().for_each(|span| slots.set(span, Some(*node)));
+    }
+    slots
+}
+
+/// Where a slot comes from, while it moves.
+fn sources(servers: &[(u32, &Server)], span: Span) -> Vec<(Span, Option<(u32, u32)>)> {
+    let opens = servers.iter().filter(|(_, server)| !server.importing.is_empty());
+    let mut moving = Vec::new();
+    for (target, server) in opens {
+        let parts = server.importing.parts(span).into_iter();
+        moving.extend(parts.filter_map(|(part, source)| Some((part, Some((source?, *target))))));
+    }
+    if moving.is_empty() { vec![(span, None)] } else { moving }
+}
+
+impl Overview for Server {
+    fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let servers = servers(nodes);
+        let there = |node: u32| up.get(node as usize) == Some(&true);
+        let sum = |of: fn(&Server) -> u64| servers.iter().map(|(_, server)| of(server)).sum::<u64>();
+        let slots = owners(&servers);
+        let lag = servers.iter().filter_map(|(node, server)| {
+            let (_, master) = servers.iter().find(|(master, _)| Some(*master) == server.own.master)?;
+            (there(*node) && master.leads()).then(|| master.data.offset.saturating_sub(server.data.offset))
+        });
+        let measured = Measured {
+            redirects: sum(|server| server.redirected) as f64,
+            refused: sum(|server| server.refused) as f64,
+            lag: lag.max().unwrap_or(0) as f64,
+        };
+        let mut view = ClusterView { values: measured.values(), ..ClusterView::default() };
+        let running = servers.iter().filter(|(node, _)| there(*node)).map(|(_, server)| *server);
+        view.remedy = remedy::find(&running.collect::<Vec<_>>());
+        let place = |slot: u16| split::place(usize::from(slot), usize::from(SLOTS));
+        for (span, owner) in slots.parts(Span::ALL) {
+            let Some(owner) = owner else { continue };
+            let mut from = span.from;
+            for (part, moving) in sources(&servers, span) {
+                let (Some((source, target)), true) = (moving, part.from >= from) else { continue };
+                if part.from > from {
+                    let to = place(part.from);
+                    view.ring.push(RingArc { from: place(from), to, owner, moving_from: None });
+                }
+                let (from_part, to) = (place(part.from), place(part.to + 1));
+                view.ring.push(RingArc { from: from_part, to, owner: target, moving_from: Some(source) });
+                from = part.to + 1;
+            }
+            if from <= span.to {
+                view.ring.push(RingArc {
+                    from: place(from),
+                    to: place(span.to + 1),
+                    owner,
+                    moving_from: None,
+                });
+            }
+        }
+        let masters = servers.iter().filter(|(node, server)| there(*node) && server.leads());
+        for (node, server) in masters {
+            let count = slots.count(*node);
+            if count > 0 || !server.slots.of(*node).is_empty() {
+                view.bands.push(("masters", format!("n{}", node + 1), server.own.shard + 1));
+            }
+            let (keys, requests) = (server.data.items.len() as u64, server.served);
+            view.split.shares.extend((count > 0).then_some(Share { node: *node, keys, requests }));
+        }
+        view.split = Split { misrouted: Some(sum(|server| server.redirected)), ..view.split };
+        view
+    }
+
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
+        let servers = servers(nodes);
+        let (_, first) = servers.first()?;
+        let text =
+            if key.contains('{') { key.to_owned() } else { name(words::keyed(key), first.plan.config.tags) };
+        let tag = redis_tag(text.as_bytes());
+        let crc = crc16(tag);
+        let slot = crc % SLOTS;
+        let there: Vec<(u32, &Server)> =
+            servers.iter().filter(|(node, _)| up[*node as usize]).copied().collect();
+        let owner = owners(&there).owner(slot);
+        let heir =
+            owner.and_then(|owner| servers.iter().find(|(node, _)| *node == owner)?.1.migrating.owner(slot));
+        let copies = there.iter().filter(|(_, server)| owner.is_some() && server.own.master == owner);
+        let mut hash = vec![("CRC16", format!("{crc:#06x}")), ("redis-slot", slot.to_string())];
+        if tag.len() < text.len() {
+            hash.insert(0, ("redis-tag", String::from_utf8_lossy(tag).into_owned()));
+        }
+        let mut way = vec![Text::new(if owner.is_some() { "redis-way-any" } else { "redis-way-nobody" })];
+        way.extend(owner.map(|owner| {
+            Text::new("redis-way-moved").with("owner", NodeId(owner)).with("slot", u64::from(slot))
+        }));
+        way.extend(heir.map(|heir| Text::new("redis-way-ask").with("heir", NodeId(heir))));
+        let replicas = copies.map(|(node, _)| *node).collect();
+        let at = Some(split::place(usize::from(slot), usize::from(SLOTS)));
+        Some(Whereabouts { hash, at, owner, replicas, heir, way })
+    }
+
+    /// Of each key the values that its owner has had. Nothing while an owner is down, for a replica may take over with less, nor
+    /// while somebody still has what counts no more.
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+        let servers = servers(nodes);
+        let owners = owners(&servers);
+        let there = |node: u32| up.get(node as usize) == Some(&true);
+        if owners.parts(Span::ALL).iter().any(|(_, owner)| !owner.is_some_and(there)) {
+            return Data::default();
+        }
+        let owner = |key: u64| {
+            let (_, server) = servers.first()?;
+            let owner = owners.owner(server.plan.slot(key))?;
+            servers.iter().find(|(node, _)| *node == owner).map(|(_, server)| *server)
+        };
+        let counts = |key: u64, value: &u64| {
+            owner(key)
+                .and_then(|owner| owner.data.items.get(&key))
+                .is_some_and(|values| values.contains(value))
+        };
+        let mut versions = Vec::new();
+        for (node, server) in servers.iter().filter(|(node, _)| there(*node)) {
+            for (key, values) in server.data.items.iter() {
+                if owners.owner(server.plan.slot(*key)) == Some(*node) {
+                    versions.push((*key, values.clone()));
+                } else if values.last().is_some_and(|value| !counts(*key, value)) {
+                    return Data::default();
+                }
+            }
+        }
+        netsplit_sim::small::sort_by_key(&mut versions, |(key, _)| *key);
+        Data { versions: Some(versions), replicas: Vec::new() }
+    }
+}

@@ -1,0 +1,145 @@
+//! Election on a ring: numbers travel around the ring, and only the highest one completes the lap.
+//!
+//! A node starts an election by sending its number to its neighbor. Nodes with a lower number forward it, and nodes with a higher
+//! number drop it. The number that returns has won, and goes around once more to announce that. If all n nodes start, the election
+//! takes 2n-1 messages at best, n(n+1)/2 at worst and n(1 + 1/2 + ... + 1/n) on average, plus n for the announcement.
+//!
+//! Each node checks its neighbor and skips it if it does not answer. A node starts an election when it skips the coordinator, when it
+//! restarts, and when it has heard no result for `retry`.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod message;
+mod server;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::Promise;
+use netsplit_sim::draw::{self, Purpose};
+use netsplit_sim::network::Transport;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::{Arg, Text};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use message::Ring;
+pub use server::Server;
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, JOBS, Route};
+use netsplit_parts::declare::{joined, span};
+use netsplit_parts::elections::synchronous;
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
+use netsplit_parts::switches::WORK;
+use netsplit_parts::{choices, parameters};
+
+const ORDER: Purpose = Purpose::named("ring.order");
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&RING];
+
+/// Election on a ring.
+pub static RING: Algorithm = Algorithm {
+    id: "ring",
+    pattern: LEADER_ELECTION,
+    semantics: 3,
+    nodes: (1, 32, 6),
+    params: Config::TABLE,
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    operations: &[Object::WORK],
+    messages: &joined::<{ JOBS.len() + Ring::KINDS.len() }>(&[JOBS, Ring::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("coordinators", "")],
+    transport: Transport::Datagram,
+    uses: |_| Uses::WORK,
+    promises: |_| PROMISES.to_vec(),
+    invariants: &[
+        Invariant::all_of("one_coordinator", "all_follow"),
+        Invariant::of("one_coordinator", "ring_highest"),
+    ],
+    warnings,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a node.
+    pub struct Config {
+        order: Order = Order::OPTION,
+        check: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        timeout: Nanos = span(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        retry: Nanos = span(2 * SECOND, MILLISECOND, 3600 * SECOND),
+        service: Nanos = WORK,
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// The numbers along the ring.
+    pub enum Order {
+        /// Drawn.
+        Shuffled = "shuffled",
+        /// Each is swallowed by the next node.
+        Rising = "rising",
+        /// Each travels as far as it can.
+        Falling = "falling",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// Every number is passed on.
+        PassesAll = "passes_all",
+    }
+}
+
+static PROMISES: [Promise; 2] = synchronous("");
+
+/// A node that restarts its election before its number has gone around the ring can never win.
+fn warnings(setup: &Setup) -> Vec<Text> {
+    let retry = Config::of(&setup.settings).retry;
+    let median_latency = setup.network.profiles.first().map_or(0, |link| link.latency.sample(1 << 63));
+    let lap = median_latency.saturating_mul(setup.nodes.into());
+    let text = Text::new("ring-warning-retry").with("retry", Arg::Time(retry)).with("lap", Arg::Time(lap));
+    Vec::from_iter((retry <= lap).then_some(text))
+}
+
+/// The number of each node, from 1, in the order of the ring.
+fn numbers(setup: &Setup) -> Vec<u32> {
+    let count = setup.nodes;
+    match Config::of(&setup.settings).order {
+        Order::Rising => (1..=count).collect(),
+        Order::Falling => (1..=count).rev().collect(),
+        Order::Shuffled => {
+            let key = draw::join(draw::mix(setup.seed), ORDER.0);
+            let mut all: Vec<u32> = (1..=count).collect();
+            small::sort_by_key(&mut all, |number| draw::word(key, u64::from(*number)));
+            all
+        }
+    }
+}
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let numbers: Arc<[u32]> = numbers(setup).into();
+    let nodes = servers.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        (meta, Server::new(Arc::new(config), Arc::clone(&numbers), *me))
+    });
+    let clients =
+        ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader).asking(RING.operations);
+    hosted_cluster(setup, nodes.collect(), clients, 1)
+}

@@ -1,0 +1,71 @@
+//! How a node of the ring wants to be seen, and what is measured of all of them.
+
+use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView};
+
+use super::server::Server;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::measures;
+
+measures! {
+    /// What is measured of all nodes.
+    pub struct Measured {
+        /// Nodes that coordinate.
+        coordinators: gauge(),
+        /// Numbers that were sent on as candidates.
+        election_messages: gauge(),
+        /// What coordinators did for clients.
+        jobs: gauge(),
+    }
+}
+
+pub(super) fn node(server: &Server, look: &Look, detail: Detail) -> NodeView {
+    let (role, mark) = if server.participant {
+        ("role-electing", Mark::Candidate)
+    } else if server.coordinates() {
+        ("role-coordinator", Mark::Leader)
+    } else {
+        ("role-member", Mark::None)
+    };
+    let mut view = NodeView::new(Body::Ring, role);
+    view.mark = mark;
+    view.hue = server.coordinator.map_or(0, |node| server.number_of(node));
+    if detail == Detail::Dot {
+        return view;
+    }
+    let name = |node: NodeId| format!("n{}", node.0 + 1);
+    view.caption = format!("number {}", server.number());
+    if server.participant {
+        let retry = server.config.retry;
+        let left = retry.saturating_sub(look.elapsed.saturating_sub(server.armed));
+        view.items.push(Item::Timer("ring-timer", left, retry));
+    }
+    view.items.push(Item::Fact("ring-number", server.number().to_string()));
+    let follows = server.coordinator.map_or_else(|| "nobody".to_owned(), name);
+    view.items.push(Item::Fact("ring-follows", follows));
+    if detail == Detail::Full {
+        view.items.push(Item::Fact("ring-next", name(server.along(server.ahead))));
+        view.items.push(Item::Fact("ring-jobs", server.jobs.to_string()));
+        view.items.push(Item::Fact("ring-sent-election", server.sent[0].to_string()));
+        view.items.push(Item::Fact("ring-sent-elected", server.sent[1].to_string()));
+    }
+    view
+}
+
+pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView {
+    let mut view = ClusterView::default();
+    for (at, server) in servers {
+        if up[*at] && server.coordinates() {
+            let label = format!("n{}, number {}", at + 1, server.number());
+            view.bands.push(("coordinators", label, server.number()));
+        }
+    }
+    let sum = |of: fn(&Server) -> u64| servers.iter().map(|(_, server)| of(server)).sum::<u64>() as f64;
+    let measured = Measured {
+        coordinators: view.bands.len() as f64,
+        election_messages: sum(|server| server.sent[0]),
+        jobs: sum(|server| server.jobs),
+    };
+    view.values = measured.values();
+    view
+}

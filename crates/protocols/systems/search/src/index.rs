@@ -1,0 +1,120 @@
+//! An index of documents by their words, cut into shards, and the best hits of some of these.
+
+use netsplit_sim::draw;
+use netsplit_sim::math;
+use netsplit_sim::small::{Map, sort_by_key};
+
+use netsplit_parts::corpus::{self, WORDS};
+
+/// How soon more of a word counts no more, and how much long documents are held against: Lucene's constants of BM25.
+const K1: f64 = 1.2;
+const B: f64 = 0.75;
+
+/// A document that has a word that was looked for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Hit {
+    /// What it is worth, in thousandths.
+    pub worth: u32,
+    /// Its number.
+    pub document: u32,
+}
+
+/// A part of all documents: for each word those that have it, in their order, with what that is worth.
+#[derive(Clone, Debug)]
+pub struct Shard {
+    postings: Vec<Vec<Hit>>,
+    /// How many documents it has.
+    pub documents: u32,
+}
+
+/// The shard that has a document: any, equally likely.
+#[must_use]
+pub fn place(document: u32, shards: u32) -> u32 {
+    draw::below(draw::mix(u64::from(document) + 1), shards)
+}
+
+/// So many documents in so many shards. What a word is worth hangs on how rare it is in all of them.
+#[must_use]
+pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
+    let texts: Vec<Vec<u8>> = (0..documents).map(corpus::text).collect();
+    let mean = texts.iter().map(|text| text.len() as f64).sum::<f64>() / f64::from(documents.max(1));
+    let counts = |text: &[u8]| -> Map<u8, u32> {
+        let mut counts = Map::new();
+        text.iter().for_each(|word| *counts.slot(*word, || 0) += 1);
+        counts
+    };
+    let counted: Vec<Map<u8, u32>> = texts.iter().map(|text| counts(text)).collect();
+    let mut with = [0.0; WORDS.len()];
+    counted.iter().flat_map(Map::keys).for_each(|word| with[usize::from(*word)] += 1.0);
+    let empty = Shard { postings: vec![Vec::new(); WORDS.len()], documents: 0 };
+    let mut all = vec![empty; shards as usize];
+    for ((document, text), counts) in (0..documents).zip(&texts).zip(&counted) {
+        let shard = &mut all[place(document, shards) as usize];
+        shard.documents += 1;
+        for (word, count) in counts.iter() {
+            let (has, count) = (with[usize::from(*word)], f64::from(*count));
+            let rare = math::ln(1.0 + (f64::from(documents) - has + 0.5) / (has + 0.5));
+            let often = count / (count + K1 * (1.0 - B + B * text.len() as f64 / mean));
+            let worth = (rare * often * 1000.0) as u32;
+            shard.postings[usize::from(*word)].push(Hit { worth, document });
+        }
+    }
+    all
+}
+
+impl Shard {
+    /// Its best documents for these words: so many at most.
+    #[must_use]
+    pub fn search(&self, wanted: &[u8], top: u32) -> Vec<Hit> {
+        let mut found: Map<u32, u32> = Map::new();
+        for hit in wanted.iter().flat_map(|word| &self.postings[usize::from(*word)]) {
+            *found.slot(hit.document, || 0) += hit.worth;
+        }
+        best(found.iter().map(|(document, worth)| Hit { worth: *worth, document: *document }).collect(), top)
+    }
+}
+
+/// The best of some hits, in their order: so many at most. Of equals those with the lower numbers.
+#[must_use]
+pub fn best(mut hits: Vec<Hit>, top: u32) -> Vec<Hit> {
+    sort_by_key(&mut hits, |hit| u64::from(u32::MAX - hit.worth) << 32 | u64::from(hit.document));
+    hits.truncate(top as usize);
+    hits
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// However the index is cut, the best of the shards' best are the best of all.
+    #[test]
+    fn shards_together_find_what_one_finds() {
+        let whole = &index(1500, 1)[0];
+        for shards in [2, 7, 100] {
+            let all = index(1500, shards);
+            assert_eq!(all.iter().map(|shard| shard.documents).sum::<u32>(), whole.documents);
+            for query in (0..60).map(corpus::query) {
+                let wanted = corpus::wanted(query);
+                let found = all.iter().flat_map(|shard| shard.search(&wanted, 10)).collect();
+                assert_eq!(best(found, 10), whole.search(&wanted, 10));
+            }
+        }
+    }
+
+    #[test]
+    fn a_hit_has_a_word_that_was_looked_for_and_rare_words_count_for_more() {
+        let whole = &index(500, 1)[0];
+        let (frequent, rare) = (0, 31);
+        let found = whole.search(&[frequent, rare], 500);
+        for hit in &found {
+            let text = corpus::text(hit.document);
+            assert!(text.contains(&frequent) || text.contains(&rare), "{hit:?}");
+        }
+        let with = (0..500).filter(|document| {
+            let text = corpus::text(*document);
+            text.contains(&frequent) || text.contains(&rare)
+        });
+        assert_eq!(with.count(), found.len());
+        assert!(corpus::text(found[0].document).contains(&rare), "{:?}", found[0]);
+    }
+}

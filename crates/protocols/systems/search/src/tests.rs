@@ -1,0 +1,253 @@
+//! What a search costs, the numbers of the papers, and that answers are right whatever happens.
+
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::Value;
+use netsplit_sim::draw;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Cause, Observation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::small::Map;
+use netsplit_sim::trace::Kind;
+use netsplit_sim::watch::Breach;
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+const TRIP: Nanos = 2 * MILLISECOND;
+
+fn setup(seed: u64, nodes: u32, rate: f64, said: &[(&str, Value)]) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    for (id, value) in said {
+        settings.set(id, value.clone()).expect("declared");
+    }
+    let network = Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream));
+    let workload = Workload { clients: 2, rate, timeout: 5 * SECOND, ..Workload::default() };
+    Setup { seed, nodes, spares: 0, settings, overrides: Vec::new(), network, zones: Vec::new(), workload }
+}
+
+/// One answer in so many takes a second, the others 10 ms.
+fn slow(one_in: f64) -> Value {
+    let (usual, long) = (Distribution::Constant(10 * MILLISECOND), Distribution::Constant(SECOND));
+    Value::Law(Distribution::Mixture(vec![(1.0 - 1.0 / one_in, usual), (1.0 / one_in, long)]))
+}
+
+fn crash(leaves: &[u32], host: bool) -> Fault {
+    let from = leaves.iter().map(|leaf| Selector::Node(Plan::node(*leaf))).collect();
+    let kind = FaultKind::Crash { host };
+    Fault { at: SECOND, duration: None, kind, from, to: Vec::new(), message: None, directed: false }
+}
+
+/// What came of all searches: how long each took (ns), and how it ended.
+fn ends(seen: Vec<Observation>) -> Vec<(Nanos, Outcome)> {
+    let mut open = Map::new();
+    let mut ends = Vec::new();
+    for o in seen {
+        match o.what {
+            What::Invoke(operation, _) => drop(open.insert((o.node, operation.number), o.time)),
+            What::Complete(number, outcome, _) => {
+                ends.push((o.time - open.remove(&(o.node, number)).expect("begun"), outcome));
+            }
+            _ => {}
+        }
+    }
+    ends
+}
+
+fn run(setup: &Setup, faults: Vec<Fault>, until: Nanos) -> (Cluster<Hosted<Member>>, Vec<Observation>) {
+    let mut sim = cluster(setup);
+    sim.watch(true);
+    for fault in faults {
+        sim.schedule_fault(fault);
+    }
+    sim.run(until, u64::MAX);
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    (sim, seen)
+}
+
+fn root(sim: &Cluster<Hosted<Member>>) -> &Root {
+    sim.nodes()[0].server().and_then(Member::root).expect("the first node")
+}
+
+#[test]
+fn a_search_takes_four_ways_and_the_slowest_shard_and_two_messages_a_shard() {
+    let work = Value::Law(Distribution::Constant(7 * MILLISECOND));
+    let mut setup = setup(1, 8, 0.0, &[("service", work)]);
+    let think = Distribution::Constant(100 * MILLISECOND);
+    setup.workload = Workload { clients: 1, arrivals: Arrivals::Closed, think, ..setup.workload };
+    let (sim, seen) = run(&setup, Vec::new(), 10 * SECOND + 50 * MILLISECOND);
+    let ends = ends(seen);
+    assert!(ends.len() > 80 && ends.iter().all(|(took, _)| *took == 4 * TRIP + 7 * MILLISECOND), "{ends:?}");
+    let arrived = sim.core().trace.iter().filter(|it| it.kind == Kind::Arrive && it.node != it.peer).count();
+    assert_eq!(arrived, ends.len() * (2 + 2 * 4));
+}
+
+/// "The tail at scale": the share of searches that take a second, by how many answers do and by the number of shards. With one
+/// in 100 and 100 shards that is 63 %; with one in 10,000 and 2,000 shards nearly one in five.
+#[test]
+fn the_table_of_the_tail_at_scale() {
+    for (one_in, shards, seconds, published) in
+        [(100.0, 1, 100, 0.01), (100.0, 10, 100, 0.096), (100.0, 100, 60, 0.634), (10_000.0, 2000, 12, 0.181)]
+    {
+        let said = [("replicas", Value::Int(1)), ("service", slow(one_in)), ("workers", Value::Int(1000))];
+        let (_, seen) = run(&setup(7, shards, 50.0, &said), Vec::new(), seconds * SECOND);
+        let ends = ends(seen);
+        let late = ends.iter().filter(|(took, _)| *took >= SECOND).count() as f64;
+        let (share, count) = (late / ends.len() as f64, ends.len() as f64);
+        let error = (published * (1.0 - published) / count).sqrt();
+        println!("one in {one_in}, {shards} shards: {share:.3} of {count} searches, published {published}");
+        assert!((share - published).abs() < 3.0 * error, "{share} is not {published} ± {error}");
+    }
+}
+
+#[test]
+fn a_second_copy_costs_what_the_quantile_leaves() {
+    for quantile in [0.9, 0.95, 0.99] {
+        let said = [
+            ("hedge", Value::Choice("hedged")),
+            ("quantile", Value::Real(quantile)),
+            ("workers", Value::Int(100)),
+        ];
+        let (sim, seen) = run(&setup(3, 20, 200.0, &said), Vec::new(), 60 * SECOND);
+        let Root { counts, .. } = root(&sim);
+        let more = counts.copies as f64 / (counts.asked - counts.copies) as f64;
+        println!("{quantile}: {more:.4} more questions for {} searches", ends(seen).len());
+        assert!((more / (1.0 - quantile) - 1.0).abs() < 0.1, "{more}");
+    }
+}
+
+/// The time within which 99 of 100 searches are answered.
+fn p99(seen: Vec<Observation>) -> Nanos {
+    let mut took: Vec<Nanos> = ends(seen).into_iter().map(|(took, _)| took).collect();
+    netsplit_sim::small::sort(&mut took);
+    took[took.len() * 99 / 100]
+}
+
+#[test]
+fn hedged_and_tied_requests_cut_the_tail() {
+    let tail = |hedge, service, workers| {
+        let said = [("hedge", Value::Choice(hedge)), ("service", service), ("workers", Value::Int(workers))];
+        let (sim, seen) = run(&setup(5, 20, 40.0, &said), Vec::new(), 40 * SECOND);
+        let served: u64 = sim.nodes().iter().filter_map(|node| Some(node.server()?.leaf()?.served)).sum();
+        let searches = root(&sim).counts.whole;
+        println!(
+            "{hedge}: p99 {} ms, {served} questions for {searches} searches",
+            p99(seen.clone()) / MILLISECOND
+        );
+        (p99(seen), served as f64 / searches as f64 / 10.0)
+    };
+    // Work that is slow now and then: a second copy is not.
+    let (off, _) = tail("off", slow(100.0), 100);
+    let (hedged, work) = tail("hedged", slow(100.0), 100);
+    assert!(off > SECOND && hedged < 60 * MILLISECOND && work < 1.1, "{off} {hedged} {work}");
+    // Queues: whoever is free first does the work, and the other one does not.
+    let [short, long] = [10, 200].map(|ms| Distribution::Constant(ms * MILLISECOND));
+    let busy = || Value::Law(Distribution::Mixture(vec![(0.95, short.clone()), (0.05, long.clone())]));
+    let (off, _) = tail("off", busy(), 1);
+    let (tied, work) = tail("tied", busy(), 1);
+    assert!((tied as f64) < 0.9 * off as f64 && work < 1.1, "{off} {tied} {work}");
+}
+
+#[test]
+fn a_leaf_that_refuses_is_replaced_and_one_that_is_silent_makes_answers_late_partial_or_an_error() {
+    let outcome = |said: &[(&str, Value)], leaves: &[u32], host| {
+        let mut setup = setup(2, 8, 20.0, said);
+        setup.workload.timeout = SECOND;
+        let (_, seen) = run(&setup, vec![crash(leaves, host)], 10 * SECOND);
+        let lacks = seen.iter().filter(|o| matches!(&o.what, What::Breach(it) if it.invariant == "all_hits"));
+        let lacks = lacks.count();
+        let odd = seen.iter().any(|o| matches!(&o.what, What::Breach(it) if it.invariant == "best_hits"));
+        assert!(!odd);
+        let ends = ends(seen);
+        let of = |what: fn(&Outcome) -> bool| ends.iter().filter(|(_, end)| what(end)).count();
+        let answered = of(|end| matches!(end, Outcome::Ok(_)));
+        let errors = of(|end| matches!(end, Outcome::Fail(Cause::Unavailable)));
+        let late = of(|end| matches!(end, Outcome::Fail(Cause::Timeout)));
+        println!("{answered} answered, {lacks} of them without a hit, {errors} errors, {late} late");
+        (answered, lacks, errors, late)
+    };
+    let after = [("timeout", Value::Duration(100 * MILLISECOND))];
+    let never = [after[0].clone(), ("enough", Value::Int(100))];
+    let (answered, lacks, errors, late) = outcome(&[], &[2], false);
+    assert!(answered > 150 && (lacks, errors, late) == (0, 0, 0));
+    // Shard 2 is n3 and n4.
+    let (answered, lacks, errors, late) = outcome(&[], &[2, 3], true);
+    assert!(answered < 40 && late > 120 && (lacks, errors) == (0, 0));
+    let (answered, lacks, errors, late) = outcome(&after, &[2, 3], true);
+    assert!(answered > 150 && lacks > 120 && (errors, late) == (0, 0));
+    let (answered, lacks, errors, late) = outcome(&never, &[2, 3], true);
+    assert!(answered < 40 && errors > 120 && (lacks, late) == (0, 0));
+}
+
+#[test]
+fn nobody_waits_for_a_leaf_on_probation_and_few_for_one_that_ranks_low() {
+    let late = |choice| {
+        let said = [("choice", Value::Choice(choice)), ("workers", Value::Int(100))];
+        let mut fault = crash(&[4], false);
+        (fault.kind, fault.duration) = (FaultKind::Slow(20.0), Some(30 * SECOND));
+        let (sim, seen) = run(&setup(4, 16, 40.0, &said), vec![fault], 60 * SECOND);
+        assert!(root(&sim).choice.known.iter().all(|known| !known.out), "it is well again");
+        let ends = ends(seen);
+        ends.iter().filter(|(took, _)| *took > 100 * MILLISECOND).count() as f64 / (ends.len() as f64 / 2.0)
+    };
+    let (turn, adaptive, probation) = (late("turn"), late("adaptive"), late("probation"));
+    println!(
+        "late while a leaf is slow: {turn:.3} in turn, {adaptive:.3} adaptive, {probation:.3} on probation"
+    );
+    assert!((0.4..0.6).contains(&turn) && adaptive < 0.15 && probation < 0.05);
+}
+
+/// What speaks against the answers of a run in which leaves crash, pause, are slow and cannot be reached.
+fn storm(seed: u64, broken: &'static str) -> (usize, Option<Breach>) {
+    let word = |what: u64| draw::word(draw::mix(seed), what);
+    let one_of = |ids: &[&'static str], what| Value::Choice(ids[(word(what) % ids.len() as u64) as usize]);
+    let said = [
+        ("replicas", Value::Int(1 + (word(0) % 3) as i64)),
+        ("choice", one_of(&["turn", "adaptive", "probation"], 1)),
+        ("hedge", one_of(&["off", "hedged", "tied"], 2)),
+        ("quantile", Value::Real(0.6)),
+        ("documents", Value::Int(300)),
+        ("timeout", Value::Duration(word(3) % 2 * 60 * MILLISECOND)),
+        ("enough", Value::Int([1, 60, 100][(word(4) % 3) as usize])),
+        ("workers", Value::Int(1 + (word(5) % 4) as i64)),
+        ("broken", Value::Choice(broken)),
+    ];
+    let mut setup = setup(seed, 2 + (word(6) % 9) as u32, 30.0, &said);
+    setup.workload.timeout = SECOND;
+    let storm = Chaos {
+        kinds: chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
+        rate: 1.0,
+        max_at_once: 2,
+        from: SECOND,
+        until: 8 * SECOND,
+        place: 0,
+    };
+    let mut faults = chaos::expand(seed, &storm, &(0..=setup.nodes).map(NodeId).collect::<Vec<_>>());
+    for fault in &mut faults {
+        let longest = (8 * SECOND).saturating_sub(fault.at).max(1);
+        fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+    }
+    let (_, mut seen) = run(&setup, faults, 12 * SECOND);
+    let may_lack = Config::of(&setup.settings).enough < 100;
+    let breach = seen.iter().find_map(|o| match &o.what {
+        What::Breach(breach) if breach.invariant != "all_hits" || !may_lack => Some(breach.clone()),
+        _ => None,
+    });
+    seen.retain(|o| !matches!(o.what, What::Breach(_)));
+    (ends(seen).iter().filter(|(_, end)| matches!(end, Outcome::Ok(_))).count(), breach)
+}
+
+#[test]
+fn answers_are_right_whatever_happens_unless_the_root_counts_answers() {
+    let mut answered = 0;
+    for seed in 0..100 {
+        let (ok, breach) = storm(seed, "none");
+        assert_eq!(breach, None, "seed {seed}");
+        answered += ok;
+    }
+    println!("{answered} searches answered");
+    assert!(answered > 100 * 100);
+    let found = (0..200).find(|seed| storm(*seed, "counts_answers").1.is_some());
+    println!("answers are counted: found with seed {found:?}");
+    assert!(found.is_some());
+}

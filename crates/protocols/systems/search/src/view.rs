@@ -1,0 +1,173 @@
+//! What nodes show of themselves, and what all of them together come to.
+
+use netsplit_sim::node::Look;
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Group, Item, NodeView, Range, Share, Split, Text, Whereabouts,
+};
+
+use super::index::place;
+use super::root::{Root, Search};
+use super::{Leaf, Member, Plan};
+use netsplit_parts::declare::{gauge, total};
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::words;
+
+/// A row of more shards is no picture any more.
+const CELLS: usize = 16;
+/// Which leaves have the same shard is not seen among more shards than so many.
+const GROUPS: usize = 200;
+/// So many shards are named in a sentence.
+const NAMED: usize = 4;
+
+measures! {
+    /// What is measured of all nodes.
+    pub struct Measured {
+        /// Questions to leaves.
+        questions: total().on("leaf-questions"),
+        /// Those of them that another leaf had already.
+        copies: total().on("leaf-questions"),
+        /// Answers without some shard.
+        partial: total(),
+        /// After how long a second copy is sent (ms).
+        slow_after: gauge(),
+    }
+}
+
+/// Shards by their numbers, as people count: "3, 7".
+pub(super) fn names(shards: &[u32]) -> String {
+    let mut names: Vec<String> = shards.iter().take(NAMED).map(|shard| (shard + 1).to_string()).collect();
+    if shards.len() > NAMED {
+        names.push("…".to_owned());
+    }
+    names.join(", ")
+}
+
+/// The search that has been under way for longest, once it waits for the last shards only.
+fn waits(root: &Root) -> Option<(&Search, Vec<u32>)> {
+    let (_, search) = root.open.iter().next()?;
+    let missing: Vec<u32> = search.missing().collect();
+    (missing.len() * 2 <= search.parts.len()).then_some((search, missing))
+}
+
+fn waiting(root: &Root) -> Option<Text> {
+    let (search, missing) = waits(root)?;
+    let text = Text::new("search-waits").with("query", words::key(search.query()));
+    Some(text.with("count", missing.len() as u64).with("shards", names(&missing)))
+}
+
+pub(super) fn root(me: &Root, _: &Look, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Balancer, "role-search-root");
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.items.push(Item::Fact("search-open", me.open.len().to_string()));
+    view.items.push(Item::Fact("search-partial-answers", me.counts.partial.to_string()));
+    let oldest = me.open.iter().next().filter(|(_, search)| search.parts.len() <= CELLS);
+    if let Some((_, search)) = oldest {
+        let cell = |(shard, answered): (u32, bool)| Cell {
+            label: (shard + 1).to_string(),
+            hue: shard + 1,
+            solid: answered,
+        };
+        let parts = (0..).zip(search.parts.iter().map(|part| part.answered));
+        view.items.push(Item::Cells("search-shards", parts.map(cell).collect()));
+    }
+    view.items.extend(waiting(me).map(Item::Line));
+    if detail == Detail::Full {
+        for (label, count) in [
+            ("search-whole-answers", me.counts.whole),
+            ("search-errors", me.counts.refused),
+            ("search-questions", me.counts.asked),
+            ("search-copies", me.counts.copies),
+        ] {
+            view.items.push(Item::Fact(label, count.to_string()));
+        }
+    }
+    view
+}
+
+pub(super) fn leaf(me: &Leaf, look: &Look, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Backend, "role-search-leaf");
+    view.hue = me.shard + 1;
+    if detail == Detail::Dot || !look.up {
+        return view;
+    }
+    view.caption = format!("shard {}", me.shard + 1);
+    view.items.push(Item::Queue(look.busy, look.waiting, 0));
+    view.items.push(Item::Fact("search-documents", me.index().documents.to_string()));
+    view.items.push(Item::Fact("search-served", me.served.to_string()));
+    if detail == Detail::Full {
+        view.items.push(Item::Fact("search-stopped", me.stopped.to_string()));
+    }
+    view
+}
+
+impl Overview for Member {
+    fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let Some(root) = nodes.iter().find_map(|(_, node)| node.root()) else {
+            return ClusterView::default();
+        };
+        let leaves = || nodes.iter().filter_map(|(at, node)| Some((*at as u32, node.leaf()?)));
+        let measured = Measured {
+            questions: root.counts.asked as f64,
+            copies: root.counts.copies as f64,
+            partial: root.counts.partial as f64,
+            slow_after: root.slow.get().map_or(f64::NAN, |slow| slow as f64 / 1e6),
+        };
+        let out = || leaves().filter(|(at, _)| root.choice.known[*at as usize - 1].out);
+        let share = |(node, leaf): (u32, &Leaf)| Share {
+            node,
+            keys: u64::from(leaf.index().documents),
+            requests: leaf.served,
+        };
+        let range = |(shard, part): (u32, &super::Shard)| Range {
+            label: (shard + 1).to_string(),
+            width: part.documents,
+            hue: shard + 1,
+            solid: true,
+        };
+        let missing = waits(root).map(|(_, missing)| missing).unwrap_or_default();
+        let group = |shard: u32| Group {
+            label: format!("shard {}", shard + 1),
+            hue: shard + 1,
+            nodes: root.plan.replicas(shard).map(|leaf| Plan::node(leaf).0).collect(),
+            awaited: missing.contains(&shard),
+        };
+        ClusterView {
+            bands: out().map(|(at, leaf)| ("probation", format!("n{at}"), leaf.shard + 1)).collect(),
+            values: measured.values(),
+            split: Split {
+                shares: leaves().filter(|(at, _)| up[*at as usize]).map(share).collect(),
+                map: (0..).zip(&root.plan.shards).map(range).collect(),
+                ..Split::default()
+            },
+            groups: (0..root.plan.shards.len() as u32)
+                .filter(|_| root.plan.shards.len() <= GROUPS)
+                .map(group)
+                .collect(),
+            held: out().map(|(at, _)| (at, "left_out")).collect(),
+            line: waiting(root),
+            ..ClusterView::default()
+        }
+    }
+
+    /// Where the document of this number is.
+    fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<Whereabouts> {
+        let plan = &nodes.iter().find_map(|(_, node)| node.root())?.plan;
+        let document =
+            u32::try_from(words::keyed(key)).ok().filter(|known| *known < plan.config.documents)?;
+        let shard = place(document, plan.shards.len() as u32);
+        let mut leaves = plan.replicas(shard).map(|leaf| Plan::node(leaf).0);
+        let text = netsplit_parts::corpus::text(document);
+        let text: Vec<&str> =
+            text.iter().map(|word| netsplit_parts::corpus::WORDS[usize::from(*word)]).collect();
+        Some(Whereabouts {
+            hash: vec![("search-shard", (shard + 1).to_string()), ("search-text", text.join(" "))],
+            owner: leaves.next(),
+            replicas: leaves.collect(),
+            way: vec![Text::new("search-way")],
+            ..Whereabouts::default()
+        })
+    }
+}

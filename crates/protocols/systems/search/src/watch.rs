@@ -1,0 +1,50 @@
+//! Whether clients get the best hits, judged by somebody who has the whole index.
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small::Map;
+use netsplit_sim::view::Text;
+use netsplit_sim::watch::{self, Breach};
+
+use super::index::Hit;
+use super::root::{Ended, Root};
+use super::{Member, view};
+use netsplit_parts::host::Holds;
+use netsplit_parts::words;
+
+/// What each search should find.
+#[derive(Clone, Debug, Default)]
+pub struct Watch {
+    /// By query: the best hits of all shards.
+    best: Map<u64, Vec<Hit>>,
+}
+
+impl Watch {
+    fn look(&mut self, root: &Root, ended: &Ended) -> Option<Breach> {
+        let all = self.best.slot(ended.query, || root.plan.best(ended.query, |_| true));
+        let text = |id| Text::new(id).with("query", words::key(ended.query));
+        let right = match ended.missing.is_empty() {
+            true => ended.hits == *all,
+            false => ended.hits == root.plan.best(ended.query, |shard| !ended.missing.contains(&shard)),
+        };
+        if !right {
+            return Some(Breach::new("best_hits", &[0], text("search-breach-odd")));
+        }
+        let lacks = all.iter().filter(|hit| !ended.hits.contains(hit)).count() as u64;
+        let text =
+            || text("search-breach-lacks").with("count", lacks).with("shards", view::names(&ended.missing));
+        (lacks > 0).then(|| Breach::new("all_hits", &[0], text()))
+    }
+}
+
+impl<N: Holds<Member>> watch::Watch<N> for Watch {
+    fn heap(&self) -> usize {
+        self.best.values().map(|hits| size_of::<(u64, Vec<Hit>)>() + hits.len() * size_of::<Hit>()).sum()
+    }
+
+    /// - `best_hits`: an answer has the best hits of the shards that it says are in it.
+    /// - `all_hits`: it lacks none of the best hits of all shards.
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+        let root = nodes.get(who.index())?.server()?.root()?;
+        root.ended.iter().find_map(|ended| self.look(root, ended))
+    }
+}

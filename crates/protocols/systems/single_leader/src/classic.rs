@@ -1,0 +1,111 @@
+//! The two retired primary-backup algorithms. Documents and links that name them still open.
+//!
+//! In the asynchronous one, the next backup in line takes over without asking. The synchronous one promises durability through
+//! partitions, so its successor polls the others, claims a new epoch from a quorum, and leads only if it has the most advanced log.
+
+use netsplit_sim::Simulation;
+use netsplit_sim::declare::{Aspect, Condition, Promise};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+
+use super::message::Copy;
+use super::rules::Rules;
+use super::server::Server;
+use super::{Mistake, SINGLE_LEADER, view};
+use netsplit_parts::client::{REQUESTS, Route};
+use netsplit_parts::declare::{joined, span};
+use netsplit_parts::host::build_hosted;
+use netsplit_parts::record::{Algorithm, Setup};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+/// Acknowledges when the primary's disk has the write.
+pub static ASYNCHRONOUS: Algorithm = Algorithm {
+    id: "async_primary_backup",
+    // All but how many backups a write waits for, and how that goes wrong.
+    params: Config::TABLE.split_at(Config::TABLE.len() - 2).0,
+    build: |setup| build(setup, false),
+    promises: |_| promises(false),
+    ..SYNCHRONOUS
+};
+
+/// Acknowledges when the backups' disks have the write, too.
+pub static SYNCHRONOUS: Algorithm = Algorithm {
+    id: "sync_primary_backup",
+    semantics: 2,
+    words: "primary_backup",
+    instead: SINGLE_LEADER.id,
+    nodes: (1, 15, 3),
+    params: Config::TABLE,
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    messages: &joined::<{ REQUESTS.len() + Copy::KINDS.len() }>(&[REQUESTS, Copy::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("primaries", "")],
+    promises: |_| promises(true),
+    build: |setup| build(setup, true),
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a server.
+    pub struct Config {
+        heartbeat: Nanos = span(500 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        failover: Nanos = span(3 * SECOND, MILLISECOND, 3600 * SECOND),
+        sync: Distribution = DISK,
+        service: Nanos = WORK,
+        acks: Acks = Acks::OPTION,
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// How many backups must have a write on disk before it is acknowledged.
+    pub enum Acks {
+        /// All.
+        All = "all",
+        /// So many that with the primary they are a majority.
+        Majority = "majority",
+        /// One.
+        One = "one",
+    }
+}
+
+fn promises(synchronous: bool) -> Vec<Promise> {
+    vec![
+        Promise {
+            id: "durable",
+            aspect: Aspect::Durability,
+            promised: synchronous,
+            assuming: &[Condition::BackupsAcknowledge, Condition::NoDiskLost],
+            sentence: if synchronous { "durable-sync" } else { "durable-async" },
+        },
+        Promise {
+            id: "linearizable",
+            aspect: Aspect::Consistency,
+            promised: false,
+            assuming: &[],
+            sentence: "",
+        },
+        Promise {
+            id: "live",
+            aspect: Aspect::Liveness,
+            promised: !synchronous,
+            assuming: &[Condition::PrimaryUp],
+            sentence: if synchronous { "live-sync" } else { "live-async" },
+        },
+    ]
+}
+
+fn build(setup: &Setup, synchronous: bool) -> Box<dyn Simulation> {
+    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let servers = nodes.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        meta.sync = config.sync.clone();
+        (meta, Server::new(Rules::classic(&config, synchronous), *me, setup.nodes))
+    });
+    build_hosted(setup, servers.collect(), nodes.clone(), Route::Leader, 1)
+}

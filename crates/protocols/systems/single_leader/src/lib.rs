@@ -1,0 +1,342 @@
+//! Single-leader replication: one server orders all writes and streams them to its followers. If it fails, a follower takes over.
+//!
+//! - **A write.** The leader syncs the write to its disk and only then sends it. A follower writes, syncs and applies it. The
+//!   client gets its answer after the leader's sync (asynchronous, the default) or once enough followers have confirmed. Other
+//!   clients see the write at that point (MySQL's `AFTER_SYNC`), or right after the leader's sync (`AFTER_COMMIT`).
+//!   Semi-synchronous replication falls back to asynchronous after 10 s, until the followers have caught up.
+//! - **Acknowledgments.** Followers report their position once per write, or as the products do: a PostgreSQL standby reports
+//!   each step, and a MySQL replica replies only if the source is waiting.
+//! - **Asynchronous commit** (`own_disk` off). The write stays in the leader's memory until the WAL writer flushes it (`wal`).
+//! - **Automatic failover.** A follower that has not heard from the leader for 3 s polls the others. More than half of the followers
+//!   must answer, and enough of them that one has every confirmed write. The most advanced one leads in a new epoch. The poll is
+//!   not a vote, so an unlucky partition can leave two leaders. The higher epoch wins.
+//! - **Manual failover.** A promotion always succeeds. A leader that can be reached steps down first. An operator can also demote
+//!   the leader.
+//! - **The old leader** comes back in its old epoch. Once it learns of the new one, it discards the writes that the new leader lacks.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod aliases;
+mod classic;
+mod failover;
+mod following;
+mod leading;
+mod message;
+mod presets;
+mod rules;
+mod server;
+mod view;
+mod wal;
+mod watch;
+
+use netsplit_sim::declare::{ActionKind, Aspect, Condition, MessageKind, Promise, Role, Settings, Shape};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use message::{Copy, Entry, Standing};
+pub use rules::Rules;
+pub use server::{Server, Timer};
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Readers, Route};
+use netsplit_parts::declare::{count, joined, looks, span, switch};
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::record::{Algorithm, Invariant, Setup};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&SINGLE_LEADER, &classic::ASYNCHRONOUS, &classic::SYNCHRONOUS];
+
+/// One leader, and followers that copy it.
+pub static SINGLE_LEADER: Algorithm = Algorithm {
+    id: "single_leader",
+    semantics: 2,
+    nodes: (1, 15, 3),
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    products: &[("postgres", "postgres_local"), ("postgresql", "postgres_local"), ("mysql", "alone")],
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    presets: presets::PRESETS,
+    messages: &joined::<{ REQUESTS.len() + Copy::KINDS.len() + 1 }>(&[REQUESTS, Copy::KINDS, &[CANCEL]]),
+    series: view::Measured::SERIES,
+    lanes: &[("primaries", "")],
+    actions: &[
+        ActionKind { id: "promote", label: "", on_node: true },
+        ActionKind { id: "demote", label: "", on_node: true },
+    ],
+    promises,
+    invariants: &[
+        Invariant::of("durable", "acknowledged_is_copied"),
+        Invariant::all_of("read_lasts", "read_is_kept"),
+    ],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// How a client's cancel request looks.
+const CANCEL: MessageKind = looks("Cancel", Role::Client, Shape::HollowTriangle);
+
+parameters! {
+    /// Settings of a server.
+    pub struct Config {
+        replication: Replication = Replication::OPTION,
+        confirmations: u32 = count(1, 1, 14),
+        confirm: Confirm = Confirm::OPTION,
+        tells: Tells = Tells::OPTION,
+        standbys: Standbys = Standbys::OPTION,
+        wal_sender_timeout: Nanos = span(60 * SECOND, 0, 3600 * SECOND),
+        fallback: Nanos = span(10 * SECOND, 0, 3600 * SECOND),
+        commit: Commit = Commit::OPTION,
+        cancel_on_timeout: bool = switch(false),
+        own_disk: bool = switch(true),
+        wal_writer_delay: Nanos = span(200 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        failover: Failover = Failover::OPTION.under("failover"),
+        patience: Nanos = span(3 * SECOND, MILLISECOND, 3600 * SECOND).under("failover"),
+        heartbeat: Nanos = span(500 * MILLISECOND, MILLISECOND, 60 * SECOND).under("failover"),
+        successor: Successor = Successor::OPTION.under("failover"),
+        fencing: Fencing = Fencing::OPTION.under("failover"),
+        reads: Reads = Reads::OPTION.under("reads"),
+        apply: Nanos = span(0, 0, 60 * SECOND).under("reads"),
+        sync: Distribution = DISK.under("machine"),
+        full_disk: FullDisk = FullDisk::OPTION.under("machine"),
+        service: Nanos = WORK.under("machine"),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// Whether an acknowledgement waits for followers.
+    pub enum Replication {
+        /// No.
+        Asynchronous = "asynchronous",
+        /// Yes, but not for ever.
+        SemiSynchronous = "semi_synchronous",
+        /// Yes.
+        Synchronous = "synchronous",
+    }
+}
+
+choices! {
+    /// What a follower has done with a write when it confirms it.
+    pub enum Confirm {
+        /// It is on its disk.
+        Durable = "durable",
+        /// It is there.
+        Received = "received",
+        /// Reads see it there.
+        Applied = "applied",
+    }
+}
+
+choices! {
+    /// How often a follower tells how far it is.
+    pub enum Tells {
+        /// Once it has done what is awaited.
+        Awaited = "awaited",
+        /// When a write has arrived, and when it is on its disk.
+        EachStep = "each_step",
+        /// Only where writes wait for that.
+        Asked = "asked",
+    }
+}
+
+choices! {
+    /// Which followers count.
+    pub enum Standbys {
+        /// Whichever are the fastest.
+        Any = "any",
+        /// The first in order that are connected and have caught up.
+        First = "first",
+    }
+}
+
+choices! {
+    /// When others see a write at the leader.
+    pub enum Commit {
+        /// When it is acknowledged.
+        AfterCopies = "after_copies",
+        /// When it is on the leader's disk.
+        BeforeCopies = "before_copies",
+    }
+}
+
+choices! {
+    /// Who starts a failover.
+    pub enum Failover {
+        /// Followers that have not heard the leader for too long.
+        Timeout = "timeout",
+        /// An operator.
+        ByHand = "by_hand",
+    }
+}
+
+choices! {
+    /// Who leads next.
+    pub enum Successor {
+        /// Who has most.
+        MostAdvanced = "most_advanced",
+        /// The first in line, whatever it has.
+        Any = "any",
+    }
+}
+
+choices! {
+    /// Who checks that a leader is the newest.
+    pub enum Fencing {
+        /// Its followers.
+        Followers = "followers",
+        /// They, and clients that have written to a newer one.
+        Clients = "clients",
+        /// Nobody.
+        Nothing = "none",
+    }
+}
+
+choices! {
+    /// Who answers reads.
+    pub enum Reads {
+        /// The leader.
+        Leader = "leader",
+        /// Followers, from what they have.
+        Followers = "followers",
+        /// Followers, once they have the client's last write.
+        Position = "position",
+    }
+}
+
+choices! {
+    /// A server's reaction to a full disk.
+    pub enum FullDisk {
+        /// The write fails with an error.
+        Reject = "reject",
+        /// The process exits, as PostgreSQL does when it cannot write its WAL.
+        Panic = "panic",
+        /// The write waits for free space, as in MySQL's binary log.
+        Wait = "wait",
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// The leader counts a write as copied once it has been sent.
+        Early = "early",
+        /// A follower takes entries without a look at what comes before them.
+        NoCheck = "no_check",
+    }
+}
+
+/// A failover loses nothing if a silent server is really down and no operator forces a promotion. A manual failover can lose
+/// commits even with synchronous replication (Patroni documentation, "Replication modes", "Synchronous mode").
+const ACCURATE: &[Condition] = &[
+    Condition::NoDiskLost,
+    Condition::DelaysBounded,
+    Condition::NoMessageLost,
+    Condition::OnlyCrashes,
+    Condition::NoForcedPromotion,
+];
+
+/// Reads also need a primary that does not restart, because recovery exposes the commits that were still waiting for a standby
+/// (PostgreSQL manual, "Synchronous Replication", "Planning for High Availability").
+const ACCURATE_WITHOUT_RESTART: &[Condition] = &[
+    Condition::NoDiskLost,
+    Condition::DelaysBounded,
+    Condition::NoMessageLost,
+    Condition::OnlyCrashes,
+    Condition::NoForcedPromotion,
+    Condition::NoRestart,
+];
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let config = Config::of(settings);
+    let waits = config.replication != Replication::Asynchronous;
+    let stays = waits && (config.replication == Replication::Synchronous || config.fallback == 0);
+    let best = config.successor == Successor::MostAdvanced;
+    let on_disks = config.own_disk && config.confirm != Confirm::Received;
+    let why = match config.replication {
+        Replication::Asynchronous => "durable-asynchronous",
+        _ if !stays => "durable-fallback",
+        _ if !best => "durable-any",
+        _ if !on_disks => "durable-received",
+        _ => "durable",
+    };
+    let survives = stays && best && on_disks;
+    let durable = Promise {
+        id: "durable",
+        aspect: Aspect::Durability,
+        promised: survives,
+        assuming: if survives { ACCURATE } else { &[] },
+        sentence: why,
+    };
+    let early = !waits || config.commit == Commit::BeforeCopies;
+    // A canceled wait leaves the transaction committed locally (`SyncRepWaitForLSN` in `syncrep.c`). With `successor: any`, the
+    // promoted standby may lack commits (Patroni documentation, "Replication modes", "PostgreSQL synchronous replication").
+    let reads_survive = stays && !early && best && !config.cancel_on_timeout;
+    let read = Promise {
+        id: "read_lasts",
+        aspect: Aspect::Durability,
+        promised: reads_survive,
+        assuming: if reads_survive { ACCURATE_WITHOUT_RESTART } else { &[] },
+        sentence: match stays {
+            _ if early => "read-lasts-early",
+            false => "read-lasts-fallback",
+            true if config.cancel_on_timeout => "read-lasts-cancel",
+            true if !best => "read-lasts-any",
+            true => "",
+        },
+    };
+    let own = Promise {
+        id: "read_your_writes",
+        aspect: Aspect::Consistency,
+        promised: config.reads != Reads::Followers,
+        assuming: &[Condition::LeaderStays],
+        sentence: match config.reads {
+            Reads::Leader => "",
+            Reads::Followers => "read-your-writes-followers",
+            Reads::Position => "read-your-writes-position",
+        },
+    };
+    let linearizable = Promise {
+        id: "linearizable",
+        aspect: Aspect::Consistency,
+        promised: false,
+        assuming: &[],
+        sentence: if config.reads == Reads::Leader { "" } else { "linearizable-followers" },
+    };
+    let live = Promise {
+        id: "live",
+        aspect: Aspect::Liveness,
+        promised: !stays,
+        assuming: &[Condition::PrimaryUp],
+        sentence: if stays { "live-synchronous" } else { "" },
+    };
+    vec![linearizable, own, read, durable, live]
+}
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let servers = nodes.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta, Server::new(Rules::new(&config), *me, setup.nodes))
+    });
+    let servers = servers.collect();
+    let Config { reads, cancel_on_timeout, .. } = Config::of(&setup.settings);
+    let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Leader);
+    clients.careful = true;
+    clients.cancels = cancel_on_timeout;
+    clients.readers = (reads != Reads::Leader).then_some(Readers::Others);
+    clients.tells_patience = reads == Reads::Position;
+    hosted_cluster(setup, servers, clients, 1)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,91 @@
+//! What MySQL and PostgreSQL call by their own names, with their defaults.
+//!
+//! Read from the MySQL 8.4 Reference Manual (its pages on semisynchronous replication and on the options of replicas) and from
+//! `config.sgml`, which is PostgreSQL's manual on its settings; beside them from the sources that the module names. Neither
+//! promotes anybody by itself, nor tells an old leader that it was replaced: tools around them do, orchestrator or repmgr.
+
+use netsplit_sim::declare::Value;
+use netsplit_sim::time::{MILLISECOND, SECOND};
+
+use netsplit_parts::record::{Preset, PresetValue};
+
+const fn value(param: &'static str, value: Value, source: &'static str) -> PresetValue {
+    PresetValue { param, value, source }
+}
+
+const fn chosen(param: &'static str, option: &'static str, source: &'static str) -> PresetValue {
+    value(param, Value::Choice(option), source)
+}
+
+const BY_HAND: PresetValue = chosen("failover", "by_hand", "not stated, no failover of its own");
+const UNFENCED: PresetValue =
+    chosen("fencing", "none", "not stated, an old leader that starts again takes writes");
+
+const SEMI_SYNC: PresetValue = chosen(
+    "replication",
+    "semi_synchronous",
+    "rpl_semi_sync_source_enabled: ON; https://dev.mysql.com/doc/mysql/en/replication-semisync-interface.html",
+);
+const COUNT: PresetValue =
+    value("confirmations", Value::Int(1), "rpl_semi_sync_source_wait_for_replica_count: 1");
+const TIMEOUT: PresetValue =
+    value("fallback", Value::Duration(10 * SECOND), "rpl_semi_sync_source_timeout: 10000 ms");
+const RELAY_LOG: PresetValue = chosen(
+    "confirm",
+    "received",
+    "a replica answers when the event is in its relay log; sync_relay_log: 10000, so it is synced with every \
+     10,000th; https://dev.mysql.com/doc/refman/8.4/en/replication-options-replica.html",
+);
+/// `ReplSemiSyncMaster::updateSyncHeader`: the source asks for an answer with the events that somebody waits for.
+const ASKED: PresetValue = chosen("tells", "asked", "plugin/semisync/semisync_source.cc, updateSyncHeader");
+/// It replies when it has written what came, and when it has flushed that.
+const EACH_STEP: PresetValue =
+    chosen("tells", "each_step", "src/backend/replication/walreceiver.c, XLogWalRcvSendReply");
+const AFTER_SYNC: PresetValue =
+    chosen("commit", "after_copies", "rpl_semi_sync_source_wait_point: AFTER_SYNC, the default");
+const AFTER_COMMIT: PresetValue =
+    chosen("commit", "before_copies", "rpl_semi_sync_source_wait_point: AFTER_COMMIT, as before 5.7");
+
+const ALONE: PresetValue = chosen(
+    "replication",
+    "asynchronous",
+    "rpl_semi_sync_source_enabled: OFF; synchronous_standby_names: '', or synchronous_commit: local",
+);
+const OFF: PresetValue = value("own_disk", Value::Bool(false), "synchronous_commit: off");
+/// A commit waits for one standby, for ever.
+const ANY: PresetValue = chosen("replication", "synchronous", "synchronous_standby_names: ANY 1 (*)");
+const FIRST: PresetValue = chosen("standbys", "first", "synchronous_standby_names: FIRST 1 (n2, n3)");
+const WRITE: PresetValue = chosen("confirm", "received", "synchronous_commit: remote_write");
+const FLUSH: PresetValue = chosen("confirm", "durable", "synchronous_commit: on, the default");
+const APPLY: PresetValue = chosen("confirm", "applied", "synchronous_commit: remote_apply");
+
+const PANIC: PresetValue =
+    chosen("full_disk", "panic", "not a setting; https://www.postgresql.org/docs/14/disk-full.html");
+const WAIT: PresetValue =
+    chosen("full_disk", "wait", "not a setting; MySQL Reference Manual, How MySQL Handles a Full Disk");
+const WAL_WRITER: PresetValue =
+    value("wal_writer_delay", Value::Duration(200 * MILLISECOND), "wal_writer_delay: 200ms");
+const WAL_SENDER: PresetValue =
+    value("wal_sender_timeout", Value::Duration(60 * SECOND), "wal_sender_timeout: 60s");
+
+/// The products' settings.
+pub(super) static PRESETS: &[Preset] = &[
+    Preset { id: "alone", values: &[BY_HAND, UNFENCED, ALONE, ASKED, WAIT] },
+    Preset { id: "postgres_local", values: &[BY_HAND, UNFENCED, ALONE, EACH_STEP, PANIC] },
+    Preset {
+        id: "mysql_after_sync",
+        values: &[BY_HAND, UNFENCED, SEMI_SYNC, COUNT, TIMEOUT, RELAY_LOG, ASKED, AFTER_SYNC, WAIT],
+    },
+    Preset {
+        id: "mysql_after_commit",
+        values: &[BY_HAND, UNFENCED, SEMI_SYNC, COUNT, TIMEOUT, RELAY_LOG, ASKED, AFTER_COMMIT, WAIT],
+    },
+    Preset { id: "postgres_off", values: &[BY_HAND, UNFENCED, ALONE, OFF, WAL_WRITER, EACH_STEP, PANIC] },
+    Preset { id: "postgres_remote_write", values: &[BY_HAND, UNFENCED, ANY, WRITE, EACH_STEP, PANIC] },
+    Preset { id: "postgres_on", values: &[BY_HAND, UNFENCED, ANY, FLUSH, EACH_STEP, PANIC] },
+    Preset {
+        id: "postgres_first",
+        values: &[BY_HAND, UNFENCED, ANY, FLUSH, FIRST, WAL_SENDER, EACH_STEP, PANIC],
+    },
+    Preset { id: "postgres_remote_apply", values: &[BY_HAND, UNFENCED, ANY, APPLY, EACH_STEP, PANIC] },
+];

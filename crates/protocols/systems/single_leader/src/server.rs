@@ -1,0 +1,421 @@
+//! A server: its state, its disk, and who of its parts does what.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::Digest;
+use netsplit_sim::node::{Action, Ctx, Look, Node, NodeId};
+use netsplit_sim::small::{Map, Set};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Detail, NodeView, Text};
+
+use super::failover::Poll;
+use super::message::{Copy, Disk, Entry};
+use super::rules::Rules;
+use super::{Commit, Confirm, Fencing, view};
+use netsplit_parts::chunked::Chunked;
+use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::deadlines::Deadlines;
+use netsplit_parts::host::Envelope;
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// The leader's heartbeat, in this epoch.
+    Heartbeat(u64),
+    /// A follower looks whether the leader is silent.
+    Watch,
+    /// A write has waited for followers as long as one may.
+    Fallback,
+    /// A follower has applied one more write.
+    Applied,
+    /// The leader writes out the entries that are only in its memory.
+    Flush,
+}
+
+/// What the leader knows of a follower.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Follower {
+    /// Entries that it has confirmed.
+    pub(super) stored: u64,
+    /// Entries that it has said to have.
+    pub(super) has: u64,
+    /// The next one to send.
+    pub(super) next: u64,
+    /// The next one as it was a heartbeat ago.
+    pub(super) sent: u64,
+    /// It is connected, and had caught up since.
+    pub(super) streams: bool,
+    /// When it last confirmed something new, or everything that it had received (ns of the elapsed time).
+    pub(super) progressed: Nanos,
+}
+
+/// What follows a finished sync.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Sync {
+    /// At the leader of this epoch, entries up to this one are on disk.
+    Own(u64, u64),
+    /// The same at a follower.
+    Kept(u64, u64),
+    /// A backup tells its primary, in this epoch, how many it has.
+    Ack(NodeId, u64, u64),
+    /// A backup has recorded a claimed epoch, and reports its position to the claimant.
+    Tell(NodeId),
+}
+
+/// A server.
+#[derive(Clone, Debug)]
+pub struct Server {
+    pub(super) rules: Arc<Rules>,
+    pub(super) me: NodeId,
+    pub(super) peers: Vec<NodeId>,
+    /// The newest epoch that it knows.
+    pub epoch: u64,
+    pub(super) leader: Option<NodeId>,
+    /// It led last, as far as it knows: after a start it wants to lead again.
+    pub(super) led: bool,
+    /// All writes, in the leader's order.
+    pub log: Chunked<Entry>,
+    /// Reads here see what the first so many have left.
+    pub applied: u64,
+    pub(super) values: Map<u64, u64>,
+    /// Entries that were acknowledged to clients by this server.
+    pub(super) acknowledged: Map<u64, Entry>,
+    /// Entries that clients have read here before a follower was known to have them.
+    pub(super) glimpsed: Map<u64, Entry>,
+    /// The number of entries handed to the operating system. Later ones are only in this process's memory.
+    pub(super) written: u64,
+    pub(super) flush_scheduled: bool,
+    pub(super) durable: u64,
+    /// At a follower: so many entries agree with the leader's.
+    pub(super) matched: u64,
+    /// At the leader: so many it had when it took over, and so many others may see.
+    pub(super) inherited: u64,
+    pub(super) open: u64,
+    ticket: u64,
+    syncing: Vec<(u64, Sync)>,
+    pub(super) followers: Map<u32, Follower>,
+    pub(super) waiting: Map<u64, Request>,
+    /// Waiting writes that their clients canceled. Reads see them although no follower has confirmed them.
+    pub(super) canceled: Set<u64>,
+    /// Reads that wait until a write is applied here, and until when (ns of the elapsed time).
+    pub(super) readers: Vec<(Request, Nanos)>,
+    /// Writes wait for followers: it has not fallen back to asynchronous replication.
+    pub(super) waits: bool,
+    pub(super) deadlines: Deadlines,
+    pub(super) poll: Option<Poll>,
+    applying: bool,
+    pub(super) heard: Nanos,
+    /// Acknowledged writes that it gave up.
+    pub lost: u64,
+    /// When it gave up some of them last (ns of the elapsed time), how many, and the epoch of the last one.
+    pub(super) given_up: Option<(Nanos, u64, u64)>,
+    /// Writes that it gave up though somebody had read them.
+    pub vanished: u64,
+}
+
+impl Server {
+    /// One of so many servers.
+    pub(super) fn new(rules: Rules, me: NodeId, nodes: u32) -> Self {
+        Self {
+            rules: Arc::new(rules),
+            me,
+            peers: (0..nodes).map(NodeId).filter(|peer| *peer != me).collect(),
+            epoch: 0,
+            leader: None,
+            led: false,
+            log: Chunked::default(),
+            applied: 0,
+            values: Map::new(),
+            acknowledged: Map::new(),
+            glimpsed: Map::new(),
+            written: 0,
+            flush_scheduled: false,
+            durable: 0,
+            matched: 0,
+            inherited: 0,
+            open: 0,
+            ticket: 0,
+            syncing: Vec::new(),
+            followers: Map::new(),
+            waiting: Map::new(),
+            canceled: Set::new(),
+            readers: Vec::new(),
+            waits: true,
+            deadlines: Deadlines::default(),
+            poll: None,
+            applying: false,
+            heard: 0,
+            lost: 0,
+            given_up: None,
+            vanished: 0,
+        }
+    }
+
+    /// How many followers have to confirm a write before it is acknowledged.
+    #[must_use]
+    pub fn needed(&self) -> usize {
+        self.rules.needed(self.peers.len())
+    }
+
+    /// Whether it takes itself for the leader.
+    #[must_use]
+    pub fn leads(&self) -> bool {
+        self.leader == Some(self.me)
+    }
+
+    pub(super) fn after_sync(&mut self, then: Sync, ctx: &mut Ctx<'_, Self>) {
+        self.ticket += 1;
+        self.syncing.push((self.ticket, then));
+        ctx.sync(self.ticket);
+    }
+
+    /// Whether all that was written is on disk.
+    pub(super) fn settled(&self) -> bool {
+        self.syncing.is_empty()
+    }
+
+    pub(super) fn run(&mut self, then: Sync, ctx: &mut Ctx<'_, Self>) {
+        match then {
+            Sync::Own(epoch, index) if epoch == self.epoch && self.leads() => self.kept(index, ctx),
+            Sync::Kept(epoch, index) if epoch == self.epoch && !self.leads() => {
+                self.durable = self.durable.max(index);
+                self.apply(ctx);
+                if self.rules.tells(Confirm::Durable) {
+                    self.confirm(ctx);
+                }
+            }
+            Sync::Ack(to, epoch, stored) if epoch == self.epoch => {
+                ctx.send(to, Envelope::Server(Copy::Ack { epoch, stored, gap: false, has: stored }));
+            }
+            Sync::Tell(to) => ctx.send(to, Envelope::Server(Copy::Tell(self.standing()))),
+            _ => {}
+        }
+    }
+
+    /// Up to where reads may see the log.
+    fn goal(&self) -> u64 {
+        if self.leads() { self.inherited.max(self.open) } else { self.durable }
+    }
+
+    /// Applies what is due. A follower takes its time for each write, and a new leader for those that it had not applied yet.
+    pub(super) fn apply(&mut self, ctx: &mut Ctx<'_, Self>) {
+        let goal = self.goal();
+        if self.applied >= goal {
+            return;
+        }
+        if self.rules.apply == 0 || self.leads() && self.applied >= self.inherited {
+            self.show(goal);
+            self.answer_readers(ctx);
+            if self.rules.confirm == Confirm::Applied && !self.leads() {
+                self.confirm(ctx);
+            }
+        } else if !std::mem::replace(&mut self.applying, true) {
+            ctx.work(self.rules.apply, Timer::Applied);
+        }
+    }
+
+    fn applied_one(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.applying = false;
+        if self.applied < self.goal() {
+            self.show(self.applied + 1);
+            self.answer_readers(ctx);
+            if self.rules.confirm == Confirm::Applied && !self.leads() {
+                self.confirm(ctx);
+            }
+        }
+        self.apply(ctx);
+    }
+
+    /// Lets reads see the log up to here.
+    pub(super) fn show(&mut self, until: u64) {
+        for at in self.applied..until {
+            if let Some(entry) = self.log.get(at as usize) {
+                self.values.insert(entry.operation.key, entry.operation.value);
+            }
+        }
+        self.applied = self.applied.max(until);
+    }
+
+    /// Keeps so many entries, and names what clients will miss of the others.
+    pub(super) fn cut(&mut self, keep: u64, ctx: &mut Ctx<'_, Self>) {
+        let gone = self.acknowledged.split_off(&(keep + 1));
+        if let Some(last) = gone.values().next_back() {
+            self.given_up = Some((ctx.elapsed(), gone.len() as u64, last.epoch));
+        }
+        for entry in gone.values() {
+            self.lost += 1;
+            ctx.notable(|| {
+                Text::new("sl-lost-write")
+                    .with("client", entry.client)
+                    .with("key", entry.operation.key)
+                    .with("number", entry.operation.number + 1)
+            });
+        }
+        for (index, entry) in self.glimpsed.split_off(&(keep + 1)) {
+            self.vanished += 1;
+            if !gone.contains_key(&index) {
+                ctx.notable(|| {
+                    Text::new("sl-lost-read")
+                        .with("client", entry.client)
+                        .with("key", entry.operation.key)
+                        .with("number", entry.operation.number + 1)
+                });
+            }
+        }
+        self.log.truncate(keep as usize);
+        if keep < self.applied {
+            self.applied = 0;
+            self.values.clear();
+            self.show(keep);
+        }
+        if !self.rules.classic {
+            self.durable = self.durable.min(keep);
+        }
+    }
+}
+
+/// Where a write is in the log, and who put it there: what a client remembers of its last one.
+pub(super) fn token(epoch: u64, index: u64) -> u64 {
+    epoch << 40 | index
+}
+
+/// The epoch and the place that a client remembers.
+pub(super) fn remembered(token: u64) -> (u64, u64) {
+    (token >> 40, token & ((1 << 40) - 1))
+}
+
+pub(super) fn reply(request: &Request, answer: Answer, session: u64, ctx: &mut Ctx<'_, Server>) {
+    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session };
+    ctx.send(request.client, ClientMessage::Reply(reply).into());
+}
+
+impl Node for Server {
+    type Message = Envelope<Copy>;
+    type Timer = Timer;
+    type Disk = Disk;
+    type Watch = super::watch::Watch;
+
+    fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
+        if self.panic_if_full(ctx) {
+            return;
+        }
+        self.recall(disk);
+        if ctx.life() == 0 && self.me.0 == 0 {
+            self.promote(ctx);
+        } else if ctx.life() == 0 {
+            self.leader = Some(NodeId(0));
+        } else if !self.rules.classic {
+            self.durable = self.log.len() as u64;
+            match self.rules.fencing {
+                _ if !self.led => {}
+                // Nobody has told it that it was replaced.
+                Fencing::Nothing => self.lead(ctx),
+                Fencing::Followers | Fencing::Clients => self.ask(false, ctx),
+            }
+        }
+        ctx.set_timer(self.rules.heartbeat, Timer::Watch);
+    }
+
+    fn recall(&mut self, disk: &Disk) -> bool {
+        self.epoch = disk.epoch;
+        self.led = disk.leads && !self.rules.classic;
+        self.log = disk.log.clone();
+        self.written = self.log.len() as u64;
+        self.applied = 0;
+        self.values.clear();
+        self.show(self.log.len() as u64);
+        true
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Copy>, ctx: &mut Ctx<'_, Self>) {
+        match message {
+            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Cancel(client, number, _)) => self.cancel(client, number, ctx),
+            Envelope::Client(ClientMessage::Reply(_)) => {}
+            Envelope::Server(Copy::Replicate(place, entries)) => self.led_by(from, place, &entries, ctx),
+            Envelope::Server(Copy::Heartbeat(place)) => self.led_by(from, place, &[], ctx),
+            Envelope::Server(Copy::Ack { epoch, stored, gap, has }) => {
+                self.acked(from, (epoch, stored, has), gap, ctx);
+            }
+            Envelope::Server(Copy::Ask(standing, by_hand)) => self.asked(from, standing, by_hand, ctx),
+            Envelope::Server(Copy::Tell(standing)) => self.told(from, standing, ctx),
+        }
+    }
+
+    fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
+        match timer {
+            Timer::Heartbeat(epoch) => {
+                if epoch == self.epoch && self.leads() {
+                    self.beat(ctx);
+                }
+            }
+            Timer::Watch => {
+                self.look_after(ctx);
+                ctx.set_timer(self.rules.heartbeat.min(self.rules.patience), Timer::Watch);
+            }
+            Timer::Fallback => self.fall_back(ctx),
+            Timer::Applied => self.applied_one(ctx),
+            Timer::Flush => self.flush(ctx),
+        }
+    }
+
+    fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
+        let at = self.syncing.partition_point(|(number, _)| *number <= ticket);
+        let done: Vec<Sync> = self.syncing.drain(..at).map(|(_, then)| then).collect();
+        for then in done {
+            self.run(then, ctx);
+        }
+        if !self.rules.classic && !self.leads() && self.settled() {
+            // Also what came from an earlier leader.
+            self.durable = self.durable.max(self.written);
+            self.apply(ctx);
+        }
+    }
+
+    fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
+        if let Some(follower) = self.followers.get_mut(&peer.0).filter(|_| self.rules.first) {
+            // The next one in order takes its place.
+            follower.streams = false;
+            self.acknowledge(ctx);
+        }
+    }
+
+    fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
+        self.by_hand(&action.id, ctx)
+    }
+
+    fn demand(&self, _: NodeId, _: &Envelope<Copy>) -> Nanos {
+        self.rules.service
+    }
+
+    fn heap(&self) -> usize {
+        let entries = self.acknowledged.len() + self.glimpsed.len();
+        // In memory and on disk.
+        2 * self.log.heap() + 16 * self.values.len() + entries * size_of::<(u64, Entry)>()
+    }
+
+    fn digest(&self) -> u64 {
+        let digest = Digest::new()
+            .add(self.epoch)
+            .add(self.log.len() as u64)
+            .add(self.durable)
+            .add(self.lost)
+            .all(self.log.iter().rev().take(64).map(Entry::word));
+        if self.rules.classic {
+            return digest.end();
+        }
+        let flags = u64::from(self.waits) << 2 | u64::from(self.led) << 1 | u64::from(self.poll.is_some());
+        digest.all([self.applied, self.matched, self.open, self.readers.len() as u64, flags]).end()
+    }
+
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        view::server(self, look, detail)
+    }
+}
+
+impl Server {
+    /// Whether others see a write at the leader before its followers have it.
+    pub(super) fn shows_early(&self) -> bool {
+        self.rules.commit == Commit::BeforeCopies
+    }
+}

@@ -1,0 +1,353 @@
+//! What a write costs without faults, schedules of crashes under which nothing is lost, and what each weaker setting loses.
+
+use std::slice::from_ref;
+
+use netsplit_sim::Bench;
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::Value;
+use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::node::Action;
+use netsplit_sim::small::Set;
+use netsplit_sim::trace::Kind;
+
+use super::message::Place;
+use super::*;
+use netsplit_parts::client::{Answer, ClientMessage, Request};
+use netsplit_parts::host::Envelope;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+const TRIP: Nanos = 7 * MILLISECOND;
+const SYNC: Nanos = 2 * MILLISECOND;
+const APPLY: Nanos = 3 * MILLISECOND;
+
+type Chosen<'a> = &'a [(&'static str, Value)];
+
+fn choice(option: &'static str) -> Value {
+    Value::Choice(option)
+}
+
+fn setup(nodes: u32, chosen: Chosen<'_>, workload: Workload) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    let mut set = |id, value| settings.set(id, value).expect("declared");
+    set("service", Value::Duration(0));
+    set("sync", Value::Law(Distribution::Constant(SYNC)));
+    chosen.iter().for_each(|(id, value)| set(id, value.clone()));
+    Setup {
+        seed: 1,
+        nodes,
+        spares: 0,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
+        zones: Vec::new(),
+        workload,
+    }
+}
+
+/// How long each write takes, and how many messages there are for it.
+fn costs(mut setup: Setup) -> Vec<(Nanos, usize)> {
+    setup.settings.set("heartbeat", Value::Duration(60 * SECOND)).expect("declared");
+    setup.settings.set("patience", Value::Duration(3600 * SECOND)).expect("declared");
+    let think = Distribution::Constant(SECOND);
+    setup.workload =
+        Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share: 0.0, ..Workload::default() };
+    let mut sim = cluster(&setup);
+    sim.listen(true);
+    sim.run(10 * SECOND + SECOND / 2, u64::MAX);
+    let (mut seen, mut began, mut all) = (Vec::new(), 0, Vec::new());
+    sim.drain(&mut seen);
+    for Observation { time, what, .. } in seen {
+        match what {
+            What::Invoke(..) => began = time,
+            What::Complete(_, outcome, _) => {
+                assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
+                let sent = |sent: Nanos| (began..began + SECOND).contains(&sent);
+                let records = sim.core().trace.iter();
+                all.push((time - began, records.filter(|r| r.kind == Kind::Arrive && sent(r.sent)).count()));
+            }
+            _ => {}
+        }
+    }
+    assert!(all.len() >= 9, "{all:?}");
+    all
+}
+
+#[test]
+fn a_write_takes_as_long_as_what_it_waits_for() {
+    let waits = ("replication", choice("synchronous"));
+    let confirm = |what| ("confirm", choice(what));
+    // To the leader and its disk, and back; then to a follower, what it does there, and back.
+    let alone = 2 * TRIP + SYNC;
+    let copied = alone + 2 * TRIP;
+    for nodes in 2..=6 {
+        let messages = 2 + 2 * (nodes as usize - 1);
+        let law = |chosen: Chosen<'_>, takes: Nanos| {
+            for cost in costs(setup(nodes, chosen, Workload::default())) {
+                assert_eq!(cost, (takes, messages), "{nodes} servers, {chosen:?}");
+            }
+        };
+        law(&[], alone);
+        law(&[("own_disk", Value::Bool(false))], 2 * TRIP);
+        law(&[waits.clone(), confirm("received")], copied);
+        law(&[waits.clone(), confirm("durable")], copied + SYNC);
+        law(&[waits.clone(), confirm("durable"), ("standbys", choice("first"))], copied + SYNC);
+        law(&[waits.clone(), confirm("applied"), ("apply", Value::Duration(APPLY))], copied + SYNC + APPLY);
+    }
+}
+
+#[test]
+fn followers_tell_as_often_as_the_products_do() {
+    let waits = ("replication", choice("synchronous"));
+    let (steps, asked) = (("tells", choice("each_step")), ("tells", choice("asked")));
+    let told = |chosen: Chosen<'_>| {
+        let all = costs(setup(3, chosen, Workload::default()));
+        assert!(all.iter().all(|cost| cost == &all[0]), "{chosen:?}: {all:?}");
+        // Beside the request and its reply, and the entry for each of two followers.
+        (all[0].1 - 4) / 2
+    };
+    assert_eq!([told(&[]), told(from_ref(&asked)), told(from_ref(&steps))], [1, 0, 2]);
+    assert_eq!([told(&[waits.clone(), asked]), told(&[waits.clone(), steps.clone()])], [1, 2]);
+    assert_eq!(told(&[waits, steps, ("confirm", choice("applied"))]), 3);
+}
+
+#[test]
+fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
+    // n2 is far away.
+    let takes = |count: i64, standbys: &'static str| {
+        let chosen = [
+            ("replication", choice("synchronous")),
+            ("confirmations", Value::Int(count)),
+            ("standbys", choice(standbys)),
+        ];
+        let mut setup = setup(4, &chosen, Workload::default());
+        let far = Profile::new(Distribution::Constant(5 * TRIP), Transport::Stream);
+        setup.network.profiles.push(far);
+        for link in [(0, 1), (1, 0)] {
+            setup.network.by_link.insert(link, 1);
+        }
+        let all = costs(setup);
+        assert!(all.iter().all(|cost| cost.0 == all[0].0), "{all:?}");
+        all[0].0
+    };
+    let (near, far) = (4 * TRIP + 2 * SYNC, 12 * TRIP + 2 * SYNC);
+    assert_eq!([takes(1, "any"), takes(2, "any"), takes(3, "any")], [near, near, far]);
+    assert_eq!(takes(1, "first"), far);
+}
+
+/// What became of a run under faults of these kinds: acknowledged writes that are gone, writes that were read and are gone,
+/// failovers, answers after the last fault, and invariants that were broken.
+#[derive(Default, Debug)]
+struct Came {
+    lost: usize,
+    vanished: u64,
+    failovers: usize,
+    answered: usize,
+    breaches: Vec<&'static str>,
+}
+
+fn storm(seed: u64, kinds: &[&str], chosen: Chosen<'_>) -> Came {
+    let workload = Workload { rate: 40.0, keys: 3, read_share: 0.4, ..Workload::default() };
+    // Quick failovers, so that there are many.
+    let quick =
+        [("patience", Value::Duration(600 * MILLISECOND)), ("heartbeat", Value::Duration(100 * MILLISECOND))];
+    let mut setup = setup(2 + (seed % 4) as u32, &[&quick, chosen].concat(), workload);
+    setup.seed = seed;
+    let latency = Distribution::Uniform { min: MILLISECOND, max: 20 * MILLISECOND };
+    setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
+    let mut sim = cluster(&setup);
+    sim.listen(true);
+    sim.watch(true);
+    let kinds = kinds.iter().map(|kind| (*kind).to_owned()).collect();
+    let storm = Chaos { kinds, rate: 0.8, max_at_once: 2, from: SECOND, until: 20 * SECOND, place: 0 };
+    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    for fault in chaos::expand(seed, &storm, &nodes) {
+        sim.schedule_fault(fault);
+    }
+    sim.run(40 * SECOND, u64::MAX);
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    let (mut came, mut open, mut done) = (Came::default(), Set::new(), Vec::new());
+    let mut writes: Vec<((u32, u64), u64)> = Vec::new();
+    let mut last = None;
+    for Observation { time, node, what, .. } in seen {
+        match what {
+            What::Invoke(operation, _) if operation.function == Function::Write => {
+                writes.push(((node.0, operation.number), operation.value));
+                open.add((node.0, operation.number));
+            }
+            What::Complete(number, Outcome::Ok(_), _) => {
+                came.answered += usize::from(time > 32 * SECOND);
+                if open.contains(&(node.0, number)) {
+                    done.push((node.0, number));
+                }
+            }
+            What::Note(text, true) if text.id == "sl-takes-over" => {
+                came.failovers += usize::from(last != Some(node));
+                last = Some(node);
+            }
+            What::Breach(breach) => came.breaches.push(breach.invariant),
+            _ => {}
+        }
+    }
+    let servers = || sim.nodes().iter().filter_map(Hosted::server);
+    came.vanished = servers().map(|server| server.vanished).sum();
+    let leader =
+        servers().filter(|server| server.leads()).max_by_key(|server| server.epoch).expect("one leads");
+    let there: Set<u64> = leader.log.iter().map(|entry| (entry.operation.value, ())).collect();
+    let gone = |write: &&((u32, u64), u64)| done.contains(&write.0) && !there.contains(&write.1);
+    came.lost = writes.iter().filter(gone).count();
+    came
+}
+
+const SAFE: [(&str, Value); 1] = [("replication", Value::Choice("synchronous"))];
+
+#[test]
+fn crashes_take_nothing_that_was_confirmed_and_each_weaker_setting_loses_some() {
+    let mut sum = Came::default();
+    // Every other time with disks that take long.
+    let slow = ("sync", Value::Law(Distribution::Constant(200 * MILLISECOND)));
+    let slowly = [SAFE[0].clone(), slow.clone()];
+    for seed in 0..120 {
+        let came = storm(seed, &["crash"], if seed & 1 == 0 { &SAFE } else { &slowly });
+        assert_eq!((came.lost, came.vanished), (0, 0), "seed {seed}: {came:?}");
+        assert!(came.answered > 50 && came.breaches.is_empty(), "seed {seed}: {came:?}");
+        sum.failovers += came.failovers - 1;
+        sum.answered += came.answered;
+    }
+    println!("120 schedules of crashes: {} failovers, {} answers afterwards", sum.failovers, sum.answered);
+    assert!(sum.failovers > 100);
+    let weaker: [(&str, Vec<(&'static str, Value)>); 5] = [
+        ("asynchronous", vec![]),
+        (
+            "falls back",
+            vec![("replication", choice("semi_synchronous")), ("fallback", Value::Duration(SECOND / 2))],
+        ),
+        ("first in line", vec![SAFE[0].clone(), ("successor", choice("any"))]),
+        ("received", vec![SAFE[0].clone(), ("confirm", choice("received")), slow]),
+        ("own disk", vec![("own_disk", Value::Bool(false))]),
+    ];
+    for (name, chosen) in weaker {
+        let first = (0..200).find(|seed| storm(*seed, &["crash", "unsynced_lost"], &chosen).lost > 0);
+        println!("{name}: seed {first:?} loses acknowledged writes");
+        assert!(first.is_some(), "{name}");
+    }
+}
+
+#[test]
+fn what_is_read_before_it_is_copied_may_vanish() {
+    let early = [SAFE[0].clone(), ("commit", choice("before_copies"))];
+    let vanishes =
+        |chosen: Chosen<'_>, seeds| (0..seeds).find(|seed| storm(*seed, &["partition"], chosen).vanished > 0);
+    let first = vanishes(&early, 200);
+    println!("seed {first:?} takes back what was read");
+    assert!(first.is_some() && vanishes(&SAFE, 60).is_none());
+}
+
+/// What a client reads right after its own write, at a follower that applies one write in 50 ms.
+#[test]
+fn a_client_reads_its_own_write_at_a_follower_if_that_waits_for_it() {
+    for (reads, expected) in [("leader", Some(5)), ("followers", None), ("position", Some(5))] {
+        let chosen = [("reads", choice(reads)), ("apply", Value::Duration(50 * MILLISECOND))];
+        let workload = Workload { clients: 1, start: 60 * SECOND, ..Workload::default() };
+        let mut sim = cluster(&setup(3, &chosen, workload));
+        let ask = |function: Function, value| {
+            let place = Function::ALL.iter().position(|known| *known == function).expect("known");
+            Action { id: "operation".to_owned(), node: Some(NodeId(3)), args: vec![place as u64, 1, value] }
+        };
+        sim.schedule_action(SECOND, ask(Function::Write, 5));
+        sim.schedule_action(SECOND + 2 * TRIP + SYNC + 1, ask(Function::Read, 0));
+        sim.run(2 * SECOND, u64::MAX);
+        let mut seen = Vec::new();
+        sim.drain(&mut seen);
+        let answers = seen.iter().filter_map(|o| match &o.what {
+            What::Complete(_, Outcome::Ok(value), _) => Some(*value),
+            _ => None,
+        });
+        assert_eq!(answers.collect::<Vec<_>>(), [None, expected], "{reads}");
+    }
+}
+
+#[test]
+fn an_operator_promotes_a_follower_and_nothing_is_lost() {
+    for seed in 0..30 {
+        let workload = Workload { rate: 200.0, read_share: 0.0, ..Workload::default() };
+        let mut setup = setup(3, &[("failover", choice("by_hand"))], workload);
+        setup.seed = seed;
+        let mut sim = cluster(&setup);
+        sim.schedule_action(
+            2 * SECOND,
+            Action { id: "promote".to_owned(), node: Some(NodeId(2)), args: vec![] },
+        );
+        sim.run(5 * SECOND, u64::MAX);
+        let servers: Vec<&Server> = sim.nodes().iter().filter_map(Hosted::server).collect();
+        assert!(servers[2].leads() && !servers[0].leads(), "seed {seed}");
+        assert_eq!((servers[0].lost, servers[0].epoch), (0, 3));
+        assert!(servers[2].log.len() > 400, "{}", servers[2].log.len());
+    }
+}
+
+const CLIENT: NodeId = NodeId(3);
+
+fn write(number: u64) -> Envelope<Copy> {
+    let operation = Operation { number, function: Function::Write, key: 1, value: 100 + number, expected: 0 };
+    let request = Request { client: CLIENT, operation, attempt: 0, work: 0, session: 0, patience: 0 };
+    Envelope::Client(ClientMessage::Request(request))
+}
+
+fn answers(sent: &[(NodeId, Envelope<Copy>)]) -> Vec<u64> {
+    let answered = |(_, message): &(NodeId, Envelope<Copy>)| match message {
+        Envelope::Client(ClientMessage::Reply(reply)) if matches!(reply.answer, Answer::Ok(_)) => {
+            Some(reply.number)
+        }
+        _ => None,
+    };
+    sent.iter().filter_map(answered).collect()
+}
+
+/// Server n1 of three, n4 is the only client.
+fn leader(chosen: Chosen<'_>) -> Bench<Server> {
+    let setup = setup(3, chosen, Workload::default());
+    let server = Server::new(Rules::new(&Config::of(&setup.settings)), NodeId(0), 3);
+    Bench::new(&server, NodeId(0), 4).0
+}
+
+fn ack(epoch: u64, stored: u64) -> Envelope<Copy> {
+    Envelope::Server(Copy::Ack { epoch, stored, gap: false, has: stored })
+}
+
+#[test]
+fn a_leader_falls_back_and_waits_again_once_a_follower_has_the_last_write() {
+    let mut bench = leader(&[("replication", choice("semi_synchronous"))]);
+    bench.sync();
+    assert!(bench.receive(CLIENT, write(1)).sent.is_empty(), "nobody gets what is not on disk");
+    let kept = bench.sync().expect("a sync is under way");
+    assert_eq!((kept.sent.len(), answers(&kept.sent)), (2, vec![]));
+    assert_eq!(kept.set, [(10 * SECOND, Timer::Fallback)]);
+    let tired = bench.fire(10 * SECOND, Timer::Fallback);
+    assert_eq!((answers(&tired.sent), tired.notes[0].id), (vec![1], "sl-falls-back"));
+    bench.receive(CLIENT, write(2));
+    assert_eq!(answers(&bench.sync().expect("one").sent), [2]);
+    assert!(bench.receive(NodeId(1), ack(1, 1)).notes.is_empty(), "it lacks the last one");
+    assert_eq!(bench.receive(NodeId(1), ack(1, 2)).notes[0].id, "sl-waits-again");
+    bench.receive(CLIENT, write(3));
+    assert_eq!(answers(&bench.sync().expect("one").sent), []);
+    assert_eq!(answers(&bench.receive(NodeId(2), ack(1, 3)).sent), [3]);
+}
+
+#[test]
+fn an_old_leader_stops_where_followers_check_its_epoch() {
+    let newer = Place { epoch: 2, after: 0, after_epoch: 0, total: 0 };
+    for (fencing, stops) in [("followers", true), ("none", false)] {
+        let mut bench = leader(&[("fencing", choice(fencing))]);
+        bench.sync();
+        bench.receive(CLIENT, write(1));
+        assert_eq!(answers(&bench.sync().expect("one").sent), [1]);
+        let refusal = Copy::Ack { epoch: 2, stored: 0, gap: true, has: 0 };
+        let told = bench.receive(NodeId(2), Envelope::Server(refusal));
+        assert_eq!((told.notes.len(), bench.node().leads()), (usize::from(stops), !stops), "{fencing}");
+        // Then the new leader is heard, which lacks the write.
+        bench.receive(NodeId(1), Envelope::Server(Copy::Heartbeat(newer)));
+        assert_eq!((bench.node().lost, bench.node().epoch), (u64::from(stops), 1 + u64::from(stops)));
+    }
+}

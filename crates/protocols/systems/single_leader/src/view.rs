@@ -1,0 +1,184 @@
+//! What a server shows of itself, and what all of them together hold.
+
+use std::cmp::Reverse;
+
+use netsplit_sim::node::Look;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::SECOND;
+use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView, Remedy, Text, Told};
+
+use super::Successor;
+use super::server::Server;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::measures;
+use netsplit_parts::words;
+
+/// Entries of the log that are shown.
+const CELLS: usize = 8;
+/// What was given up is shown for so long (ns), and so many entries of it.
+const NEWS: u64 = 5 * SECOND;
+const GONE: u64 = 4;
+
+measures! {
+    /// What is measured of all servers.
+    pub struct Measured {
+        /// Servers that are up and take themselves for the leader.
+        primaries: gauge(),
+        /// Writes that the longest log has and reads at some server do not see yet.
+        lag: gauge(),
+        /// Acknowledged writes that running servers have discarded. The lab replaces this with its count from the history.
+        lost_writes: gauge(),
+    }
+}
+
+/// What a server shows.
+pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
+    let (leads, classic) = (me.leads(), me.rules.classic);
+    let role = match (leads, classic) {
+        (true, true) => "role-primary",
+        (false, true) => "role-backup",
+        (true, false) => "role-leader",
+        (false, false) => "role-follower",
+    };
+    let mut view = NodeView::new(Body::Ring, role);
+    view.mark = if leads { Mark::Leader } else { Mark::None };
+    view.hue = me.epoch as u32;
+    if detail == Detail::Dot {
+        return view;
+    }
+    view.caption = format!("epoch {}", me.epoch);
+    let length = me.log.len();
+    // At the leader what is acknowledged, elsewhere what is on disk.
+    let safe = match me.waiting.keys().next() {
+        Some(open) if leads => *open - 1,
+        _ if leads || classic || !look.up => length as u64,
+        _ => me.durable,
+    };
+    let first = length.saturating_sub(CELLS);
+    let cells = me.log.iter().enumerate().skip(first).map(|(at, entry)| Cell {
+        label: entry.epoch.to_string(),
+        hue: entry.epoch as u32,
+        solid: (at as u64) < safe,
+    });
+    view.items.push(Item::Cells("log", cells.collect()));
+    if look.up {
+        view.items.push(Item::Told(told(me, look, safe)));
+    }
+    view.items.push(Item::Fact("sl-writes", length.to_string()));
+    if look.up && !classic {
+        view.items.push(Item::Fact("sl-applied", me.applied.to_string()));
+        if leads && me.needed() > 0 {
+            let needed = me.needed();
+            let waits =
+                if me.waits { format!("{needed} of {}", me.peers.len()) } else { "none any more".to_owned() };
+            view.items.push(Item::Fact("sl-awaited", waits));
+        }
+        if !leads && me.rules.by_itself {
+            let silent = look.elapsed.saturating_sub(me.heard);
+            let left = me.rules.patience.saturating_sub(silent);
+            view.items.push(Item::Timer("failover", left, me.rules.patience));
+        }
+    }
+    if look.up {
+        view.items.push(Item::Fact("sl-lost", me.lost.to_string()));
+    }
+    if detail == Detail::Full {
+        let rows = me.followers.iter().map(|(peer, of)| (*peer, format!("{} stored", of.stored), 0));
+        view.items.push(Item::Matrix("sl-followers", rows.collect()));
+        let rows = me.values.iter().map(|(key, value)| (words::key(*key), words::value(*value), 0));
+        view.items.push(Item::Table("values", rows.collect()));
+    }
+    view
+}
+
+/// What clients were told is saved, where so many entries are acknowledged: those that no follower is known to have, and those
+/// that are gone.
+fn told(me: &Server, look: &Look, acknowledged: u64) -> Told {
+    let copied = me.followers.values().map(|follower| follower.stored).fold(me.inherited, u64::max);
+    let alone = if me.leads() && !me.peers.is_empty() { acknowledged.saturating_sub(copied) } else { 0 };
+    let news = me.given_up.filter(|(at, ..)| look.elapsed.saturating_sub(*at) < NEWS);
+    let gone = |(_, count, epoch): (u64, u64, u64)| {
+        let cell = Cell { label: epoch.to_string(), hue: epoch as u32, solid: true };
+        vec![cell; count.min(GONE) as usize]
+    };
+    let after = (me.log.len() as u64).saturating_sub(acknowledged);
+    Told { alone, after, lost: me.lost, gone: news.map_or_else(Vec::new, gone) }
+}
+
+impl Overview for Server {
+    fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let mut view = ClusterView::default();
+        for (at, server) in servers {
+            if server.leads() && up[*at] {
+                view.bands.push((
+                    "primaries",
+                    format!("n{}, epoch {}", at + 1, server.epoch),
+                    server.epoch as u32,
+                ));
+            }
+        }
+        let most = servers.iter().map(|(_, server)| server.log.len() as u64).max().unwrap_or(0);
+        let least = servers.iter().map(|(_, server)| server.applied).min().unwrap_or(0);
+        let lost: u64 = servers.iter().map(|(_, server)| server.lost).sum();
+        let primaries = view.bands.len() as f64;
+        let lag = most.saturating_sub(least) as f64;
+        view.values = Measured { primaries, lag, lost_writes: lost as f64 }.values();
+        view.remedy = remedy(servers, up);
+        view
+    }
+
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+        data(servers, up)
+    }
+}
+
+/// The promotion that an operator has to make, if no server leads and none will take over on its own.
+fn remedy(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
+    let running = || servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server);
+    let epoch = running().map(|server| server.epoch).max()?;
+    let promoting = |server: &Server| server.poll.as_ref().is_some_and(|poll| poll.by_hand);
+    if running().any(|server| server.leads() && server.epoch == epoch || promoting(server)) {
+        return None;
+    }
+    let best = running().filter(|server| !server.leads()).max_by_key(|server| {
+        let standing = server.standing();
+        (standing.last, standing.length, Reverse(server.me))
+    })?;
+    let (rules, has_quorum) = (&best.rules, best.is_quorum(running().count()));
+    let recovers = if rules.by_itself {
+        has_quorum || rules.successor == Successor::Any
+    } else {
+        // A restarted leader polls the others and then resumes.
+        best.led && has_quorum
+    };
+    let id = if rules.by_itself { "sl-remedy-no-quorum" } else { "sl-remedy-promote" };
+    (!recovers && !rules.classic).then(|| Remedy {
+        text: Text::new(id).with("node", best.me),
+        action: "promote",
+        node: Some(best.me.0),
+    })
+}
+
+/// The log of the newest leader is the order of all writes that count. A leader that is down counts until it is replaced.
+fn data(servers: &[(usize, &Server)], up: &[bool]) -> Data {
+    let live = || servers.iter().filter(|(at, _)| up[*at]);
+    let newest = servers.iter().max_by_key(|(_, server)| {
+        let standing = server.standing();
+        // Of two primaries in one epoch, the first in line wins.
+        let leader = server.led.then_some(Reverse(server.me));
+        (server.epoch, leader, standing.last, standing.length)
+    });
+    let mut versions: Map<u64, Vec<u64>> = Map::new();
+    let Some((_, newest)) = newest else { return Data::default() };
+    for entry in newest.log.iter() {
+        let values = versions.slot(entry.operation.key, Vec::new);
+        // What was asked for again is there again.
+        if !values.contains(&entry.operation.value) {
+            values.push(entry.operation.value);
+        }
+    }
+    let holds =
+        |(_, server): &(usize, &Server)| server.values.iter().map(|(key, value)| (*key, *value)).collect();
+    Data { versions: Some(versions.into_iter().collect()), replicas: live().map(holds).collect() }
+}

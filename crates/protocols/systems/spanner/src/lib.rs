@@ -1,0 +1,161 @@
+//! Spanner: transactions over several groups, each a log that a majority keeps, in an order that clocks decide.
+//!
+//! - Leases (`lease`, `replica`): a majority's timed votes make one replica the leader of its group, for 10 s by default.
+//! - Read-write transactions (`library`, `reign`, `locks`, `waits`): the client takes locks at the leaders under wound-wait, then
+//!   starts two-phase commit. The coordinator picks the timestamp and waits until it is in the past on every clock.
+//! - Read-only transactions (`reads`) take no locks. Any replica answers once its safe time has reached their timestamp.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`. Section numbers refer to the TOCS paper listed there.
+
+mod lease;
+mod library;
+mod locks;
+mod message;
+mod reads;
+mod reign;
+mod replica;
+mod server;
+mod store;
+mod view;
+mod waits;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use library::Library;
+pub use message::{Spanner, Talk, Txn};
+pub use replica::Replica;
+pub use server::{Member, Server};
+pub use watch::Watch;
+
+use message::GROUPS;
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{count, joined, span, switch};
+use netsplit_parts::host::{Hosted, library_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, Uses};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::truetime::TrueTime;
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&SPANNER];
+
+/// Spanner.
+pub static SPANNER: Algorithm = Algorithm {
+    id: "spanner",
+    semantics: 3,
+    pattern: REPLICATION,
+    also: &[SHARDING],
+    nodes: (3, 9, 3),
+    params: Config::TABLE,
+    leader: Leader::Marked("server"),
+    operations: &[Object::LISTS],
+    messages: &joined::<{ REQUESTS.len() + Spanner::KINDS.len() }>(&[REQUESTS, Spanner::KINDS]),
+    hues: Hues::Shards,
+    uses: |_| Uses { clock: true, ..Uses::DATA },
+    series: server::Measured::SERIES,
+    lanes: &[("leaders", ""), ("commit_wait", "")],
+    promises,
+    invariants: &[
+        Invariant::of("strict_serializable", "timestamps_rise"),
+        Invariant::of("strict_serializable", "snapshot_final"),
+        Invariant::of("durable", "same_outcome"),
+        Invariant::all_of("durable", "paxos_agreement"),
+    ],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a server.
+    pub struct Config {
+        groups: u32 = count(3, 1, GROUPS as u64),
+        lease: Nanos = span(10 * SECOND, 100 * MILLISECOND, 3600 * SECOND),
+        advance: Nanos = span(8 * SECOND, 10 * MILLISECOND, 3600 * SECOND),
+        on_demand: bool = switch(true),
+        staleness: Nanos = span(0, 0, 3600 * SECOND),
+        heartbeat: Nanos = span(200 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        patience: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        timeout: Nanos = span(5 * SECOND, MILLISECOND, 3600 * SECOND),
+        poll: Nanos = span(30 * SECOND, MILLISECOND, 3600 * SECOND).under("truetime"),
+        drift: u64 = count(200, 0, 100_000).under("truetime"),
+        master: Nanos = span(MILLISECOND, 0, SECOND).under("truetime"),
+        service: Nanos = WORK.under("machine"),
+        sync: Distribution = DISK.under("machine"),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// Leaders do not wait until a commit's time has come.
+        NoWait = "no_wait",
+        /// The clock of n1 is half as sure as it says.
+        Halved = "halved",
+    }
+}
+
+impl Config {
+    /// The clock of a node. With that mistake it is only n1's that is wrong about itself.
+    fn time(&self, node: NodeId) -> TrueTime {
+        let halved = self.broken == Mistake::Halved && node == NodeId(0);
+        TrueTime { poll: self.poll, drift: self.drift, master: self.master, halved }
+    }
+}
+
+fn promises(settings: &Settings) -> Vec<Promise> {
+    let present = Config::of(settings).staleness == 0;
+    let promise = |id, aspect, promised, assuming| Promise { id, aspect, promised, assuming, sentence: "" };
+    vec![
+        promise(
+            "strict_serializable",
+            Aspect::Consistency,
+            present,
+            &[Condition::ClocksHonest, Condition::NoDiskLost],
+        ),
+        promise("durable", Aspect::Durability, true, &[Condition::NoDiskLost]),
+        promise("live", Aspect::Liveness, true, &[Condition::MajorityConnected]),
+        promise("available", Aspect::Liveness, false, &[]),
+    ]
+}
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let nodes = servers.iter().map(|me| {
+        let name = format!("n{}", me.0 + 1);
+        let config = Arc::new(Config::of(setup.settings_of(&name)));
+        let mut meta = setup.meta(name, 0);
+        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta, Member::Server(Server::new(config, *me, setup.nodes)))
+    });
+    // A client reads at a server of its own zone, where there is one.
+    let zone = |name: String| setup.zones.iter().find(|(node, _)| *node == name).map(|(_, zone)| *zone);
+    let home = |client: u32| {
+        let own = zone(format!("c{}", client + 1));
+        let near = servers.iter().find(|node| own.is_some() && zone(format!("n{}", node.0 + 1)) == own);
+        near.copied().unwrap_or(NodeId(client % setup.nodes))
+    };
+    let homes: Arc<[NodeId]> = (0..setup.workload.clients).map(home).collect();
+    let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Own);
+    let mut clients = clients.asking(SPANNER.operations);
+    (clients.tells_patience, clients.careful) = (true, true);
+    let config = Arc::new(Config::of(&setup.settings));
+    library_cluster(setup, nodes.collect(), clients, 1, || {
+        Member::Library(Library::new(Arc::clone(&config), setup.nodes, Arc::clone(&homes)))
+    })
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,413 @@
+//! A replica of a group: its log, its votes for leaders, and what it makes of both. What only a leader does with transactions is in
+//! [`super::reign`], reading in [`super::reads`].
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use netsplit_sim::digest::{self, Digest};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Arg, Text};
+
+use super::lease::{Lease, Vote};
+use super::message::{Spanner, Talk, group_name};
+use super::reads::Waiting;
+use super::reign::Reign;
+use super::server::{Disk, Timer, Turn, Write};
+use super::store::{Deed, Record, Store};
+use super::{Config, Mistake};
+use netsplit_parts::durable::Durable;
+use netsplit_parts::host::Envelope;
+use netsplit_parts::paxos::{self, Core, Paxos, PaxosCtx, Role};
+
+/// What is decided and not yet in the state.
+#[derive(Clone, Debug)]
+pub struct Decided {
+    /// What it says; nothing for a no-op.
+    pub record: Option<Record>,
+    /// It was decided while this replica led: so it is this one that waits until its time has come.
+    pub own: bool,
+}
+
+/// A replica.
+#[derive(Clone, Debug)]
+pub struct Replica {
+    /// Which group.
+    pub group: u32,
+    pub(super) me: NodeId,
+    pub(super) nodes: u32,
+    /// Its log.
+    pub core: Core,
+    /// Its votes.
+    pub lease: Lease,
+    /// The state.
+    pub store: Store,
+    /// What it knows as a leader.
+    pub reign: Option<Reign>,
+    /// What is decided and not yet in the state, in order.
+    pub decided: VecDeque<Decided>,
+    /// Who waits to read here.
+    pub reads: Vec<Waiting>,
+    /// The greatest instant at which somebody has read here (ns).
+    pub read_at: Nanos,
+    durable: Durable<(NodeId, Talk), Write>,
+    /// It votes for nobody before this instant has surely come: an earlier life may have led (ns).
+    quiet: Nanos,
+    /// An earlier life may have votes.
+    relics: bool,
+    /// Since when nobody has its vote (ns of elapsed time).
+    free: Option<Nanos>,
+    /// When it last heard a leader (ns of elapsed time).
+    heard: Option<Nanos>,
+    /// When it last asked for a lease or for promises (ns of elapsed time), and how often in vain.
+    stood: Nanos,
+    pub(super) vain: u32,
+    /// For when it has set an alarm (ns of elapsed time).
+    alarm: Nanos,
+}
+
+impl Replica {
+    pub(super) fn new(group: u32, me: NodeId, nodes: u32, config: &Config) -> Self {
+        let log = paxos::Config {
+            election: (0, 0),
+            heartbeat: config.heartbeat,
+            window: u64::MAX >> 1,
+            broken: paxos::Mistake::Nothing,
+        };
+        let peers = (0..nodes).map(NodeId).filter(|peer| *peer != me).collect();
+        Self {
+            group,
+            me,
+            nodes,
+            core: Core::new(Arc::new(log), me, peers).in_group(group),
+            lease: Lease::default(),
+            store: Store::default(),
+            reign: None,
+            decided: VecDeque::new(),
+            reads: Vec::new(),
+            read_at: 0,
+            durable: Durable::in_group(config.groups + group),
+            quiet: 0,
+            relics: false,
+            free: None,
+            heard: None,
+            stood: 0,
+            vain: 0,
+            alarm: 0,
+        }
+    }
+
+    /// Lets the log act.
+    pub(super) fn log<R>(
+        &mut self,
+        turn: &mut Turn<'_, '_>,
+        act: impl FnOnce(&mut Core, &mut PaxosCtx<'_>) -> R,
+    ) -> R {
+        let (group, core) = (self.group, &mut self.core);
+        turn.ctx.scoped(
+            u64::from(group),
+            &|message| Envelope::Server(Spanner::Paxos(group, message)),
+            &|timer| Timer::Paxos(group, timer),
+            &|write| Write::Log(group, write),
+            |ctx| act(core, ctx),
+        )
+    }
+
+    /// A life begins.
+    pub(super) fn start(&mut self, disk: &Disk, turn: &mut Turn<'_, '_>) {
+        let empty = paxos::Disk::default();
+        self.lease.vote = disk.votes.get(&self.group).copied();
+        let log = disk.logs.get(&self.group).unwrap_or(&empty);
+        self.log(turn, |core, ctx| core.start(log, ctx));
+        if turn.ctx.life() > 0 {
+            // No timestamp that the life before can have given lies beyond.
+            self.quiet = turn.now.latest + 2 * turn.time.widest();
+            self.relics = true;
+        }
+    }
+
+    pub(super) fn recall(&mut self, disk: &Disk) {
+        self.lease.vote = disk.votes.get(&self.group).copied();
+        if let Some(log) = disk.logs.get(&self.group) {
+            self.core.recall(log);
+        }
+    }
+
+    fn grant(&mut self, vote: Option<Vote>, turn: &mut Turn<'_, '_>) {
+        self.lease.vote = vote;
+        self.free = None;
+        let write = Write::Vote(self.group, vote);
+        self.durable.write(write, turn.ctx);
+    }
+
+    // ---- leases ----
+
+    /// Asks those for their votes who have not given one since `since`.
+    fn canvass(&mut self, since: Nanos, turn: &mut Turn<'_, '_>) {
+        self.lease.ask(self.me, turn.now, turn.config.lease);
+        let me = self.me;
+        let missing: Vec<NodeId> = self.lease.missing(self.nodes, since).filter(|peer| *peer != me).collect();
+        for peer in missing {
+            turn.say(peer, Talk::AskLease(self.group, turn.now.earliest));
+        }
+        self.elected(turn);
+    }
+
+    /// Gives up wanting a lease: nobody has relied on its votes.
+    fn withdraw(&mut self, turn: &mut Turn<'_, '_>) {
+        self.lease.drop();
+        self.lease.vote = None;
+        self.release(turn);
+    }
+
+    fn release(&mut self, turn: &mut Turn<'_, '_>) {
+        for peer in (0..self.nodes).map(NodeId).filter(|peer| *peer != self.me) {
+            turn.say(peer, Talk::Release(self.group));
+        }
+    }
+
+    /// It may have a majority of votes now.
+    fn elected(&mut self, turn: &mut Turn<'_, '_>) {
+        if self.lease.wants() && turn.now.before(self.lease.end(self.nodes)) {
+            self.lease.start = Some(turn.now.latest);
+            self.stand(turn);
+        }
+    }
+
+    /// With a lease it asks for promises: the log's leader is who has the lease.
+    fn stand(&mut self, turn: &mut Turn<'_, '_>) {
+        self.stood = turn.ctx.elapsed();
+        self.log(turn, Core::prepare);
+    }
+
+    /// Its place among those who want a lease: after the last leader, or after the group's own number where there was none.
+    fn place(&self) -> u64 {
+        let before = self.lease.vote.map_or(self.group + self.nodes - 1, |vote| vote.to.0);
+        u64::from((self.me.0 + 2 * self.nodes - before % self.nodes - 1) % self.nodes)
+    }
+
+    /// Some time has passed.
+    pub(super) fn tick(&mut self, turn: &mut Turn<'_, '_>) {
+        self.durable.retry(turn.ctx);
+        if self.core.refused() > 0 {
+            // The log retries refused writes only on its own events. No leader has ballot 0, so this timer does nothing else.
+            self.log(turn, |core, ctx| core.timer(paxos::Timer::Heartbeat(0), ctx));
+        }
+        let (now, elapsed) = (turn.now, turn.ctx.elapsed());
+        if !now.after(self.quiet) {
+            return;
+        }
+        if std::mem::take(&mut self.relics) {
+            if self.lease.vote.is_some_and(|vote| vote.to == self.me) {
+                self.lease.vote = None;
+            }
+            self.release(turn);
+        }
+        let patience = turn.config.patience << self.vain.min(5);
+        let waited = elapsed.saturating_sub(self.stood) >= patience;
+        if self.lease.start.is_some() {
+            let end = self.lease.end(self.nodes);
+            if !self.lease.holds(now, self.nodes) {
+                self.fall(turn);
+            } else if end - now.latest < turn.config.lease / 5
+                && elapsed - self.stood >= turn.config.lease / 20
+            {
+                // Near its end the lease is extended, also where nothing is written.
+                self.stood = elapsed;
+                self.canvass(Nanos::MAX, turn);
+            }
+            if self.lease.start.is_some() && self.core.role != Role::Leading && waited {
+                self.vain += 1;
+                self.stand(turn);
+            }
+        } else if self.lease.wants() {
+            if waited {
+                self.vain += 1;
+                self.withdraw(turn);
+            } else {
+                self.canvass(1, turn);
+            }
+        } else if self.lease.is_free_for(self.me, now) {
+            let free = *self.free.get_or_insert(elapsed);
+            // After a vain attempt it lets others go first.
+            let place = self.place() + u64::from(self.vain.min(3));
+            let silent = self.heard.is_none_or(|heard| elapsed - heard >= turn.config.patience);
+            if silent && elapsed - free >= place * turn.config.patience {
+                self.stood = elapsed;
+                self.free = None;
+                self.canvass(0, turn);
+            }
+        } else {
+            self.free = None;
+        }
+        self.look_after(turn);
+    }
+
+    /// Its lease is over.
+    fn fall(&mut self, turn: &mut Turn<'_, '_>) {
+        self.lease.drop();
+        self.log(turn, Core::resign);
+        let group = self.group;
+        if self.reign.take().is_some() {
+            turn.ctx.notable(|| Text::new("spanner-falls").with("group", group_name(group)));
+        }
+    }
+
+    /// Another node wants its vote: it has it where it is free, and for as long as a lease lasts.
+    fn votes_for(&mut self, node: NodeId, turn: &mut Turn<'_, '_>) -> bool {
+        if !turn.now.after(self.quiet) {
+            return false;
+        }
+        if self.lease.wants() && node < self.me {
+            // Two who want the same: one of them gives way.
+            self.withdraw(turn);
+        }
+        let free = self.lease.is_free_for(node, turn.now);
+        if free {
+            let end = turn.now.latest + turn.config.lease;
+            self.grant(Some(Vote { to: node, end }), turn);
+        }
+        free
+    }
+
+    /// Leases are spoken about.
+    pub(super) fn canvassed(&mut self, from: NodeId, talk: &Talk, turn: &mut Turn<'_, '_>) {
+        match talk {
+            Talk::AskLease(group, asked) if self.votes_for(from, turn) => {
+                let vote = (from, Talk::LeaseVote(*group, *asked));
+                if let Some((to, vote)) = self.durable.after(vote, turn.ctx) {
+                    turn.say(to, vote);
+                }
+            }
+            Talk::LeaseVote(_, asked) => {
+                self.lease.count(from, *asked, turn.config.lease);
+                self.elected(turn);
+            }
+            Talk::Release(_) if self.lease.vote.is_some_and(|vote| vote.to == from) => self.grant(None, turn),
+            _ => {}
+        }
+    }
+
+    // ---- the log ----
+
+    pub(super) fn paxos(&mut self, from: NodeId, message: Paxos, turn: &mut Turn<'_, '_>) {
+        if let Paxos::Accept { ballot, .. } | Paxos::Heartbeat { ballot, .. } = message
+            && ballot >= self.core.promised
+        {
+            self.heard = Some(turn.ctx.elapsed());
+            if self.lease.wants() {
+                // There is a leader.
+                self.withdraw(turn);
+            }
+        }
+        match message {
+            // To accept is to vote as well: who must not yet vote for this leader says nothing.
+            Paxos::Accept { ballot, .. } if ballot >= self.core.promised && !self.votes_for(from, turn) => {
+                return;
+            }
+            Paxos::Accepted { ballot, slot } if ballot == self.core.ballot => {
+                self.lease.accepted(from, slot, turn.config.lease);
+            }
+            _ => {}
+        }
+        self.log(turn, |core, ctx| core.receive(from, message, ctx));
+    }
+
+    pub(super) fn synced(&mut self, ticket: u64, turn: &mut Turn<'_, '_>) {
+        for (to, vote) in self.durable.synced(ticket) {
+            turn.say(to, vote);
+        }
+        self.log(turn, |core, ctx| core.synced(ticket, ctx));
+    }
+
+    /// Proposes a record; where it does not lead nothing happens.
+    pub(super) fn propose(&mut self, record: &Record, turn: &mut Turn<'_, '_>) {
+        let command = record.command(turn.ctx);
+        self.log(turn, |core, ctx| core.propose(command, ctx));
+    }
+
+    /// Whether it answers for the group now.
+    pub(super) fn leads(&self, turn: &Turn<'_, '_>) -> bool {
+        self.reign.is_some() && self.lease.holds(turn.now, self.nodes)
+    }
+
+    /// After each event: what is decided goes into the state, and who waited for that goes on.
+    pub(super) fn go_on(&mut self, turn: &mut Turn<'_, '_>) {
+        if self.core.role == Role::Leading {
+            if self.lease.has_proposed(self.core.proposed(), turn.now) {
+                self.lease.ask(self.me, turn.now, turn.config.lease);
+            }
+        } else if self.reign.take().is_some() {
+            let group = self.group;
+            turn.ctx.notable(|| Text::new("spanner-falls").with("group", group_name(group)));
+        }
+        while let Some(value) = self.core.next_decided() {
+            let record = Record::of(&value, turn.ctx);
+            if let Some(record) = record.as_ref().filter(|record| record.deed == Deed::Prepare) {
+                self.promised(record, turn);
+            }
+            self.decided.push_back(Decided { record, own: self.core.role == Role::Leading });
+        }
+        let mut alarm = None;
+        while let Some(next) = self.decided.front() {
+            let commit = next.record.as_ref().filter(|record| next.own && record.deed == Deed::Commit);
+            let early = turn.config.broken == Mistake::NoWait;
+            if let Some(record) = commit.filter(|record| !turn.now.after(record.at) && !early) {
+                // Commit wait: until then no replica lets anybody see it.
+                let slot = self.store.slot + 1;
+                if std::mem::replace(&mut self.core.hushed, slot) != slot {
+                    let (txn, time) = (record.txn.name(), Arg::Time(record.at));
+                    turn.ctx.note(|| Text::new("spanner-waits").with("txn", txn).with("time", time));
+                }
+                alarm = Some(turn.time.until(record.at - turn.now.earliest));
+                break;
+            }
+            let Some(next) = self.decided.pop_front() else { break };
+            self.store.apply(next.record.as_ref());
+            if let Some(record) = next.record {
+                self.ended(&record, turn);
+            }
+        }
+        if self.decided.is_empty() {
+            self.core.hushed = u64::MAX;
+        }
+        self.take_over(turn);
+        self.settle(turn);
+        let reading = self.serve(turn);
+        if let Some(delay) = [alarm, reading].into_iter().flatten().min() {
+            self.wake(delay, turn);
+        }
+    }
+
+    fn wake(&mut self, delay: Nanos, turn: &mut Turn<'_, '_>) {
+        let elapsed = turn.ctx.elapsed();
+        let due = elapsed + delay;
+        if self.alarm <= elapsed || due < self.alarm {
+            self.alarm = due;
+            turn.ctx.set_timer(delay, Timer::Alarm(self.group));
+        }
+    }
+
+    /// Until when a decided transaction waits for its time to come (ns), and whose it is.
+    #[must_use]
+    pub fn commit_wait(&self) -> Option<&Record> {
+        let next = self.decided.front().filter(|next| next.own)?;
+        next.record.as_ref().filter(|record| record.deed == Deed::Commit)
+    }
+
+    pub(super) fn digest(&self) -> u64 {
+        Digest::new()
+            .add(self.core.digest())
+            .add(self.store.digest())
+            .add(digest::hashed(&self.lease.vote))
+            .add(self.lease.start.map_or(0, |start| start + 1))
+            .add(self.reads.len() as u64)
+            .add(self.reign.as_ref().map_or(0, Reign::digest))
+            .end()
+    }
+
+    pub(super) fn heap(&self) -> usize {
+        let reign = self.reign.as_ref().map_or(0, |reign| 48 * reign.locks.0.len() + 160 * reign.open.len());
+        2 * self.core.chosen.heap() + self.store.heap() + reign + 1_600
+    }
+}

@@ -1,0 +1,283 @@
+//! What transactions cost, single steps, and random schedules.
+
+use std::collections::BTreeMap;
+
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::Value;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::node::Action;
+use netsplit_sim::trace::Kind;
+
+use super::*;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+const MS: Nanos = MILLISECOND;
+
+/// Constant delays of 10 ms each way, syncs of 1 ms, no load but by hand, and clocks that may be wrong by so much.
+fn quiet(uncertainty: Nanos, nodes: u32) -> Setup {
+    let mut settings = Settings::defaults(Config::TABLE);
+    settings.set("service", Value::Duration(0)).expect("declared");
+    settings.set("drift", Value::Int(0)).expect("declared");
+    settings.set("master", Value::Duration(uncertainty)).expect("declared");
+    Setup {
+        seed: 1,
+        nodes,
+        spares: 0,
+        settings,
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(Distribution::Constant(10 * MS), Transport::Stream)),
+        zones: Vec::new(),
+        workload: Workload { clients: 1, stop: 0, arrivals: Arrivals::Closed, ..Workload::default() },
+    }
+}
+
+/// A transaction by hand: (key, element), with 0 to read.
+fn transaction(client: u32, steps: &[(u64, u64)]) -> Action {
+    let mut args = vec![Function::Transact as u64, 0, 0, 0, 0];
+    args.extend(steps.iter().flat_map(|(key, element)| [*key, *element]));
+    Action { id: "operation".to_owned(), node: Some(NodeId(client)), args }
+}
+
+/// What one transaction costs at 2 s: how long its client waits (ns), and which messages there are for it.
+fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, usize>) {
+    let mut sim = cluster(setup);
+    sim.schedule_action(2 * SECOND, transaction(setup.nodes, steps));
+    sim.run(2 * SECOND - 1, u64::MAX);
+    let before = sim.core().trace.iter().count();
+    sim.run(2 * SECOND + 900 * MS, u64::MAX);
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    let done = seen.iter().find(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+    let took = done.expect("answered").time - 2 * SECOND;
+    let mut messages = BTreeMap::new();
+    for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
+        if record.peer == record.node {
+            // A client speaks with its own library.
+            continue;
+        }
+        *messages.entry(SPANNER.messages[record.label as usize].label).or_insert(0) += 1;
+    }
+    (took, messages)
+}
+
+/// The messages of the protocol itself, in the order of their names.
+fn counted(messages: &BTreeMap<&'static str, usize>) -> String {
+    let counts = messages.iter().filter(|(name, _)| **name != "Heartbeat");
+    counts.map(|(name, count)| format!("{count} {name}")).collect::<Vec<_>>().join(", ")
+}
+
+/// One way of a message, and one round of Paxos: there and back, and a write to disk.
+const HOP: Nanos = 10 * MS;
+const ROUND: Nanos = 2 * HOP + MS;
+
+#[test]
+fn one_group_takes_a_round_of_paxos_and_two_groups_take_two() {
+    let (took, messages) = cost(&quiet(MS, 3), &[(0, 5)]);
+    assert_eq!(
+        (took, counted(&messages).as_str()),
+        (2 * HOP + ROUND, "2 Accept, 2 Accepted, 1 Commit, 1 Committed")
+    );
+    // A promise, a commit, and later the outcome, each a round.
+    let (took, messages) = cost(&quiet(MS, 3), &[(0, 5), (1, 6)]);
+    let expected = "6 Accept, 6 Accepted, 2 Commit, 2 Committed, 1 Prepared";
+    assert_eq!((took, counted(&messages).as_str()), (3 * HOP + 2 * ROUND, expected));
+    // Who reads first waits for that as well.
+    let (took, messages) = cost(&quiet(MS, 3), &[(0, 0), (1, 6)]);
+    assert_eq!((took, messages["Locking read"]), (5 * HOP + 2 * ROUND, 1));
+    // More replicas make more messages, and nobody waits longer.
+    let (took, messages) = cost(&quiet(MS, 5), &[(0, 5)]);
+    assert_eq!((took, messages["Accepted"]), (2 * HOP + ROUND, 4));
+}
+
+#[test]
+fn commit_wait_is_twice_the_uncertainty_and_hides_behind_paxos() {
+    for uncertainty in [0, 5 * MS, 10 * MS + 500_000, 10 * MS + 500_001, 20 * MS, 50 * MS] {
+        let wait = |rounds: Nanos| rounds.max(2 * uncertainty);
+        let (one, _) = cost(&quiet(uncertainty, 3), &[(0, 5)]);
+        let (two, _) = cost(&quiet(uncertainty, 3), &[(0, 5), (1, 6)]);
+        println!("uncertainty {uncertainty} ns: {one} ns in one group, {two} ns in two");
+        assert_eq!((one, two), (2 * HOP + wait(ROUND), 2 * HOP + wait(2 * ROUND + HOP)));
+    }
+}
+
+#[test]
+fn reading_takes_no_locks_and_no_log() {
+    let (took, messages) = cost(&quiet(MS, 3), &[(0, 0)]);
+    assert_eq!((took, counted(&messages).as_str()), (2 * HOP, "1 Snapshot read, 1 Values"));
+    // n1 has copies of both groups, and asks the leader of the other one how far it is safe.
+    let (took, messages) = cost(&quiet(MS, 3), &[(0, 0), (1, 0)]);
+    let expected = "1 Ask for safe time, 1 Safe time, 2 Snapshot read, 2 Values";
+    assert_eq!((took, counted(&messages).as_str()), (4 * HOP, expected));
+}
+
+#[test]
+fn an_idle_group_is_safe_up_to_eight_seconds_ago_where_nobody_asks() {
+    let mut setup = quiet(MS, 3);
+    setup.settings.set("on_demand", Value::Bool(false)).expect("declared");
+    setup.settings.set("patience", Value::Duration(20 * SECOND)).expect("declared");
+    setup.workload.timeout = 20 * SECOND;
+    let mut sim = cluster(&setup);
+    sim.schedule_action(9 * SECOND, transaction(3, &[(0, 0), (1, 0)]));
+    sim.run(30 * SECOND, u64::MAX);
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    let done = seen.iter().find(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+    let took = done.expect("answered").time - 9 * SECOND;
+    println!("it waited for {took} ns");
+    assert!((6 * SECOND..8 * SECOND).contains(&took), "{took}");
+}
+
+/// Who leads a group.
+fn leader(sim: &Cluster<Hosted<Member>>, group: usize) -> Option<usize> {
+    let leads = |node: &Hosted<Member>| {
+        node.server()
+            .and_then(Member::spanserver)
+            .is_some_and(|server| server.replicas[group].reign.is_some())
+    };
+    sim.nodes().iter().position(leads)
+}
+
+fn fault(at: Nanos, lasts: Nanos, kind: FaultKind, from: &[u32]) -> Fault {
+    let from = from.iter().map(|node| Selector::Node(NodeId(*node))).collect();
+    Fault { at, duration: Some(lasts), kind, from, to: Vec::new(), message: None, directed: false }
+}
+
+#[test]
+fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
+    let mut setup = quiet(MS, 3);
+    setup.workload.timeout = 60 * SECOND;
+    let mut sim = cluster(&setup);
+    // The last write before the cut extends the lease: it ends 10 s after that.
+    sim.schedule_action(5 * SECOND, transaction(3, &[(0, 5)]));
+    sim.schedule_fault(fault(5 * SECOND + 100 * MS, 30 * SECOND, FaultKind::Cut, &[0]));
+    sim.schedule_action(6 * SECOND, transaction(3, &[(0, 6)]));
+    let mut gap = None;
+    let mut at = 5 * SECOND;
+    while at < 20 * SECOND {
+        at += 10 * MS;
+        sim.run(at, u64::MAX);
+        match leader(&sim, 0) {
+            None => gap = gap.or(Some(at)),
+            Some(1) => break,
+            Some(_) => {}
+        }
+    }
+    let gap = gap.expect("two leaders at once");
+    println!("n1 led until {gap} ns, n2 from {at} ns on");
+    assert!(
+        (15 * SECOND..15 * SECOND + 100 * MS).contains(&gap) && at < 15 * SECOND + 300 * MS,
+        "{gap} {at}"
+    );
+    sim.run(at + 2 * SECOND, u64::MAX);
+    let mut seen = Vec::new();
+    sim.drain(&mut seen);
+    let done = seen.iter().filter(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+    assert_eq!(done.count(), 2, "the client is cut off from n1 alone, and is answered by n2");
+}
+
+/// When requests were answered, and the notes meanwhile.
+fn told(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
+    let (mut seen, mut answers, mut notes) = (Vec::new(), Vec::new(), Vec::new());
+    sim.drain(&mut seen);
+    for Observation { time, what, .. } in seen {
+        match what {
+            What::Complete(_, Outcome::Ok(_), _) => answers.push(time),
+            What::Note(text, _) => notes.push(text.id),
+            _ => {}
+        }
+    }
+    (answers, notes)
+}
+
+#[test]
+fn an_older_transaction_waits_for_one_that_is_about_to_end() {
+    let mut setup = quiet(MS, 3);
+    setup.workload.clients = 2;
+    let mut sim = cluster(&setup);
+    sim.listen(true);
+    // c1 reads k2 first, and meanwhile c2 has told both groups to commit.
+    sim.schedule_action(2 * SECOND, transaction(3, &[(2, 0), (1, 7)]));
+    sim.schedule_action(2 * SECOND + 5 * MS, transaction(4, &[(0, 8), (1, 9)]));
+    sim.run(3 * SECOND, u64::MAX);
+    let (answers, notes) = told(&mut sim);
+    assert!(answers.len() == 2 && !notes.contains(&"spanner-again"), "{answers:?} {notes:?}");
+}
+
+#[test]
+fn who_gives_up_keeps_nobody_waiting() {
+    let mut setup = quiet(MS, 3);
+    setup.workload.timeout = SECOND;
+    let mut sim = cluster(&setup);
+    sim.listen(true);
+    // n2 coordinates, and never hears of n1.
+    sim.schedule_fault(fault(2 * SECOND, 30 * SECOND, FaultKind::Cut, &[0]));
+    sim.schedule_action(3 * SECOND, transaction(3, &[(1, 5), (0, 5)]));
+    sim.schedule_action(5 * SECOND, transaction(3, &[(1, 6)]));
+    sim.run(6 * SECOND, u64::MAX);
+    let (answers, notes) = told(&mut sim);
+    assert_eq!(answers, [5 * SECOND + 2 * HOP + ROUND], "{notes:?}");
+}
+
+/// Whatever happens but to clocks, nothing is broken, and once it is over nobody is in doubt and clients are answered.
+#[test]
+fn transactions_survive_storms() {
+    let (mut answered, mut late, mut reigns) = (0, 0, 0);
+    for seed in 0..60 {
+        let mut setup = quiet(MS, 3 + (seed % 3) as u32);
+        setup.seed = seed;
+        setup.settings = Settings::defaults(Config::TABLE);
+        setup.settings.set("lease", Value::Duration(2 * SECOND)).expect("declared");
+        let latency = Distribution::Uniform { min: MS, max: 20 * MS };
+        setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
+        setup.workload =
+            Workload { clients: 4, rate: 15.0, keys: 9, stop: 18 * SECOND, ..Workload::default() };
+        let mut sim = cluster(&setup);
+        sim.listen(true);
+        sim.watch(true);
+        let kinds = chaos::KINDS.iter().filter(|kind| !kind.starts_with("clock"));
+        let storm = Chaos {
+            kinds: kinds.map(|kind| (*kind).to_owned()).collect(),
+            rate: 1.5,
+            max_at_once: 2,
+            from: SECOND,
+            until: 12 * SECOND,
+            place: 0,
+        };
+        let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+        for mut fault in chaos::expand(seed, &storm, &nodes) {
+            let longest = 12 * SECOND - fault.at;
+            fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+            sim.schedule_fault(fault);
+        }
+        sim.run(28 * SECOND, u64::MAX);
+        let mut seen = Vec::new();
+        sim.drain(&mut seen);
+        for Observation { time, what, .. } in seen {
+            match what {
+                What::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
+                What::Complete(_, Outcome::Ok(_), _) => {
+                    answered += 1;
+                    late += u64::from(time > 16 * SECOND);
+                }
+                What::Note(text, _) => reigns += u64::from(text.id == "spanner-leads"),
+                _ => {}
+            }
+        }
+        for group in 0..3 {
+            let leader =
+                leader(&sim, group).unwrap_or_else(|| panic!("seed {seed}: nobody leads group {group}"));
+            let Some(server) = sim.nodes()[leader].server().and_then(Member::spanserver) else { continue };
+            let replica = &server.replicas[group];
+            let open = replica.reign.as_ref().map_or(0, |reign| reign.open.len());
+            assert_eq!(
+                (open, replica.store.prepared.len()),
+                (0, 0),
+                "seed {seed}, group {group}: still in doubt"
+            );
+        }
+    }
+    println!("{answered} answers in 60 storms, {late} of them afterwards; {reigns} reigns");
+    assert!(answered > 60 * 120 && late > 60 * 20 && reigns > 60 * 4, "{answered} {late} {reigns}");
+}

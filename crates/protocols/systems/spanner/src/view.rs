@@ -1,0 +1,170 @@
+//! What nodes show of themselves.
+
+use netsplit_sim::node::Look;
+use netsplit_sim::view::{Body, Cell, Detail, Form, Item, Lasting, Mark, NodeView, Text};
+
+use super::library::{Library, Stage};
+use super::locks::Lock;
+use super::message::group_name;
+use super::replica::Replica;
+use super::server::Server;
+use super::store::about;
+use netsplit_parts::chunked::Chunked;
+use netsplit_parts::words;
+
+/// Cells of the log shown.
+const CELLS: usize = 8;
+/// Elements of a list shown.
+const ELEMENTS: usize = 4;
+
+/// An instant or a span, in seconds to the tenth of a millisecond.
+fn seconds(time: u64) -> String {
+    format!("{}.{:04} s", time / 1_000_000_000, time % 1_000_000_000 / 100_000)
+}
+
+fn names<'a>(replicas: impl Iterator<Item = &'a Replica>) -> String {
+    replicas.map(|replica| group_name(replica.group)).collect::<Vec<_>>().join(", ")
+}
+
+/// A server: what it leads, how sure it is of the time, and what waits.
+pub(super) fn server(server: &Server, look: &Look, detail: Detail) -> NodeView {
+    let led = || server.replicas.iter().filter(|replica| look.up && replica.reign.is_some());
+    let first = led().next();
+    let mut view = NodeView::new(Body::Ring, if first.is_some() { "role-leader" } else { "role-replica" });
+    if let Some(first) = first {
+        (view.mark, view.hue) = (Mark::Leader, first.group + 1);
+    }
+    if detail == Detail::Dot {
+        return view;
+    }
+    if first.is_some() {
+        view.caption = format!("leads {}", names(led()));
+    }
+    if look.up {
+        now(server, look, &mut view);
+    } else {
+        let records = server.replicas.iter().map(|replica| replica.core.decided()).sum::<u64>();
+        view.caption = format!("{records} records");
+    }
+    if let Some(shown) = first.or(server.replicas.first()) {
+        let log = &shown.core.chosen;
+        let cells = log.slice(log.len().saturating_sub(CELLS), log.len());
+        let label = |value| about(value).map_or("×", |(deed, ..)| deed.letter()).to_owned();
+        let cell = |value| Cell { label: label(value), hue: shown.group + 1, solid: true };
+        view.items.push(Item::Cells("spanner-log", cells.iter().map(cell).collect()));
+    }
+    if detail == Detail::Full {
+        full(server, look, &mut view);
+    }
+    view
+}
+
+/// How sure it is of the time, its leases, and what waits until its time has surely come.
+fn now(server: &Server, look: &Look, view: &mut NodeView) {
+    let (says, clock) = server.says;
+    let since = look.clock.saturating_sub(clock);
+    let (earliest, latest) = (says.earliest + since, says.latest + since);
+    let leads = || server.replicas.iter().filter(|replica| replica.reign.is_some());
+    for replica in leads().take(1) {
+        let left = replica.lease.end(replica.nodes).saturating_sub(latest);
+        view.items.push(Item::Timer("spanner-lease-left", left, server.config.lease));
+    }
+    let waits = server.replicas.iter().filter_map(|replica| Some((replica, replica.commit_wait()?)));
+    for (_, record) in waits {
+        let left = record.at.saturating_sub(earliest);
+        view.items.push(Item::Timer("spanner-commit-wait", left, latest - earliest));
+        view.items
+            .push(Item::Fact("spanner-commit-wait", format!("{} for {}", record.txn.name(), seconds(left))));
+    }
+    view.items.push(Item::Clock("spanner-now", earliest, latest));
+    leads().for_each(|replica| lasting(replica, view));
+}
+
+/// What a leader has for a time: its lease, locks on rows, and waits until a timestamp has surely passed.
+fn lasting(replica: &Replica, view: &mut NodeView) {
+    let Some(reign) = &replica.reign else { return };
+    let hue = replica.group + 1;
+    let mut push = |form, text, until| view.items.push(Item::Lasting(Lasting { form, text, hue, until }));
+    let leads = Text::new("spanner-leads-group").with("group", group_name(replica.group));
+    push(Form::Lease, leads, Some(replica.lease.end(replica.nodes)));
+    for lock in reign.locks.0.iter().filter(|lock| lock.held) {
+        // Who read a row and then writes it has two locks there: the stronger one counts.
+        let stronger = |other: &Lock| {
+            (other.txn, other.key, other.held, other.exclusive) == (lock.txn, lock.key, true, true)
+        };
+        if lock.exclusive || !reign.locks.0.iter().any(stronger) {
+            let id = if lock.exclusive { "spanner-locked" } else { "spanner-read-locked" };
+            let text = Text::new(id).with("key", words::key(lock.key)).with("txn", lock.txn.name());
+            push(Form::Lock, text, None);
+        }
+    }
+    for at in reign.dated.values() {
+        push(Form::Wait, Text::new("spanner-commit-wait"), Some(*at));
+    }
+}
+
+fn full(server: &Server, look: &Look, view: &mut NodeView) {
+    if look.up {
+        for replica in server.replicas.iter().filter(|replica| replica.reign.is_some()) {
+            if let Some(start) = replica.lease.start {
+                let end = replica.lease.end(replica.nodes);
+                view.items.push(Item::Interval("spanner-lease", start, end));
+            }
+        }
+        let safe = |replica: &Replica| {
+            let place = if replica.reign.is_some() { "leads, safe" } else { "safe" };
+            let safe = format!("{place} up to {}", seconds(replica.store.safe()));
+            (group_name(replica.group), safe, replica.group + 1)
+        };
+        view.items.push(Item::Table("spanner-groups", server.replicas.iter().map(safe).collect()));
+        let locks = server.replicas.iter().filter_map(|replica| Some((replica, replica.reign.as_ref()?)));
+        let rows = locks.flat_map(|(replica, reign)| {
+            reign.locks.0.iter().map(|lock| {
+                let does = match (lock.held, lock.exclusive) {
+                    (true, true) => "writes",
+                    (true, false) => "reads",
+                    (false, _) => "waits",
+                };
+                (words::key(lock.key), format!("{} {does}", lock.txn.name()), replica.group + 1)
+            })
+        });
+        view.items.push(Item::Table("spanner-locks", rows.collect()));
+        let lists = server.replicas.iter().flat_map(|replica| {
+            replica.store.lists.iter().map(|(key, list)| (words::key(*key), last(list), replica.group + 1))
+        });
+        view.items.push(Item::Table("values", lists.collect()));
+    } else {
+        let slots = |replica: &Replica| {
+            let slots = format!("{} records", replica.core.decided());
+            (group_name(replica.group), slots, replica.group + 1)
+        };
+        view.items.push(Item::Table("spanner-log", server.replicas.iter().map(slots).collect()));
+    }
+}
+
+/// The last elements of a list.
+fn last(list: &Chunked<(u64, u64)>) -> String {
+    let from = list.len().saturating_sub(ELEMENTS);
+    let shown = list.slice(from, list.len());
+    let shown: Vec<String> = shown.iter().map(|(_, element)| words::value(*element)).collect();
+    let before = if from > 0 { "… " } else { "" };
+    format!("{before}{}", shown.join(" "))
+}
+
+/// What a client's transactions wait for.
+pub(super) fn library(library: &Library, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Client, "role-client");
+    let works = library.works.values().map(|work| {
+        let does = match work.stage {
+            Stage::Snapshot(Some(at)) => format!("reads as of {}", seconds(at)),
+            Stage::Snapshot(None) | Stage::Reading => "reads".to_owned(),
+            Stage::Committing => "commits".to_owned(),
+            Stage::Asking => "asks what became of it".to_owned(),
+        };
+        (work.txn.name(), does, 0)
+    });
+    if detail == Detail::Full {
+        view.items.push(Item::Table("spanner-transactions", works.collect()));
+    }
+    view
+}

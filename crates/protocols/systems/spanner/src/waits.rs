@@ -1,0 +1,100 @@
+//! Who gets locks at the leader of a group, who waits, and who gives way.
+
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::Text;
+
+use super::locks::Clash;
+use super::message::{Talk, Txn};
+use super::reign::{Open, Stage};
+use super::replica::Replica;
+use super::server::Turn;
+use super::store::{Deed, Record};
+use netsplit_parts::words;
+
+impl Replica {
+    /// Gives out locks, and lets those go on who have all of theirs.
+    pub(super) fn settle(&mut self, turn: &mut Turn<'_, '_>) {
+        if !self.leads(turn) {
+            return;
+        }
+        loop {
+            let Some(reign) = &mut self.reign else { return };
+            let open = &reign.open;
+            let firm = |txn| open.get(&txn).is_some_and(|open| open.stage >= Stage::Gathering);
+            let (wounded, pressed) = reign.locks.settle(firm);
+            for clash in pressed {
+                self.press(clash.holder, turn);
+            }
+            if !wounded.is_empty() {
+                for Clash { holder, older, key } in wounded {
+                    turn.ctx.note(|| {
+                        let text = Text::new("spanner-wounds").with("txn", holder.name());
+                        text.with("older", older.name()).with("key", words::key(key))
+                    });
+                    self.give_up(holder, turn);
+                }
+                continue;
+            }
+            let Some(reign) = &self.reign else { return };
+            let stuck = |(txn, open): &(&Txn, &Open)| {
+                open.pressed && open.stage <= Stage::Locking && !reign.locks.has_all(**txn)
+            };
+            let stuck = reign.open.iter().find(stuck).map(|(txn, _)| *txn);
+            if let Some(txn) = stuck {
+                turn.ctx.note(|| Text::new("spanner-gives-way").with("txn", txn.name()));
+                self.give_up(txn, turn);
+                continue;
+            }
+            let ready = |(txn, open): &(&Txn, &Open)| {
+                (open.asks.is_some() || open.stage == Stage::Locking) && reign.locks.has_all(**txn)
+            };
+            let Some(txn) = reign.open.iter().find(ready).map(|(txn, _)| *txn) else { return };
+            self.locked(txn, turn);
+        }
+    }
+
+    /// An older one waits for this one, which ends soon unless it waits itself: all groups that may keep it waiting hear of that.
+    fn press(&mut self, txn: Txn, turn: &mut Turn<'_, '_>) {
+        let Some(open) = self.reign.as_mut().and_then(|reign| reign.open.get_mut(&txn)) else { return };
+        if std::mem::replace(&mut open.pressed, true) {
+            return;
+        }
+        match open.coordinator().filter(|group| *group != self.group) {
+            Some(group) => turn.tell_leader(group, Talk::Wound(txn, group)),
+            None => self.press_others(txn, turn),
+        }
+    }
+
+    /// The coordinator has its own locks, and tells those who have promised nothing yet.
+    pub(super) fn press_others(&self, txn: Txn, turn: &mut Turn<'_, '_>) {
+        let Some(open) = self.reign.as_ref().and_then(|reign| reign.open.get(&txn)) else { return };
+        let Some(plan) = open.plan.as_ref().filter(|_| open.pressed && open.stage == Stage::Gathering) else {
+            return;
+        };
+        let silent =
+            |group: &&u32| **group != self.group && !open.votes.iter().any(|(known, _)| known == *group);
+        for group in plan.parts.iter().filter(silent) {
+            turn.tell_leader(*group, Talk::Wound(txn, *group));
+        }
+    }
+
+    /// A transaction has all locks that it wants.
+    fn locked(&mut self, txn: Txn, turn: &mut Turn<'_, '_>) {
+        let Some(reign) = &mut self.reign else { return };
+        let Some(open) = reign.open.get_mut(&txn) else { return };
+        if let Some(keys) = open.asks.take() {
+            let values = keys.iter().map(|key| (*key, self.store.read(*key, Nanos::MAX))).collect();
+            turn.say(txn.node(self.nodes), Talk::Values(txn, self.group, open.ticket, values));
+        }
+        let Some(plan) = open.plan.clone().filter(|_| open.stage == Stage::Locking) else { return };
+        if plan.coordinator == self.group {
+            open.stage = Stage::Gathering;
+            self.gather(txn, turn);
+            self.press_others(txn, turn);
+        } else {
+            open.stage = Stage::Preparing;
+            let at = reign.stamp(turn.now.earliest);
+            self.propose(&Record { txn, deed: Deed::Prepare, at, plan }, turn);
+        }
+    }
+}

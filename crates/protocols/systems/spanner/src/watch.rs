@@ -1,0 +1,109 @@
+//! What always holds as long as clocks are no more wrong than they say, seen in what the groups decide.
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small::Set;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Arg, Text};
+use netsplit_sim::watch::{self, Breach};
+
+use super::message::{Txn, group_name};
+use super::server::{Member, Server};
+use super::store::{Deed, about, stamp};
+use netsplit_parts::host::Holds;
+use netsplit_parts::paxos;
+
+/// Outcomes that are remembered, to be compared with those of other groups.
+const KEPT: usize = 512;
+
+/// What is known of a group.
+#[derive(Clone, Debug, Default)]
+struct Group {
+    log: paxos::Watch,
+    /// Slots up to here have been looked at.
+    slot: usize,
+    /// The highest timestamp so far (ns).
+    last: Nanos,
+    /// Somebody has read as of this instant (ns).
+    read_at: Nanos,
+}
+
+/// Watches the groups, event by event.
+#[derive(Clone, Debug, Default)]
+pub struct Watch {
+    groups: Vec<Group>,
+    /// How the last transactions ended: client, number, attempt, and whether they committed.
+    ended: Vec<(u32, u64, u32, bool)>,
+    told: Set<&'static str>,
+}
+
+impl Watch {
+    /// How another group ended the same transaction, where that was otherwise.
+    fn contradicts(&mut self, end: (u32, u64, u32, bool)) -> bool {
+        let (client, number, attempt, done) = end;
+        let same = |known: &&(u32, u64, u32, bool)| (known.0, known.1, known.2) == (client, number, attempt);
+        match self.ended.iter().rev().find(same) {
+            Some(known) => known.3 != done,
+            None => {
+                if self.ended.len() == 2 * KEPT {
+                    self.ended.drain(..KEPT);
+                }
+                self.ended.push(end);
+                false
+            }
+        }
+    }
+}
+
+impl<N: Holds<Member>> watch::Watch<N> for Watch {
+    /// What [`paxos::Watch::look`] checks of each group's log, and
+    ///
+    /// - `timestamps_rise`: promises and commits of a group have rising timestamps, whoever leads.
+    /// - `snapshot_final`: nothing is written as of an instant at which somebody has already read there.
+    /// - `same_outcome`: no transaction commits in one group and is aborted in another.
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+        let spanserver = |node: usize| nodes[node].server().filter(|_| up[node]).and_then(Member::spanserver);
+        let server: &Server = spanserver(who.index())?;
+        self.groups.resize_with(server.replicas.len(), Group::default);
+        let mut found = None;
+        for at in 0..server.replicas.len() {
+            let name = || group_name(at as u32);
+            let core = |node: usize| spanserver(node)?.replicas.get(at).map(|replica| &replica.core);
+            let group = &mut self.groups[at];
+            found = found.or(group.log.look(nodes.len(), core, who));
+            let new: Vec<paxos::Value> = group.log.decided[group.slot..].to_vec();
+            group.slot = group.log.decided.len();
+            let (mut last, read_at) = (group.last, group.read_at);
+            group.read_at = read_at.max(server.replicas[at].read_at);
+            for value in &new {
+                let Some((deed, client, number, attempt)) = about(value) else { continue };
+                let txn = || Txn { client: client.0, number, ..Txn::default() }.name();
+                let text = |id| Text::new(id).with("group", name()).with("txn", txn());
+                let (time, at) = (stamp(value), who.index());
+                let rises = matches!(deed, Deed::Prepare | Deed::Commit);
+                if rises && time <= last {
+                    let text = text("breach-timestamps-rise")
+                        .with("time", Arg::Time(time))
+                        .with("last", Arg::Time(last));
+                    found = found.or(Some(Breach::new("timestamps_rise", &[at], text)));
+                }
+                if rises {
+                    last = last.max(time);
+                }
+                if matches!(deed, Deed::Commit | Deed::Outcome) && time <= read_at {
+                    let text = text("breach-snapshot-final").with("time", Arg::Time(time));
+                    found = found.or(Some(Breach::new("snapshot_final", &[at], text)));
+                }
+                if deed != Deed::Prepare && self.contradicts((client.0, number, attempt, deed != Deed::Abort))
+                {
+                    found = found.or(Some(Breach::new("same_outcome", &[at], text("breach-same-outcome"))));
+                }
+            }
+            self.groups[at].last = last;
+        }
+        found.filter(|breach| self.told.add(breach.invariant))
+    }
+
+    fn heap(&self) -> usize {
+        self.groups.iter().map(|group| group.log.heap()).sum::<usize>() + 24 * self.ended.len()
+    }
+}

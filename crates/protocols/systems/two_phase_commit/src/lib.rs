@@ -1,0 +1,121 @@
+//! Two-phase commit: a transfer between accounts on different servers happens on all of them or on none.
+//!
+//! n1 is the coordinator, and the other servers hold the accounts. A transaction without a commit record is presumed aborted.
+//! Cooperative termination, in which a participant in doubt also asks the other participants, is a setting.
+//!
+//! A read of all balances goes through the prepare phase too. Its locks must survive a crash, or it could see half of a transfer.
+//! It needs no decision afterward.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod books;
+mod coordinator;
+mod message;
+mod participant;
+mod server;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{Aspect, Condition, Promise};
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+
+pub use books::Books;
+pub use coordinator::Coordinator;
+pub use message::{Task, TwoPhase, Txn};
+pub use participant::Participant;
+pub use server::Server;
+pub use watch::Watch;
+
+use message::COORDINATOR;
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::{joined, span, switch};
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup};
+use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::{choices, parameters};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&TWO_PHASE_COMMIT];
+
+/// Two-phase commit.
+pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
+    id: "two_phase_commit",
+    pattern: REPLICATION,
+    nodes: (3, 15, 4),
+    params: Config::TABLE,
+    leader: Leader::Marked("server"),
+    operations: &[Object::ACCOUNTS],
+    messages: &joined::<{ REQUESTS.len() + TwoPhase::KINDS.len() }>(&[REQUESTS, TwoPhase::KINDS]),
+    series: server::Measured::SERIES,
+    lanes: &[("in_doubt", "")],
+    promises: |_| PROMISES.to_vec(),
+    invariants: &[Invariant::of("linearizable", "one_outcome"), Invariant::all_of("durable", "commit_kept")],
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+parameters! {
+    /// Settings of a server.
+    pub struct Config {
+        timeout: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        patience: Nanos = span(300 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        cooperative: bool = switch(false),
+        service: Nanos = WORK.under("machine"),
+        sync: Distribution = DISK.under("machine"),
+        broken: Mistake = Mistake::OPTION.under("broken"),
+    }
+}
+
+choices! {
+    /// A mistake to find.
+    pub enum Mistake {
+        /// None.
+        Nothing = "none",
+        /// A participant votes before its promise is on disk.
+        Early = "early",
+        /// A participant that has heard nothing for a while aborts by itself.
+        Alone = "alone",
+    }
+}
+
+static PROMISES: [Promise; 4] = [
+    promise("linearizable", Aspect::Consistency, &[Condition::NoDiskLost]),
+    promise("durable", Aspect::Durability, &[Condition::NoDiskLost]),
+    promise("live", Aspect::Liveness, &[Condition::AllReachable]),
+    Promise { promised: false, ..promise("nonblocking", Aspect::Liveness, &[]) },
+];
+
+const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
+    Promise { id, aspect, promised: true, assuming, sentence: "" }
+}
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+    let participants = setup.nodes.saturating_sub(1);
+    let nodes = (0..setup.nodes).map(NodeId).map(|me| {
+        let name = server::name(me);
+        let config = Arc::new(Config::of(setup.settings_of(&name)));
+        let mut meta = setup.meta(name, 0);
+        (meta.workers, meta.sync) = (1, config.sync.clone());
+        let server = if me == COORDINATOR {
+            Server::Coordinator(Coordinator::new(config, participants))
+        } else {
+            Server::Participant(Participant::new(config, me, participants, setup.workload.keys))
+        };
+        (meta, server)
+    });
+    let clients = ClientConfig::new(setup.workload.clone(), vec![COORDINATOR], Route::Sticky);
+    let mut clients = clients.asking(TWO_PHASE_COMMIT.operations);
+    // The coordinator remembers no requests: what may have been done is not asked for again.
+    clients.careful = true;
+    hosted_cluster(setup, nodes.collect(), clients, 1)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,311 @@
+//! A participant: it has a part of the accounts, locks what a transaction touches, and votes.
+//!
+//! Locks are held until a transaction is over (strict two-phase locking). Who meets a lock waits if it is older than all who are
+//! in its way, and gives up otherwise (wait-die: Rosenkrantz, Stearns and Lewis, "System Level Concurrency Control for Distributed
+//! Database Systems", ACM TODS 3(2), 1978). So nobody ever waits for an older one, and there is no deadlock.
+
+use std::sync::Arc;
+
+use netsplit_sim::digest::{self, Digest};
+use netsplit_sim::node::{Look, NodeId, Storage};
+use netsplit_sim::small::{Map, Set};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text};
+
+use super::books::{Books, Prepared, Record};
+use super::message::{COORDINATOR, Refusal, Task, TwoPhase, Txn, owner};
+use super::server::{Context, Server, Timer, names};
+use super::{Config, Mistake};
+use netsplit_parts::client::{Answer, ClientMessage, Reply};
+use netsplit_parts::declare::Role;
+use netsplit_parts::durable::Durable;
+use netsplit_parts::host::Envelope;
+use netsplit_parts::words;
+
+/// A participant.
+#[derive(Clone, Debug)]
+pub struct Participant {
+    config: Arc<Config>,
+    me: NodeId,
+    participants: u32,
+    /// How many accounts clients know, of all participants.
+    accounts: u64,
+    /// What it has, and what it has promised.
+    pub books: Books,
+    /// Transactions that wait for locks.
+    waiting: Map<Txn, Task>,
+    /// Those that it voted yes for, and has asked about.
+    pub doubt: Set<Txn>,
+    durable: Durable<(NodeId, TwoPhase), Record>,
+    /// The last that it was told to commit and cannot: it had aborted it (true), or knows nothing of it.
+    pub torn: Option<(Txn, bool)>,
+}
+
+impl Participant {
+    pub(super) fn new(config: Arc<Config>, me: NodeId, participants: u32, accounts: u64) -> Self {
+        Self {
+            config,
+            me,
+            participants,
+            accounts,
+            books: Books::default(),
+            waiting: Map::new(),
+            doubt: Set::new(),
+            durable: Durable::default(),
+            torn: None,
+        }
+    }
+
+    /// How many transactions wait for a lock here.
+    #[must_use]
+    pub fn waits(&self) -> usize {
+        self.waiting.len()
+    }
+
+    fn has(&self, account: u64) -> bool {
+        owner(account, self.participants) == self.me
+    }
+
+    fn write(&mut self, record: Record, ctx: &mut Context<'_>) {
+        self.books.apply(record.clone());
+        self.durable.write(record, ctx);
+    }
+
+    /// Says something once all writes so far are durable.
+    fn say_after(&mut self, to: NodeId, message: TwoPhase, ctx: &mut Context<'_>) {
+        if let Some((to, message)) = self.durable.after((to, message), ctx) {
+            ctx.send(to, Envelope::Server(message));
+        }
+    }
+
+    fn refuse(txn: Txn, why: Refusal, ctx: &mut Context<'_>) {
+        ctx.send(COORDINATOR, Envelope::Server(TwoPhase::No(txn, why)));
+    }
+
+    /// Those that have, or wait for, a lock that this one needs.
+    fn in_the_way(&self, txn: Txn, task: Task) -> Vec<Txn> {
+        let held = self.books.prepared.iter().map(|(txn, prepared)| (*txn, prepared.task));
+        let all = held.chain(self.waiting.iter().map(|(txn, task)| (*txn, *task)));
+        let needs =
+            |(other, its): &(Txn, Task)| *other != txn && task.conflicts(*its, |account| self.has(account));
+        all.filter(needs).map(|(other, _)| other).collect()
+    }
+
+    fn prepare(&mut self, txn: Txn, task: Task, ctx: &mut Context<'_>) {
+        if self.books.ended.contains_key(&txn) {
+            return Self::refuse(txn, Refusal::Ended, ctx);
+        }
+        let others = self.in_the_way(txn, task);
+        if let Some(older) = others.iter().copied().find(|other| *other < txn) {
+            ctx.note(|| Text::new("two-phase-dies").with("txn", txn.name()).with("older", older.name()));
+            Self::refuse(txn, Refusal::Older(older), ctx);
+        } else if others.is_empty() {
+            self.vote(txn, task, ctx);
+        } else {
+            ctx.note(|| Text::new("two-phase-waits").with("txn", txn.name()).with("others", names(others)));
+            self.waiting.insert(txn, task);
+        }
+    }
+
+    /// It has its locks.
+    fn vote(&mut self, txn: Txn, task: Task, ctx: &mut Context<'_>) {
+        let (mut after, mut seen) = (Vec::new(), Vec::new());
+        match task {
+            Task::Transfer { from, amount, .. } if self.has(from) && self.books.balance(from) < amount => {
+                return Self::refuse(txn, Refusal::Short, ctx);
+            }
+            Task::Transfer { from, to, amount } if from != to => {
+                if self.has(from) {
+                    after.push((from, self.books.balance(from) - amount));
+                }
+                if self.has(to) {
+                    after.push((to, self.books.balance(to).saturating_add(amount)));
+                }
+            }
+            Task::Transfer { .. } => {}
+            Task::Balances => seen = self.all(),
+        }
+        self.write(Record::Prepared(txn, Prepared { task, after }), ctx);
+        let yes = TwoPhase::Yes(txn, seen);
+        if self.config.broken == Mistake::Early {
+            ctx.send(COORDINATOR, Envelope::Server(yes));
+        } else {
+            self.say_after(COORDINATOR, yes, ctx);
+        }
+        ctx.set_timer(self.config.patience, Timer::Doubt(txn));
+    }
+
+    /// What its accounts have.
+    fn all(&self) -> Vec<(u64, u64)> {
+        let known = (0..self.accounts).filter(|account| self.has(*account));
+        let named = self.books.balances.from(&self.accounts).map(|(account, _)| *account);
+        known.chain(named).map(|account| (account, self.books.balance(account))).collect()
+    }
+
+    fn commit(&mut self, txn: Txn, ctx: &mut Context<'_>) {
+        if self.books.prepared.contains_key(&txn) {
+            self.end(txn, true, ctx);
+        } else if !self.books.too_old(txn) {
+            let ended = self.books.ended.get(&txn);
+            if ended != Some(&true) {
+                self.torn = Some((txn, ended.is_some()));
+            }
+        }
+        self.say_after(COORDINATOR, TwoPhase::Ack(txn), ctx);
+    }
+
+    fn abort(&mut self, txn: Txn, ctx: &mut Context<'_>) {
+        if self.books.prepared.contains_key(&txn) {
+            self.end(txn, false, ctx);
+        } else if self.waiting.remove(&txn).is_some() {
+            self.release(ctx);
+        }
+    }
+
+    fn end(&mut self, txn: Txn, done: bool, ctx: &mut Context<'_>) {
+        self.write(Record::Ended(txn, done), ctx);
+        self.doubt.remove(&txn);
+        self.release(ctx);
+    }
+
+    /// Locks are free: whoever now has nobody in its way goes on, the youngest first, so that all still wait for younger ones.
+    fn release(&mut self, ctx: &mut Context<'_>) {
+        let waiting: Vec<(Txn, Task)> = self.waiting.iter().rev().map(|(txn, task)| (*txn, *task)).collect();
+        for (txn, task) in waiting {
+            if self.in_the_way(txn, task).iter().all(|other| *other < txn) {
+                self.waiting.remove(&txn);
+                self.vote(txn, task, ctx);
+            }
+        }
+    }
+
+    /// It voted yes and has heard nothing: it cannot know how that ended.
+    fn ask(&mut self, txn: Txn, ctx: &mut Context<'_>) {
+        let Some(task) = self.books.prepared.get(&txn).map(|prepared| prepared.task) else { return };
+        if self.config.broken == Mistake::Alone {
+            ctx.notable(|| Text::new("two-phase-alone").with("txn", txn.name()));
+            return self.end(txn, false, ctx);
+        }
+        if self.doubt.add(txn) {
+            ctx.notable(|| Text::new("two-phase-doubts").with("txn", txn.name()));
+        }
+        let ask = Envelope::Server(TwoPhase::Ask(txn));
+        ctx.send(COORDINATOR, ask.clone());
+        if self.config.cooperative {
+            let me = self.me;
+            ctx.send_all(task.parts(self.participants).into_iter().filter(|node| *node != me), &ask);
+        }
+        ctx.set_timer(self.config.patience, Timer::Doubt(txn));
+    }
+
+    /// Another participant is in doubt. Who has not voted can still see to it that it is aborted.
+    fn asked(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
+        if self.books.prepared.contains_key(&txn) || self.books.too_old(txn) {
+            return;
+        }
+        let known = self.books.ended.get(&txn).copied();
+        if known.is_none() {
+            self.write(Record::Ended(txn, false), ctx);
+            if self.waiting.remove(&txn).is_some() {
+                Self::refuse(txn, Refusal::Ended, ctx);
+                self.release(ctx);
+            }
+        }
+        let said = if known == Some(true) { TwoPhase::Commit(txn) } else { TwoPhase::Abort(txn) };
+        self.say_after(from, said, ctx);
+    }
+}
+
+impl Role<Server> for Participant {
+    fn start(&mut self, disk: &Books, ctx: &mut Context<'_>) {
+        self.books = disk.clone();
+        let prepared: Vec<Txn> = self.books.prepared.keys().copied().collect();
+        for txn in prepared {
+            self.ask(txn, ctx);
+        }
+    }
+
+    fn recall(&mut self, disk: &Books) -> bool {
+        self.books = disk.clone();
+        true
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<TwoPhase>, ctx: &mut Context<'_>) {
+        self.durable.retry(ctx);
+        match message {
+            Envelope::Client(ClientMessage::Request(request)) => {
+                let (number, attempt) = (request.operation.number, request.attempt);
+                let reply =
+                    Reply { number, attempt, answer: Answer::Redirect(Some(COORDINATOR)), session: 0 };
+                ctx.send(request.client, ClientMessage::Reply(reply).into());
+            }
+            Envelope::Server(TwoPhase::Prepare(txn, task)) => self.prepare(txn, task, ctx),
+            Envelope::Server(TwoPhase::Commit(txn)) => self.commit(txn, ctx),
+            Envelope::Server(TwoPhase::Abort(txn) | TwoPhase::Release(txn)) => self.abort(txn, ctx),
+            Envelope::Server(TwoPhase::Ask(txn)) => self.asked(from, txn, ctx),
+            Envelope::Client(_) | Envelope::Server(_) => {}
+        }
+    }
+
+    fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
+        self.durable.retry(ctx);
+        if let Timer::Doubt(txn) = timer {
+            self.ask(txn, ctx);
+        }
+    }
+
+    fn synced(&mut self, ticket: u64, ctx: &mut Context<'_>) {
+        self.durable.retry(ctx);
+        for (to, message) in self.durable.synced(ticket) {
+            ctx.send(to, Envelope::Server(message));
+        }
+    }
+
+    fn demand(&self, _: NodeId, _: &Envelope<TwoPhase>) -> Nanos {
+        self.config.service
+    }
+
+    fn digest(&self) -> u64 {
+        Digest::new()
+            .add(self.books.digest())
+            .all(self.waiting.iter().map(|pair| digest::hashed(&pair)))
+            .all(self.doubt.keys().map(digest::hashed))
+            .end()
+    }
+
+    fn heap(&self) -> usize {
+        256 + self.books.heap() + 48 * self.waiting.len()
+    }
+
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        let (role, mark) = match (self.doubt.is_empty(), self.books.prepared.is_empty()) {
+            (false, _) => ("role-in-doubt", Mark::LeaderInDoubt),
+            (true, false) => ("role-prepared", Mark::Candidate),
+            (true, true) => ("role-participant", Mark::None),
+        };
+        let mut view = NodeView::new(Body::Ring, role);
+        view.mark = mark;
+        if detail == Detail::Dot {
+            return view;
+        }
+        view.caption = names(self.books.prepared.keys().copied());
+        view.items.push(Item::Fact("two-phase-locks", view.caption.clone()));
+        if !look.up {
+            let prepared = !self.books.prepared.is_empty();
+            let accounts = || format!("{} accounts", self.all().len());
+            view.caption = if prepared { format!("{} prepared", view.caption) } else { accounts() };
+        }
+        view.items.push(Item::Fact("two-phase-waiting", names(self.waiting.keys().copied())));
+        if detail == Detail::Full {
+            let locked = |account: &u64| {
+                let mut held = self.books.prepared.values();
+                held.any(|held| held.after.iter().any(|(changed, _)| changed == account))
+            };
+            let rows = self.all().into_iter();
+            let rows =
+                rows.map(|(account, has)| (words::key(account), has.to_string(), locked(&account).into()));
+            view.items.push(Item::Table("two-phase-accounts", rows.collect()));
+        }
+        view
+    }
+}

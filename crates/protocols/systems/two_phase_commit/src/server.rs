@@ -1,0 +1,75 @@
+//! The two kinds of server as one type, and what is seen of all of them together.
+
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::view::ClusterView;
+
+use super::books::Books;
+use super::coordinator::Coordinator;
+use super::message::{TwoPhase, Txn};
+use super::participant::Participant;
+use super::watch::Watch;
+use netsplit_parts::declare::gauge;
+use netsplit_parts::host::{ClientTotals, Envelope, Overview};
+use netsplit_parts::{measures, roles};
+
+/// What a server acts in.
+pub type Context<'a> = Ctx<'a, Server>;
+
+/// Timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// A client has waited long enough for this transaction.
+    Patience(Txn),
+    /// Nobody has said how this one ended, or that it is known.
+    Doubt(Txn),
+}
+
+roles! {
+    /// A server.
+    pub enum Server(message: Envelope<TwoPhase>, timer: Timer, disk: Books, watch: Watch) {
+        /// Decides.
+        coordinator: Coordinator(Coordinator),
+        /// Has accounts.
+        participant: Participant(Participant),
+    }
+}
+
+measures! {
+    /// What is measured of all participants that are up.
+    pub struct Measured {
+        /// Promises to commit, each with its locks.
+        prepared: gauge(),
+        /// Those of them whose end a participant has had to ask for.
+        in_doubt: gauge(),
+        /// Transactions that wait for a lock.
+        waiting: gauge(),
+    }
+}
+
+impl Overview for Server {
+    fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        let (mut view, mut measured) = (ClusterView::default(), Measured::default());
+        let live = servers.iter().filter(|(at, _)| up[*at]);
+        for (at, participant) in live.filter_map(|(at, server)| Some((*at, server.participant()?))) {
+            measured.prepared += participant.books.prepared.len() as f64;
+            measured.in_doubt += participant.doubt.len() as f64;
+            measured.waiting += participant.waits() as f64;
+            if !participant.doubt.is_empty() {
+                view.bands.push(("in_doubt", name(NodeId(at as u32)), at as u32 + 1));
+            }
+        }
+        view.values = measured.values();
+        view
+    }
+}
+
+/// A server's name.
+pub(super) fn name(node: NodeId) -> String {
+    format!("n{}", node.0 + 1)
+}
+
+/// Transactions by name: "T3, T5".
+pub(super) fn names(all: impl IntoIterator<Item = Txn>) -> String {
+    let names: Vec<String> = all.into_iter().map(Txn::name).collect();
+    names.join(", ")
+}

@@ -1,0 +1,242 @@
+//! Single nodes on the bench, what a transaction costs, and random schedules.
+
+use netsplit_sim::Bench;
+use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::trace::Kind;
+
+use super::message::Refusal;
+use super::server::Timer;
+use super::*;
+use netsplit_parts::client::{Answer, ClientMessage, Request};
+use netsplit_parts::host::Envelope;
+use netsplit_parts::workload::{Arrivals, Workload};
+
+const CLIENT: NodeId = NodeId(3);
+const N2: NodeId = NodeId(1);
+const N3: NodeId = NodeId(2);
+
+fn txn(number: u32) -> Txn {
+    Txn { life: 0, number, attempt: 0 }
+}
+
+/// Account 0 is on n2, account 1 on n3.
+const TRANSFER: Task = Task::Transfer { from: 0, to: 1, amount: 30 };
+
+fn settings(cooperative: bool) -> Settings {
+    let mut settings = Settings::defaults(Config::TABLE);
+    settings.set("cooperative", Value::Bool(cooperative)).expect("declared");
+    settings.set("service", Value::Duration(0)).expect("declared");
+    settings
+}
+
+fn n2(cooperative: bool) -> Bench<Server> {
+    let config = Arc::new(Config::of(&settings(cooperative)));
+    Bench::new(&Server::Participant(Participant::new(config, N2, 2, 4)), N2, 4).0
+}
+
+/// What was said to whom, without the envelopes.
+fn said(sent: Vec<(NodeId, Envelope<TwoPhase>)>) -> Vec<(NodeId, TwoPhase)> {
+    let servers = sent.into_iter().filter_map(|(to, message)| match message {
+        Envelope::Server(message) => Some((to, message)),
+        Envelope::Client(_) => None,
+    });
+    servers.collect()
+}
+
+#[test]
+fn a_vote_waits_for_the_disk_and_a_restart_asks() {
+    let mut bench = n2(false);
+    let prepares = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(1), TRANSFER)));
+    assert!(prepares.sent.is_empty() && prepares.syncs == 1);
+    let votes = bench.sync().expect("a sync is under way");
+    assert_eq!(said(votes.sent), [(COORDINATOR, TwoPhase::Yes(txn(1), Vec::new()))]);
+
+    let asks = bench.restart();
+    assert_eq!(said(asks.sent), [(COORDINATOR, TwoPhase::Ask(txn(1)))]);
+    let commits = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Commit(txn(1))));
+    assert!(commits.sent.is_empty(), "an acknowledgement waits as well");
+    assert_eq!(said(bench.sync().expect("a sync").sent), [(COORDINATOR, TwoPhase::Ack(txn(1)))]);
+    assert_eq!((bench.disk().balance(0), bench.disk().balance(1)), (70, 100));
+}
+
+#[test]
+fn the_older_waits_and_the_younger_gives_up() {
+    let mut bench = n2(false);
+    let mut ask =
+        |number: u32| bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(number), TRANSFER)));
+    assert_eq!(ask(5).syncs, 1);
+    assert_eq!(said(ask(7).sent), [(COORDINATOR, TwoPhase::No(txn(7), Refusal::Older(txn(5))))]);
+    let waits = ask(3);
+    assert!(waits.sent.is_empty() && waits.syncs == 0);
+    // Who waits is in the way of younger ones, too.
+    assert_eq!(said(ask(4).sent), [(COORDINATOR, TwoPhase::No(txn(4), Refusal::Older(txn(3))))]);
+    bench.sync();
+    let goes_on = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Abort(txn(5))));
+    assert_eq!(goes_on.syncs, 1);
+    assert_eq!(said(bench.sync().expect("a sync").sent), [(COORDINATOR, TwoPhase::Yes(txn(3), Vec::new()))]);
+}
+
+#[test]
+fn who_has_not_voted_ends_the_doubt_of_others_and_never_votes_yes() {
+    let mut bench = n2(true);
+    let asked = bench.receive(N3, Envelope::Server(TwoPhase::Ask(txn(1))));
+    assert!(asked.sent.is_empty(), "first it is on disk");
+    assert_eq!(said(bench.sync().expect("a sync").sent), [(N3, TwoPhase::Abort(txn(1)))]);
+    bench.restart();
+    let late = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(1), TRANSFER)));
+    assert_eq!(said(late.sent), [(COORDINATOR, TwoPhase::No(txn(1), Refusal::Ended))]);
+
+    // In doubt itself, it cannot help; it asks both.
+    bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(2), TRANSFER)));
+    bench.sync();
+    assert!(bench.receive(N3, Envelope::Server(TwoPhase::Ask(txn(2)))).sent.is_empty());
+    let doubts = bench.fire(300 * MILLISECOND, Timer::Doubt(txn(2)));
+    assert_eq!(said(doubts.sent), [COORDINATOR, N3].map(|node| (node, TwoPhase::Ask(txn(2)))));
+}
+
+#[test]
+fn the_decision_is_on_disk_before_anybody_hears_it() {
+    let config = Arc::new(Config::of(&settings(false)));
+    let (mut bench, _) = Bench::new(&Server::Coordinator(Coordinator::new(config, 2)), COORDINATOR, 4);
+    let operation = Operation { number: 0, function: Function::Transfer, key: 0, value: 30, expected: 1 };
+    let request = Request { client: CLIENT, operation, attempt: 0, work: 0, session: 0, patience: 0 };
+    let asks = bench.receive(CLIENT, Envelope::Client(ClientMessage::Request(request)));
+    assert_eq!(said(asks.sent), [N2, N3].map(|node| (node, TwoPhase::Prepare(txn(1), TRANSFER))));
+    for node in [N2, N3] {
+        assert!(bench.receive(node, Envelope::Server(TwoPhase::Yes(txn(1), Vec::new()))).sent.is_empty());
+    }
+    // While it decides nobody learns anything.
+    assert!(bench.receive(N2, Envelope::Server(TwoPhase::Ask(txn(1)))).sent.is_empty());
+    let tells = bench.sync().expect("a sync").sent;
+    let reply = |(to, message): &(NodeId, _)| {
+        let Envelope::Client(ClientMessage::Reply(reply)) = message else { return false };
+        *to == CLIENT && reply.answer == Answer::Ok(Some(1))
+    };
+    assert!(tells.iter().any(reply));
+    assert_eq!(said(tells), [N2, N3].map(|node| (node, TwoPhase::Commit(txn(1)))));
+
+    // Its next life knows what was committed, and presumes that all else was aborted.
+    assert_eq!(said(bench.restart().sent), [N2, N3].map(|node| (node, TwoPhase::Commit(txn(1)))));
+    let told = bench.receive(N2, Envelope::Server(TwoPhase::Ask(txn(2))));
+    assert_eq!(said(told.sent), [(N2, TwoPhase::Abort(txn(2)))]);
+}
+
+fn setup(seed: u64, latency: Distribution, workload: Workload) -> Setup {
+    Setup {
+        seed,
+        nodes: 3,
+        spares: 0,
+        settings: settings(false),
+        overrides: Vec::new(),
+        network: Network::uniform(Profile::new(latency, Transport::Stream)),
+        zones: Vec::new(),
+        workload,
+    }
+}
+
+/// Answers' latencies (ns), then how many messages, writes and syncs there were, of one client that only reads or only
+/// transfers between two servers.
+fn cost(read_share: f64) -> (Vec<Nanos>, usize, u64, usize) {
+    let think = Distribution::Constant(500 * MILLISECOND);
+    let workload = Workload {
+        clients: 1,
+        arrivals: Arrivals::Closed,
+        think,
+        read_share,
+        keys: 2,
+        stop: 5 * SECOND,
+        ..Workload::default()
+    };
+    let mut cluster = cluster(&setup(1, Distribution::Constant(10 * MILLISECOND), workload));
+    cluster.run(10 * SECOND, u64::MAX);
+    let mut seen = Vec::new();
+    cluster.drain(&mut seen);
+    let times = |wanted: fn(&What) -> bool| {
+        seen.iter().filter(move |seen: &&Observation| wanted(&seen.what)).map(|seen| seen.time)
+    };
+    let begun = times(|what| matches!(what, What::Invoke(..)));
+    let done = times(|what| matches!(what, What::Complete(_, Outcome::Ok(_), _)));
+    let took = done.zip(begun).map(|(done, begun)| done - begun).collect();
+    let events = |kind| cluster.core().trace.iter().filter(|record| record.kind == kind).count();
+    let writes = (0..3).map(|node| cluster.core().writes(NodeId(node)).0).sum();
+    (took, events(Kind::Arrive), writes, events(Kind::Synced))
+}
+
+/// Presumed abort: a commit by n participants takes 4n messages and 2n + 1 forced writes (Mohan, Lindsay and Obermarck, 1986).
+#[test]
+fn a_transfer_takes_four_trips_and_two_syncs() {
+    let (took, messages, writes, syncs) = cost(0.0);
+    let count = took.len();
+    println!("{count} transfers: {took:?} ns, {messages} messages, {writes} writes, {syncs} syncs");
+    assert!(count > 5 && took.iter().all(|took| *took == (4 * 10 + 2) * MILLISECOND));
+    // The request and its answer; prepare, vote, commit, acknowledgement for each of two.
+    assert_eq!(messages, count * (2 + 4 * 2));
+    // Promise and end of each of two, the decision, and later that it can be forgotten; the last one forces nothing.
+    assert_eq!((writes, syncs), (count as u64 * 6, count * 5));
+}
+
+#[test]
+fn reading_all_balances_takes_four_trips_and_one_sync() {
+    let (took, messages, writes, syncs) = cost(1.0);
+    let count = took.len();
+    println!("{count} reads: {took:?} ns, {messages} messages, {writes} writes, {syncs} syncs");
+    assert!(count > 5 && took.iter().all(|took| *took == (4 * 10 + 1) * MILLISECOND));
+    assert_eq!(messages, count * (2 + 3 * 2));
+    assert_eq!((writes, syncs), (count as u64 * 4, count * 2));
+}
+
+/// Whatever happens, no commit is torn, and once it is over nobody is in doubt and all money is there.
+#[test]
+fn no_money_is_lost_in_a_storm() {
+    let mut answered = 0;
+    for seed in 0..60 {
+        let workload =
+            Workload { rate: 40.0, keys: 6, read_share: 0.2, stop: 12 * SECOND, ..Workload::default() };
+        let mut setup =
+            setup(seed, Distribution::Uniform { min: MILLISECOND, max: 20 * MILLISECOND }, workload);
+        setup.nodes = 3 + (seed % 3) as u32;
+        setup.settings = settings(seed % 2 == 0);
+        let mut cluster = cluster(&setup);
+        cluster.listen(true);
+        cluster.watch(true);
+        let storm = Chaos {
+            kinds: chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
+            rate: 2.0,
+            max_at_once: 3,
+            from: SECOND,
+            until: 10 * SECOND,
+            place: 0,
+        };
+        let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+        for mut fault in chaos::expand(seed, &storm, &nodes) {
+            let longest = 10 * SECOND - fault.at;
+            fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+            cluster.schedule_fault(fault);
+        }
+        cluster.run(20 * SECOND, u64::MAX);
+        let mut seen = Vec::new();
+        cluster.drain(&mut seen);
+        for Observation { time, what, .. } in seen {
+            match what {
+                What::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
+                What::Complete(_, Outcome::Ok(_), _) => answered += 1,
+                _ => {}
+            }
+        }
+        let sum: u64 = (0..6)
+            .map(|account| cluster.disk(message::owner(account, setup.nodes - 1)).balance(account))
+            .sum();
+        assert_eq!(sum, 600, "seed {seed}");
+        let promised = |node: &Hosted<Server>| {
+            let participant = node.server().and_then(Server::participant);
+            participant.map_or(0, |participant| participant.books.prepared.len())
+        };
+        let promises: usize = cluster.nodes().iter().map(promised).sum();
+        assert_eq!(promises, 0, "seed {seed}: somebody is still in doubt");
+    }
+    println!("{answered} answers in 60 storms");
+    assert!(answered > 60 * 100, "{answered}");
+}

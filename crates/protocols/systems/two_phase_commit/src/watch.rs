@@ -1,0 +1,35 @@
+//! What must hold of a commit, seen where it arrives.
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small::Map;
+use netsplit_sim::view::Text;
+use netsplit_sim::watch::{self, Breach};
+
+use super::message::Txn;
+use super::server::Server;
+use netsplit_parts::host::Holds;
+
+/// Looks at participants that are told to commit.
+#[derive(Clone, Debug, Default)]
+pub struct Watch {
+    /// The last breach of each.
+    told: Map<NodeId, Txn>,
+}
+
+impl<N: Holds<Server>> watch::Watch<N> for Watch {
+    /// - `one_outcome`: nobody has aborted what the coordinator commits.
+    /// - `commit_kept`: whoever is told to commit still knows what.
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+        let node = nodes.get(who.index()).filter(|_| up[who.index()])?;
+        let (txn, aborted) = node.server()?.participant()?.torn?;
+        if self.told.insert(who, txn) == Some(txn) {
+            return None;
+        }
+        let (invariant, text) = if aborted {
+            ("one_outcome", Text::new("breach-one-outcome"))
+        } else {
+            ("commit_kept", Text::new("breach-commit-kept"))
+        };
+        Some(Breach::new(invariant, &[who.index()], text.with("node", who).with("txn", txn.name())))
+    }
+}

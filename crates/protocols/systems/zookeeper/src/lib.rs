@@ -1,0 +1,104 @@
+//! ZooKeeper: a tree of znodes, replicated by Zab, an atomic broadcast with one primary at a time.
+//!
+//! [`Watch`] checks Zab's guarantees. Fast leader election picks the server with the latest history, so a leader never fetches
+//! history. DIFF, TRUNC and SNAP synchronize its followers. The defaults are tickTime 2000 ms, initLimit 10, syncLimit 5,
+//! commitLogCount 500, and a session timeout between 2 and 20 ticks.
+//!
+//! Sources, assumptions and omissions are in `fidelity.json`.
+
+mod aliases;
+mod broadcast;
+mod contender;
+mod disk;
+mod election;
+mod follower;
+mod leader;
+mod learner;
+mod member;
+mod message;
+mod params;
+mod recovery;
+mod serve;
+mod server;
+mod sessions;
+mod talk;
+mod tree;
+mod view;
+mod watch;
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::{ActionKind, NodeRole};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::{Cluster, Simulation};
+
+pub use contender::{Contender, LOCK, Step};
+pub use disk::Disk;
+pub use member::Member;
+pub use message::{Role, Txn, Vote, Zab, Zk, counter, epoch};
+pub use params::{Broken, Config, Reads, Recipe};
+pub use server::{Server, Timer};
+pub use tree::{Change, Path, Tree, Znode};
+pub use watch::Watch;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::declare::joined;
+use netsplit_parts::declared::{CLIENT, SERVER};
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::operations::Object;
+use netsplit_parts::record::{Algorithm, LEADER_ELECTION, REPLICATION, Setup};
+
+/// What the registry has of this folder.
+pub static RECORDS: &[&Algorithm] = &[&ZOOKEEPER];
+
+/// ZooKeeper, with clients that contend for a lock.
+pub static ZOOKEEPER: Algorithm = Algorithm {
+    id: "zookeeper",
+    pattern: LEADER_ELECTION,
+    also: &[REPLICATION],
+    semantics: 4,
+    params: Config::TABLE,
+    aliases: aliases::ALIASES,
+    leader: netsplit_parts::record::Leader::Marked("server"),
+    roles: &[SERVER, NodeRole { id: "contender", prefix: "p", tier: 0, client: false }, CLIENT],
+    operations: &[Object::COMPARED, Object { aside: true, ..Object::LOCKS }],
+    messages: &joined::<{ REQUESTS.len() + Zk::KINDS.len() }>(&[REQUESTS, Zk::KINDS]),
+    series: view::Measured::SERIES,
+    lanes: &[("leaders", ""), ("holders", "")],
+    actions: &[ActionKind { id: "close_session", label: "", on_node: true }],
+    promises: params::promises,
+    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    ..Algorithm::PLAIN
+};
+
+/// The cluster itself, for tests that look into servers.
+#[must_use]
+pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+    let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let mut nodes: Vec<_> = Vec::new();
+    for me in &servers {
+        let name = format!("n{}", me.0 + 1);
+        let config = Config::of(setup.settings_of(&name));
+        let mut meta = setup.meta(name, 0);
+        meta.workers = 1;
+        meta.sync = config.sync.clone();
+        // The sockets' read timeout once they are in sync (Learner.java and LearnerHandler.java, `setSoTimeout`).
+        meta.patience = vec![(0, config.sync_limit * config.tick)];
+        let peers = servers.iter().copied().filter(|peer| peer != me).collect();
+        nodes.push((meta, Member::Server(Box::new(Server::new(Arc::new(config), *me, peers)))));
+    }
+    let all = Config::of(&setup.settings);
+    let config = Arc::new(contender::Config {
+        servers: servers.clone(),
+        timeout: all.timeout(),
+        herd: all.recipe == Recipe::Holder,
+        hold: all.hold,
+    });
+    for index in 0..all.contenders as usize {
+        let meta = setup.meta(format!("p{}", index + 1), 1);
+        nodes.push((meta, Member::Contender(Contender::new(index, Arc::clone(&config)))));
+    }
+    let clients =
+        ClientConfig::new(setup.workload.clone(), servers, Route::Leader).asking(ZOOKEEPER.operations);
+    hosted_cluster(setup, nodes, clients, 2)
+}

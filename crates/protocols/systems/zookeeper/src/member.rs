@@ -1,0 +1,74 @@
+//! The kinds of node beside the workload's clients.
+
+use netsplit_sim::node::{Action, Look, NodeId};
+use netsplit_sim::view::{ClusterView, Data, Detail, NodeView};
+
+use super::contender::Contender;
+use super::disk::Disk;
+use super::message::Zk;
+use super::server::{Server, Timer, ZkCtx};
+use super::view;
+use super::watch::Watch;
+use netsplit_parts::declare::Role;
+use netsplit_parts::host::{ClientTotals, Envelope, Overview};
+use netsplit_parts::roles;
+
+roles! {
+    /// A node that is no client of the workload.
+    pub enum Member(message: Envelope<Zk>, timer: Timer, disk: Disk, watch: Watch) {
+        /// A server of the ensemble.
+        server: Server(Server) boxed,
+        /// A client with a session.
+        contender: Contender(Contender),
+    }
+}
+
+impl Role<Member> for Contender {
+    fn start(&mut self, _: &Disk, ctx: &mut ZkCtx<'_>) {
+        self.start(ctx);
+        self.tell(ctx);
+    }
+
+    fn receive(&mut self, from: NodeId, message: Envelope<Zk>, ctx: &mut ZkCtx<'_>) {
+        if let Envelope::Server(Zk::Talk(talk)) = message {
+            self.receive(from, talk, ctx);
+            self.tell(ctx);
+        }
+    }
+
+    fn timer(&mut self, timer: Timer, ctx: &mut ZkCtx<'_>) {
+        self.timer(timer, ctx);
+        self.tell(ctx);
+    }
+
+    fn connection_lost(&mut self, peer: NodeId, ctx: &mut ZkCtx<'_>) {
+        self.connection_lost(peer, ctx);
+    }
+
+    fn act(&mut self, action: &Action, ctx: &mut ZkCtx<'_>) -> bool {
+        if action.id != "close_session" {
+            return false;
+        }
+        let closed = self.close(ctx);
+        self.tell(ctx);
+        closed
+    }
+
+    fn digest(&self) -> u64 {
+        self.digest()
+    }
+
+    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+        view::contender(self, look, detail)
+    }
+}
+
+impl Overview for Member {
+    fn overview(members: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
+        view::cluster(members, up)
+    }
+
+    fn data(members: &[(usize, &Self)], up: &[bool]) -> Data {
+        view::data(members, up)
+    }
+}
