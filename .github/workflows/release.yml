@@ -8,6 +8,10 @@ on:
 permissions:
   contents: read
 
+env:
+  # Pinned, so that a new Rust release cannot break the build. Keep it in step with `rust-version` in Cargo.toml.
+  RUST_VERSION: 1.95.0
+
 jobs:
   page:
     runs-on: ubuntu-latest
@@ -19,8 +23,8 @@ jobs:
           node-version: 22
       - name: Rust
         run: |
-          rustup toolchain install stable --profile minimal --target wasm32-unknown-unknown
-          rustup default stable
+          rustup toolchain install "$RUST_VERSION" --profile minimal --target wasm32-unknown-unknown
+          rustup default "$RUST_VERSION"
       - name: The tag is the version
         run: |
           version=$(cargo metadata --no-deps --format-version 1 | jq -r '.packages[] | select(.name == "netsplit-cli").version')
@@ -62,8 +66,8 @@ jobs:
           path: release
       - name: Rust
         run: |
-          rustup toolchain install stable --profile minimal --target "$TARGET"
-          rustup default stable
+          rustup toolchain install "$RUST_VERSION" --profile minimal --target "$TARGET"
+          rustup default "$RUST_VERSION"
       - name: Build, with the page in it
         run: |
           mkdir dist

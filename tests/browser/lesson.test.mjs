@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { framed, ready, shot, skip, suite } from './support.mjs';
+import { SOAK, framed, ready, shot, skip, suite } from './support.mjs';
 
 const site = suite({ '/host': '' });
 const FOLDER = new URL('../../crates/lab/lessons/', import.meta.url);
@@ -149,8 +149,12 @@ const play = async (lesson, keys) => {
   errors.none();
 };
 
+// A native test solves every lesson. These use each kind of control: questions, settings, and tools for nodes, links,
+// partitions and traffic.
+const SAMPLE = ['challenge-last-ticket', 'challenge-three-copies', 'lesson-last-writer', 'lesson-latency', 'lesson-on-call'];
+
 // Both hands at the same time: most of it is waiting for the page.
-for (const lesson of LESSONS) {
+for (const lesson of LESSONS.filter(({ id }) => SOAK || SAMPLE.includes(id))) {
   test(`${lesson.id} is done to its end by pointer and by keys alone, the wrong thing first`, () =>
     Promise.all([play(lesson, false), play(lesson, true)]));
 }

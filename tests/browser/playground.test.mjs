@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import test from 'node:test';
 import { promisify } from 'node:util';
-import { CLI, shot, suite } from './support.mjs';
+import { CLI, SOAK, shot, suite } from './support.mjs';
 
 const site = suite();
 const run = promisify(execFile);
@@ -82,14 +82,15 @@ const toEnd = async (page) => {
 };
 
 for (const [tab, first, algorithms] of PATTERNS) {
-  test(`${tab}: each algorithm runs, moves and answers`, async () => {
+  test(`${tab}: algorithms run, move and answer`, async () => {
     const { page, errors } = await site.open();
     await page.getByRole('tab', { name: tab }).click();
     await page.getByRole('tab', { name: tab, selected: true }).waitFor();
     const picker = page.getByRole('combobox', { name: 'Algorithm' });
     const names = await picker.locator('option').allTextContents();
     assert.ok(names.length >= algorithms && names.includes(first), names.join());
-    for (const name of names) {
+    // Native tests check the frames and charts of every algorithm, and parts.test.mjs opens each one in the page.
+    for (const name of SOAK ? names : names.slice(0, 2)) {
       const [old, was] = [await picker.inputValue(), await now(page)];
       await picker.selectOption(name);
       // The run before stays until the new one's part of the program is there.

@@ -24,6 +24,8 @@ const here = fileURLToPath(new URL('.', import.meta.url));
 export const POLICY = "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
 /** The built page. */
 export const DIST = resolve(process.env.NETSPLIT_DIST ?? join(here, '../../dist'));
+/** Whether to run the large matrices in full (`cargo xtask soak`) instead of a fixed sample. */
+export const SOAK = process.env.NETSPLIT_SOAK === '1';
 /** The command line, for comparisons with the page. */
 export const CLI = resolve(process.env.NETSPLIT_CLI ?? join(here, '../../target/whole/netsplit'));
 /** The scenarios of the gallery, as the page has them in a language. */

@@ -52,8 +52,10 @@ fn escape(text: &str) -> String {
 }
 
 /// Every test; the names of those that failed once and passed alone.
-pub fn test() -> Outcome<Vec<String>> {
-    judge("chromium", &root().join(FOLDER), &environment(setup::headless()?)?)
+pub fn test(variables: &[(&'static str, &str)]) -> Outcome<Vec<String>> {
+    let mut environment = environment(setup::headless()?)?.to_vec();
+    environment.extend(variables.iter().map(|(name, value)| (*name, PathBuf::from(value))));
+    judge("chromium", &root().join(FOLDER), &environment)
 }
 
 /// The short test in another engine than Chromium's; `environment` says where that is.

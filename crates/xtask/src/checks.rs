@@ -5,12 +5,13 @@
 
 use std::fs::{self, File};
 use std::path::PathBuf;
-use std::process::{Child, Command};
+use std::process::Child;
 use std::thread;
 use std::time::Instant;
 
 use crate::{
-    Outcome, PRODUCT, WHOLE, browser, cargo, command, lints, page, renew, say, setup, size, target_dir,
+    Outcome, PRODUCT, WHOLE, browser, cargo, command, javascript, page, renew, root, say, setup, size,
+    target_dir,
 };
 
 /// For cargo: this tool, in the profile that it is already compiled in.
@@ -83,7 +84,7 @@ pub fn run(quick: bool) -> Outcome {
     setup::components()?;
     let mut steps = Steps(Vec::new());
     if quick {
-        changed(&mut steps);
+        native_checks(&mut steps, "test");
         return steps.report(start);
     }
     // What is missing is found out now, not after twenty minutes.
@@ -93,12 +94,15 @@ pub fn run(quick: bool) -> Outcome {
     setup::npm(browser::FOLDER, "the browser driver")?;
     setup::headless()?;
     let others = thread::spawn(|| (setup::firefox(), setup::webkit()));
-    whole(&mut steps);
+    native_checks(&mut steps, WHOLE);
+    steps.step("fuzz targets", "they compile without warnings", fuzz_targets);
     // The browsers then have the machine to themselves.
     steps.step("page", "the rest of cargo xtask build --api", || page.end().map(done));
     let (firefox, webkit) = others.join().map_err(|_| "setting up Firefox and WebKit panicked")?;
     if steps.passed("page") {
-        steps.step("browser tests", "Chromium, driven by Node's test runner", || browser::test().map(raced));
+        steps.step("browser tests", "Chromium, driven by Node's test runner", || {
+            browser::test(&[]).map(raced)
+        });
         steps.side_by_side(
             |steps| steps.step("size", "what the page weighs", || size::report(true).map(done)),
             |steps| {
@@ -111,48 +115,38 @@ pub fn run(quick: bool) -> Outcome {
     steps.report(start)
 }
 
-/// Format, lints and native tests, in the profile that keeps what a change has left alone.
-fn changed(steps: &mut Steps) {
-    format(steps);
-    steps.step("lints", "cargo clippy, warnings are errors", || {
-        // In the tests' profile, so that macros and build scripts are compiled once for both.
-        let clippy = ["clippy", "--profile", "test", "--workspace", "--all-targets", "--", "-D", "warnings"];
-        crate::run(cargo().args(clippy)).map(done)
-    });
-    steps.step("native build", "cargo test --workspace --no-run", || {
-        crate::run(cargo().args(["test", "--no-run"]).args(PRODUCT)).map(done)
-    });
-    native_tests(steps, cargo, "test");
-}
-
-/// The same from nothing. Clippy is the compiler, so all code is read once.
-fn whole(steps: &mut Steps) {
-    format(steps);
-    steps.step("build and lints", "Clippy compiles everything, warnings are errors", || {
-        let product = lints::build(&[&["--profile", WHOLE, "--all-targets"], &PRODUCT[..]].concat());
-        product.and(lints::build(&[&["--tests"], &TOOL[..]].concat())).map(done)
-    });
-    steps.step("fuzz targets", "they compile, without warnings", || {
-        let manifest = ["--manifest-path", "crates/scenario/fuzz/Cargo.toml", "--no-default-features"];
-        let mut clippy = cargo();
-        clippy.arg("clippy").args(manifest).arg("--target-dir").arg(target_dir().join("fuzz"));
-        crate::run(clippy.args(["--", "-D", "warnings"])).map(done)
-    });
-    native_tests(steps, lints::cargo, WHOLE);
-}
-
-fn format(steps: &mut Steps) {
+/// The checks that need no browser: formatting, lints and native tests, compiled in this Cargo profile.
+fn native_checks(steps: &mut Steps, profile: &str) {
     steps.step("format", "rustfmt --check", || {
         renew::format(&["--check"]).map(done).map_err(|error| format!("`cargo xtask fmt` formats: {error}"))
     });
+    steps.step("javascript", "ESLint and tsc --checkJs", || javascript::check(&root()).map(done));
+    steps.step("lints", "cargo clippy, warnings are errors", || {
+        // In the tests' profiles, so that macros and build scripts are compiled once for both.
+        clippy(&[&["--profile", profile, "--all-targets"], &PRODUCT[..]].concat())?;
+        clippy(&[&["--all-targets"], &TOOL[..]].concat()).map(done)
+    });
+    steps.step("native build", "cargo test --workspace --no-run", || {
+        crate::run(cargo().args(["test", "--profile", profile, "--no-run"]).args(PRODUCT)).map(done)
+    });
+    steps.step("native tests", "cargo test --workspace", || {
+        let product =
+            crate::run(cargo().args(["test", "--profile", profile, "--no-fail-fast"]).args(PRODUCT));
+        let tool = crate::run(cargo().arg("test").args(TOOL));
+        product.and(tool).map(done)
+    });
 }
 
-fn native_tests(steps: &mut Steps, cargo: fn() -> Command, profile: &str) {
-    steps.step("native tests", "cargo test --workspace", || {
-        // All of them, so that one run names every test that fails.
-        crate::run(cargo().args(["test", "--profile", profile, "--no-fail-fast"]).args(PRODUCT))?;
-        crate::run(cargo().arg("test").args(TOOL)).map(done)
-    });
+fn clippy(args: &[&str]) -> Outcome {
+    crate::run(cargo().args(["clippy", "--keep-going"]).args(args).args(["--", "-D", "warnings"]))
+}
+
+/// Lints the fuzz targets, which are outside the workspace.
+fn fuzz_targets() -> Outcome<End> {
+    let manifest = "crates/scenario/fuzz/Cargo.toml";
+    let target = target_dir().join("fuzz");
+    clippy(&["--manifest-path", manifest, "--no-default-features", "--target-dir", &target.to_string_lossy()])
+        .map(done)
 }
 
 /// This tool once more, at the same time; what it says is told when it has ended.

@@ -10,23 +10,24 @@
 //! - [`preview`]: what chats and search engines show of a page
 //! - [`checks`]: `test`, and its table of times
 //! - [`renew`]: the format, and the records that are made from all systems
-//! - [`lints`] and [`compiler`]: how the whole check compiles
+//! - [`javascript`]: lints and type checks for JavaScript
+//! - [`soak`]: the long test runs
 //! - [`browser`]: the tests in a real browser
 //! - [`size`]: what the WebAssembly weighs, and which algorithm weighs how much
 
 mod browser;
 mod cards;
 mod checks;
-mod compiler;
 mod html;
+mod javascript;
 mod languages;
-mod lints;
 mod page;
 mod preview;
 mod renew;
 mod scenarios;
 mod setup;
 mod size;
+mod soak;
 mod split;
 
 use std::net::Ipv4Addr;
@@ -44,7 +45,7 @@ cargo xtask COMMAND
                                  where it will be, for previews of links to it, with a picture of each scenario)
   gallery FOLDER                 the page's files of all languages and scenarios (Trunk asks for them)
   test [--quick]                 every check; --quick: format, lints and native tests only
-  fmt                            format all code, the systems' included
+  fmt                            format all code
   renew                          the same, then write what is made from all systems: trace hashes, names, generated docs
   bench [ARGS]                   the engine's speed beside other simulators'
   frames                         what a picture costs in the browser: 200 nodes with 5,000 messages, 1,000 with 10,000,
@@ -55,15 +56,12 @@ cargo xtask COMMAND
   shots [NAME…]                  pictures of the page in tests/browser/shots/, and the README's
   size [--no-fail]               what the page weighs, in all and per algorithm
   soak [SECONDS] [ARGS]          random fault schedules, for as long as told (60 s without a number); unless that is 0,
-                                 also the whole fault matrices and every planted bug under 1,000 seeds (some minutes)
+                                 also all other tests with all their seeds, matrix cells and lessons
   theory                         queueing theory's numbers with ten million jobs each, some minutes
 ";
 
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
-    if compiler::is_called(&args) {
-        return compiler::run(&args);
-    }
     let outcome = match args.split_first() {
         Some((command, rest)) => dispatch(command, rest),
         None => Err(USAGE.into()),
@@ -159,66 +157,8 @@ fn dispatch(command: &str, args: &[String]) -> Outcome {
             page::build_api()?;
             browser::script(&["seek.mjs".into()])
         }
-        "soak" => {
-            let (seconds, rest) = match args.split_first() {
-                Some((first, rest)) if first.parse::<u64>().is_ok() => (first.as_str(), rest),
-                _ => ("60", args),
-            };
-            say(&format!("soak: random fault schedules for {seconds} s per algorithm"));
-            run(cargo()
-                .args([
-                    "test",
-                    "--release",
-                    "-p",
-                    "netsplit-protocols",
-                    "--test",
-                    "soak",
-                    "--",
-                    "--nocapture",
-                ])
-                .args(rest)
-                .env("NETSPLIT_SOAK_SECONDS", seconds))?;
-            if seconds == "0" {
-                return Ok(());
-            }
-            say(
-                "soak: every kind of node against every kind of fault, and random faults over random settings",
-            );
-            run(cargo()
-                .args([
-                    "test",
-                    "--release",
-                    "-p",
-                    "netsplit-lab",
-                    "--test",
-                    "faults",
-                    "--",
-                    "matrix::",
-                    "--nocapture",
-                ])
-                .args(rest)
-                .env("NETSPLIT_CELLS", "all"))?;
-            say("soak: every mistake's scenario, 200 seeds with it and 1,000 without");
-            run(cargo()
-                .args(["test", "--release", "-p", "netsplit-lab", "--test", "mistakes", "--"])
-                .args(["--ignored", "--nocapture"])
-                .args(rest))
-        }
-        "theory" => {
-            say("theory: ten million jobs for each row");
-            run(cargo().args([
-                "test",
-                "--release",
-                "-p",
-                "netsplit-protocols",
-                "--test",
-                "all",
-                "queueing::",
-                "--",
-                "--ignored",
-                "--nocapture",
-            ]))
-        }
+        "soak" => soak::run(args),
+        "theory" => soak::theory(),
         "help" | "--help" | "-h" => {
             print!("{USAGE}");
             Ok(())
@@ -281,7 +221,7 @@ const PRODUCT: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 /// The `netsplit` command as the whole check has it. Compiler and packages are those of its tests: with others cargo
 /// would compile nearly everything once more.
 fn cli() -> Outcome<PathBuf> {
-    run(lints::cargo().args(["build", "--quiet", "--profile", WHOLE, "--bin", "netsplit"]).args(PRODUCT))?;
+    run(cargo().args(["build", "--quiet", "--profile", WHOLE, "--bin", "netsplit"]).args(PRODUCT))?;
     Ok(target_dir().join(WHOLE).join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)))
 }
 

@@ -119,35 +119,13 @@ fn functions(bytes: &[u8]) -> wasmparser::Result<Vec<(String, u64)>> {
         .collect())
 }
 
-/// `netsplit_protocols::pattern::algorithm`, else another crate of ours, else the library's crate.
+/// The crate to which a function's size is attributed: the first of ours that its name mentions, with systems taking
+/// precedence. So a library's generic function counts as ours if it was instantiated for one of our types.
 fn owner(name: &str) -> String {
-    const OURS: [&str; 6] = [
-        "netsplit_lab",
-        "netsplit_scenario",
-        "netsplit_checker",
-        "netsplit_sim",
-        "netsplit_web",
-        "netsplit_protocols",
-    ];
-    if let Some(at) = name.find("netsplit_protocols::") {
-        let is_word = |c: char| c.is_ascii_alphanumeric() || c == '_';
-        let mut path =
-            name[at..].split("::").map(|word| word.split(|c| !is_word(c)).next().unwrap_or_default());
-        let (crate_name, pattern, algorithm) = (
-            path.next().unwrap_or_default(),
-            path.next().unwrap_or_default(),
-            path.next().unwrap_or_default(),
-        );
-        // A module's name is in lower case; what is not one is an item of the module before.
-        let is_module = |word: &str| word.starts_with(|c: char| c.is_ascii_lowercase());
-        return match (is_module(pattern), is_module(algorithm)) {
-            (true, true) => format!("{crate_name}::{pattern}::{algorithm}"),
-            (true, false) => format!("{crate_name}::{pattern}"),
-            _ => crate_name.into(),
-        };
+    match name.find("netsplit_system_").or_else(|| name.find("netsplit_")) {
+        Some(start) => name[start..].chars().take_while(|c| c.is_ascii_alphanumeric() || *c == '_').collect(),
+        None => library(name),
     }
-    // A generic of a library made for one of our types is ours.
-    OURS.iter().find(|ours| name.contains(*ours)).map_or_else(|| library(name), |ours| (*ours).into())
 }
 
 /// The first crate that a library's function names.
@@ -170,10 +148,10 @@ mod tests {
     #[test]
     fn a_function_counts_for_the_algorithm_it_mentions() {
         assert_eq!(
-            owner("<netsplit_sim::Cluster<netsplit_protocols::systems::raft::Node> as X>::step"),
-            "netsplit_protocols::systems::raft"
+            owner("<netsplit_sim::Cluster<netsplit_system_raft::Node> as X>::step"),
+            "netsplit_system_raft"
         );
-        assert_eq!(owner("netsplit_protocols::systems::Entry::new"), "netsplit_protocols::systems");
+        assert_eq!(owner("alloc::vec::Vec<netsplit_parts::raft::Entry>::push"), "netsplit_parts");
         assert_eq!(owner("netsplit_sim::queue::push"), "netsplit_sim");
         assert_eq!(owner("core::fmt::write"), "library core");
         assert_eq!(owner("__wbindgen_describe___wbg_log_1"), "library wasm_bindgen");
