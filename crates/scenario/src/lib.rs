@@ -18,6 +18,7 @@
 //! - [`record`]: the fields of all these types, for reading and writing;
 //! - [`limits`]: how large anything may be.
 
+#[path = "url.rs"]
 pub mod address;
 pub mod breakpoint;
 pub mod catalogue;

@@ -3,13 +3,15 @@
 
 mod catalogue;
 mod lesson;
-mod parts;
+mod document;
 mod problem;
+#[path = "message.rs"]
 mod sentence;
 mod settings;
 mod shorthand;
 mod syntax;
 mod timeline;
+#[path = "validator.rs"]
 mod walk;
 
 pub use catalogue::catalogue_problems;
