@@ -1,80 +1,93 @@
-//! Where a reader had the run stop by itself.
+//! Breakpoints: conditions that pause a run. Story moments and lesson goals use the same conditions.
 
 use crate::Duration;
-use crate::record::{Port, Record, by_value};
+use crate::record::{FieldVisitor, Record, impl_serde};
 
-/// The fields that say where: each breakpoint has one of them.
-pub const PLACES: [&str; 7] = ["at", "event", "message", "metric", "fact", "promise", "answered"];
+pub use crate::compat::breakpoint::*;
 
-/// Kinds of event that a run may stop after.
+/// The fields that select a breakpoint's type. A breakpoint has exactly one of them.
+pub const TRIGGERS: [&str; 7] = ["at", "event", "message", "metric", "fact", "promise", "answered"];
+
+/// The values of [`BreakpointSpec::event`].
 pub const EVENTS: [&str; 10] =
     ["notable", "fault", "failed", "lost", "start", "timer", "arrive", "served", "synced", "broken"];
 
-/// What can become of a promise: a grade of the report, or `violated`, which is any of the three that say that it does not hold.
+/// The values of [`BreakpointSpec::is`]: the four grades that a report gives a promise, and `violated`, which
+/// matches every grade except `kept`.
 pub const GRADES: [&str; 5] = ["kept", "broken", "assumption_broken", "never_promised", "violated"];
 
-/// What goes with each field of [`PLACES`], but for `off`, and whether it must be there. Of `above` and `below` there is
-/// one.
-pub(crate) const COMPANIONS: [(&str, &str, bool); 7] = [
-    ("event", "node", false),
-    ("metric", "above", false),
-    ("metric", "below", false),
-    ("fact", "node", true),
-    ("fact", "becomes", true),
-    ("promise", "is", true),
-    ("answered", "within", true),
+/// A field that is only allowed together with a particular trigger.
+pub(crate) struct Companion {
+    pub(crate) trigger: &'static str,
+    pub(crate) field: &'static str,
+    pub(crate) required: bool,
+}
+
+/// The companion fields of all triggers. In addition, `metric` needs exactly one of `above` and `below`, and
+/// `off` is allowed with any trigger.
+pub(crate) const COMPANIONS: [Companion; 7] = [
+    Companion { trigger: "event", field: "node", required: false },
+    Companion { trigger: "metric", field: "above", required: false },
+    Companion { trigger: "metric", field: "below", required: false },
+    Companion { trigger: "fact", field: "node", required: true },
+    Companion { trigger: "fact", field: "becomes", required: true },
+    Companion { trigger: "promise", field: "is", required: true },
+    Companion { trigger: "answered", field: "within", required: true },
 ];
 
-/// A breakpoint: one of [`PLACES`], with what belongs to it.
+/// A breakpoint as written in a document: one of the [`TRIGGERS`], plus the fields that qualify it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct BreakpointSpec {
-    /// At an instant.
+    /// Triggers at this time.
     pub at: Option<Duration>,
-    /// After an event of this kind, one of [`EVENTS`]; at `node`, or at any.
+    /// Triggers after an event of this kind (one of [`EVENTS`]), on `node` or, without it, on any node.
     pub event: Option<String>,
-    /// When a message of this kind arrives, by its name ("AppendEntries").
+    /// Triggers when a message of this kind arrives, such as `AppendEntries`.
     pub message: Option<String>,
-    /// When a number passes a limit, by its id: a series of the algorithm's own, "ok", "failed", "waiting", "up" or "together".
+    /// Triggers when this metric crosses `above` or `below`. The value is the id of one of the algorithm's
+    /// series, or `ok`, `failed`, `waiting`, `up` or `together`.
     pub metric: Option<String>,
-    /// The limit that `metric` rises above.
+    /// The threshold that `metric` must rise above.
     pub above: Option<f64>,
-    /// The limit that `metric` falls below.
+    /// The threshold that `metric` must fall below.
     pub below: Option<f64>,
-    /// When a fact of `node` becomes something: its label, "state" or "caption".
+    /// Triggers when a value that `node` displays changes to `becomes`. This is the value's label, or `state`
+    /// or `caption`.
     pub fact: Option<String>,
-    /// What it becomes.
+    /// The value that `fact` must change to.
     pub becomes: Option<String>,
-    /// The node.
+    /// The node that `event` or `fact` refers to.
     pub node: Option<String>,
-    /// When something becomes of a promise, by its id.
+    /// Triggers when the promise with this id gets the grade `is`.
     pub promise: Option<String>,
-    /// What becomes of it: one of [`GRADES`].
+    /// The grade that `promise` must get, one of [`GRADES`].
     pub is: Option<String>,
-    /// When at least this share of all requests was answered …
+    /// Triggers when at least this fraction of all requests got a response in time (see `within`). Requests
+    /// that started during the warm-up are not counted.
     pub answered: Option<f64>,
-    /// … within so long. Those that began during the warm-up do not count.
+    /// The latency limit for `answered`.
     pub within: Option<Duration>,
-    /// It is kept, but stops nothing.
+    /// Disables the breakpoint without removing it.
     pub off: bool,
 }
 
 impl Record for BreakpointSpec {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.may("at", &mut self.at);
-        port.may("event", &mut self.event);
-        port.may("message", &mut self.message);
-        port.may("metric", &mut self.metric);
-        port.may("above", &mut self.above);
-        port.may("below", &mut self.below);
-        port.may("fact", &mut self.fact);
-        port.may("becomes", &mut self.becomes);
-        port.may("node", &mut self.node);
-        port.may("promise", &mut self.promise);
-        port.may("is", &mut self.is);
-        port.may("answered", &mut self.answered);
-        port.may("within", &mut self.within);
-        port.may("off", &mut self.off);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("at", &mut self.at);
+        visitor.optional("event", &mut self.event);
+        visitor.optional("message", &mut self.message);
+        visitor.optional("metric", &mut self.metric);
+        visitor.optional("above", &mut self.above);
+        visitor.optional("below", &mut self.below);
+        visitor.optional("fact", &mut self.fact);
+        visitor.optional("becomes", &mut self.becomes);
+        visitor.optional("node", &mut self.node);
+        visitor.optional("promise", &mut self.promise);
+        visitor.optional("is", &mut self.is);
+        visitor.optional("answered", &mut self.answered);
+        visitor.optional("within", &mut self.within);
+        visitor.optional("off", &mut self.off);
     }
 }
 
-by_value!(BreakpointSpec);
+impl_serde!(BreakpointSpec);

@@ -1,341 +1,349 @@
-//! What a scenario is validated against: patterns, algorithms, parameters, faults, as plain owned data.
+//! The catalog: the patterns, algorithms, parameters and fault kinds that a scenario may refer to.
 //!
-//! One declaration per parameter gives its type, unit, default, bounds, help, page control and JSON Schema.
-//! An algorithm's defaults belong to the document's version as much as those of [`crate::migrate::v1`] do.
+//! A *pattern* is a problem area, such as leader election, and an *algorithm* is one system in it, such as
+//! Raft. Types that end in `Decl` are declarations: plain data from which validation, the page's controls and
+//! the JSON Schema are all derived.
+//!
+//! Documents omit default values, so an algorithm's defaults are part of the document format. They are frozen
+//! per version, like those in [`crate::migrate::v1`].
 
 use crate::document::{Params, Scenario, Transport};
 use crate::lazy::LazyAlgorithm;
 use crate::record::from_value;
 use crate::timeline::Action;
-use crate::{Distribution, Duration, NodeSpace};
+use crate::{Distribution, Duration, NodeNames};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// Everything that there is to choose from.
+/// The declarations that scenarios are validated against.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Catalogue {
-    /// The engine's semantics number.
+    /// The engine's semantics number; see [`crate::Semantics`].
     pub engine: u32,
-    /// The patterns, in the order in which they are offered.
+    /// The patterns, in display order.
     pub patterns: Vec<PatternDecl>,
-    /// The parameters of `network`: [`crate::declarations::network`], perhaps with tighter bounds.
+    /// The parameters of `network`: those of [`crate::declarations::network`], possibly with tighter bounds.
     pub network: Vec<ParamDecl>,
-    /// The parameters of `workload`: [`crate::declarations::workload`], perhaps with tighter bounds.
+    /// The parameters of `workload`: those of [`crate::declarations::workload`], possibly with tighter
+    /// bounds.
     pub workload: Vec<ParamDecl>,
-    /// The kinds of fault, without `chaos`, which is the document's own.
+    /// The fault kinds, except `chaos`, which is built into the document format.
     pub faults: Vec<FaultDecl>,
 }
 
-/// A pattern.
+/// A problem area, such as leader election, with the algorithms that address it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PatternDecl {
-    /// Its name in documents.
+    /// The id used in documents.
     pub id: String,
-    /// Its name on the page.
+    /// The display name.
     pub label: String,
-    /// Its algorithms; the first is the one to start with.
+    /// The algorithms. The first is the default choice.
     pub algorithms: Vec<LazyAlgorithm>,
 }
 
 impl PatternDecl {
-    /// The algorithm of this id.
+    /// Looks up an algorithm by id.
     pub fn algorithm(&self, id: &str) -> Option<&AlgorithmDecl> {
         self.algorithms.iter().find(|decl| decl.id == id).map(|decl| &**decl)
     }
 
-    /// The algorithms to choose from: those in whose place no other is offered.
+    /// Returns the algorithms that menus offer, which excludes superseded ones.
     pub fn offered(&self) -> impl Iterator<Item = &AlgorithmDecl> + Clone {
         self.algorithms.iter().map(|decl| &**decl).filter(|decl| decl.instead.is_none())
     }
 
-    /// What stands for an algorithm where there is a choice: itself, or what is offered in its place.
-    pub fn standing_for<'a>(&'a self, algorithm: &'a str) -> &'a str {
-        let known = self.algorithm(algorithm);
-        known.and_then(|decl| decl.instead.as_deref()).unwrap_or(algorithm)
+    /// Returns the id under which menus list `algorithm`: its replacement if it is superseded, or else its
+    /// own.
+    pub fn offered_id<'a>(&'a self, algorithm: &'a str) -> &'a str {
+        self.algorithm(algorithm).and_then(|decl| decl.instead.as_deref()).unwrap_or(algorithm)
     }
 }
 
-/// An algorithm.
+/// The declaration of a system that a scenario can run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct AlgorithmDecl {
-    /// Its name in documents.
+    /// The id used in documents.
     pub id: String,
-    /// Its name on the page.
+    /// The display name.
     pub label: String,
-    /// One sentence.
+    /// A one-sentence description.
     pub summary: String,
-    /// The algorithm of the pattern that is offered in its place, where it is not offered any more. It runs as ever.
+    /// If this algorithm is superseded, the id of its replacement in the same pattern. A superseded algorithm
+    /// is hidden from menus, but existing documents still run it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub instead: Option<String>,
-    /// Its semantics number.
+    /// The algorithm's semantics number; see [`crate::Semantics`].
     pub semantics: u32,
-    /// How many nodes it may have.
+    /// The range and default of `system.nodes`.
     pub nodes: NodeCount,
-    /// The transport that it assumes: what `auto` means.
+    /// The transport that [`Transport::Auto`] resolves to.
     pub transport: Transport,
-    /// Its parameters.
+    /// The parameters allowed in `system.params`.
     pub params: Vec<ParamDecl>,
-    /// Values of them that belong together: the defaults of products.
+    /// Named sets of parameter values that reproduce the defaults of real products.
     #[serde(default)]
     pub presets: Vec<PresetDecl>,
-    /// The kinds of message that its nodes send, by the protocol's own names.
+    /// The kinds of message that the nodes send, named as in the protocol.
     #[serde(default)]
     pub messages: Vec<String>,
-    /// Names that they had before: documents may still have those.
+    /// Former names of message kinds, which documents may still use.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub former: Vec<String>,
-    /// The actions that it accepts.
+    /// The operator actions that the algorithm supports.
     pub actions: Vec<ActionDecl>,
-    /// What its clients may do; empty means [`OPERATIONS`].
+    /// The client operations that the algorithm supports. If empty, [`OPERATIONS`] applies.
     pub operations: Vec<String>,
-    /// The ids of all promises that it makes with any of its settings.
+    /// The ids of all promises (guarantees, such as `linearizable`) that the algorithm makes under any
+    /// settings.
     pub promises: Vec<String>,
-    /// The roles of its nodes. Clients (`c1` …) are there without being declared.
+    /// The node roles. The client role (`c1`, `c2`, …) is implicit.
     pub roles: Vec<RoleDecl>,
 }
 
-/// Parameters as a product has them by default. What it does not name has our own default.
+/// The default configuration of a real product. Parameters that it omits keep the algorithm's defaults.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PresetDecl {
-    /// Its name in reports.
+    /// The id used in documents and reports.
     pub id: String,
-    /// Its name on the page, with the version that the values were read from.
+    /// The display name, including the product version that the values come from.
     pub label: String,
-    /// One sentence: what sets it apart.
+    /// One sentence on what distinguishes this preset.
     pub summary: String,
-    /// The values.
+    /// The parameters that the preset sets.
     pub values: Vec<PresetValueDecl>,
 }
 
-/// One value of a preset.
+/// One parameter value of a preset.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PresetValueDecl {
     /// The parameter's id.
     pub param: String,
-    /// Its value, as a document says it.
+    /// The value, as it would be written in a document.
     pub value: Value,
-    /// The product's own name for it, and the page that gives its default.
+    /// The product's name for the setting, and the documentation page that states its default.
     pub source: String,
 }
 
-/// What clients may do where the algorithm declares nothing.
+/// The client operations of an algorithm that declares none.
 pub const OPERATIONS: [&str; 6] = ["read", "write", "cas", "get", "put", "append"];
-/// The prefix of clients, whose role is `client`.
+/// The name prefix of nodes with the `client` role.
 pub const CLIENT_PREFIX: &str = "c";
 
-/// A number of nodes.
+/// The allowed number of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeCount {
-    /// The fewest.
+    /// The minimum, inclusive.
     pub min: u32,
-    /// The most.
+    /// The maximum, inclusive.
     pub max: u32,
-    /// Where nothing is said.
+    /// The number used if the document specifies none.
     pub default: u32,
 }
 
-/// A role: nodes that are named alike.
+/// A group of nodes with the same function and name prefix, such as brokers or controllers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RoleDecl {
-    /// Its name in documents.
+    /// The id used in documents.
     pub id: String,
-    /// Its name on the page.
+    /// The display name.
     pub label: String,
-    /// Letters before the number in its nodes' names: `n` for `n1`, `n2` …
+    /// The letters that start each node's name: `n` for `n1`, `n2`, and so on.
     pub prefix: String,
-    /// How many nodes have it.
+    /// The number of nodes with this role.
     pub count: RoleCount,
 }
 
-/// How many nodes have a role.
+/// The source of a role's node count.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RoleCount {
-    /// As many as `system.nodes` says.
+    /// The value of `system.nodes`.
     Nodes,
-    /// Always so many.
+    /// A constant.
     Fixed(u32),
-    /// As many as this parameter of the algorithm says.
+    /// The value of the algorithm parameter with this id.
     Param(String),
 }
 
-/// A parameter.
+/// The declaration of a parameter of an algorithm, fault, action, network or workload.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ParamDecl {
-    /// Its name in documents.
+    /// The id used in documents.
     pub id: String,
-    /// Its name on the page.
+    /// The display name.
     pub label: String,
-    /// One sentence.
+    /// One sentence of help text.
     pub help: String,
-    /// Its unit, if it has one that its type does not show.
+    /// The unit. Empty if there is none or if the type implies it.
     pub unit: String,
-    /// The section under which a long list shows it; empty where it always shows.
+    /// The section of the settings that lists the parameter. If empty, the parameter is always visible.
     #[serde(default)]
     pub group: String,
-    /// Its type and bounds.
+    /// The type and bounds.
     pub kind: ParamKind,
-    /// Its value where nothing is said; null only where "nothing" is a value of its own.
+    /// The default value. It is null only if leaving the parameter unset has its own meaning.
     pub default: Value,
-    /// How the page edits it.
+    /// The input control that the page shows.
     pub control: Control,
 }
 
-/// A parameter's type and bounds (inclusive).
+/// A parameter's type and inclusive bounds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum ParamKind {
-    /// Yes or no.
+    /// A Boolean.
     Bool,
-    /// A whole number.
+    /// An integer.
     Int {
-        /// The least.
+        /// The minimum.
         min: i64,
-        /// The most.
+        /// The maximum.
         max: i64,
     },
-    /// A number.
+    /// A floating-point number.
     Real {
-        /// The least.
+        /// The minimum.
         min: f64,
-        /// The most.
+        /// The maximum.
         max: f64,
     },
-    /// A length of time.
+    /// A duration.
     Duration {
-        /// The shortest.
+        /// The minimum.
         min: Duration,
-        /// The longest.
+        /// The maximum.
         max: Duration,
     },
-    /// One of several.
+    /// One of a fixed set of options.
     Choice {
-        /// The ids, each with its name on the page.
+        /// The options, as `(id, display name)`.
         options: Vec<(String, String)>,
     },
-    /// How a length of time is spread.
+    /// A probability distribution of durations.
     Distribution {
-        /// The longest duration that may stand in it.
+        /// The maximum for each duration in the distribution's definition.
         max: Duration,
     },
-    /// Text: a key, say.
+    /// A string, such as a key.
     Text {
-        /// The most characters.
+        /// The maximum length in characters.
         max: u32,
     },
     /// The name of a node.
     Node,
 }
 
-/// How the page edits a parameter.
+/// The input control with which the page edits a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Control {
     /// A slider.
     Slider {
-        /// Whether its steps are factors.
+        /// Whether the scale is logarithmic.
         log: bool,
     },
-    /// A field for a number.
+    /// A numeric input field.
     Number,
-    /// A switch.
+    /// An on/off switch.
     Switch,
-    /// Buttons side by side, for few options.
+    /// A row of buttons, for a choice with few options.
     Segmented,
-    /// A list to choose from.
+    /// A drop-down list.
     Select,
-    /// The editor of distributions.
+    /// The distribution editor.
     Distribution,
-    /// A field for text.
+    /// A text input field.
     Text,
 }
 
-/// A value that has been read according to its declaration.
+/// A parameter value, parsed according to its declaration.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ParamValue {
-    /// Nothing was said, and nothing is a value of its own.
+    /// The parameter is unset and has no default.
     None,
-    /// Of [`ParamKind::Bool`].
+    /// The value of a [`ParamKind::Bool`].
     Bool(bool),
-    /// Of [`ParamKind::Int`].
+    /// The value of a [`ParamKind::Int`].
     Int(i64),
-    /// Of [`ParamKind::Real`].
+    /// The value of a [`ParamKind::Real`].
     Real(f64),
-    /// Of [`ParamKind::Duration`].
+    /// The value of a [`ParamKind::Duration`].
     Duration(Duration),
-    /// Of [`ParamKind::Choice`], [`ParamKind::Text`] and [`ParamKind::Node`].
+    /// The value of a [`ParamKind::Choice`], [`ParamKind::Text`] or [`ParamKind::Node`].
     Text(String),
-    /// Of [`ParamKind::Distribution`].
+    /// The value of a [`ParamKind::Distribution`].
     Distribution(Distribution),
 }
 
-/// A kind of action.
+/// The declaration of an operator action, such as adding a node.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ActionDecl {
-    /// Its name in documents.
+    /// The id used in documents.
     pub kind: String,
-    /// Its name on the page.
+    /// The display name.
     pub label: String,
-    /// One sentence.
+    /// One sentence of help text.
     pub help: String,
-    /// Whether it is about a node.
+    /// Whether the action takes a `node` field.
     pub node: NodeUse,
-    /// Its parameters.
+    /// The action's parameters.
     pub params: Vec<ParamDecl>,
 }
 
-/// Whether an action is about a node.
+/// Whether an action takes a `node` field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NodeUse {
-    /// It takes none.
+    /// The field is not allowed.
     No,
-    /// It may name one.
+    /// The field may name an existing node.
     Optional,
-    /// It must name one.
+    /// The field must name an existing node.
     Required,
-    /// It names one that does not exist yet, and makes it.
+    /// The field must name a new node, which the action creates.
     New,
 }
 
-/// A kind of fault.
+/// The declaration of a fault kind, such as a crash or a partition.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct FaultDecl {
-    /// Its name in documents.
+    /// The id used in documents.
     pub kind: String,
-    /// Its name on the page.
+    /// The display name.
     pub label: String,
-    /// One sentence.
+    /// One sentence of help text.
     pub help: String,
-    /// What it may hit.
+    /// The kind of target that the fault applies to.
     pub target: TargetKind,
-    /// Whether it lasts, so that `for` means something.
+    /// Whether the fault lasts for a period, and so accepts `for`.
     pub has_duration: bool,
-    /// Its parameters.
+    /// The fault's parameters.
     pub params: Vec<ParamDecl>,
 }
 
-/// What a fault may hit.
+/// The kind of target that a fault applies to, which determines the target fields that it accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TargetKind {
-    /// `node`, `nodes`, `zone`, `role`, `all`.
+    /// Nodes, selected by `node`, `nodes`, `zone`, `role` or `all`.
     Node,
-    /// `link`; or all links of `node`, `nodes`, `zone`, `role`; or `all`.
+    /// One `link`, or all links of the nodes selected by `node`, `nodes`, `zone`, `role` or `all`.
     Link,
-    /// `message`.
+    /// One `message`.
     Message,
-    /// `groups`; or `node`, `nodes`, `zone`, `role`: these on one side, the rest on the other.
+    /// The sides of a partition: either `groups`, or the nodes selected by `node`, `nodes`, `zone` or `role`
+    /// against all others.
     Groups,
-    /// `node`, `nodes`, `link`, `zone`, `role`, `all`, or nothing, which means all.
+    /// Any of `node`, `nodes`, `link`, `zone`, `role` and `all`. The default is `all`.
     Any,
-    /// Nothing.
+    /// The fault takes no target.
     None,
 }
 
 impl TargetKind {
-    /// The fields that say such a target.
+    /// Returns the fields that can specify a target of this kind.
     pub fn fields(self) -> &'static [&'static str] {
         match self {
             Self::Node => &["node", "nodes", "zone", "role", "all"],
@@ -347,91 +355,104 @@ impl TargetKind {
         }
     }
 
-    /// Whether a fault must say one.
+    /// Returns whether a fault must specify a target.
     pub fn required(self) -> bool {
         !matches!(self, Self::Any | Self::None)
     }
 }
 
 impl Catalogue {
-    /// The pattern of this id.
+    /// Looks up a pattern by id.
     pub fn pattern(&self, id: &str) -> Option<&PatternDecl> {
         self.patterns.iter().find(|pattern| pattern.id == id)
     }
 
-    /// The algorithm of this id in the pattern of that id.
+    /// Looks up an algorithm by pattern id and algorithm id.
     pub fn algorithm(&self, pattern: &str, algorithm: &str) -> Option<&AlgorithmDecl> {
         self.pattern(pattern)?.algorithm(algorithm)
     }
 
-    /// The kind of fault of this id.
+    /// Looks up a fault kind by id.
     pub fn fault(&self, kind: &str) -> Option<&FaultDecl> {
         self.faults.iter().find(|fault| fault.kind == kind)
     }
 
-    /// Takes out of a scenario every parameter that equals its default, so that its link is short.
+    /// Removes every parameter that equals its default from `scenario`, which shortens its link.
     pub fn leave_out_defaults(&self, scenario: &mut Scenario) {
         let Some(decl) = self.algorithm(&scenario.system.pattern, &scenario.system.algorithm) else { return };
-        strip(&mut scenario.system.params, &decl.params);
+        remove_defaults(&mut scenario.system.params, &decl.params);
         scenario.system.nodes = scenario.system.nodes.filter(|nodes| *nodes != decl.nodes.default);
-        let branches = scenario.branches.iter_mut();
-        let (mut faults, mut actions) = (vec![&mut scenario.faults], vec![&mut scenario.actions]);
-        for branch in branches {
+        let mut faults = vec![&mut scenario.faults];
+        let mut actions = vec![&mut scenario.actions];
+        for branch in &mut scenario.branches {
             faults.push(&mut branch.faults);
             actions.push(&mut branch.actions);
         }
         for fault in faults.into_iter().flatten() {
             if let Some(kind) = self.fault(&fault.kind) {
-                strip(&mut fault.params, &kind.params);
+                remove_defaults(&mut fault.params, &kind.params);
             }
         }
         for action in actions.into_iter().flatten() {
             if let Some(kind) = decl.action(&action.kind) {
-                strip(&mut action.params, &kind.params);
+                remove_defaults(&mut action.params, &kind.params);
             }
         }
     }
 }
 
-fn strip(params: &mut Params, declared: &[ParamDecl]) {
-    // What stays is put into a map of its own: nothing else here takes anything out of one.
+fn remove_defaults(params: &mut Params, declared: &[ParamDecl]) {
+    // Rebuilding the map, instead of calling `retain`, keeps `BTreeMap`'s removal code out of the page.
     for (id, value) in std::mem::take(params) {
-        if !declared.iter().any(|decl| decl.id == id && decl.same(&value, &decl.default)) {
+        if !declared.iter().any(|decl| decl.id == id && decl.values_equal(&value, &decl.default)) {
             params.insert(id, value);
         }
     }
 }
 
 impl AlgorithmDecl {
-    /// The action of this kind.
+    /// Looks up an action by kind.
     pub fn action(&self, kind: &str) -> Option<&ActionDecl> {
         self.actions.iter().find(|action| action.kind == kind)
     }
 
-    /// How many nodes this scenario has: what it says, or the default.
+    /// Returns `system.nodes`, or the algorithm's default if the scenario omits it.
     pub fn node_count(&self, scenario: &Scenario) -> u32 {
         scenario.system.nodes.unwrap_or(self.nodes.default)
     }
 
-    /// The names that the run starts with, clients not among them, in the order of the roles.
+    /// Returns the names of the initial nodes in role order, excluding clients.
     pub fn node_names(&self, scenario: &Scenario) -> Vec<String> {
-        self.ranges(scenario.system.nodes, &scenario.system.params)
+        self.node_ranges(scenario.system.nodes, &scenario.system.params)
             .into_iter()
             .flat_map(|(prefix, count)| (1..=count).map(move |index| format!("{prefix}{index}")))
             .collect()
     }
 
-    /// All names that may be said in this scenario: nodes, clients, and nodes that actions add.
-    pub fn node_space(&self, scenario: &Scenario) -> NodeSpace {
-        let mut ranges = self.ranges(scenario.system.nodes, &scenario.system.params);
+    /// Returns every node name that the scenario may use: initial nodes, clients, and nodes added by actions.
+    pub fn all_node_names(&self, scenario: &Scenario) -> NodeNames {
+        let mut ranges = self.node_ranges(scenario.system.nodes, &scenario.system.params);
         ranges.push((CLIENT_PREFIX.to_owned(), scenario.workload.clients));
-        let actions = scenario.actions.iter().chain(scenario.branches.iter().flat_map(|b| &b.actions));
-        let new = |action: &&Action| self.action(&action.kind).is_some_and(|decl| decl.node == NodeUse::New);
-        NodeSpace { ranges, added: actions.filter(new).filter_map(|action| action.node.clone()).collect() }
+        let actions =
+            scenario.actions.iter().chain(scenario.branches.iter().flat_map(|branch| &branch.actions));
+        let adds_node =
+            |action: &&Action| self.action(&action.kind).is_some_and(|decl| decl.node == NodeUse::New);
+        NodeNames {
+            ranges,
+            added: actions.filter(adds_node).filter_map(|action| action.node.clone()).collect(),
+        }
     }
 
-    /// Each prefix with how many nodes bear it at the start, clients not among them.
-    pub fn ranges(&self, nodes: Option<u32>, params: &Params) -> Vec<(String, u32)> {
+    /// Returns whether `name` is a role's prefix followed by an index within [`crate::limits::NODES`].
+    pub(crate) fn is_valid_node_name(&self, name: &str) -> bool {
+        crate::names::split_node(name).is_some_and(|(prefix, index)| {
+            index <= crate::limits::NODES && self.roles.iter().any(|role| role.prefix == prefix)
+        })
+    }
+
+    /// Returns `(name prefix, initial node count)` for each role, excluding clients. `nodes` is
+    /// `system.nodes`.
+    pub fn node_ranges(&self, nodes: Option<u32>, params: &Params) -> Vec<(String, u32)> {
         let count = |role: &RoleDecl| match &role.count {
             RoleCount::Nodes => nodes.unwrap_or(self.nodes.default),
             RoleCount::Fixed(count) => *count,
@@ -448,23 +469,23 @@ impl AlgorithmDecl {
 }
 
 impl ParamDecl {
-    /// This parameter's value in `params`, or its default. A value of the wrong type reads as the default; a
-    /// validated scenario has none.
+    /// Returns this parameter's value in `params`, or its default. A value of the wrong type, which a
+    /// validated scenario never has, also yields the default.
     pub fn value(&self, params: &Params) -> ParamValue {
-        let said = params.get(&self.id).and_then(|value| self.read(value));
-        said.or_else(|| self.read(&self.default)).unwrap_or(ParamValue::None)
+        let explicit = params.get(&self.id).and_then(|value| self.read(value));
+        explicit.or_else(|| self.read(&self.default)).unwrap_or(ParamValue::None)
     }
 
-    /// Whether two values of this parameter mean the same: `1 s` and `1000ms` do.
-    pub fn same(&self, one: &Value, other: &Value) -> bool {
-        if one.is_null() || other.is_null() {
-            return one.is_null() && other.is_null();
+    /// Returns whether two values are equal after parsing, as `"1 s"` and `"1000ms"` are.
+    pub fn values_equal(&self, left: &Value, right: &Value) -> bool {
+        if left.is_null() || right.is_null() {
+            return left.is_null() && right.is_null();
         }
-        let read = self.read(one);
-        read.is_some() && read == self.read(other)
+        let parsed = self.read(left);
+        parsed.is_some() && parsed == self.read(right)
     }
 
-    /// Reads a value of this type; bounds are [`crate::validate`]'s affair.
+    /// Parses a value of this parameter's type. Bounds are not checked here, but by [`mod@crate::validate`].
     pub fn read(&self, value: &Value) -> Option<ParamValue> {
         match &self.kind {
             ParamKind::Bool => value.as_bool().map(ParamValue::Bool),
@@ -479,7 +500,8 @@ impl ParamDecl {
     }
 }
 
-/// Every declared parameter with its value: what `params` says, or the default.
+/// Returns the effective value of every declared parameter, using the default for those missing from
+/// `params`.
 pub fn resolve(declared: &[ParamDecl], params: &Params) -> BTreeMap<String, ParamValue> {
     declared.iter().map(|decl| (decl.id.clone(), decl.value(params))).collect()
 }

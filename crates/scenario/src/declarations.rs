@@ -1,16 +1,18 @@
-//! The declarations of the document's own parameters: `network` and `workload`. Their defaults are those of
-//! [`crate::migrate::v1`] (a test compares them). They have no words: the catalogue of those who show them has.
+//! Declarations of the `network` and `workload` parameters, which all systems share.
+//!
+//! The defaults come from [`crate::migrate::v1`]. Labels and help texts are empty here, and are filled in by
+//! the code that builds the catalog.
 
 use crate::catalogue::{Control, ParamDecl, ParamKind};
 use crate::document::{Network, Workload};
 use crate::record::Field;
 use crate::{Duration, limits};
 
-/// The longest that a law of latencies may say.
-pub(crate) const LATENCY: Duration = Duration::from_secs(600);
+/// The maximum for each duration in a latency distribution.
+pub(crate) const MAX_LATENCY: Duration = Duration::from_secs(600);
 
-const LOG: Control = Control::Slider { log: true };
-const LINEAR: Control = Control::Slider { log: false };
+const LOG_SLIDER: Control = Control::Slider { log: true };
+const LINEAR_SLIDER: Control = Control::Slider { log: false };
 
 fn param(id: &str, unit: &str, kind: ParamKind, control: Control, default: &mut dyn Field) -> ParamDecl {
     ParamDecl {
@@ -29,51 +31,51 @@ fn choice(options: &[&str]) -> ParamKind {
     ParamKind::Choice { options: options.iter().map(|id| ((*id).to_owned(), String::new())).collect() }
 }
 
-fn time(min: Duration) -> ParamKind {
+fn duration_from(min: Duration) -> ParamKind {
     ParamKind::Duration { min, max: limits::DURATION }
 }
 
-/// The parameters of `network`.
+/// Returns the declarations of the `network` parameters.
 pub fn network() -> Vec<ParamDecl> {
-    let mut d = Network::default();
-    let share = ParamKind::Real { min: 0.0, max: 1.0 };
-    let spread = ParamKind::Distribution { max: LATENCY };
+    let mut defaults = Network::default();
+    let probability = ParamKind::Real { min: 0.0, max: 1.0 };
+    let distribution = ParamKind::Distribution { max: MAX_LATENCY };
     let transports = choice(&["auto", "datagram", "stream"]);
     let bytes = ParamKind::Int { min: 0, max: 1_000_000_000_000 };
     vec![
-        param("latency", "", spread, Control::Distribution, &mut d.latency),
-        param("loss", "", share.clone(), LINEAR, &mut d.loss),
-        param("duplicate", "", share.clone(), LINEAR, &mut d.duplicate),
-        param("reorder", "", share, LINEAR, &mut d.reorder),
-        param("bandwidth", "bytes/s", bytes, Control::Number, &mut d.bandwidth),
-        param("transport", "", transports, Control::Segmented, &mut d.transport),
+        param("latency", "", distribution, Control::Distribution, &mut defaults.latency),
+        param("loss", "", probability.clone(), LINEAR_SLIDER, &mut defaults.loss),
+        param("duplicate", "", probability.clone(), LINEAR_SLIDER, &mut defaults.duplicate),
+        param("reorder", "", probability, LINEAR_SLIDER, &mut defaults.reorder),
+        param("bandwidth", "bytes/s", bytes, Control::Number, &mut defaults.bandwidth),
+        param("transport", "", transports, Control::Segmented, &mut defaults.transport),
     ]
 }
 
-/// The parameters of `workload`.
+/// Returns the declarations of the `workload` parameters.
 pub fn workload() -> Vec<ParamDecl> {
-    let mut d = Workload::default();
-    let whole = |min: i64, max: i64| ParamKind::Int { min, max };
+    let mut defaults = Workload::default();
+    let integer = |min: i64, max: i64| ParamKind::Int { min, max };
     let real = |min: f64, max: f64| ParamKind::Real { min, max };
-    let spread = ParamKind::Distribution { max: Duration::from_secs(3_600) };
+    let distribution = ParamKind::Distribution { max: Duration::from_secs(3_600) };
     let modes = choice(&["closed", "open", "paced"]);
     vec![
-        param("clients", "", whole(0, i64::from(limits::CLIENTS)), LOG, &mut d.clients),
-        param("mode", "", modes, Control::Segmented, &mut d.mode),
-        param("rate", "1/s", real(0.0, 1_000_000.0), LOG, &mut d.rate),
-        param("think", "", spread, Control::Distribution, &mut d.think),
-        param("read_share", "", real(0.0, 1.0), LINEAR, &mut d.read_share),
-        param("keys", "", whole(1, 1_000_000), LOG, &mut d.keys),
-        param("skew", "", real(0.0, 5.0), LINEAR, &mut d.skew),
-        param("value_bytes", "bytes", whole(0, 1 << 30), Control::Number, &mut d.value_bytes),
-        param("timeout", "", time(Duration(1)), LOG, &mut d.timeout),
-        param("retries", "", whole(0, 1_000), LINEAR, &mut d.retries),
-        param("backoff", "", time(Duration::ZERO), LOG, &mut d.backoff),
-        param("retry_budget", "", real(0.0, 1.0), LINEAR, &mut d.retry_budget),
-        param("client_skew", "", real(0.0, 3.0), LINEAR, &mut d.client_skew),
-        param("sessions", "", ParamKind::Bool, Control::Switch, &mut d.sessions),
-        param("start", "", time(Duration::ZERO), Control::Number, &mut d.start),
-        param("stop", "", time(Duration::ZERO), Control::Number, &mut d.stop),
-        param("warm_up", "", time(Duration::ZERO), Control::Number, &mut d.warm_up),
+        param("clients", "", integer(0, i64::from(limits::CLIENTS)), LOG_SLIDER, &mut defaults.clients),
+        param("mode", "", modes, Control::Segmented, &mut defaults.mode),
+        param("rate", "1/s", real(0.0, 1_000_000.0), LOG_SLIDER, &mut defaults.rate),
+        param("think", "", distribution, Control::Distribution, &mut defaults.think),
+        param("read_share", "", real(0.0, 1.0), LINEAR_SLIDER, &mut defaults.read_share),
+        param("keys", "", integer(1, 1_000_000), LOG_SLIDER, &mut defaults.keys),
+        param("skew", "", real(0.0, 5.0), LINEAR_SLIDER, &mut defaults.skew),
+        param("value_bytes", "bytes", integer(0, 1 << 30), Control::Number, &mut defaults.value_bytes),
+        param("timeout", "", duration_from(Duration(1)), LOG_SLIDER, &mut defaults.timeout),
+        param("retries", "", integer(0, 1_000), LINEAR_SLIDER, &mut defaults.retries),
+        param("backoff", "", duration_from(Duration::ZERO), LOG_SLIDER, &mut defaults.backoff),
+        param("retry_budget", "", real(0.0, 1.0), LINEAR_SLIDER, &mut defaults.retry_budget),
+        param("client_skew", "", real(0.0, 3.0), LINEAR_SLIDER, &mut defaults.client_skew),
+        param("sessions", "", ParamKind::Bool, Control::Switch, &mut defaults.sessions),
+        param("start", "", duration_from(Duration::ZERO), Control::Number, &mut defaults.start),
+        param("stop", "", duration_from(Duration::ZERO), Control::Number, &mut defaults.stop),
+        param("warm_up", "", duration_from(Duration::ZERO), Control::Number, &mut defaults.warm_up),
     ]
 }

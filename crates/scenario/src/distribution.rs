@@ -1,80 +1,84 @@
-//! How a length of time is spread.
+//! Probability distributions of durations, such as latencies and think times.
 
 use crate::Duration;
-use crate::record::{self, Field, Port, Record, Unread, by_value};
+use crate::record::{self, Field, FieldVisitor, ReadError, Record, impl_serde};
 use serde_json::Value;
 
-/// The kinds that have a name in JSON; a plain duration is a constant.
+pub use crate::compat::distribution::*;
+
+/// The values of a distribution's `kind` field. A constant has no kind: it is written as a plain duration.
 pub const KINDS: [&str; 7] =
     ["uniform", "normal", "log_normal", "exponential", "pareto", "mixture", "empirical"];
 
-/// What a distribution may look like, for messages.
+/// Describes the accepted syntax in error messages.
 pub const ACCEPTED: &str = "a duration such as \"5ms\", or an object such as {\"kind\":\"uniform\",\"min\":\"5ms\",\"max\":\"15ms\"}";
 
-/// A distribution of lengths of time. In JSON a duration string is a constant; everything else is an object with
-/// a `kind`. Samples below zero count as zero.
+/// A probability distribution of durations. Negative samples are clamped to zero.
+///
+/// In JSON, a constant is a duration string, and every other distribution is an object with a `kind`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Distribution {
-    /// Every length from `min` to `max` is as likely.
+    /// The uniform distribution between `min` and `max`.
     Uniform {
-        /// The shortest.
+        /// The lower bound.
         min: Duration,
-        /// The longest.
+        /// The upper bound.
         max: Duration,
     },
-    /// The normal distribution, cut at zero.
+    /// The normal distribution, clamped at zero.
     Normal {
-        /// The mean, before the cut.
+        /// The mean before clamping.
         mean: Duration,
-        /// The standard deviation, before the cut.
+        /// The standard deviation before clamping.
         sd: Duration,
     },
-    /// The logarithm is normal: `median · e^(sigma · z)`. (p99 is `median · e^(2.326 · sigma)`.)
+    /// The log-normal distribution: `median · e^(sigma · z)` for a standard normal `z`. Its 99th percentile
+    /// is `median · e^(2.326 · sigma)`.
     LogNormal {
-        /// Half of all are shorter.
+        /// The 50th percentile.
         median: Duration,
         /// The standard deviation of the logarithm, 0 to 5.
         sigma: f64,
     },
-    /// Memoryless.
+    /// The exponential distribution, which models the gaps in a Poisson process.
     Exponential {
         /// The mean.
         mean: Duration,
     },
-    /// A heavy tail: longer than `x` with probability `(scale / x)^shape`.
+    /// The heavy-tailed Pareto distribution: a sample exceeds `x` with probability `(scale / x)^shape`.
     Pareto {
-        /// The shortest.
+        /// The minimum value.
         scale: Duration,
-        /// How fast the tail falls, 0.1 to 100; at 1 and below the mean is infinite.
+        /// The tail index, 0.1 to 100. The mean is infinite if this is 1 or less.
         shape: f64,
     },
-    /// One of several, by weight.
+    /// A weighted mixture of other distributions.
     Mixture {
-        /// What it is mixed of.
-        parts: Vec<Part>,
+        /// The components, of which each sample picks one.
+        parts: Vec<MixturePart>,
     },
-    /// Measured: quantiles at equal steps, the first the minimum and the last the maximum, straight lines between.
+    /// A measured distribution, interpolated linearly between quantiles.
     Empirical {
-        /// At least two, none below the one before.
+        /// Two or more evenly spaced quantiles in nondecreasing order, from the minimum to the maximum.
         quantiles: Vec<Duration>,
     },
-    /// Always the same.
+    /// A fixed duration.
     Constant(Duration),
 }
 
-/// One part of a mixture.
+/// One component of a [`Distribution::Mixture`].
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Part {
-    /// Its share, in proportion to the sum of all weights.
+pub struct MixturePart {
+    /// The component's weight, relative to the sum of all weights.
     pub weight: f64,
-    /// How this part is spread.
+    /// The component's distribution.
     pub of: Distribution,
 }
 
-impl Record for Part {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("weight", &mut self.weight);
-        port.need("of", &mut self.of);
+impl Record for MixturePart {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("weight", &mut self.weight);
+        visitor.required("of", &mut self.of);
     }
 }
 
@@ -85,7 +89,7 @@ impl Default for Distribution {
 }
 
 impl Distribution {
-    /// The name of its kind; nothing for a constant.
+    /// Returns the `kind` used in JSON, or an empty string for a constant.
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Uniform { .. } => "uniform",
@@ -99,8 +103,8 @@ impl Distribution {
         }
     }
 
-    /// A distribution of a kind that has a name, with nothing in it yet.
-    fn of_kind(kind: &str) -> Option<Self> {
+    /// Returns a zeroed distribution of the given kind, for deserialization to fill in.
+    fn zeroed(kind: &str) -> Option<Self> {
         let zero = Duration::ZERO;
         Some(match kind {
             "uniform" => Self::Uniform { min: zero, max: zero },
@@ -115,60 +119,61 @@ impl Distribution {
     }
 }
 
-/// The fields of an object; a constant has none.
-struct Fields<'d>(&'d mut Distribution);
+/// Adapts a distribution to [`Record`]. `Distribution` cannot be a record itself, because a constant is a
+/// string.
+struct ObjectForm<'d>(&'d mut Distribution);
 
-/// The fields of an object of this kind.
-pub(crate) fn fields(kind: &str) -> Vec<&'static str> {
-    let mut blank = Distribution::of_kind(kind).unwrap_or_default();
-    record::names_of(&mut Fields(&mut blank))
+/// Returns the field names of a distribution kind, starting with `kind`.
+pub(crate) fn fields_of_kind(kind: &str) -> Vec<&'static str> {
+    let mut distribution = Distribution::zeroed(kind).unwrap_or_default();
+    record::field_names_of(&mut ObjectForm(&mut distribution))
 }
 
-impl Record for Fields<'_> {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.pass("kind", &mut self.0.kind().to_owned());
+impl Record for ObjectForm<'_> {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.always("kind", &mut self.0.kind().to_owned());
         match self.0 {
             Distribution::Uniform { min, max } => {
-                port.need("min", min);
-                port.need("max", max);
+                visitor.required("min", min);
+                visitor.required("max", max);
             }
             Distribution::Normal { mean, sd } => {
-                port.need("mean", mean);
-                port.need("sd", sd);
+                visitor.required("mean", mean);
+                visitor.required("sd", sd);
             }
             Distribution::LogNormal { median, sigma } => {
-                port.need("median", median);
-                port.need("sigma", sigma);
+                visitor.required("median", median);
+                visitor.required("sigma", sigma);
             }
-            Distribution::Exponential { mean } => port.need("mean", mean),
+            Distribution::Exponential { mean } => visitor.required("mean", mean),
             Distribution::Pareto { scale, shape } => {
-                port.need("scale", scale);
-                port.need("shape", shape);
+                visitor.required("scale", scale);
+                visitor.required("shape", shape);
             }
-            Distribution::Mixture { parts } => port.need("parts", parts),
-            Distribution::Empirical { quantiles } => port.need("quantiles", quantiles),
+            Distribution::Mixture { parts } => visitor.required("parts", parts),
+            Distribution::Empirical { quantiles } => visitor.required("quantiles", quantiles),
             Distribution::Constant(_) => {}
         }
     }
 }
 
 impl Field for Distribution {
-    fn read(&mut self, value: &Value) -> Result<(), Unread> {
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
         if value.is_string() {
             *self = Self::Constant(record::from_value(value)?);
             return Ok(());
         }
         let kind = value.get("kind").and_then(Value::as_str);
-        *self = kind.and_then(Self::of_kind).ok_or(Unread::TYPE)?;
-        record::read(&mut Fields(self), value)
+        *self = kind.and_then(Self::zeroed).ok_or(ReadError::TYPE)?;
+        record::read(&mut ObjectForm(self), value)
     }
 
     fn write(&mut self) -> Value {
         match self {
-            Self::Constant(length) => length.write(),
-            _ => Value::Object(record::write(&mut Fields(self))),
+            Self::Constant(duration) => duration.write(),
+            _ => Value::Object(record::write(&mut ObjectForm(self))),
         }
     }
 }
 
-by_value!(Distribution, Part);
+impl_serde!(Distribution, MixturePart);

@@ -1,12 +1,12 @@
-//! The scenario, as typed data. [`crate::validate`] makes it from JSON; [`crate::record`] writes it, leaving
-//! defaults out.
+//! The [`Scenario`] type and its top-level sections.
 //!
-//! Defaults are frozen per version in [`crate::migrate::v1`].
+//! [`mod@crate::validate`] builds a scenario from JSON, and [`crate::record`] serializes it. Serialization
+//! omits default values, which are frozen per version in [`crate::migrate::v1`].
 
 use crate::breakpoint::BreakpointSpec;
 use crate::migrate::v1;
 use crate::moment::Moment;
-use crate::record::{Port, Record, as_text, as_word, by_value, to_value};
+use crate::record::{FieldVisitor, Record, impl_enum_field, impl_serde, impl_string_field, to_value};
 use crate::timeline::{Action, Branch, Fault, Operation};
 use crate::{Distribution, Duration, Seed, json};
 use serde_json::Value;
@@ -14,82 +14,84 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
-pub use crate::topology::{LinkSpec, Messages, Network, Topology, Transport, Zone, ZoneLatency};
+pub use crate::topology::{LinkSpec, MessageLatencies, Network, Topology, Transport, Zone, ZoneLatency};
 
-/// Values of parameters, by the parameter's id, as JSON. [`crate::catalogue::ParamDecl::value`] reads one.
+pub use crate::compat::document::*;
+
+/// Parameter values as raw JSON, keyed by parameter id. Use [`crate::ParamDecl::value`] to parse one.
 pub type Params = BTreeMap<String, Value>;
 
-/// A whole scenario.
+/// A complete description of a simulation run, and of how to present it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
-    /// The version of the document: 1.
+    /// The version of the document format; see [`crate::VERSION`].
     pub version: u32,
-    /// What made it, if it is the record of a run.
+    /// The semantics numbers that the run was recorded with, if it was saved from a run.
     pub semantics: Option<Semantics>,
-    /// Says what one will see.
+    /// A one-line title.
     pub title: String,
-    /// Two or three sentences more.
+    /// A description in a few sentences.
     pub notes: String,
-    /// All chance comes from it.
+    /// The seed of all randomness in the run.
     pub seed: Seed,
-    /// When the run ends.
+    /// The length of the run in simulated time.
     pub duration: Duration,
-    /// What runs.
+    /// The system to simulate.
     pub system: System,
-    /// Zones, and links that differ from the others.
+    /// Zones and per-link overrides.
     pub topology: Topology,
-    /// All other links.
+    /// The default properties of all links.
     pub network: Network,
-    /// What the clients do.
+    /// The generated client traffic.
     pub workload: Workload,
-    /// Operations spelt out, beside the workload.
+    /// Scripted client operations, which run in addition to the workload.
     pub operations: Vec<Operation>,
-    /// What breaks, and when.
+    /// The faults to inject.
     pub faults: Vec<Fault>,
-    /// What the operator does, and when.
+    /// The operator actions to perform.
     pub actions: Vec<Action>,
-    /// The promises whose breach is a failure.
+    /// The ids of promises that must hold. A violation of one fails the run.
     pub expect: Vec<String>,
-    /// What-ifs.
+    /// Alternative timelines that fork from this run.
     pub branches: Vec<Branch>,
-    /// A second run beside this one, on the same seed, traffic and faults.
+    /// A second configuration to run side by side, with the same seed, traffic and faults.
     pub compare: Option<Compare>,
-    /// The moments of the story that the run tells, in the order in which they happen.
+    /// The narration of the run, in chronological order.
     pub moments: Vec<Moment>,
-    /// What it teaches and what people look for it by ("split brain").
+    /// Keywords for search, such as "split brain".
     pub topics: Vec<String>,
-    /// A lesson ([`crate::lesson`]), or what the page shows of a scenario besides.
+    /// An interactive lesson (see [`crate::lesson`]), or other presentation data for the page.
     pub lesson: Option<Value>,
-    /// Where the reader stands.
+    /// The saved state of the user interface.
     pub view: View,
 }
 
 impl Record for Scenario {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("version", &mut self.version);
-        port.may("semantics", &mut self.semantics);
-        port.may("title", &mut self.title);
-        port.may("notes", &mut self.notes);
-        port.or("seed", &mut self.seed, &mut Seed::default());
-        port.or("duration", &mut self.duration, &mut { v1::DURATION });
-        port.need("system", &mut self.system);
-        port.may("topology", &mut self.topology);
-        port.may("network", &mut self.network);
-        port.may("workload", &mut self.workload);
-        port.may("operations", &mut self.operations);
-        port.may("faults", &mut self.faults);
-        port.may("actions", &mut self.actions);
-        port.may("expect", &mut self.expect);
-        port.may("branches", &mut self.branches);
-        port.may("compare", &mut self.compare);
-        port.may("moments", &mut self.moments);
-        port.may("topics", &mut self.topics);
-        port.may("lesson", &mut self.lesson);
-        port.may("view", &mut self.view);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("version", &mut self.version);
+        visitor.optional("semantics", &mut self.semantics);
+        visitor.optional("title", &mut self.title);
+        visitor.optional("notes", &mut self.notes);
+        visitor.with_default("seed", &mut self.seed, &mut Seed::default());
+        visitor.with_default("duration", &mut self.duration, &mut { v1::DURATION });
+        visitor.required("system", &mut self.system);
+        visitor.optional("topology", &mut self.topology);
+        visitor.optional("network", &mut self.network);
+        visitor.optional("workload", &mut self.workload);
+        visitor.optional("operations", &mut self.operations);
+        visitor.optional("faults", &mut self.faults);
+        visitor.optional("actions", &mut self.actions);
+        visitor.optional("expect", &mut self.expect);
+        visitor.optional("branches", &mut self.branches);
+        visitor.optional("compare", &mut self.compare);
+        visitor.optional("moments", &mut self.moments);
+        visitor.optional("topics", &mut self.topics);
+        visitor.optional("lesson", &mut self.lesson);
+        visitor.optional("view", &mut self.view);
     }
 }
 
-/// Nothing runs: what reading starts from.
+/// A scenario without a system, which deserialization uses as its starting point.
 impl Default for Scenario {
     fn default() -> Self {
         Self::new("", "")
@@ -97,7 +99,7 @@ impl Default for Scenario {
 }
 
 impl Scenario {
-    /// A scenario with nothing but a system: everything else has its default.
+    /// Creates a scenario for the given system, with defaults for everything else.
     pub fn new(pattern: impl Into<String>, algorithm: impl Into<String>) -> Self {
         Self {
             version: crate::VERSION,
@@ -130,229 +132,234 @@ impl Scenario {
         }
     }
 
-    /// As JSON on one line, defaults left out.
+    /// Serializes the scenario as single-line JSON, omitting defaults.
     pub fn to_json(&self) -> String {
-        json::line(&to_value(self))
+        json::compact(&to_value(self))
     }
 
-    /// As indented JSON for a file, defaults left out.
+    /// Serializes the scenario as indented JSON, omitting defaults.
     pub fn to_json_pretty(&self) -> String {
         json::pretty(&to_value(self))
     }
 }
 
-/// The semantics numbers: equal numbers mean bit-equal runs.
+/// Version numbers of the simulation's behavior. A scenario gives a bit-identical run in all releases that
+/// have the same numbers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Semantics {
-    /// Of the engine.
+    /// The version of the engine's behavior.
     pub engine: u32,
-    /// Of the algorithm.
+    /// The version of the algorithm's behavior.
     pub algorithm: u32,
 }
 
 impl Record for Semantics {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("engine", &mut self.engine);
-        port.need("algorithm", &mut self.algorithm);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("engine", &mut self.engine);
+        visitor.required("algorithm", &mut self.algorithm);
     }
 }
 
-/// What runs.
+/// The system to simulate, and its configuration.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct System {
     /// The pattern's id.
     pub pattern: String,
     /// The algorithm's id.
     pub algorithm: String,
-    /// How many nodes there are; without it the algorithm's own number.
+    /// The number of nodes, or `None` for the algorithm's default.
     pub nodes: Option<u32>,
-    /// The algorithm's parameters, those that differ from their defaults.
+    /// The algorithm's parameters. Omitted ones have their default values.
     pub params: Params,
-    /// Parameters that differ on one node, by its name.
+    /// Per-node parameter overrides, keyed by node name.
     pub overrides: BTreeMap<String, Params>,
-    /// How long a server's process takes to start after a crash.
+    /// The time that a server process needs to start after a crash.
     pub restart_time: Duration,
 }
 
 impl Record for System {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("pattern", &mut self.pattern);
-        port.need("algorithm", &mut self.algorithm);
-        port.may("nodes", &mut self.nodes);
-        port.may("params", &mut self.params);
-        port.may("overrides", &mut self.overrides);
-        port.or("restart_time", &mut self.restart_time, &mut { Duration::ZERO });
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("pattern", &mut self.pattern);
+        visitor.required("algorithm", &mut self.algorithm);
+        visitor.optional("nodes", &mut self.nodes);
+        visitor.optional("params", &mut self.params);
+        visitor.optional("overrides", &mut self.overrides);
+        visitor.with_default("restart_time", &mut self.restart_time, &mut { Duration::ZERO });
     }
 }
 
-/// Whether clients wait for answers.
+/// The load model, which determines whether clients wait for responses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Mode {
-    /// Arrivals are a Poisson process of `rate`; nobody waits.
+    /// Open loop: requests arrive as a Poisson process at `rate`, regardless of responses.
     Open,
-    /// Each client sends, waits for the answer, thinks, and sends again.
+    /// Closed loop: each client sends a request, waits for the response, pauses for `think`, and repeats.
     #[default]
     Closed,
-    /// The arrivals of the open loop, but each client waits for its answer before it sends the next one.
+    /// Requests arrive as in the open loop, but each client waits for a response before it sends the next.
     Paced,
 }
 
-as_word!(Mode { Open: "open", Closed: "closed", Paced: "paced" });
+impl_enum_field!(Mode { Open: "open", Closed: "closed", Paced: "paced" });
 
-/// What the clients do.
+/// The generated client traffic.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Workload {
-    /// How many clients there are: `c1` …
+    /// The number of clients, which are named `c1`, `c2`, and so on.
     pub clients: u32,
-    /// Whether they wait.
+    /// The load model.
     pub mode: Mode,
-    /// Operations per second of all clients together (open loop).
+    /// The total operations per second across all clients (open loop).
     pub rate: f64,
-    /// The pause between an answer and the next operation (closed loop).
+    /// The think time between a response and the next request (closed loop).
     pub think: Distribution,
-    /// The share of reads.
+    /// The fraction of operations that are reads.
     pub read_share: f64,
-    /// How many keys there are.
+    /// The number of distinct keys.
     pub keys: u32,
-    /// The exponent of Zipf's law over the keys; 0 is uniform.
+    /// The Zipf exponent of key popularity; 0 is uniform.
     pub skew: f64,
     /// The size of a written value in bytes.
     pub value_bytes: u32,
-    /// How long a client waits for an answer.
+    /// The time that a client waits for a response.
     pub timeout: Duration,
-    /// How often a client tries again.
+    /// The maximum number of retries per operation.
     pub retries: u32,
-    /// The pause before the first retry; it doubles with each.
+    /// The delay before the first retry. It doubles with each further retry.
     pub backoff: Duration,
-    /// Retries allowed for each request on average; 0 sets no limit.
+    /// The average number of retries allowed per request; 0 is unlimited.
     pub retry_budget: f64,
-    /// The exponent of Zipf's law over the clients' shares of `rate` (open loop); 0 gives all the same.
+    /// The Zipf exponent that divides `rate` among the clients (open loop); 0 divides it evenly.
     pub client_skew: f64,
-    /// Each client keeps a session, so that a retried write can be recognised.
+    /// Whether clients keep sessions, which let servers deduplicate retried writes.
     pub sessions: bool,
-    /// When the first operation may start.
+    /// The earliest time at which an operation starts.
     pub start: Duration,
-    /// When the last operation may start; without it the run's end.
+    /// The latest time at which an operation starts, or `None` for the end of the run.
     pub stop: Option<Duration>,
-    /// Operations that begin before are in no number of the run; verdicts see them.
+    /// Operations that start before this time are excluded from metrics, but are still checked for
+    /// correctness.
     pub warm_up: Duration,
 }
 
 impl Record for Workload {
-    fn fields(&mut self, port: &mut Port<'_>) {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
         let mut default = Self::default();
-        port.or("clients", &mut self.clients, &mut default.clients);
-        port.or("mode", &mut self.mode, &mut default.mode);
-        port.or("rate", &mut self.rate, &mut default.rate);
-        port.or("think", &mut self.think, &mut default.think);
-        port.or("read_share", &mut self.read_share, &mut default.read_share);
-        port.or("keys", &mut self.keys, &mut default.keys);
-        port.or("skew", &mut self.skew, &mut default.skew);
-        port.or("value_bytes", &mut self.value_bytes, &mut default.value_bytes);
-        port.or("timeout", &mut self.timeout, &mut default.timeout);
-        port.or("retries", &mut self.retries, &mut default.retries);
-        port.or("backoff", &mut self.backoff, &mut default.backoff);
-        port.or("retry_budget", &mut self.retry_budget, &mut default.retry_budget);
-        port.or("client_skew", &mut self.client_skew, &mut default.client_skew);
-        port.or("sessions", &mut self.sessions, &mut default.sessions);
-        port.or("start", &mut self.start, &mut default.start);
-        port.or("stop", &mut self.stop, &mut default.stop);
-        port.or("warm_up", &mut self.warm_up, &mut default.warm_up);
+        visitor.with_default("clients", &mut self.clients, &mut default.clients);
+        visitor.with_default("mode", &mut self.mode, &mut default.mode);
+        visitor.with_default("rate", &mut self.rate, &mut default.rate);
+        visitor.with_default("think", &mut self.think, &mut default.think);
+        visitor.with_default("read_share", &mut self.read_share, &mut default.read_share);
+        visitor.with_default("keys", &mut self.keys, &mut default.keys);
+        visitor.with_default("skew", &mut self.skew, &mut default.skew);
+        visitor.with_default("value_bytes", &mut self.value_bytes, &mut default.value_bytes);
+        visitor.with_default("timeout", &mut self.timeout, &mut default.timeout);
+        visitor.with_default("retries", &mut self.retries, &mut default.retries);
+        visitor.with_default("backoff", &mut self.backoff, &mut default.backoff);
+        visitor.with_default("retry_budget", &mut self.retry_budget, &mut default.retry_budget);
+        visitor.with_default("client_skew", &mut self.client_skew, &mut default.client_skew);
+        visitor.with_default("sessions", &mut self.sessions, &mut default.sessions);
+        visitor.with_default("start", &mut self.start, &mut default.start);
+        visitor.with_default("stop", &mut self.stop, &mut default.stop);
+        visitor.with_default("warm_up", &mut self.warm_up, &mut default.warm_up);
     }
 }
 
-/// A second run beside this one. What is left out is the same.
+/// A second configuration to run beside the main one. Omitted fields are inherited from the main run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Compare {
-    /// What the second run is called.
+    /// The title of the second run.
     pub title: String,
-    /// Another algorithm of the same pattern.
+    /// A different algorithm from the same pattern.
     pub algorithm: Option<String>,
-    /// Another number of nodes.
+    /// A different number of nodes.
     pub nodes: Option<u32>,
-    /// Parameters that differ, laid over those of `system.params` that its algorithm knows.
+    /// Parameter overrides. They apply on top of those `system.params` that the second algorithm also has.
     pub params: Params,
-    /// A branch of this scenario, by name.
+    /// The name of a branch to compare against.
     pub branch: Option<String>,
 }
 
 impl Record for Compare {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.may("title", &mut self.title);
-        port.may("algorithm", &mut self.algorithm);
-        port.may("nodes", &mut self.nodes);
-        port.may("params", &mut self.params);
-        port.may("branch", &mut self.branch);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("title", &mut self.title);
+        visitor.optional("algorithm", &mut self.algorithm);
+        visitor.optional("nodes", &mut self.nodes);
+        visitor.optional("params", &mut self.params);
+        visitor.optional("branch", &mut self.branch);
     }
 }
 
-/// Where the reader stands.
+/// The saved state of the user interface, which lets a link reopen a run exactly where it was shared.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct View {
-    /// The moment that is shown.
+    /// The playback position.
     pub cursor: Option<Cursor>,
-    /// How far the run had been simulated, where that is beyond the moment: what lies ahead is shown as well.
+    /// The time up to which the run had been simulated, if that is past the cursor. The page shows that part
+    /// too.
     pub reached: Option<Duration>,
-    /// The branch that is shown; without it the main line.
+    /// The name of the active branch, or `None` for the main timeline.
     pub branch: Option<String>,
-    /// What is selected: the name of a node, link, message or operation.
+    /// The name of the selected node, link, message or operation.
     pub selection: Option<String>,
-    /// How much of the time up to the moment the charts show; 0 for the whole run. Without it the page decides.
+    /// The time span that the charts show, ending at the cursor. Zero is the whole run; `None` lets the page
+    /// choose.
     pub window: Option<Duration>,
     /// 32 bits of the trace hash at the cursor.
     pub trace_hash: Option<TraceHash>,
-    /// Simulated seconds per second.
+    /// The playback speed, in simulated seconds per real second.
     pub speed: Option<f64>,
-    /// The run that the document compares with is shown beside this one.
+    /// Whether the comparison run is visible.
     pub compare: bool,
-    /// Where the run stops by itself.
+    /// The user's breakpoints.
     pub breakpoints: Vec<BreakpointSpec>,
-    /// The step of the lesson that is shown, from 1 on.
+    /// The current lesson step, starting at 1.
     pub step: Option<u32>,
-    /// The scenario of the gallery whose texts these are, by its id: whoever opens the document reads them in their own language.
+    /// The id of the gallery scenario that the texts come from, so that they can be shown in the reader's
+    /// language.
     pub story: Option<String>,
 }
 
 impl View {
-    /// Forgets the moment that was shown, and what was known of it.
-    pub fn leave_moment(&mut self) {
+    /// Clears the playback position and the fields that depend on it.
+    pub fn clear_cursor(&mut self) {
         (self.cursor, self.reached, self.trace_hash) = (None, None, None);
     }
 }
 
 impl Record for View {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.may("cursor", &mut self.cursor);
-        port.may("reached", &mut self.reached);
-        port.may("branch", &mut self.branch);
-        port.may("selection", &mut self.selection);
-        port.may("window", &mut self.window);
-        port.may("trace_hash", &mut self.trace_hash);
-        port.may("speed", &mut self.speed);
-        port.may("compare", &mut self.compare);
-        port.may("breakpoints", &mut self.breakpoints);
-        port.may("step", &mut self.step);
-        port.may("story", &mut self.story);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("cursor", &mut self.cursor);
+        visitor.optional("reached", &mut self.reached);
+        visitor.optional("branch", &mut self.branch);
+        visitor.optional("selection", &mut self.selection);
+        visitor.optional("window", &mut self.window);
+        visitor.optional("trace_hash", &mut self.trace_hash);
+        visitor.optional("speed", &mut self.speed);
+        visitor.optional("compare", &mut self.compare);
+        visitor.optional("breakpoints", &mut self.breakpoints);
+        visitor.optional("step", &mut self.step);
+        visitor.optional("story", &mut self.story);
     }
 }
 
-/// A moment: an instant, and how many of its events have run.
+/// A position in a run. Several events can share a timestamp, so the time alone is not enough.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cursor {
-    /// The instant.
+    /// The simulated time.
     pub time: Duration,
-    /// Events processed at that instant.
+    /// The number of events already processed at exactly that time.
     pub events: u64,
 }
 
 impl Record for Cursor {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("time", &mut self.time);
-        port.may("events", &mut self.events);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("time", &mut self.time);
+        visitor.optional("events", &mut self.events);
     }
 }
 
-/// 32 bits of a trace hash: 8 lowercase hexadecimal digits.
+/// 32 bits of a run's trace hash, written as 8 lowercase hexadecimal digits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TraceHash(pub u32);
 
@@ -363,10 +370,10 @@ impl fmt::Display for TraceHash {
 }
 
 impl TraceHash {
-    /// Reads 8 lowercase hexadecimal digits.
+    /// Parses exactly 8 lowercase hexadecimal digits.
     pub fn parse(text: &str) -> Option<Self> {
-        let digits = text.len() == 8 && text.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
-        u32::from_str_radix(text, 16).ok().filter(|_| digits).map(Self)
+        let is_well_formed = text.len() == 8 && text.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
+        u32::from_str_radix(text, 16).ok().filter(|_| is_well_formed).map(Self)
     }
 }
 
@@ -378,6 +385,6 @@ impl FromStr for TraceHash {
     }
 }
 
-as_text!(TraceHash);
+impl_string_field!(TraceHash);
 
-by_value!(Scenario, Semantics, System, Mode, Workload, Compare, View, Cursor, TraceHash);
+impl_serde!(Scenario, Semantics, System, Mode, Workload, Compare, View, Cursor, TraceHash);

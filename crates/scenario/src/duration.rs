@@ -1,20 +1,22 @@
-//! A length of time, or an instant counted from the start of the run.
+//! Durations, and their text form. A point in time is the duration since the start of the run.
 
-use crate::record::{as_text, by_value};
+use crate::record::{impl_serde, impl_string_field};
 use std::fmt;
 use std::str::FromStr;
 
-/// What a duration may look like, for messages.
+/// Describes the accepted syntax in error messages.
 pub const ACCEPTED: &str =
     "a duration with its unit, such as \"150ms\", \"2s\", \"1.5s\", \"1m\" or \"250us\"";
 
-/// Nanoseconds, written with a unit: `"10ns"`, `"250us"`, `"150ms"`, `"2s"`, `"1m"`, `"24h"`.
+/// A duration in nanoseconds, written with a unit: `"10ns"`, `"250us"`, `"150ms"`, `"2s"`, `"1m"`, `"24h"`.
 ///
-/// It is printed with the largest unit that is exact (`90s`, not `1.5m`; zero is `0s`). A decimal fraction is read
-/// if it comes to whole nanoseconds. Reading also accepts `min`, `d`, and several units from large to small (`"1m30s"`).
+/// Formatting uses the largest unit that gives an integer (`90s`, not `1.5m`), and writes zero as `0s`.
+/// Parsing also accepts decimal fractions that amount to whole nanoseconds, the units `min` and `d`, and
+/// several units in descending order (`"1m30s"`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Duration(pub u64);
 
+/// The canonical units with their lengths in nanoseconds, largest first.
 const UNITS: [(&str, u64); 6] = [
     ("h", 3_600_000_000_000),
     ("m", 60_000_000_000),
@@ -25,35 +27,35 @@ const UNITS: [(&str, u64); 6] = [
 ];
 
 impl Duration {
-    /// No time at all.
+    /// The zero duration.
     pub const ZERO: Self = Self(0);
 
-    /// So many nanoseconds.
+    /// Creates a duration from nanoseconds.
     pub const fn from_nanos(nanos: u64) -> Self {
         Self(nanos)
     }
 
-    /// So many microseconds.
+    /// Creates a duration from microseconds, saturating on overflow.
     pub const fn from_micros(micros: u64) -> Self {
         Self(micros.saturating_mul(1_000))
     }
 
-    /// So many milliseconds.
+    /// Creates a duration from milliseconds, saturating on overflow.
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis.saturating_mul(1_000_000))
     }
 
-    /// So many seconds.
+    /// Creates a duration from seconds, saturating on overflow.
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs.saturating_mul(1_000_000_000))
     }
 
-    /// In nanoseconds.
+    /// Returns the duration in nanoseconds.
     pub const fn nanos(self) -> u64 {
         self.0
     }
 
-    /// In seconds, for display and statistics only.
+    /// Returns the duration in seconds. This can lose precision, so use it only for display and statistics.
     pub fn as_secs_f64(self) -> f64 {
         self.0 as f64 / 1e9
     }
@@ -69,7 +71,7 @@ impl fmt::Display for Duration {
     }
 }
 
-/// The text is not a duration.
+/// The error from parsing an invalid duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotADuration;
 
@@ -91,9 +93,9 @@ impl FromStr for Duration {
         }
         let (mut total, mut previous_size) = (0u64, u64::MAX);
         loop {
-            let (number, unit, after) = split_term(rest);
+            let Term { number, unit, rest: after } = first_term(rest);
             let size = unit_size(unit).filter(|size| *size < previous_size).ok_or(NotADuration)?;
-            total = nanos(number, size).and_then(|nanos| total.checked_add(nanos)).ok_or(NotADuration)?;
+            total = to_nanos(number, size).and_then(|nanos| total.checked_add(nanos)).ok_or(NotADuration)?;
             if after.is_empty() {
                 return Ok(Self(total));
             }
@@ -102,21 +104,28 @@ impl FromStr for Duration {
     }
 }
 
-/// Whether a duration is spelled as every release reads it: one number with one of the printed units.
+/// Returns whether `text` avoids the spellings that older releases cannot parse: several units, `min` and
+/// `d`.
 pub(crate) fn is_canonical(text: &str) -> bool {
-    let (_, unit, after) = split_term(text.trim());
-    after.is_empty() && !["min", "d"].contains(&unit)
+    let term = first_term(text.trim());
+    term.rest.is_empty() && !["min", "d"].contains(&term.unit)
 }
 
-/// Splits a text into its first number, that number's unit, and the rest.
-fn split_term(text: &str) -> (&str, &str, &str) {
-    let numeric = |c: char| c.is_ascii_digit() || c == '.';
-    let (number, rest) = text.split_at(text.find(|c| !numeric(c)).unwrap_or(text.len()));
-    let (unit, after) = rest.split_at(rest.find(numeric).unwrap_or(rest.len()));
-    (number, unit.trim(), after)
+/// The leading number and unit of a duration: `1m30s` has the number `1`, the unit `m` and the rest `30s`.
+struct Term<'a> {
+    number: &'a str,
+    unit: &'a str,
+    rest: &'a str,
 }
 
-/// The nanoseconds in a unit.
+fn first_term(text: &str) -> Term<'_> {
+    let is_numeric = |c: char| c.is_ascii_digit() || c == '.';
+    let (number, after_number) = text.split_at(text.find(|c| !is_numeric(c)).unwrap_or(text.len()));
+    let (unit, rest) = after_number.split_at(after_number.find(is_numeric).unwrap_or(after_number.len()));
+    Term { number, unit: unit.trim(), rest }
+}
+
+/// Returns the length of a unit in nanoseconds.
 fn unit_size(unit: &str) -> Option<u64> {
     let (unit, factor) = match unit {
         "µs" | "μs" => ("us", 1),
@@ -127,27 +136,28 @@ fn unit_size(unit: &str) -> Option<u64> {
     UNITS.iter().find(|(name, _)| *name == unit).map(|(_, size)| size * factor)
 }
 
-/// A decimal number of units in nanoseconds, if that is a whole number and fits.
-fn nanos(number: &str, size: u64) -> Option<u64> {
+/// Multiplies a decimal number by a unit of `size` nanoseconds. Returns `None` if the number is malformed, or
+/// if the result is fractional or overflows.
+fn to_nanos(number: &str, size: u64) -> Option<u64> {
     let (whole, fraction) = number.split_once('.').map_or((number, None), |(w, f)| (w, Some(f)));
     if fraction.is_some_and(str::is_empty) {
         return None;
     }
     let mut nanos = whole.parse::<u64>().ok()?.checked_mul(size)?;
-    // Each digit is worth a tenth of the one before, and must come to whole nanoseconds.
-    let mut tens = 10u64;
+    // Use integer arithmetic, one decimal place at a time, so that nothing is rounded.
+    let mut divisor = 10u64;
     for digit in fraction.unwrap_or("").bytes() {
         let digit = u64::from(digit.checked_sub(b'0').filter(|d| *d < 10)?);
         if digit != 0 {
-            if !(digit * size).is_multiple_of(tens) {
+            if !(digit * size).is_multiple_of(divisor) {
                 return None;
             }
-            nanos = nanos.checked_add(digit * size / tens)?;
+            nanos = nanos.checked_add(digit * size / divisor)?;
         }
-        tens = tens.saturating_mul(10);
+        divisor = divisor.saturating_mul(10);
     }
     Some(nanos)
 }
 
-as_text!(Duration);
-by_value!(Duration);
+impl_string_field!(Duration);
+impl_serde!(Duration);

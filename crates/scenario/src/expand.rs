@@ -1,7 +1,7 @@
-//! `chaos` entries made into ordinary faults.
+//! Expands `chaos` entries into concrete faults.
 //!
-//! The schedule comes from [`netsplit_chaos`]. Each entry has its own draws, so adding another entry or fault changes none of
-//! its incidents.
+//! [`netsplit_chaos`] generates the schedule. Each entry has its own sequence of random draws, so its
+//! incidents do not depend on the scenario's other faults.
 
 use netsplit_chaos::{Aim, Incident, Kind, Plan, Victim};
 
@@ -9,11 +9,12 @@ use crate::catalogue::{Catalogue, TargetKind};
 use crate::timeline::{Chaos, Fault, Target};
 use crate::{Duration, LinkName, limits};
 
-/// The faults with every chaos entry replaced by what it expands to, in its place.
+/// Returns `faults` with each chaos entry replaced, in place, by the faults that it generates.
 ///
-/// `nodes` gives the names that a chaos entry's target stands for (all nodes where it has none), `until` is the
-/// run's end, and `draw(entry, occasion)` is the engine's fault stream: 64 bits for the entry-th chaos entry's
-/// occasion-th draw.
+/// - `until` is the end of the run.
+/// - `nodes` resolves an entry's target to node names, and returns all nodes for [`Target::None`].
+/// - `draw(entry_index, draw_index)` returns 64 random bits from the engine's fault stream. `entry_index`
+///   counts only chaos entries.
 pub fn expand(
     faults: &[Fault],
     catalogue: &Catalogue,
@@ -22,16 +23,16 @@ pub fn expand(
     draw: &dyn Fn(u64, u64) -> u64,
 ) -> Vec<Fault> {
     let mut expanded = Vec::new();
-    let mut entry = 0;
+    let mut entry_index = 0;
     for fault in faults {
         match fault.chaos() {
             Some(chaos) => {
                 let plan = plan(fault, &chaos, catalogue, until);
-                let incidents = netsplit_chaos::incidents(&plan, &nodes(&fault.target), &|occasion| {
-                    draw(entry, occasion)
+                let incidents = netsplit_chaos::incidents(&plan, &nodes(&fault.target), &|draw_index| {
+                    draw(entry_index, draw_index)
                 });
-                expanded.extend(incidents.into_iter().map(|incident| ordinary(incident, &chaos, catalogue)));
-                entry += 1;
+                expanded.extend(incidents.into_iter().map(|incident| to_fault(incident, &chaos, catalogue)));
+                entry_index += 1;
             }
             None => expanded.push(fault.clone()),
         }
@@ -62,8 +63,8 @@ fn plan<'a>(fault: &Fault, chaos: &Chaos, catalogue: &'a Catalogue, until: Durat
     }
 }
 
-/// An incident as a fault of the document, with its kind's default amounts.
-fn ordinary(incident: Incident<'_, String>, chaos: &Chaos, catalogue: &Catalogue) -> Fault {
+/// Converts an incident to a fault that uses its kind's default parameters.
+fn to_fault(incident: Incident<'_, String>, chaos: &Chaos, catalogue: &Catalogue) -> Fault {
     let id = incident.kind.id;
     let target = match incident.victim {
         Victim::Node(node) => Target::Node(node),

@@ -1,48 +1,60 @@
-//! JSON text, from and to [`serde_json::Value`].
+//! JSON parsing and formatting. The parser tolerates comments and trailing commas.
 
 use serde_json::Value;
 
-/// Reads a text that is one JSON value. It may have `//` and `/* */` comments and trailing commas.
+pub use crate::compat::json::*;
+
+/// Parses one JSON value, allowing `//` and `/* */` comments and trailing commas.
 ///
 /// # Errors
-/// What is wrong with it, and where.
+/// Returns the syntax error, with its line and column in `text`.
 pub fn parse(text: &str) -> Result<Value, serde_json::Error> {
-    serde_json::from_str(text).or_else(|_| serde_json::from_str(&strict(text)))
+    serde_json::from_str(text).or_else(|_| serde_json::from_str(&to_strict(text)))
 }
 
-/// The text with comments and trailing commas replaced by spaces, so every other byte keeps its line and column.
-pub fn strict(text: &str) -> String {
+/// Converts `text` to strict JSON by overwriting comments and trailing commas with spaces. All other bytes
+/// keep their line and column.
+pub fn to_strict(text: &str) -> String {
     let mut bytes = text.as_bytes().to_vec();
-    // The position of the last byte that is neither white space nor comment, and whether a value ends just before it.
-    let (mut last, mut follows_value) = (None::<usize>, false);
-    let mut at = 0;
-    while at < bytes.len() {
-        if let Some(length) = comment_length(&bytes[at..]) {
-            bytes[at..at + length].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
-            at += length;
+    // The position of the most recent byte that is neither whitespace nor part of a comment.
+    let mut previous = None::<usize>;
+    // Whether that byte comes right after a value. This keeps `[,]` and `[1,,]` invalid.
+    let mut follows_value = false;
+    let mut index = 0;
+    while index < bytes.len() {
+        if let Some(length) = comment_length(&bytes[index..]) {
+            bytes[index..index + length]
+                .iter_mut()
+                .filter(|byte| **byte != b'\n')
+                .for_each(|byte| *byte = b' ');
+            index += length;
             continue;
         }
-        // The parser reports a comment that is never closed.
-        if bytes[at..].starts_with(b"/*") {
+        // Leave an unterminated comment for the parser to report.
+        if bytes[index..].starts_with(b"/*") {
             break;
         }
-        let byte = bytes[at];
+        let byte = bytes[index];
         if !byte.is_ascii_whitespace() {
-            if let Some(comma) =
-                last.filter(|last| bytes[*last] == b',' && follows_value && b"]}".contains(&byte))
+            let is_closing = b"]}".contains(&byte);
+            if let Some(comma) = previous
+                && bytes[comma] == b','
+                && follows_value
+                && is_closing
             {
                 bytes[comma] = b' ';
             }
-            follows_value = last.is_some_and(|last| !b"[{,:".contains(&bytes[last]));
-            last = Some(at);
+            follows_value = previous.is_some_and(|previous| !b"[{,:".contains(&bytes[previous]));
+            previous = Some(index);
         }
-        at += if byte == b'"' { string_length(&bytes[at..]) } else { 1 };
+        index += if byte == b'"' { string_length(&bytes[index..]) } else { 1 };
     }
     // Only whole comments were replaced, so the bytes are still UTF-8.
     String::from_utf8(bytes).unwrap_or_default()
 }
 
-/// The length of the comment that starts here, if one does and is closed.
+/// Returns the length of the comment at the start of `rest`, or `None` if there is none or it is
+/// unterminated.
 fn comment_length(rest: &[u8]) -> Option<usize> {
     match rest {
         [b'/', b'/', ..] => Some(rest.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(rest.len())),
@@ -51,34 +63,34 @@ fn comment_length(rest: &[u8]) -> Option<usize> {
     }
 }
 
-/// The length of the string that starts here, including its quotes.
+/// Returns the length of the string literal at the start of `rest`, including its quotes.
 fn string_length(rest: &[u8]) -> usize {
-    let mut at = 1;
-    while at < rest.len() && rest[at] != b'"' {
-        at += if rest[at] == b'\\' { 2 } else { 1 };
+    let mut index = 1;
+    while index < rest.len() && rest[index] != b'"' {
+        index += if rest[index] == b'\\' { 2 } else { 1 };
     }
-    at + 1
+    index + 1
 }
 
-/// Whether a text may well be JSON, but deeper than anything that is read here.
-pub fn too_deep(error: &serde_json::Error) -> bool {
+/// Returns whether parsing failed because the input is nested too deeply.
+pub fn is_too_deep(error: &serde_json::Error) -> bool {
     error.to_string().starts_with("recursion limit exceeded")
 }
 
-/// As JSON on one line.
-pub fn line(value: &Value) -> String {
+/// Formats a value as single-line JSON.
+pub fn compact(value: &Value) -> String {
     value.to_string()
 }
 
-/// As indented JSON.
+/// Formats a value as indented JSON.
 pub fn pretty(value: &Value) -> String {
     format!("{value:#}")
 }
 
-/// The float nearest to a decimal number such as `-1.5e3`; words are none.
-pub fn number(text: &str) -> Option<f64> {
-    let digits = text.bytes().all(|letter| letter.is_ascii_digit() || b"+-.eE".contains(&letter));
-    text.parse().ok().filter(|_| digits)
+/// Parses a decimal number such as `-1.5e3`. Unlike [`str::parse`], this rejects `inf` and `NaN`.
+pub fn parse_number(text: &str) -> Option<f64> {
+    let is_decimal = text.bytes().all(|byte| byte.is_ascii_digit() || b"+-.eE".contains(&byte));
+    text.parse().ok().filter(|_| is_decimal)
 }
 
 #[cfg(test)]
@@ -86,22 +98,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_number_is_no_word() {
-        assert_eq!(number("-1.5e3"), Some(-1500.0));
-        for word in ["", "inf", "-infinity", "NaN", "1 ", "0x1"] {
-            assert_eq!(number(word), None, "{word}");
+    fn only_decimal_numbers_are_parsed() {
+        assert_eq!(parse_number("-1.5e3"), Some(-1500.0));
+        for text in ["", "inf", "-infinity", "NaN", "1 ", "0x1"] {
+            assert_eq!(parse_number(text), None, "{text}");
         }
     }
 
     #[test]
-    fn what_is_written_reads_back_exactly() {
+    fn floats_round_trip_and_deep_nesting_is_detected() {
         for number in
             [0.1, 5e-324, 1.797_693_134_862_315_7e308, 9_007_199_254_740_993.0, 2.225_073_858_507_201e-308]
         {
             let value = Value::from(number);
-            assert_eq!(parse(&line(&value)).unwrap(), value);
+            assert_eq!(parse(&compact(&value)).unwrap(), value);
         }
         let deep = "[".repeat(1000);
-        assert!(too_deep(&parse(&deep).unwrap_err()) && !too_deep(&parse("[").unwrap_err()));
+        assert!(is_too_deep(&parse(&deep).unwrap_err()) && !is_too_deep(&parse("[").unwrap_err()));
     }
 }

@@ -1,5 +1,7 @@
-//! An algorithm whose declaration is made when it is first looked at. A program knows dozens of them and mostly runs one:
-//! what all others say of themselves would delay a page's first picture.
+//! Algorithm declarations that are built on first use.
+//!
+//! The catalog has dozens of algorithms, but a session usually runs only one. Building every declaration at
+//! startup would delay the page's first frame.
 
 use std::fmt;
 use std::ops::{Deref, DerefMut};
@@ -10,18 +12,17 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use crate::catalogue::AlgorithmDecl;
 use crate::product::ProductNames;
 
-/// Makes a declaration.
-type Make = Box<dyn Fn() -> AlgorithmDecl + Send + Sync>;
+type BuildDecl = Box<dyn Fn() -> AlgorithmDecl + Send + Sync>;
 
-/// An [`AlgorithmDecl`], and its id before it is made. Everything else looks like the declaration itself.
+/// A lazily built [`AlgorithmDecl`]. Dereferencing it builds the declaration; reading `id` does not.
 pub struct LazyAlgorithm {
-    /// Its name in documents.
+    /// The id used in documents.
     pub id: String,
-    made: OnceLock<AlgorithmDecl>,
-    /// Nothing where it was there from the start.
-    make: Option<Make>,
+    decl: OnceLock<AlgorithmDecl>,
+    /// `None` if the declaration was supplied already built.
+    build: Option<BuildDecl>,
     names: OnceLock<ProductNames>,
-    make_names: Option<Box<dyn Fn() -> ProductNames + Send + Sync>>,
+    build_names: Option<Box<dyn Fn() -> ProductNames + Send + Sync>>,
 }
 
 /// The serialized form: the declaration's fields, followed by its product names.
@@ -34,21 +35,27 @@ struct Flat<D, N> {
 }
 
 impl LazyAlgorithm {
-    /// One that `make` declares when somebody asks; its id has to be this one.
-    pub fn new(id: &str, make: impl Fn() -> AlgorithmDecl + Send + Sync + 'static) -> Self {
-        let (made, names) = (OnceLock::new(), OnceLock::new());
-        Self { id: id.to_owned(), made, make: Some(Box::new(make)), names, make_names: None }
+    /// Creates an algorithm that calls `build` on first use. The declaration that it returns must have this
+    /// `id`.
+    pub fn new(id: &str, build: impl Fn() -> AlgorithmDecl + Send + Sync + 'static) -> Self {
+        Self {
+            id: id.to_owned(),
+            decl: OnceLock::new(),
+            build: Some(Box::new(build)),
+            names: OnceLock::new(),
+            build_names: None,
+        }
     }
 
     /// Adds product names, which are also built on first use.
     #[must_use]
-    pub fn with_names(self, make: impl Fn() -> ProductNames + Send + Sync + 'static) -> Self {
-        Self { names: OnceLock::new(), make_names: Some(Box::new(make)), ..self }
+    pub fn with_names(self, build: impl Fn() -> ProductNames + Send + Sync + 'static) -> Self {
+        Self { names: OnceLock::new(), build_names: Some(Box::new(build)), ..self }
     }
 
-    /// The names that real products use for this algorithm and its parameters.
+    /// Returns the names that real products use for this algorithm and its parameters.
     pub fn names(&self) -> &ProductNames {
-        self.names.get_or_init(|| self.make_names.as_ref().map(|make| make()).unwrap_or_default())
+        self.names.get_or_init(|| self.build_names.as_ref().map(|build| build()).unwrap_or_default())
     }
 }
 
@@ -56,10 +63,10 @@ impl From<AlgorithmDecl> for LazyAlgorithm {
     fn from(decl: AlgorithmDecl) -> Self {
         Self {
             id: decl.id.clone(),
-            made: OnceLock::from(decl),
-            make: None,
+            decl: OnceLock::from(decl),
+            build: None,
             names: OnceLock::new(),
-            make_names: None,
+            build_names: None,
         }
     }
 }
@@ -68,17 +75,18 @@ impl Deref for LazyAlgorithm {
     type Target = AlgorithmDecl;
 
     fn deref(&self) -> &AlgorithmDecl {
-        self.made.get_or_init(|| {
-            let make = self.make.as_ref().expect("what nothing makes is there already");
-            make()
+        self.decl.get_or_init(|| {
+            let build = self.build.as_ref().expect("an unbuilt declaration has a builder");
+            build()
         })
     }
 }
 
 impl DerefMut for LazyAlgorithm {
     fn deref_mut(&mut self) -> &mut AlgorithmDecl {
+        // Dereference once to build the declaration.
         let _: &AlgorithmDecl = self;
-        self.made.get_mut().expect("it was made just now")
+        self.decl.get_mut().expect("the declaration was just built")
     }
 }
 

@@ -1,186 +1,194 @@
-//! A lesson: steps, each with something to read, to predict, to do and to keep. Documents that are older than lessons may have
-//! anything in their `lesson`: that is kept, and read by others.
+//! Interactive lessons: a sequence of steps, each with text to read and optionally a question and a goal.
+//!
+//! A scenario stores its `lesson` field as raw JSON, because documents that predate interactive lessons may
+//! have anything there. [`is_interactive`] tells the two apart, and [`from_scenario`] parses a lesson.
 
 use crate::Duration;
 use crate::breakpoint::BreakpointSpec;
 use crate::document::{Params, Scenario, System};
-use crate::record::{Port, Record, fields_of, from_value};
+use crate::record::{FieldVisitor, Record, field_names, from_value};
 use crate::timeline::{Action, Fault};
 use serde_json::{Map, Value};
 
-/// What a step may offer besides kinds of fault and action: to end what is broken, to set up the system anew, and the panels with
-/// charts, inspector, events and space-time diagram.
-pub const HANDS: [&str; 3] = ["heal", "settings", "panels"];
+pub use crate::compat::lesson::*;
 
-/// The fields of a scenario that a step's `run` may have.
-pub const RUN: [&str; 9] =
+/// The tools that a step can unlock besides fault and action kinds: healing all faults, changing the system's
+/// settings, and the panels (charts, inspector, event log and space-time diagram).
+pub const BUILTIN_TOOLS: [&str; 3] = ["heal", "settings", "panels"];
+
+/// The scenario fields that [`Step::run`] may override.
+pub const RUN_FIELDS: [&str; 9] =
     ["seed", "duration", "system", "topology", "network", "workload", "operations", "faults", "actions"];
 
-/// A lesson, or a challenge.
+/// An interactive lesson or challenge.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lesson {
-    /// Its place in the course, from 1 on; a lesson of one's own has none.
+    /// The position in the built-in course, starting at 1. Custom lessons have none.
     pub number: Option<u32>,
-    /// It is a challenge, for whoever has done the lesson of this number.
+    /// Marks a challenge, and gives the number of the lesson that it builds on.
     pub after: Option<u32>,
-    /// What it is about, in a word or two.
+    /// The subject, in a word or two.
     pub topic: String,
-    /// How long it takes.
+    /// The estimated time to complete the lesson.
     pub minutes: u32,
-    /// What is done in it, in this order.
+    /// The steps, in order.
     pub steps: Vec<Step>,
 }
 
 impl Record for Lesson {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.may("number", &mut self.number);
-        port.may("after", &mut self.after);
-        port.may("topic", &mut self.topic);
-        port.may("minutes", &mut self.minutes);
-        port.need("steps", &mut self.steps);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("number", &mut self.number);
+        visitor.optional("after", &mut self.after);
+        visitor.optional("topic", &mut self.topic);
+        visitor.optional("minutes", &mut self.minutes);
+        visitor.required("steps", &mut self.steps);
     }
 }
 
 /// A step of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Step {
-    /// Its heading.
+    /// The heading.
     pub title: String,
-    /// What there is to know; an empty line begins another paragraph.
+    /// The explanation. Blank lines separate paragraphs.
     pub text: String,
-    /// The run is opened here, as the file says it. Without it the run goes on where the step before has left it.
+    /// Opens the scenario's unmodified run at this time. If `None`, the run continues from the
+    /// previous step.
     pub at: Option<Duration>,
-    /// Another run, from this step on: these fields of a scenario stand in the place of the file's own.
+    /// Switches to a different run from this step on, by overriding some of the [`RUN_FIELDS`].
     pub run: Params,
-    /// Nodes to look at.
+    /// The names of nodes to highlight.
     pub look_at: Vec<String>,
-    /// Kinds of fault and action, and [`HANDS`], that can be used from this step on.
+    /// The fault kinds, action kinds and [`BUILTIN_TOOLS`] that this step unlocks.
     pub tools: Vec<String>,
-    /// What is asked before the run goes on.
+    /// A question to answer before the run continues.
     pub question: Option<Question>,
-    /// What is to happen.
+    /// A goal for the student to reach.
     pub goal: Option<Goal>,
-    /// What helps, one after the other.
+    /// Hints, revealed one at a time.
     pub hints: Vec<String>,
-    /// One sentence to keep.
+    /// A one-sentence summary of what the step teaches.
     pub takeaway: String,
 }
 
 impl Record for Step {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.may("title", &mut self.title);
-        port.need("text", &mut self.text);
-        port.may("at", &mut self.at);
-        port.may("run", &mut self.run);
-        port.may("look_at", &mut self.look_at);
-        port.may("tools", &mut self.tools);
-        port.may("question", &mut self.question);
-        port.may("goal", &mut self.goal);
-        port.may("hints", &mut self.hints);
-        port.may("takeaway", &mut self.takeaway);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("title", &mut self.title);
+        visitor.required("text", &mut self.text);
+        visitor.optional("at", &mut self.at);
+        visitor.optional("run", &mut self.run);
+        visitor.optional("look_at", &mut self.look_at);
+        visitor.optional("tools", &mut self.tools);
+        visitor.optional("question", &mut self.question);
+        visitor.optional("goal", &mut self.goal);
+        visitor.optional("hints", &mut self.hints);
+        visitor.optional("takeaway", &mut self.takeaway);
     }
 }
 
-/// A question with the answers to choose from.
+/// A multiple-choice question.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Question {
-    /// What is asked.
+    /// The question's text.
     pub text: String,
-    /// The answers.
+    /// The choices.
     pub answers: Vec<Answer>,
 }
 
 impl Record for Question {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("text", &mut self.text);
-        port.need("answers", &mut self.answers);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("text", &mut self.text);
+        visitor.required("answers", &mut self.answers);
     }
 }
 
-/// An answer.
+/// One choice of a [`Question`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Answer {
-    /// What it says.
+    /// The answer's text.
     pub text: String,
-    /// It is right.
+    /// Whether the answer is correct.
     pub right: bool,
-    /// What it overlooks, or why it is right.
+    /// The explanation of why the answer is right or wrong.
     pub why: String,
 }
 
 impl Record for Answer {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("text", &mut self.text);
-        port.may("right", &mut self.right);
-        port.may("why", &mut self.why);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("text", &mut self.text);
+        visitor.optional("right", &mut self.right);
+        visitor.optional("why", &mut self.why);
     }
 }
 
-/// Something that is to happen.
+/// A situation that the student has to bring about.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Goal {
-    /// What, in a few words.
+    /// A short description.
     pub text: String,
-    /// It is reached when all of this is so at the same instant.
+    /// The conditions, which must all hold at the same time.
     pub when: Vec<BreakpointSpec>,
-    /// With so many faults by hand at most.
+    /// The maximum number of faults that the student may inject.
     pub faults: Option<u32>,
-    /// What leads to it.
+    /// A reference solution.
     pub solution: Solution,
 }
 
 impl Record for Goal {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("text", &mut self.text);
-        port.need("when", &mut self.when);
-        port.may("faults", &mut self.faults);
-        port.may("solution", &mut self.solution);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("text", &mut self.text);
+        visitor.required("when", &mut self.when);
+        visitor.optional("faults", &mut self.faults);
+        visitor.optional("solution", &mut self.solution);
     }
 }
 
-/// What hands do to reach a goal. Instants count from where the step opens.
+/// The user input that reaches a goal. Times are relative to the start of the step.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Solution {
-    /// What they break.
+    /// The faults to inject.
     pub faults: Vec<Fault>,
-    /// What they do.
+    /// The actions to perform.
     pub actions: Vec<Action>,
-    /// When they end everything that is broken.
+    /// The time at which to heal all faults.
     pub heal: Option<Duration>,
-    /// How they set the system up.
+    /// The system configuration to switch to.
     pub system: Option<System>,
 }
 
 impl Record for Solution {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.may("faults", &mut self.faults);
-        port.may("actions", &mut self.actions);
-        port.may("heal", &mut self.heal);
-        port.may("system", &mut self.system);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("faults", &mut self.faults);
+        visitor.optional("actions", &mut self.actions);
+        visitor.optional("heal", &mut self.heal);
+        visitor.optional("system", &mut self.system);
     }
 }
 
-/// Whether what stands under `lesson` is a lesson that is played. Older documents have a list of lines as their steps, or
-/// something else altogether.
-pub fn is_played(lesson: &Value) -> bool {
-    let known = fields_of::<Step>();
-    let own = |name: &String| name != "text" && known.contains(&name.as_str());
-    let step = |step: &Value| step.as_object().is_some_and(|step| step.keys().any(own));
-    lesson.get("steps").and_then(Value::as_array).is_some_and(|steps| steps.iter().any(step))
+/// Returns whether a scenario's `lesson` field holds an interactive lesson, meaning that some step has a
+/// field of [`Step`] other than `text`. Older documents have plain lines of text as steps, or no steps at
+/// all.
+pub fn is_interactive(lesson: &Value) -> bool {
+    let step_fields = field_names::<Step>();
+    let is_interactive_field = |name: &String| name != "text" && step_fields.contains(&name.as_str());
+    let is_interactive_step =
+        |step: &Value| step.as_object().is_some_and(|step| step.keys().any(is_interactive_field));
+    lesson.get("steps").and_then(Value::as_array).is_some_and(|steps| steps.iter().any(is_interactive_step))
 }
 
-/// The lesson that a scenario has, if it has one that is played.
-pub fn lesson(scenario: &Scenario) -> Option<Lesson> {
-    let lesson = scenario.lesson.as_ref().filter(|lesson| is_played(lesson))?;
+/// Parses the scenario's interactive lesson, if it has one.
+pub fn from_scenario(scenario: &Scenario) -> Option<Lesson> {
+    let lesson = scenario.lesson.as_ref().filter(|lesson| is_interactive(lesson))?;
     from_value(lesson).ok()
 }
 
-/// The document of a step's run: the fields of `run` stand in the place of the file's own. What tells of the file's run, or
-/// shows it, is left out.
-pub fn run(document: &Map<String, Value>, run: &Map<String, Value>) -> Map<String, Value> {
-    let stays = ["version", "title", "notes", "topics"];
-    let kept = document.iter().filter(|(name, _)| {
-        stays.contains(&name.as_str()) || RUN.contains(&name.as_str()) && !run.contains_key(*name)
+/// Builds the document for a step's run by applying `overrides` (the step's `run` field) to the lesson's
+/// document. Fields that only apply to the original run, such as `moments` and `view`, are dropped.
+pub fn step_document(document: &Map<String, Value>, overrides: &Map<String, Value>) -> Map<String, Value> {
+    let metadata = ["version", "title", "notes", "topics"];
+    let inherited = document.iter().filter(|(name, _)| {
+        metadata.contains(&name.as_str())
+            || (RUN_FIELDS.contains(&name.as_str()) && !overrides.contains_key(*name))
     });
-    kept.chain(run).map(|(name, value)| (name.clone(), value.clone())).collect()
+    inherited.chain(overrides).map(|(name, value)| (name.clone(), value.clone())).collect()
 }

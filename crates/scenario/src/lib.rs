@@ -1,27 +1,51 @@
-//! The scenario document: what a link or a file says.
+//! The scenario format: the JSON document that describes a simulation, and the link that shares it.
 //!
-//! This crate stands on the ground: it knows no engine, no protocol and no browser. Table of contents:
+//! A [`Scenario`] names a system and its parameters, and describes the network, the client workload, and the
+//! faults to inject. This crate parses, validates and serializes scenarios. It does not run them, and it
+//! depends on neither the engine nor the protocols. The caller passes in a [`Catalogue`], which lists the
+//! systems and fault kinds that exist; `netsplit-lab` provides the catalog of the built-in ones.
 //!
-//! - [`document`]: [`Scenario`] and its parts, as plain typed data; [`topology`], those about links;
-//! - [`timeline`]: [`Fault`], [`Target`], [`Action`], [`Operation`], [`Branch`], everything that has an instant;
-//! - [`moment`]: what a story is made of; [`lesson`]: what a lesson is made of;
-//! - [`duration`], [`seed`], [`distribution`], [`names`]: the small types with a text form;
-//! - [`catalogue`]: the declarations that a scenario is validated against ([`lazy`]: made when they are needed), and
-//!   [`declarations`], those of the document's own `network` and `workload`;
-//! - [`product`]: the names that real products use for systems and settings;
-//! - [`validate`]: from text or JSON to a [`Scenario`], or to every [`Problem`] at once;
-//! - [`migrate`]: older versions made current, and the defaults frozen with each version;
-//! - [`link`]: the codec of `#s=1.<payload>.<check>`; [`address`]: what an address asks for;
-//! - [`expand`]: `chaos` entries made into ordinary faults;
-//! - [`schema`]: the JSON Schema of a scenario;
-//! - [`json`]: its text;
-//! - [`record`]: the fields of all these types, for reading and writing;
-//! - [`limits`]: how large anything may be.
+//! # Entry points
+//!
+//! - [`read`] (from text) and [`validate()`] (from a JSON value) return a scenario, or all of its
+//!   [`Problems`].
+//! - [`Scenario::new`] builds a scenario in code, and [`Scenario::to_json`] serializes it.
+//! - [`encode`] and [`decode`] convert between a scenario and a link.
+//! - [`schema::scenario_schema`] generates a JSON Schema for editors.
+//!
+//! # Example
+//!
+//! ```
+//! use netsplit_scenario::{Duration, Fault, Scenario, Target, encode, link};
+//!
+//! let mut scenario = Scenario::new("leader_election", "raft");
+//! let mut crash = Fault::new(Duration::from_secs(5), "crash");
+//! crash.target = Target::Node("n1".to_owned());
+//! scenario.faults.push(crash);
+//!
+//! // Fields that have their default value are omitted.
+//! let json = scenario.to_json();
+//! assert!(json.ends_with(r#""faults":[{"at":"5s","kind":"crash","node":"n1"}]}"#));
+//!
+//! // A link carries the whole document in its fragment.
+//! let url = format!("https://example.org/#s={}", encode(&scenario));
+//! assert_eq!(link::extract_json(&url), Ok(Some(json)));
+//! ```
+//!
+//! # Modules
+//!
+//! | Purpose | Modules |
+//! |---|---|
+//! | Sections of the document | [`document`], [`topology`], [`timeline`], [`breakpoint`], [`moment`], [`lesson`] |
+//! | Value types | [`duration`], [`distribution`], [`seed`], [`names`] |
+//! | What a document may refer to | [`catalogue`], [`declarations`], [`product`], [`lazy`] |
+//! | Parsing and serialization | [`json`], [`migrate`], [`mod@validate`], [`record`], [`limits`], [`schema`] |
+//! | Sharing | [`link`], [`url_params`] |
+//! | Random faults | [`expand`] |
 
-#[path = "url.rs"]
-pub mod address;
 pub mod breakpoint;
 pub mod catalogue;
+mod compat;
 pub mod declarations;
 pub mod distribution;
 pub mod document;
@@ -41,24 +65,26 @@ pub mod schema;
 pub mod seed;
 pub mod timeline;
 pub mod topology;
+pub mod url_params;
 pub mod validate;
 
 pub use breakpoint::BreakpointSpec;
 pub use catalogue::{AlgorithmDecl, Catalogue, FaultDecl, ParamDecl, ParamKind, ParamValue, PatternDecl};
-pub use distribution::{Distribution, Part};
+pub use compat::root::*;
+pub use distribution::{Distribution, MixturePart};
 pub use document::{
     Compare, Cursor, LinkSpec, Mode, Network, Params, Scenario, Semantics, System, Topology, TraceHash,
     Transport, View, Workload, Zone, ZoneLatency,
 };
 pub use duration::Duration;
 pub use lazy::LazyAlgorithm;
-pub use link::{Broken, BrokenLink, Decoded, decode, encode};
+pub use link::{BrokenLink, BrokenLinkKind, Decoded, decode, encode};
 pub use moment::Moment;
-pub use names::{LinkName, MessageName, NodeSpace};
+pub use names::{LinkName, MessageName, NodeNames};
 pub use record::{from_value, to_value};
 pub use seed::Seed;
 pub use timeline::{Action, Branch, Chaos, Fault, LEADER, Operation, Target};
-pub use validate::{Problem, Problems, Sentence, read, validate};
+pub use validate::{Problem, ProblemMessage, Problems, read, validate};
 
-/// The version of the document that this crate writes.
+/// The version of the document format that this crate writes.
 pub const VERSION: u32 = 1;

@@ -1,70 +1,72 @@
-//! How large anything may be. What is larger is refused with a message, never truncated.
+//! Upper limits on the size of a scenario. Input that exceeds one is rejected with an error, never truncated.
 
 use crate::Duration;
 
-/// Bytes of a scenario's JSON, in a file or decompressed from a link: 1 MiB.
+pub use crate::compat::limits::*;
+
+/// The size of a scenario's JSON, in a file or decompressed from a link: 1 MiB.
 pub const DOCUMENT_BYTES: usize = 1 << 20;
-/// Characters of a link: 64 K.
+/// The length of a link in characters.
 pub const LINK_CHARS: usize = 64 * 1024;
-/// Levels of nesting in a document.
+/// The nesting depth of a document.
 pub const DEPTH: usize = 64;
-/// Characters of any one text.
+/// The length of a string in characters, unless a more specific limit applies.
 pub const TEXT_CHARS: usize = 4096;
-/// Characters of `notes`, and of any one text within `lesson`.
+/// The length of `notes`, and of any string inside `lesson`, in characters.
 pub const NOTES_CHARS: usize = 16 * 1024;
-/// Characters of a name (a zone, a branch, a key, a field of one's own).
+/// The length of a name, such as that of a zone, branch or key, in characters.
 pub const NAME_CHARS: usize = 128;
-/// Nodes of a system.
+/// The number of nodes in a system.
 pub const NODES: u32 = 10_000;
-/// Clients of a workload.
+/// The number of clients in a workload.
 pub const CLIENTS: u32 = 1_000;
-/// Faults of one time line.
+/// The number of faults in one timeline.
 pub const FAULTS: usize = 10_000;
-/// Actions of one time line.
+/// The number of actions in one timeline.
 pub const ACTIONS: usize = 10_000;
-/// Operations that a scenario spells out.
+/// The number of scripted operations in one timeline.
 pub const OPERATIONS: usize = 10_000;
-/// Steps of a transaction.
-pub const STEPS: usize = 100;
-/// Branches of a scenario.
+/// The number of steps in a transaction.
+pub const TRANSACTION_STEPS: usize = 100;
+/// The number of branches in a scenario.
 pub const BRANCHES: usize = 64;
-/// Zones of a topology.
+/// The number of zones in a topology.
 pub const ZONES: usize = 256;
-/// Links of a topology that are spelt out.
+/// The number of per-link overrides in a topology.
 pub const LINKS: usize = 10_000;
-/// Groups of a partition.
+/// The number of groups in a partition.
 pub const GROUPS: usize = 256;
-/// Parts of a mixture.
+/// The number of components in a mixture distribution.
 pub const MIXTURE_PARTS: usize = 16;
-/// Quantiles of an empirical distribution.
+/// The number of quantiles in an empirical distribution.
 pub const QUANTILES: usize = 1024;
-/// Promises that a scenario may expect.
+/// The number of promises in `expect`.
 pub const EXPECTATIONS: usize = 64;
-/// Fault kinds of one chaos entry.
+/// The number of fault kinds in a chaos entry.
 pub const CHAOS_KINDS: usize = 64;
-/// Incidents per second of one chaos entry.
+/// The rate of a chaos entry, in incidents per second.
 pub const CHAOS_RATE: f64 = 1_000.0;
-/// The longest run, and the latest instant: 24 hours.
+/// The length of a run, and therefore any time within it: 24 hours.
 pub const DURATION: Duration = Duration(24 * 3_600 * 1_000_000_000);
-/// Moments of a story.
+/// The number of moments in a story.
 pub const MOMENTS: usize = 64;
-/// Characters of a moment's label.
+/// The length of a moment's label or a lesson's topic, in characters.
 pub const LABEL_CHARS: usize = 40;
-/// Steps of a lesson.
+/// The number of steps in a lesson.
 pub const LESSON_STEPS: usize = 50;
-/// Answers to a question of a lesson.
+/// The number of answers to a lesson's question.
 pub const ANSWERS: usize = 8;
-/// Hints of a step.
+/// The number of hints in a lesson step.
 pub const HINTS: usize = 8;
-/// Conditions of a goal.
+/// The number of conditions in a goal.
 pub const CONDITIONS: usize = 8;
-/// Characters of a heading, a goal, an answer or a sentence to keep.
+/// The length of a lesson's one-line texts (heading, question, answer, goal, hint, takeaway), in characters.
 pub const LINE_CHARS: usize = 240;
-/// Topics of a scenario.
+/// The number of topics in a scenario.
 pub const TOPICS: usize = 16;
-/// Breakpoints of a view.
+/// The number of breakpoints in a view.
 pub const BREAKPOINTS: usize = 64;
-/// A number that a breakpoint may wait for: so much at most, either way.
-pub const BREAK_LIMIT: f64 = 1e15;
-/// Problems that are spelt out; the others are counted.
+/// The absolute value of a metric breakpoint's threshold.
+pub const BREAKPOINT_THRESHOLD: f64 = 1e15;
+/// The number of problems that validation lists. Further problems are only counted.
 pub const PROBLEMS: usize = 500;

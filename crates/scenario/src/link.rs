@@ -1,12 +1,16 @@
-//! The link: `#s=1.<payload>.<check>`.
+//! Encodes a scenario as a shareable link, and decodes it again.
 //!
-//! `1` is the wire version; the payload is base64url without padding of the raw deflate of the scenario's JSON on one
-//! line with defaults left out; the check is the CRC-32 of the compressed bytes, 8 lowercase hexadecimal digits.
+//! A link's fragment is `#s=1.<payload>.<check>`:
+//!
+//! - `1` is the [`WIRE_VERSION`].
+//! - The payload is the scenario's compact JSON, compressed with raw DEFLATE and encoded as unpadded
+//!   base64url.
+//! - The check is the CRC-32 of the compressed bytes, as 8 lowercase hexadecimal digits. It comes last, so a
+//!   truncated link can be told apart from a corrupted one.
 
-use crate::address;
 use crate::catalogue::Catalogue;
 use crate::validate::{self, Problems};
-use crate::{Scenario, limits};
+use crate::{Scenario, limits, url_params};
 use base64ct::{Base64UrlUnpadded, Encoding as _};
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use miniz_oxide::deflate;
@@ -14,47 +18,50 @@ use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
 use std::fmt;
 
+pub use crate::compat::link::*;
+
 /// The version of the wire format.
 pub const WIRE_VERSION: u32 = 1;
 
-/// The CRC-32 of gzip and PNG. A link is short: it needs none of the tables that make others fast, and a table of
-/// numbers is what a download compresses worst.
-const CHECK: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
+/// The CRC-32 variant used by gzip and PNG. Links are too short to benefit from a lookup table, and the table
+/// would compress poorly in the page's download.
+const CRC32: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
 
-/// What a link says.
+/// The result of decoding a link.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Decoded {
-    /// There is no scenario in it.
+    /// The link does not contain a scenario.
     Nothing,
-    /// A scenario.
+    /// The link contains a valid scenario.
     Scenario(Box<Scenario>),
-    /// There was to be one, but it cannot be read.
+    /// The link was meant to contain a scenario, but is unreadable.
     Broken(BrokenLink),
 }
 
-/// Why a link cannot be read.
+/// The error for a link that cannot be decoded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokenLink {
-    /// The kind of reason.
-    pub reason: Broken,
-    /// The reason in a sentence.
+    /// The category of the error.
+    pub reason: BrokenLinkKind,
+    /// An explanation for the user.
     pub message: String,
-    /// The scenario's JSON as far as it could be decompressed: for a person to look at, never to run.
+    /// As much of the scenario's JSON as could be decompressed. It is only for display, and must not be run.
     pub salvage: Option<String>,
 }
 
-/// The kinds of reason why a link cannot be read.
+/// The category of a [`BrokenLink`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Broken {
-    /// Its end is missing.
+pub enum BrokenLinkKind {
+    /// The link is truncated.
     CutShort,
-    /// A newer netsplit made it; with the problems where it could be read that far.
+    /// The link comes from a newer version of netsplit. Holds the validation problems, if decoding got that
+    /// far.
     NewerVersion(Problems),
-    /// It was changed on its way.
+    /// The link is corrupted.
     Garbled,
-    /// It is whole, but what it says is not a valid scenario.
+    /// The link is intact, but its scenario is invalid.
     Invalid(Problems),
-    /// It, or what it expands to, is larger than allowed.
+    /// The link or its decompressed content exceeds the size limit.
     TooLong,
 }
 
@@ -62,7 +69,9 @@ impl fmt::Display for BrokenLink {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.message)?;
         match &self.reason {
-            Broken::Invalid(problems) | Broken::NewerVersion(problems) if !problems.is_empty() => {
+            BrokenLinkKind::Invalid(problems) | BrokenLinkKind::NewerVersion(problems)
+                if !problems.is_empty() =>
+            {
                 write!(f, "\n{problems}")
             }
             _ => Ok(()),
@@ -72,24 +81,26 @@ impl fmt::Display for BrokenLink {
 
 impl std::error::Error for BrokenLink {}
 
-/// A scenario as `1.<payload>.<check>`. Put `#s=` before it.
+/// Encodes a scenario as `1.<payload>.<check>`. Prefix the result with `#s=` to form a URL fragment.
 pub fn encode(scenario: &Scenario) -> String {
     encode_json(&scenario.to_json())
 }
 
-/// Any JSON text as `1.<payload>.<check>`.
+/// Encodes any JSON text as `1.<payload>.<check>`, without validating it.
 pub fn encode_json(json: &str) -> String {
     let compressed = deflate::compress_to_vec(json.as_bytes(), 10);
     let payload = Base64UrlUnpadded::encode_string(&compressed);
-    format!("{WIRE_VERSION}.{payload}.{:08x}", CHECK.checksum(&compressed))
+    format!("{WIRE_VERSION}.{payload}.{:08x}", CRC32.checksum(&compressed))
 }
 
-/// Reads a whole URL, its fragment (`#s=…`), the fragment's content (`s=…`), or the bare `1.<payload>.<check>`.
-/// What a trip through mail, chat or markup has put in is ignored (see [`crate::address`]).
+/// Decodes and validates the scenario in a link.
+///
+/// Accepts a complete URL, `#s=…`, `s=…` or a bare `1.<payload>.<check>`, and tolerates the changes that
+/// email and chat programs make to links (see [`crate::url_params`]).
 pub fn decode(link: &str, catalogue: &Catalogue) -> Decoded {
-    match json(link) {
+    match extract_json(link) {
         Ok(None) => Decoded::Nothing,
-        Err(broken) => Decoded::Broken(broken),
+        Err(error) => Decoded::Broken(error),
         Ok(Some(json)) => match validate::read(&json, catalogue) {
             Ok(scenario) => Decoded::Scenario(Box::new(scenario)),
             Err(problems) => {
@@ -99,109 +110,124 @@ pub fn decode(link: &str, catalogue: &Catalogue) -> Decoded {
                 } else {
                     "This link is whole, but what it says is not a valid scenario."
                 };
-                let reason = if newer { Broken::NewerVersion(problems) } else { Broken::Invalid(problems) };
+                let reason = if newer {
+                    BrokenLinkKind::NewerVersion(problems)
+                } else {
+                    BrokenLinkKind::Invalid(problems)
+                };
                 Decoded::Broken(BrokenLink { reason, message: message.to_owned(), salvage: Some(json) })
             }
         },
     }
 }
 
-/// The JSON text in a link, not yet validated; nothing where there is no scenario in it.
-pub fn json(link: &str) -> Result<Option<String>, BrokenLink> {
+/// Extracts the JSON text from a link without validating it. Returns `None` if the link contains no scenario.
+///
+/// # Errors
+/// The link is too long, truncated, corrupted, or in a newer wire format.
+pub fn extract_json(link: &str) -> Result<Option<String>, BrokenLink> {
     if link.len() > limits::LINK_CHARS {
         let message = format!("This link is too long: at most {} characters are read.", limits::LINK_CHARS);
-        return Err(broken(Broken::TooLong, message));
+        return Err(broken_link(BrokenLinkKind::TooLong, message));
     }
-    let Some(content) = address::payload(link) else { return Ok(None) };
-    // What follows the check digits came on the way: brackets, full stops, the rest of a sentence.
+    let Some(content) = url_params::payload(link) else { return Ok(None) };
     let mut parts = content.splitn(3, '.');
-    let (version, payload, check) = (parts.next().unwrap_or(""), parts.next(), parts.next().unwrap_or(""));
-    let check = &check[..check.bytes().take(8).take_while(u8::is_ascii_hexdigit).count()];
-    let letters = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
-    if let Some(odd) = version.chars().chain(payload.unwrap_or("").chars()).find(|c| !letters(*c)) {
-        return Err(garbled(format!("it has the character {odd:?}, which no link has")));
+    let version = parts.next().unwrap_or("");
+    let payload = parts.next();
+    // Ignore anything after the check digits, such as a closing bracket or the rest of a sentence.
+    let tail = parts.next().unwrap_or("");
+    let check = &tail[..tail.bytes().take(8).take_while(u8::is_ascii_hexdigit).count()];
+    let is_base64url = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
+    if let Some(invalid) = version.chars().chain(payload.unwrap_or("").chars()).find(|c| !is_base64url(*c)) {
+        return Err(garbled(format!("it has the character {invalid:?}, which no link has")));
     }
     match version.parse::<u32>() {
         Ok(WIRE_VERSION) if version == "1" => {}
         Ok(newer) if newer > WIRE_VERSION && payload.is_some() => {
             let message =
                 format!("This link was made with a newer version of netsplit (link format {newer}).");
-            return Err(broken(Broken::NewerVersion(Problems::default()), message));
+            return Err(broken_link(BrokenLinkKind::NewerVersion(Problems::default()), message));
         }
         _ if content.is_empty() => return Err(cut_short(None)),
         _ => return Err(garbled("it does not start with \"1.\"".to_owned())),
     }
     let payload = payload.unwrap_or("");
     if check.len() < 8 {
-        // Whatever is whole of the payload: four characters are three bytes.
-        let whole = if check.is_empty() { payload.len() / 4 * 4 } else { payload.len() };
-        let bytes = payload.get(..whole).and_then(|payload| Base64UrlUnpadded::decode_vec(payload).ok());
-        let text = bytes.map(|bytes| inflate(&bytes).0).filter(|text| !text.is_empty());
-        return Err(cut_short(text.map(|text| String::from_utf8_lossy(&text).into_owned())));
+        let payload_is_complete = !check.is_empty();
+        // Base64 decodes in groups of four characters, so drop an incomplete last group.
+        let usable_length = if payload_is_complete { payload.len() } else { payload.len() / 4 * 4 };
+        return Err(cut_short(payload.get(..usable_length).and_then(salvage_json)));
     }
     let Ok(compressed) = Base64UrlUnpadded::decode_vec(payload) else {
         return Err(garbled("its middle part is not base64url".to_owned()));
     };
-    if format!("{:08x}", CHECK.checksum(&compressed)) != check {
+    if format!("{:08x}", CRC32.checksum(&compressed)) != check {
         return Err(garbled("its check digits do not match its content".to_owned()));
     }
     match inflate(&compressed) {
-        (text, End::Whole) => match String::from_utf8(text) {
+        (text, InflateStatus::Complete) => match String::from_utf8(text) {
             Ok(text) => Ok(Some(text)),
             Err(_) => Err(garbled("its content is not text".to_owned())),
         },
-        (_, End::TooLarge) => {
-            let most = limits::DOCUMENT_BYTES;
+        (_, InflateStatus::TooLarge) => {
+            let max_bytes = limits::DOCUMENT_BYTES;
             let message =
-                format!("This link expands to more than the {most} bytes that a scenario may have.");
-            Err(broken(Broken::TooLong, message))
+                format!("This link expands to more than the {max_bytes} bytes that a scenario may have.");
+            Err(broken_link(BrokenLinkKind::TooLong, message))
         }
-        (_, End::Bad) => Err(garbled("its content cannot be decompressed".to_owned())),
+        (_, InflateStatus::Corrupt) => Err(garbled("its content cannot be decompressed".to_owned())),
     }
+}
+
+/// Recovers as much text as possible from the payload of a truncated link.
+fn salvage_json(payload: &str) -> Option<String> {
+    let compressed = Base64UrlUnpadded::decode_vec(payload).ok()?;
+    let (text, _) = inflate(&compressed);
+    (!text.is_empty()).then(|| String::from_utf8_lossy(&text).into_owned())
 }
 
 #[derive(PartialEq)]
-enum End {
-    Whole,
+enum InflateStatus {
+    Complete,
     TooLarge,
-    Bad,
+    Corrupt,
 }
 
-/// Decompresses, to at most [`limits::DOCUMENT_BYTES`].
-fn inflate(compressed: &[u8]) -> (Vec<u8>, End) {
+/// Decompresses at most [`limits::DOCUMENT_BYTES`]. On failure, the output so far is still returned.
+fn inflate(compressed: &[u8]) -> (Vec<u8>, InflateStatus) {
     let mut state = Box::<DecompressorOxide>::default();
     let (mut output, mut read, mut written) = (Vec::new(), 0, 0);
-    let mut room = 4 * compressed.len() + 1024;
+    let mut capacity = 4 * compressed.len() + 1024;
     loop {
-        // One byte more than may be there shows that there is too much.
-        output.resize(room.min(limits::DOCUMENT_BYTES + 1), 0);
-        let whole = inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
+        // One extra byte is enough to detect that the limit is exceeded.
+        output.resize(capacity.min(limits::DOCUMENT_BYTES + 1), 0);
+        let flags = inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
         let rest = &compressed[read..];
-        let (status, more_read, more_written) = decompress(&mut state, rest, &mut output, written, whole);
+        let (status, more_read, more_written) = decompress(&mut state, rest, &mut output, written, flags);
         read += more_read;
         written += more_written;
-        room *= 2;
-        let end = match status {
-            _ if written > limits::DOCUMENT_BYTES => End::TooLarge,
+        capacity *= 2;
+        let outcome = match status {
+            _ if written > limits::DOCUMENT_BYTES => InflateStatus::TooLarge,
             TINFLStatus::HasMoreOutput => continue,
-            TINFLStatus::Done if read == compressed.len() => End::Whole,
-            _ => End::Bad,
+            TINFLStatus::Done if read == compressed.len() => InflateStatus::Complete,
+            _ => InflateStatus::Corrupt,
         };
         output.truncate(written.min(limits::DOCUMENT_BYTES));
-        return (output, end);
+        return (output, outcome);
     }
 }
 
-fn broken(reason: Broken, message: String) -> BrokenLink {
+fn broken_link(reason: BrokenLinkKind, message: String) -> BrokenLink {
     BrokenLink { reason, message, salvage: None }
 }
 
-fn garbled(why: String) -> BrokenLink {
-    broken(Broken::Garbled, format!("This link was changed on its way: {why}."))
+fn garbled(cause: String) -> BrokenLink {
+    broken_link(BrokenLinkKind::Garbled, format!("This link was changed on its way: {cause}."))
 }
 
 fn cut_short(salvage: Option<String>) -> BrokenLink {
     let message =
         "This link was cut short: its end is missing. Ask for it again, or copy all of it.".to_owned();
-    BrokenLink { reason: Broken::CutShort, message, salvage }
+    BrokenLink { reason: BrokenLinkKind::CutShort, message, salvage }
 }

@@ -1,13 +1,17 @@
-//! Versions of the document: each older one is made current here, one step a version, before it is validated.
+//! Upgrades documents from older format versions, one version at a time, before validation.
 //!
-//! **Defaults are frozen per version.** To change one, make a new version: copy [`v1`] to `v2` with the new value,
-//! and add a step that writes the old value into every document of version 1 that leaves it out.
+//! **Defaults are frozen per version**, because documents omit default values. To change a default, add a
+//! version: copy [`v1`] to `v2` with the new value, and add a migration step that writes the old value into
+//! every version 1 document that omits it.
 
 use crate::VERSION;
-use crate::validate::{Problem, Sentence};
+use crate::validate::{Problem, ProblemMessage};
 use serde_json::Value;
 
-/// Makes a document current. A missing version means 1. It fails on a version that does not exist yet.
+/// Upgrades a document to the current version. A document without `version` has version 1.
+///
+/// # Errors
+/// The version is invalid, or newer than [`VERSION`].
 pub fn migrate(mut document: Value) -> Result<Value, Problem> {
     let accepted = if VERSION == 1 { "1".to_owned() } else { format!("a whole number from 1 to {VERSION}") };
     let Some(version) = document.get("version") else {
@@ -19,27 +23,29 @@ pub fn migrate(mut document: Value) -> Result<Value, Problem> {
     match version.as_u64() {
         Some(1) => Ok(document),
         Some(newer) if newer > u64::from(VERSION) => {
-            let (newer, here) = (newer.to_string(), VERSION.to_string());
-            let message = Sentence::new("problem-newer-version", &[("version", &newer), ("here", &here)]);
+            let (newer, supported) = (newer.to_string(), VERSION.to_string());
+            let message =
+                ProblemMessage::new("problem-newer-version", &[("version", &newer), ("here", &supported)]);
             Err(Problem { newer: true, ..Problem::new("newer", "version", message, accepted) })
         }
         _ => Err(Problem::new("wrong_version", "version", "problem-version", accepted)),
     }
 }
 
-/// The defaults of version 1. Never to be edited; a field that is new has the default that changes no old document.
+/// The defaults of version 1, which must never change. A new field needs a default that leaves the behavior
+/// of existing documents unchanged.
 pub mod v1 {
-    use crate::document::{Messages, Mode, Network, Transport, Workload};
+    use crate::document::{MessageLatencies, Mode, Network, Transport, Workload};
     use crate::{Distribution, Duration, Seed};
 
-    /// The seed.
+    /// The default seed.
     pub const SEED: Seed = Seed::Number(1);
-    /// When a run ends.
+    /// The default length of a run.
     pub const DURATION: Duration = Duration::from_secs(60);
-    /// How long a message takes.
+    /// The default network latency.
     pub const LATENCY: Distribution =
         Distribution::Uniform { min: Duration::from_millis(5), max: Duration::from_millis(15) };
-    /// How long a client thinks.
+    /// The default client think time.
     pub const THINK: Distribution = Distribution::Exponential { mean: Duration::from_millis(100) };
 
     impl Default for Network {
@@ -51,7 +57,7 @@ pub mod v1 {
                 reorder: 0.0,
                 bandwidth: 0,
                 transport: Transport::Auto,
-                messages: Messages::new(),
+                messages: MessageLatencies::new(),
             }
         }
     }

@@ -1,29 +1,30 @@
-//! What a story is made of: instants or conditions, each with a sentence.
+//! Moments: the captions that narrate a scenario as a story.
 
 use crate::Duration;
 use crate::breakpoint::BreakpointSpec;
-use crate::record::{Port, Record, by_value};
+use crate::record::{FieldVisitor, Record, impl_serde};
 
-/// A moment of a story. Moments are in the order in which they happen.
+/// One caption of a story. It has either `at` or `when`. A scenario lists its moments in chronological order.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Moment {
-    /// At an instant.
+    /// The time of the moment.
     pub at: Option<Duration>,
-    /// Or when this first happens after the moment before.
+    /// A condition. The moment occurs when it first holds after the previous moment.
     pub when: Option<BreakpointSpec>,
-    /// A few words for the time line ("n2 crashes"), [`crate::limits::LABEL_CHARS`] at most.
+    /// A short label for the timeline, such as "n2 crashes". At most [`crate::limits::LABEL_CHARS`]
+    /// characters.
     pub label: String,
-    /// One sentence that says what is about to happen.
+    /// One sentence that describes what is about to happen.
     pub text: String,
 }
 
 impl Record for Moment {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.may("at", &mut self.at);
-        port.may("when", &mut self.when);
-        port.may("label", &mut self.label);
-        port.need("text", &mut self.text);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("at", &mut self.at);
+        visitor.optional("when", &mut self.when);
+        visitor.optional("label", &mut self.label);
+        visitor.required("text", &mut self.text);
     }
 }
 
-by_value!(Moment);
+impl_serde!(Moment);

@@ -1,55 +1,59 @@
-//! Names: of nodes, links and messages.
+//! The names by which documents refer to nodes (`n1`), links (`n1>n2`) and messages (`n1>n2@12.5`).
 
 use crate::limits;
-use crate::record::{as_text, by_value};
+use crate::record::{impl_serde, impl_string_field};
 use std::fmt;
 use std::str::FromStr;
 
-/// What a link's name may look like, for messages.
+pub use crate::compat::names::*;
+
+/// Describes the syntax of a link name in error messages.
 pub const LINK_ACCEPTED: &str = "a link such as \"n1>n2\" (one direction) or \"n1<>n2\" (both)";
-/// What a message's name may look like, for messages.
+/// Describes the syntax of a message name in error messages.
 pub const MESSAGE_ACCEPTED: &str = "a message such as \"n1>n2@12.480123456\" (sender, receiver, seconds), with \"/1\" for the second one of that \
      instant and \"+1\" for a copy";
 
-/// A prefix of letters and an index from 1 on: `n12` is `("n", 12)`.
+/// Splits a node name into its prefix and its 1-based index: `n12` becomes `("n", 12)`. Returns `None` if the
+/// name is malformed.
 pub fn split_node(name: &str) -> Option<(&str, u32)> {
-    let at = name.find(|c: char| !c.is_ascii_alphabetic())?;
-    let (prefix, digits) = name.split_at(at);
+    let digits_start = name.find(|c: char| !c.is_ascii_alphabetic())?;
+    let (prefix, digits) = name.split_at(digits_start);
     if prefix.is_empty() || digits.starts_with('0') || !digits.bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
     digits.parse().ok().map(|index| (prefix, index))
 }
 
-/// The names of a system's nodes: `n1` to `n5`, `c1` to `c3`, and those that actions add.
+/// The node names that are valid in a scenario, such as `n1` to `n5`, `c1` to `c3`, and those added by
+/// actions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct NodeSpace {
-    /// Each prefix with how many nodes bear it.
+pub struct NodeNames {
+    /// The initial nodes, as `(name prefix, count)`.
     pub ranges: Vec<(String, u32)>,
-    /// Names that actions add.
+    /// The nodes that actions add during the run.
     pub added: NameSet,
 }
 
-impl NodeSpace {
-    /// Whether there is, at some time, a node of this name.
+impl NodeNames {
+    /// Returns whether the node exists at any point in the run.
     pub fn contains(&self, name: &str) -> bool {
-        self.initial(name) || self.added.contains(name)
+        self.is_initial(name) || self.added.contains(name)
     }
 
-    /// Whether the run starts with a node of this name.
-    pub fn initial(&self, name: &str) -> bool {
+    /// Returns whether the node exists at the start of the run.
+    pub fn is_initial(&self, name: &str) -> bool {
         split_node(name).is_some_and(|(prefix, index)| {
-            self.ranges.iter().any(|(known, count)| known == prefix && index <= *count)
+            self.ranges.iter().any(|(range_prefix, count)| range_prefix == prefix && index <= *count)
         })
     }
 
-    /// The nearest name that exists, for "did you mean".
+    /// Suggests an existing name for a mistyped one. Only capitalization is corrected.
     pub fn nearest(&self, name: &str) -> Option<String> {
         let lower = name.to_ascii_lowercase();
         self.contains(&lower).then_some(lower)
     }
 
-    /// In words: `n1 to n5, c1 to c3`.
+    /// Summarizes the names for an error message, such as `n1 to n5, c1 to c3`.
     pub fn describe(&self) -> String {
         let mut parts: Vec<String> = Vec::new();
         for (prefix, count) in &self.ranges {
@@ -64,7 +68,7 @@ impl NodeSpace {
     }
 }
 
-/// Text that is not a name of the kind that was asked for.
+/// The error from parsing an invalid link or message name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotAName(&'static str);
 
@@ -76,18 +80,18 @@ impl fmt::Display for NotAName {
 
 impl std::error::Error for NotAName {}
 
-fn is_name(text: &str) -> bool {
+fn is_node_name(text: &str) -> bool {
     text.len() <= limits::NAME_CHARS && split_node(text).is_some()
 }
 
-/// A link between two nodes: `n1>n2` in one direction, `n1<>n2` in both.
+/// A link between two nodes: `n1>n2` for one direction, or `n1<>n2` for both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LinkName {
-    /// Where it starts.
+    /// The source node.
     pub from: String,
-    /// Where it ends.
+    /// The destination node.
     pub to: String,
-    /// Both directions are meant.
+    /// Whether the name covers both directions.
     pub both: bool,
 }
 
@@ -104,26 +108,28 @@ impl FromStr for LinkName {
         let error = NotAName(LINK_ACCEPTED);
         let (from, to) = text.split_once('>').ok_or(error)?;
         let (from, both) = from.strip_suffix('<').map_or((from, false), |from| (from, true));
-        let is_end = |name: &str| is_name(name) || name == crate::LEADER;
-        if !is_end(from) || !is_end(to) || from == to {
+        let is_endpoint = |name: &str| is_node_name(name) || name == crate::LEADER;
+        if !is_endpoint(from) || !is_endpoint(to) || from == to {
             return Err(error);
         }
         Ok(Self { from: from.to_owned(), to: to.to_owned(), both })
     }
 }
 
-/// A message, named by what a person sees: `n1>n2@12.480123456`.
+/// Identifies a message by sender, receiver and send time in seconds, such as `n1>n2@12.480123456`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MessageName {
-    /// Its sender.
+    /// The sender.
     pub from: String,
-    /// Its receiver.
+    /// The receiver.
     pub to: String,
-    /// The instant of sending, in nanoseconds.
+    /// The send time in nanoseconds.
     pub at: u64,
-    /// Which of those sent between the two at that instant: `/1` is the second.
+    /// The 0-based index among messages with the same sender, receiver and time. The suffix `/1` is the
+    /// second.
     pub nth: u32,
-    /// Which copy, if the network made some: `+1` is the first copy, 0 the message itself.
+    /// The index among duplicates made by the network. The original is 0, and the suffix `+1` is the first
+    /// duplicate.
     pub copy: u32,
 }
 
@@ -149,60 +155,63 @@ impl FromStr for MessageName {
 
     fn from_str(text: &str) -> Result<Self, NotAName> {
         let error = NotAName(MESSAGE_ACCEPTED);
-        let number = |text: &str| -> Result<u64, NotAName> {
-            let digits = !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
-            text.parse().ok().filter(|_| digits).ok_or(error)
+        let parse_u64 = |text: &str| -> Result<u64, NotAName> {
+            let all_digits = !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
+            text.parse().ok().filter(|_| all_digits).ok_or(error)
         };
-        let small = |text: &str| number(text).and_then(|n| u32::try_from(n).map_err(|_| error));
-        let (link, when) = text.split_once('@').ok_or(error)?;
+        let parse_u32 = |text: &str| parse_u64(text).and_then(|n| u32::try_from(n).map_err(|_| error));
+        let (link, time) = text.split_once('@').ok_or(error)?;
         let (from, to) = link.split_once('>').ok_or(error)?;
-        if !is_name(from) || !is_name(to) {
+        if !is_node_name(from) || !is_node_name(to) {
             return Err(error);
         }
-        let (when, copy) = match when.split_once('+') {
-            Some((when, copy)) => (when, small(copy)?),
-            None => (when, 0),
+        let (time, copy) = match time.split_once('+') {
+            Some((time, copy)) => (time, parse_u32(copy)?),
+            None => (time, 0),
         };
-        let (when, nth) = match when.split_once('/') {
-            Some((when, nth)) => (when, small(nth)?),
-            None => (when, 0),
+        let (time, nth) = match time.split_once('/') {
+            Some((time, nth)) => (time, parse_u32(nth)?),
+            None => (time, 0),
         };
-        let (seconds, fraction) = when.split_once('.').unwrap_or((when, "0"));
+        let (seconds, fraction) = time.split_once('.').unwrap_or((time, "0"));
         if fraction.len() > 9 {
             return Err(error);
         }
-        let nanos = (fraction.len()..9).fold(number(fraction)?, |nanos, _| nanos * 10);
-        let at =
-            number(seconds)?.checked_mul(1_000_000_000).and_then(|s| s.checked_add(nanos)).ok_or(error)?;
+        // Pad the fraction to nine digits.
+        let nanos = (fraction.len()..9).fold(parse_u64(fraction)?, |nanos, _| nanos * 10);
+        let at = parse_u64(seconds)?
+            .checked_mul(1_000_000_000)
+            .and_then(|whole_nanos| whole_nanos.checked_add(nanos))
+            .ok_or(error)?;
         Ok(Self { from: from.to_owned(), to: to.to_owned(), at, nth, copy })
     }
 }
 
-as_text!(LinkName, MessageName);
-by_value!(LinkName, MessageName);
+impl_string_field!(LinkName, MessageName);
+impl_serde!(LinkName, MessageName);
 
-/// A set of names, in order.
+/// A sorted set of names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NameSet(Vec<String>);
 
 impl NameSet {
-    /// Adds a name; whether it was new.
+    /// Adds a name, and returns whether it was new.
     pub fn insert(&mut self, name: &str) -> bool {
         match self.0.binary_search_by(|other| other.as_str().cmp(name)) {
             Ok(_) => false,
-            Err(at) => {
-                self.0.insert(at, name.to_owned());
+            Err(index) => {
+                self.0.insert(index, name.to_owned());
                 true
             }
         }
     }
 
-    /// Whether it has a name.
+    /// Returns whether the set contains `name`.
     pub fn contains(&self, name: &str) -> bool {
         self.0.binary_search_by(|other| other.as_str().cmp(name)).is_ok()
     }
 
-    /// All names.
+    /// Iterates over the names in sorted order.
     pub fn iter(&self) -> std::slice::Iter<'_, String> {
         self.0.iter()
     }

@@ -1,5 +1,5 @@
-//! The names that real products use for a system and its settings. A document may use them in place of netsplit's own names;
-//! reading replaces them.
+//! The names that real products use for a system and its settings. Documents may use them instead of
+//! netsplit's ids, and validation translates them.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -18,13 +18,14 @@ pub struct ProductNames {
 /// A product, such as `haproxy`, as a name for an algorithm with a preset.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ProductDecl {
-    /// Its name in documents.
+    /// The name used in documents.
     pub name: String,
     /// The preset that holds its defaults; empty if the algorithm's defaults are the product's.
     pub preset: String,
 }
 
-/// A product's name for a parameter. A product setting that affects several parameters has one entry for each.
+/// A product's name for a parameter. A product setting that affects several parameters has one entry for
+/// each.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct AliasDecl {
     /// The product's name, such as `min.insync.replicas`.
@@ -34,7 +35,7 @@ pub struct AliasDecl {
     /// The unit of a duration that is written as a bare number, such as `ms`; empty if a unit is required.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub unit: String,
-    /// The product's values, each with the parameter's value; empty if both spell their values alike.
+    /// Translations of values, as `(product's value, parameter's value)`. Empty if both use the same values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<(String, Value)>,
     /// Whether zero is refused, because it means something else in the product.
@@ -43,7 +44,7 @@ pub struct AliasDecl {
 }
 
 impl ProductNames {
-    /// The product with this name.
+    /// Looks up a product by name.
     pub fn product(&self, name: &str) -> Option<&ProductDecl> {
         self.products.iter().find(|product| product.name == name)
     }

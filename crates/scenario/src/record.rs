@@ -1,46 +1,52 @@
-//! The fields of each type of the document, said once: for reading, for writing, and for the list of what is known.
+//! Converts the document's types to and from JSON.
 //!
-//! A type names its fields in [`Record::fields`], one line each, to a [`Port`]. The port reads them from an object, or
-//! writes them into one, or notes their names. It takes fields as `dyn`: the page downloads one copy of it all, where
-//! generated code would be made anew for each type.
+//! This module takes the place of serde's derive macros. Those generate code for every type, which the page
+//! would have to download; here, all types share one implementation through `dyn`.
+//!
+//! A struct implements [`Record`] by passing each of its fields to a [`FieldVisitor`]. Depending on its mode,
+//! the visitor reads the fields from JSON, writes them to JSON, or collects their names for validation. Every
+//! value that can be a field, including a record, implements [`Field`].
 
 use crate::document::Params;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A part of the document that has a form in JSON.
+pub use crate::compat::record::*;
+
+/// A value that can be converted to and from JSON.
 pub trait Field {
-    /// Takes the value that JSON gives it.
-    fn read(&mut self, value: &Value) -> Result<(), Unread>;
-    /// Its form in JSON. (Reading and writing go over the same fields, hence the `mut`; it does not change.)
+    /// Overwrites `self` with the value parsed from JSON.
+    fn read(&mut self, value: &Value) -> Result<(), ReadError>;
+    /// Converts `self` to JSON without modifying it. The receiver is `&mut` only because reading and writing
+    /// share [`Record::fields`].
     fn write(&mut self) -> Value;
-    /// Whether it says nothing, so that an object may leave it out.
+    /// Returns whether the value is empty, zero or false, in which case an optional field is omitted.
     fn blank(&mut self) -> bool {
         false
     }
 }
 
-/// A part of the document that is an object.
+/// A struct that is represented as a JSON object.
 pub trait Record {
-    /// Names every field, in the order in which they are written.
-    fn fields(&mut self, port: &mut Port<'_>);
+    /// Passes every field to the visitor, in serialization order.
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>);
 }
 
-/// JSON that is not of the type that was asked for.
+/// The error for JSON that has the wrong type or lacks a required field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Unread {
-    /// The field, or nothing if it is the whole.
+pub struct ReadError {
+    /// The name of the innermost offending field, or empty for the top-level value.
     field: &'static str,
     missing: bool,
 }
 
-impl Unread {
-    /// Of another type.
+impl ReadError {
+    /// A value has the wrong type.
     pub const TYPE: Self = Self { field: "", missing: false };
 }
 
-impl fmt::Display for Unread {
+impl fmt::Display for ReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.field, self.missing) {
             ("", _) => f.write_str("this is of the wrong type"),
@@ -50,135 +56,139 @@ impl fmt::Display for Unread {
     }
 }
 
-impl std::error::Error for Unread {}
+impl std::error::Error for ReadError {}
 
-/// A part of the document as JSON, defaults left out.
-pub fn to_value<T: Field + Clone>(part: &T) -> Value {
-    part.clone().write()
+/// Converts a value to JSON, omitting defaults.
+pub fn to_value<T: Field + Clone>(item: &T) -> Value {
+    item.clone().write()
 }
 
-/// A part of the document from JSON. Only the types are checked; [`crate::validate`] checks the rest.
-pub fn from_value<T: Field + Default>(value: &Value) -> Result<T, Unread> {
-    let mut part = T::default();
-    part.read(value).map(|()| part)
+/// Converts JSON to a value. This checks only types; use [`mod@crate::validate`] for full validation.
+pub fn from_value<T: Field + Default>(value: &Value) -> Result<T, ReadError> {
+    let mut item = T::default();
+    item.read(value).map(|()| item)
 }
 
-/// The names of a record's fields.
-pub(crate) fn fields_of<T: Record + Default>() -> Vec<&'static str> {
-    names_of(&mut T::default())
+/// Returns the JSON field names of a record type.
+pub(crate) fn field_names<T: Record + Default>() -> Vec<&'static str> {
+    field_names_of(&mut T::default())
 }
 
-pub(crate) fn names_of(record: &mut dyn Record) -> Vec<&'static str> {
-    let mut port = Port::new(Way::Note);
-    record.fields(&mut port);
-    port.names
+pub(crate) fn field_names_of(record: &mut dyn Record) -> Vec<&'static str> {
+    let mut visitor = FieldVisitor::new(Mode::CollectNames);
+    record.fields(&mut visitor);
+    visitor.names
 }
 
-/// Where a record's fields go, or come from.
-pub struct Port<'v> {
-    way: Way<'v>,
+/// Reads, writes or lists the fields of a [`Record`]. There is one method for each kind of field.
+pub struct FieldVisitor<'v> {
+    mode: Mode<'v>,
+    /// The names of the fields visited so far.
     names: Vec<&'static str>,
-    unread: Option<Unread>,
+    /// The first read error.
+    error: Option<ReadError>,
 }
 
-enum Way<'v> {
+enum Mode<'v> {
     Read(&'v Map<String, Value>),
     Write(Map<String, Value>),
-    Note,
+    CollectNames,
 }
 
-impl<'v> Port<'v> {
-    fn new(way: Way<'v>) -> Self {
-        Self { way, names: Vec::new(), unread: None }
+impl<'v> FieldVisitor<'v> {
+    fn new(mode: Mode<'v>) -> Self {
+        Self { mode, names: Vec::new(), error: None }
     }
 
-    /// A field that must be there.
-    pub fn need(&mut self, name: &'static str, field: &mut dyn Field) {
-        self.pass(name, field);
-        if let Way::Read(map) = self.way
+    /// Visits a field that must be present.
+    pub fn required(&mut self, name: &'static str, field: &mut dyn Field) {
+        self.always(name, field);
+        if let Mode::Read(map) = self.mode
             && !map.contains_key(name)
         {
-            self.unread.get_or_insert(Unread { field: name, missing: true });
+            self.error.get_or_insert(ReadError { field: name, missing: true });
         }
     }
 
-    /// A field that need not be there, but always is when written.
-    pub fn pass(&mut self, name: &'static str, field: &mut dyn Field) {
-        if let Some(value) = self.given(name)
-            && let Err(unread) = field.read(value)
+    /// Visits a field that may be absent when reading, but is always written.
+    pub fn always(&mut self, name: &'static str, field: &mut dyn Field) {
+        if let Some(value) = self.input(name)
+            && let Err(error) = field.read(value)
         {
-            self.refuse(name, unread);
+            self.fail(name, error);
         }
         self.write(name, field);
     }
 
-    /// Notes that a field could not be read.
-    pub fn refuse(&mut self, name: &'static str, unread: Unread) {
-        let field = if unread.field.is_empty() { name } else { unread.field };
-        self.unread.get_or_insert(Unread { field, ..unread });
+    /// Records that a field could not be read. Only the first error is kept.
+    pub fn fail(&mut self, name: &'static str, error: ReadError) {
+        let field = if error.field.is_empty() { name } else { error.field };
+        self.error.get_or_insert(ReadError { field, ..error });
     }
 
-    /// A field that is left out where it says nothing.
-    pub fn may(&mut self, name: &'static str, field: &mut dyn Field) {
-        match self.way {
-            Way::Write(_) if field.blank() => {}
-            _ => self.pass(name, field),
+    /// Visits a field that may be absent, and is omitted when it is [blank](Field::blank).
+    pub fn optional(&mut self, name: &'static str, field: &mut dyn Field) {
+        match self.mode {
+            Mode::Write(_) if field.blank() => {}
+            _ => self.always(name, field),
         }
     }
 
-    /// A field that is left out where it has its default.
-    pub fn or(&mut self, name: &'static str, field: &mut dyn Field, default: &mut dyn Field) {
-        match &self.way {
-            Way::Read(map) if !map.contains_key(name) => drop(field.read(&default.write())),
-            Way::Write(_) if field.write() == default.write() => {}
-            _ => self.pass(name, field),
+    /// Visits a field that takes `default` when absent, and is omitted when it equals `default`.
+    pub fn with_default(&mut self, name: &'static str, field: &mut dyn Field, default: &mut dyn Field) {
+        match &self.mode {
+            Mode::Read(map) if !map.contains_key(name) => drop(field.read(&default.write())),
+            Mode::Write(_) if field.write() == default.write() => {}
+            _ => self.always(name, field),
         }
     }
 
-    /// What has no other name here.
-    pub fn rest(&mut self, params: &mut Params) {
-        match &mut self.way {
-            Way::Read(map) => {
+    /// Visits a map whose entries are stored inline, like `#[serde(flatten)]`. When reading, the map receives
+    /// every field not visited so far, so call this last.
+    pub fn flatten(&mut self, params: &mut Params) {
+        match &mut self.mode {
+            Mode::Read(map) => {
                 let others = map.iter().filter(|(name, _)| !self.names.contains(&name.as_str()));
                 params.extend(others.map(|(name, value)| (name.clone(), value.clone())));
             }
-            Way::Write(map) => {
+            Mode::Write(map) => {
                 map.extend(params.iter().map(|(name, value)| (name.clone(), value.clone())));
             }
-            Way::Note => {}
+            Mode::CollectNames => {}
         }
     }
 
-    /// What is read for a field of this name.
-    pub fn given(&mut self, name: &'static str) -> Option<&'v Value> {
+    /// Registers a field name, and returns the field's JSON if the visitor is reading and the field is
+    /// present.
+    pub fn input(&mut self, name: &'static str) -> Option<&'v Value> {
         self.names.push(name);
-        if let Way::Read(map) = self.way { map.get(name) } else { None }
+        if let Mode::Read(map) = self.mode { map.get(name) } else { None }
     }
 
-    /// Writes a field, if this is about writing.
+    /// Writes a field if the visitor is writing, and does nothing otherwise.
     pub fn write(&mut self, name: &str, field: &mut dyn Field) {
-        if let Way::Write(map) = &mut self.way {
+        if let Mode::Write(map) = &mut self.mode {
             map.insert(name.to_owned(), field.write());
         }
     }
 }
 
-/// Reads a record's fields.
-pub(crate) fn read(record: &mut dyn Record, value: &Value) -> Result<(), Unread> {
-    let mut port = Port::new(Way::Read(value.as_object().ok_or(Unread::TYPE)?));
-    record.fields(&mut port);
-    port.unread.map_or(Ok(()), Err)
+/// Fills in a record from a JSON object.
+pub(crate) fn read(record: &mut dyn Record, value: &Value) -> Result<(), ReadError> {
+    let mut visitor = FieldVisitor::new(Mode::Read(value.as_object().ok_or(ReadError::TYPE)?));
+    record.fields(&mut visitor);
+    visitor.error.map_or(Ok(()), Err)
 }
 
-/// Writes a record's fields.
+/// Converts a record to a JSON object.
 pub(crate) fn write(record: &mut dyn Record) -> Map<String, Value> {
-    let mut port = Port::new(Way::Write(Map::new()));
-    record.fields(&mut port);
-    if let Way::Write(map) = port.way { map } else { Map::new() }
+    let mut visitor = FieldVisitor::new(Mode::Write(Map::new()));
+    record.fields(&mut visitor);
+    if let Mode::Write(map) = visitor.mode { map } else { Map::new() }
 }
 
 impl<T: Record> Field for T {
-    fn read(&mut self, value: &Value) -> Result<(), Unread> {
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
         read(self, value)
     }
     fn write(&mut self) -> Value {
@@ -190,7 +200,7 @@ impl<T: Record> Field for T {
 }
 
 impl Field for Value {
-    fn read(&mut self, value: &Value) -> Result<(), Unread> {
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
         *self = value.clone();
         Ok(())
     }
@@ -200,8 +210,8 @@ impl Field for Value {
 }
 
 impl Field for String {
-    fn read(&mut self, value: &Value) -> Result<(), Unread> {
-        value.as_str().ok_or(Unread::TYPE)?.clone_into(self);
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
+        value.as_str().ok_or(ReadError::TYPE)?.clone_into(self);
         Ok(())
     }
     fn write(&mut self) -> Value {
@@ -212,11 +222,11 @@ impl Field for String {
     }
 }
 
-macro_rules! whole {
+macro_rules! impl_unsigned_field {
     ($($type:ty),*) => {$(
         impl Field for $type {
-            fn read(&mut self, value: &Value) -> Result<(), Unread> {
-                *self = value.as_u64().and_then(|value| value.try_into().ok()).ok_or(Unread::TYPE)?;
+            fn read(&mut self, value: &Value) -> Result<(), ReadError> {
+                *self = value.as_u64().and_then(|value| value.try_into().ok()).ok_or(ReadError::TYPE)?;
                 Ok(())
             }
             fn write(&mut self) -> Value {
@@ -228,11 +238,11 @@ macro_rules! whole {
         }
     )*};
 }
-whole!(u32, u64);
+impl_unsigned_field!(u32, u64);
 
 impl Field for f64 {
-    fn read(&mut self, value: &Value) -> Result<(), Unread> {
-        *self = value.as_f64().ok_or(Unread::TYPE)?;
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
+        *self = value.as_f64().ok_or(ReadError::TYPE)?;
         Ok(())
     }
     fn write(&mut self) -> Value {
@@ -241,8 +251,8 @@ impl Field for f64 {
 }
 
 impl Field for bool {
-    fn read(&mut self, value: &Value) -> Result<(), Unread> {
-        *self = value.as_bool().ok_or(Unread::TYPE)?;
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
+        *self = value.as_bool().ok_or(ReadError::TYPE)?;
         Ok(())
     }
     fn write(&mut self) -> Value {
@@ -254,7 +264,7 @@ impl Field for bool {
 }
 
 impl<T: Field + Default> Field for Option<T> {
-    fn read(&mut self, value: &Value) -> Result<(), Unread> {
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
         *self = if value.is_null() { None } else { Some(from_value(value)?) };
         Ok(())
     }
@@ -266,15 +276,15 @@ impl<T: Field + Default> Field for Option<T> {
     }
 }
 
-/// A list, of whatever.
+/// A type-erased `Vec`, so that [`read_list`] and [`write_list`] are compiled only once.
 trait List {
-    /// Makes it so long, of entries that say nothing yet.
-    fn begin(&mut self, length: usize);
+    /// Replaces the contents with `length` default entries.
+    fn reset(&mut self, length: usize);
     fn entry(&mut self, index: usize) -> Option<&mut dyn Field>;
 }
 
 impl<T: Field + Default> List for Vec<T> {
-    fn begin(&mut self, length: usize) {
+    fn reset(&mut self, length: usize) {
         self.clear();
         self.resize_with(length, T::default);
     }
@@ -283,9 +293,9 @@ impl<T: Field + Default> List for Vec<T> {
     }
 }
 
-fn read_list(list: &mut dyn List, value: &Value) -> Result<(), Unread> {
-    let values = value.as_array().ok_or(Unread::TYPE)?;
-    list.begin(values.len());
+fn read_list(list: &mut dyn List, value: &Value) -> Result<(), ReadError> {
+    let values = value.as_array().ok_or(ReadError::TYPE)?;
+    list.reset(values.len());
     for (index, value) in values.iter().enumerate() {
         if let Some(entry) = list.entry(index) {
             entry.read(value)?;
@@ -303,7 +313,7 @@ fn write_list(list: &mut dyn List) -> Value {
 }
 
 impl<T: Field + Default> Field for Vec<T> {
-    fn read(&mut self, value: &Value) -> Result<(), Unread> {
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
         read_list(self, value)
     }
     fn write(&mut self) -> Value {
@@ -315,9 +325,9 @@ impl<T: Field + Default> Field for Vec<T> {
 }
 
 impl<T: Field + Default> Field for BTreeMap<String, T> {
-    fn read(&mut self, value: &Value) -> Result<(), Unread> {
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
         self.clear();
-        for (name, value) in value.as_object().ok_or(Unread::TYPE)? {
+        for (name, value) in value.as_object().ok_or(ReadError::TYPE)? {
             self.insert(name.clone(), from_value(value)?);
         }
         Ok(())
@@ -330,13 +340,13 @@ impl<T: Field + Default> Field for BTreeMap<String, T> {
     }
 }
 
-/// Types whose form in JSON is the text that they print and parse.
-macro_rules! as_text {
+/// Implements [`Field`] as a JSON string, using the type's `Display` and `FromStr`.
+macro_rules! impl_string_field {
     ($($type:ty),*) => {$(
         impl $crate::record::Field for $type {
-            fn read(&mut self, value: &serde_json::Value) -> Result<(), $crate::record::Unread> {
-                let unread = $crate::record::Unread::TYPE;
-                *self = value.as_str().and_then(|text| text.parse().ok()).ok_or(unread)?;
+            fn read(&mut self, value: &serde_json::Value) -> Result<(), $crate::record::ReadError> {
+                let error = $crate::record::ReadError::TYPE;
+                *self = value.as_str().and_then(|text| text.parse().ok()).ok_or(error)?;
                 Ok(())
             }
             fn write(&mut self) -> serde_json::Value {
@@ -345,32 +355,32 @@ macro_rules! as_text {
         }
     )*};
 }
-pub(crate) use as_text;
+pub(crate) use impl_string_field;
 
-/// Types whose form in JSON is one of some words.
-macro_rules! as_word {
-    ($type:ident { $($variant:ident: $word:literal),* $(,)? }) => {
+/// Implements [`Field`] for a fieldless enum, given the JSON string of each variant.
+macro_rules! impl_enum_field {
+    ($type:ident { $($variant:ident: $name:literal),* $(,)? }) => {
         impl $crate::record::Field for $type {
-            fn read(&mut self, value: &serde_json::Value) -> Result<(), $crate::record::Unread> {
+            fn read(&mut self, value: &serde_json::Value) -> Result<(), $crate::record::ReadError> {
                 *self = match value.as_str() {
-                    $(Some($word) => Self::$variant,)*
-                    _ => return Err($crate::record::Unread::TYPE),
+                    $(Some($name) => Self::$variant,)*
+                    _ => return Err($crate::record::ReadError::TYPE),
                 };
                 Ok(())
             }
             fn write(&mut self) -> serde_json::Value {
-                let word = match self {
-                    $(Self::$variant => $word,)*
+                let name = match self {
+                    $(Self::$variant => $name,)*
                 };
-                serde_json::Value::String(word.to_owned())
+                serde_json::Value::String(name.to_owned())
             }
         }
     };
 }
-pub(crate) use as_word;
+pub(crate) use impl_enum_field;
 
-/// Serde for these types, by way of their JSON: for other crates' formats, tests and lists.
-macro_rules! by_value {
+/// Implements serde's traits in terms of [`Field`], so that other crates can use these types with serde.
+macro_rules! impl_serde {
     ($($type:ty),* $(,)?) => {$(
         impl serde::Serialize for $type {
             fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -385,4 +395,4 @@ macro_rules! by_value {
         }
     )*};
 }
-pub(crate) use by_value;
+pub(crate) use impl_serde;

@@ -1,42 +1,53 @@
-//! The JSON Schema (draft 2020-12) of a scenario, made from the declarations.
+//! Generates the JSON Schema (draft 2020-12) of a scenario from the catalog.
 
 use crate::breakpoint::{EVENTS, GRADES};
 use crate::catalogue::{
     ActionDecl, AlgorithmDecl, Catalogue, FaultDecl, NodeUse, ParamDecl, ParamKind, PatternDecl,
 };
-use crate::lesson::RUN;
+use crate::lesson::RUN_FIELDS;
 use crate::product::ProductNames;
 use crate::timeline::{CHAOS, LEADER};
 use crate::{LazyAlgorithm, VERSION, limits};
 use serde_json::{Map, Value, json};
 
-/// The schema of a scenario of one algorithm.
+/// Returns the schema of scenarios that run the given algorithm.
 pub fn algorithm_schema(catalogue: &Catalogue, pattern: &PatternDecl, algorithm: &AlgorithmDecl) -> Value {
-    let operations = algorithm.operations.clone();
-    let names = pattern.algorithms.iter().find(|known| known.id == algorithm.id).map(LazyAlgorithm::names);
-    document(
-        catalogue,
-        system(pattern, algorithm, &names.cloned().unwrap_or_default()),
-        actions([algorithm].into_iter()),
-        json!({"enum": algorithm.promises}),
-        if operations.is_empty() {
-            json!({"enum": crate::catalogue::OPERATIONS})
-        } else {
-            json!({"enum": operations})
-        },
-    )
+    let names = pattern.algorithms.iter().find(|other| other.id == algorithm.id).map(LazyAlgorithm::names);
+    let operation = if algorithm.operations.is_empty() {
+        json!({"enum": crate::catalogue::OPERATIONS})
+    } else {
+        json!({"enum": algorithm.operations})
+    };
+    let schemas = AlgorithmSchemas {
+        system: system(pattern, algorithm, &names.cloned().unwrap_or_default()),
+        action: action([algorithm].into_iter()),
+        promise: json!({"enum": algorithm.promises}),
+        operation,
+    };
+    document(catalogue, schemas)
 }
 
-/// The schema of any scenario.
+/// Returns the schema of scenarios that run any algorithm in the catalog.
 pub fn scenario_schema(catalogue: &Catalogue) -> Value {
-    let all =
-        catalogue.patterns.iter().flat_map(|pattern| pattern.algorithms.iter().map(move |a| (pattern, a)));
-    let systems: Vec<Value> = all.clone().map(|(pattern, a)| system(pattern, a, a.names())).collect();
-    let text = json!({"type": "string", "maxLength": limits::NAME_CHARS});
-    document(catalogue, json!({"anyOf": systems}), actions(all.map(|(_, a)| &**a)), text.clone(), text)
+    let algorithms = catalogue
+        .patterns
+        .iter()
+        .flat_map(|pattern| pattern.algorithms.iter().map(move |algorithm| (pattern, algorithm)));
+    let systems: Vec<Value> = algorithms
+        .clone()
+        .map(|(pattern, algorithm)| system(pattern, algorithm, algorithm.names()))
+        .collect();
+    let any_name = json!({"type": "string", "maxLength": limits::NAME_CHARS});
+    let schemas = AlgorithmSchemas {
+        system: json!({"anyOf": systems}),
+        action: action(algorithms.map(|(_, algorithm)| &**algorithm)),
+        promise: any_name.clone(),
+        operation: any_name,
+    };
+    document(catalogue, schemas)
 }
 
-/// The schema of one parameter.
+/// Returns the schema of a parameter's value.
 pub fn param_schema(decl: &ParamDecl) -> Value {
     let mut schema = match &decl.kind {
         ParamKind::Bool => json!({"type": "boolean"}),
@@ -63,6 +74,21 @@ pub fn param_schema(decl: &ParamDecl) -> Value {
     schema
 }
 
+/// The subschemas that depend on which algorithms are allowed.
+struct AlgorithmSchemas {
+    /// The `system` field.
+    system: Value,
+    /// An entry of `actions`.
+    action: Value,
+    /// An entry of `expect`.
+    promise: Value,
+    /// The `f` field of an operation.
+    operation: Value,
+}
+
+// Each function below returns the schema of the thing that it is named after.
+
+/// An object that allows only the given properties.
 fn object(properties: Value, required: &[&str]) -> Value {
     json!({"type": "object", "properties": properties, "required": required, "additionalProperties": false})
 }
@@ -75,15 +101,15 @@ fn params(decls: &[ParamDecl]) -> Map<String, Value> {
     decls.iter().map(|decl| (decl.id.clone(), param_schema(decl))).collect()
 }
 
-/// An algorithm's parameters under their own names and their products' names.
+/// An algorithm's parameters, under both their ids and their product names.
 fn settings(algorithm: &AlgorithmDecl, names: &ProductNames) -> Value {
     let mut properties = params(&algorithm.params);
     for alias in &names.aliases {
-        // Products spell values in many ways, so only the reader checks them.
+        // Products spell values in many ways, so the schema leaves checking them to validation.
         let mut schema = json!({"type": ["string", "number", "boolean"]});
         match algorithm.params.iter().find(|decl| decl.id == alias.name).map(param_schema) {
-            Some(own) => {
-                ["title", "description", "default"].iter().for_each(|key| schema[key] = own[key].clone())
+            Some(declared) => {
+                ["title", "description", "default"].iter().for_each(|key| schema[key] = declared[key].clone())
             }
             None => schema["description"] = json!(format!("The product's name for `{}`.", alias.param)),
         }
@@ -97,15 +123,18 @@ fn settings(algorithm: &AlgorithmDecl, names: &ProductNames) -> Value {
     schema
 }
 
-/// A system as an object, or as just its name.
+/// The `system` field: an object, or just a name.
 fn system(pattern: &PatternDecl, algorithm: &AlgorithmDecl, names: &ProductNames) -> Value {
-    let own = settings(algorithm, names);
+    let settings = settings(algorithm, names);
     let products = names.products.iter();
-    let ids: Vec<&str> =
-        [algorithm.id.as_str()].into_iter().chain(products.clone().map(|it| it.name.as_str())).collect();
-    let presets = products.filter(|it| !it.preset.is_empty()).map(|it| &it.name);
+    let ids: Vec<&str> = [algorithm.id.as_str()]
+        .into_iter()
+        .chain(products.clone().map(|product| product.name.as_str()))
+        .collect();
+    let presets = products.filter(|product| !product.preset.is_empty()).map(|product| &product.name);
     let presets = algorithm.presets.iter().map(|preset| &preset.id).chain(presets);
     let mut preset_names: Vec<Value> = Vec::new();
+    // A name such as "4.4" may also be written as a JSON number.
     for name in presets.flat_map(|name| [json!(name)].into_iter().chain(crate::json::parse(name).ok())) {
         if !preset_names.contains(&name) {
             preset_names.push(name);
@@ -117,8 +146,8 @@ fn system(pattern: &PatternDecl, algorithm: &AlgorithmDecl, names: &ProductNames
         "algorithm": {"enum": ids},
         "preset": if preset_names.is_empty() { json!(false) } else { json!({"enum": preset_names}) },
         "nodes": {"type": "integer", "minimum": nodes.min, "maximum": nodes.max, "default": nodes.default},
-        "params": own,
-        "overrides": {"type": "object", "additionalProperties": own},
+        "params": settings,
+        "overrides": {"type": "object", "additionalProperties": settings},
         "restart_time": {"$ref": "#/$defs/duration"},
     });
     let mut schema = object(properties, &[]);
@@ -130,8 +159,8 @@ fn system(pattern: &PatternDecl, algorithm: &AlgorithmDecl, names: &ProductNames
     schema
 }
 
-fn actions<'a>(algorithms: impl Iterator<Item = &'a AlgorithmDecl>) -> Value {
-    let one = |action: &ActionDecl| {
+fn action<'a>(algorithms: impl Iterator<Item = &'a AlgorithmDecl>) -> Value {
+    let action_schema = |action: &ActionDecl| {
         let mut properties = params(&action.params);
         properties.insert("at".to_owned(), json!({"$ref": "#/$defs/duration"}));
         properties.insert("kind".to_owned(), json!({"const": action.kind}));
@@ -146,16 +175,16 @@ fn actions<'a>(algorithms: impl Iterator<Item = &'a AlgorithmDecl>) -> Value {
         schema
     };
     let mut kinds: Vec<Value> = Vec::new();
-    for schema in algorithms.flat_map(|algorithm| &algorithm.actions).map(one) {
+    for schema in algorithms.flat_map(|algorithm| &algorithm.actions).map(action_schema) {
         if !kinds.contains(&schema) {
             kinds.push(schema);
         }
     }
-    // An empty `anyOf` is not a schema; without actions, nothing is one.
+    // An empty `anyOf` is invalid, so use `false`, which matches nothing.
     if kinds.is_empty() { json!(false) } else { json!({"anyOf": kinds}) }
 }
 
-fn faults(catalogue: &Catalogue) -> Value {
+fn fault(catalogue: &Catalogue) -> Value {
     let mut kinds: Vec<Value> = Vec::new();
     for fault in &catalogue.faults {
         let mut properties = params(&fault.params);
@@ -169,9 +198,9 @@ fn faults(catalogue: &Catalogue) -> Value {
         }
         let mut schema = object(Value::Object(properties), &["at", "kind"]);
         if fault.target.required() {
-            let one: Vec<Value> =
+            let alternatives: Vec<Value> =
                 fault.target.fields().iter().map(|name| json!({"required": [name]})).collect();
-            schema["oneOf"] = json!(one);
+            schema["oneOf"] = json!(alternatives);
         }
         schema["title"] = json!(fault.label);
         schema["description"] = json!(fault.help);
@@ -197,49 +226,58 @@ fn faults(catalogue: &Catalogue) -> Value {
     json!({"anyOf": kinds})
 }
 
+/// The fault target field called `name`.
 fn target(name: &str) -> Value {
     let node = json!({"anyOf": [{"$ref": "#/$defs/node"}, {"const": LEADER}]});
     let nodes = json!({"type": "array", "items": node, "minItems": 1});
-    let end = format!("([A-Za-z]+[1-9][0-9]*|{LEADER})");
+    let endpoint = format!("([A-Za-z]+[1-9][0-9]*|{LEADER})");
     match name {
         "node" => node,
         "nodes" => nodes,
         "groups" => json!({"type": "array", "items": nodes, "minItems": 1, "maxItems": limits::GROUPS}),
-        "link" => json!({"type": "string", "pattern": format!("^{end}<?>{end}$")}),
+        "link" => json!({"type": "string", "pattern": format!("^{endpoint}<?>{endpoint}$")}),
         "message" => json!({"type": "string", "pattern": "^[A-Za-z]+[1-9][0-9]*>[A-Za-z]+[1-9][0-9]*@[0-9]"}),
         "all" => json!({"const": true}),
         _ => json!({"type": "string", "maxLength": limits::NAME_CHARS}),
     }
 }
 
-fn document(catalogue: &Catalogue, system: Value, actions: Value, promise: Value, operation: Value) -> Value {
+/// An entry of `topology.links`.
+fn link_override(catalogue: &Catalogue) -> Value {
+    let mut properties = params(&catalogue.network);
+    properties.retain(|id, _| ["latency", "loss", "bandwidth", "transport"].contains(&id.as_str()));
+    // An omitted property is inherited from the zone or the network, so it has no default.
+    for schema in properties.values_mut().filter_map(Value::as_object_mut) {
+        schema.remove("default");
+    }
+    properties.insert("from".to_owned(), json!({"$ref": "#/$defs/node"}));
+    properties.insert("to".to_owned(), json!({"$ref": "#/$defs/node"}));
+    properties.insert("one_way".to_owned(), json!({"type": "boolean"}));
+    properties.insert("messages".to_owned(), message_latencies());
+    object(Value::Object(properties), &["from", "to"])
+}
+
+fn message_latencies() -> Value {
+    json!({"type": "object", "additionalProperties": {"$ref": "#/$defs/distribution"}})
+}
+
+fn document(catalogue: &Catalogue, schemas: AlgorithmSchemas) -> Value {
+    let AlgorithmSchemas { system, action, promise, operation } = schemas;
     let name = json!({"type": "string", "minLength": 1, "maxLength": limits::NAME_CHARS});
     let text = |max: usize| json!({"type": "string", "maxLength": max});
     let duration = json!({"$ref": "#/$defs/duration"});
     let node = json!({"$ref": "#/$defs/node"});
     let latency = json!({"$ref": "#/$defs/distribution"});
-    let faults = list(faults(catalogue), limits::FAULTS);
-    let actions = list(actions, limits::ACTIONS);
-    let zone = object(json!({"name": name, "nodes": list(node.clone(), limits::NODES as usize)}), &["name"]);
-    let pair = json!({"from": name, "to": name, "latency": latency, "one_way": {"type": "boolean"}});
-    let mut link = params(&catalogue.network);
-    link.retain(|id, schema| {
-        if let Some(schema) = schema.as_object_mut() {
-            schema.remove("default");
-        }
-        ["latency", "loss", "bandwidth", "transport"].contains(&id.as_str())
-    });
-    link.insert("from".to_owned(), node.clone());
-    link.insert("to".to_owned(), node);
-    link.insert("one_way".to_owned(), json!({"type": "boolean"}));
-    let messages = json!({"type": "object", "additionalProperties": latency});
-    link.insert("messages".to_owned(), messages.clone());
+    let faults = list(fault(catalogue), limits::FAULTS);
+    let actions = list(action, limits::ACTIONS);
+    let zone = object(json!({"name": name, "nodes": list(node, limits::NODES as usize)}), &["name"]);
+    let zone_latency = json!({"from": name, "to": name, "latency": latency, "one_way": {"type": "boolean"}});
     let mut network = params(&catalogue.network);
-    network.insert("messages".to_owned(), messages);
+    network.insert("messages".to_owned(), message_latencies());
     let client = json!({"type": "string", "pattern": "^c[1-9][0-9]*$"});
-    let call =
+    let scripted_operation =
         json!({"at": duration, "client": client, "f": operation, "key": name, "value": true, "node": name});
-    let operations = list(object(call, &["at", "client", "f"]), limits::OPERATIONS);
+    let operations = list(object(scripted_operation, &["at", "client", "f"]), limits::OPERATIONS);
     let branch = json!({
         "name": name, "of": name, "from": duration, "keep": {"type": "boolean", "default": true},
         "faults": faults, "actions": actions, "operations": operations,
@@ -259,8 +297,8 @@ fn document(catalogue: &Catalogue, system: Value, actions: Value, promise: Value
         "preset": {"type": ["string", "number"]},
         "topology": object(json!({
             "zones": list(zone, limits::ZONES),
-            "zone_latency": list(object(pair, &["from", "to", "latency"]), limits::ZONES * limits::ZONES),
-            "links": list(object(Value::Object(link), &["from", "to"]), limits::LINKS),
+            "zone_latency": list(object(zone_latency, &["from", "to", "latency"]), limits::ZONES * limits::ZONES),
+            "links": list(link_override(catalogue), limits::LINKS),
         }), &[]),
         "network": object(Value::Object(network), &[]),
         "workload": object(Value::Object(params(&catalogue.workload)), &[]),
@@ -291,10 +329,10 @@ fn document(catalogue: &Catalogue, system: Value, actions: Value, promise: Value
         }), &[]),
     });
     let mut schema = object(properties, &[]);
-    // The algorithm is named directly or follows from a preset.
-    let named = json!({"required": ["system"], "properties": {"system": {"required": ["algorithm"]}}});
+    // A document must select an algorithm, either directly or through a preset.
+    let by_algorithm = json!({"required": ["system"], "properties": {"system": {"required": ["algorithm"]}}});
     let by_preset = json!({"required": ["system"], "properties": {"system": {"required": ["preset"]}}});
-    schema["anyOf"] = json!([named, by_preset, {"required": ["preset"]}]);
+    schema["anyOf"] = json!([by_algorithm, by_preset, {"required": ["preset"]}]);
     schema["$schema"] = json!("https://json-schema.org/draft/2020-12/schema");
     schema["title"] = json!("netsplit scenario");
     schema["$defs"] = json!({
@@ -305,7 +343,7 @@ fn document(catalogue: &Catalogue, system: Value, actions: Value, promise: Value
     schema
 }
 
-/// A moment: an instant or a condition, and a sentence.
+/// A story moment, with either a time or a condition.
 fn moment() -> Value {
     let text = |max: usize| json!({"type": "string", "maxLength": max});
     let (label, sentence) = (text(limits::LABEL_CHARS), text(limits::TEXT_CHARS));
@@ -314,19 +352,20 @@ fn moment() -> Value {
     json!({"anyOf": [object(at, &["at", "text"]), object(when, &["when", "text"])]})
 }
 
-/// A lesson. What stands there in older documents may be anything: only its steps are described.
+/// The `lesson` field. Older documents may have any object there, so the schema only offers completions, and
+/// its `true` alternatives accept everything else.
 fn lesson(faults: &[FaultDecl]) -> Value {
     let line = json!({"type": "string", "maxLength": limits::LINE_CHARS});
     let text = json!({"type": "string", "maxLength": limits::TEXT_CHARS});
     let number = json!({"type": "integer", "minimum": 1});
     let duration = json!({"$ref": "#/$defs/duration"});
-    let known: Vec<&str> = faults.iter().map(|fault| fault.kind.as_str()).collect();
-    let tool = json!({"anyOf": [{"enum": known}, {"type": "string"}]});
+    let fault_kinds: Vec<&str> = faults.iter().map(|fault| fault.kind.as_str()).collect();
+    let tool = json!({"anyOf": [{"enum": fault_kinds}, {"type": "string"}]});
     let answer = object(json!({"text": line, "right": {"type": "boolean"}, "why": text}), &["text"]);
     let solution = json!({
         "faults": {"type": "array"}, "actions": {"type": "array"}, "heal": duration, "system": {"type": ["object", "string"]},
     });
-    let run: Map<String, Value> = RUN.iter().map(|name| ((*name).to_owned(), json!(true))).collect();
+    let run: Map<String, Value> = RUN_FIELDS.iter().map(|name| ((*name).to_owned(), json!(true))).collect();
     let goal = json!({
         "text": line,
         "when": {"type": "array", "items": breakpoint(), "minItems": 1, "maxItems": limits::CONDITIONS},
@@ -352,14 +391,15 @@ fn lesson(faults: &[FaultDecl]) -> Value {
     json!({"type": "object", "anyOf": [{"properties": fields}, true]})
 }
 
-/// A breakpoint: a form for each thing that it may be on.
+/// A breakpoint, with one alternative for each trigger.
 fn breakpoint() -> Value {
     let name = json!({"type": "string", "minLength": 1, "maxLength": limits::NAME_CHARS});
-    let (node, off) = (json!({"$ref": "#/$defs/node"}), json!({"type": "boolean"}));
-    let limit = json!({"type": "number", "minimum": -limits::BREAK_LIMIT, "maximum": limits::BREAK_LIMIT});
+    let node = json!({"$ref": "#/$defs/node"});
+    let off = json!({"type": "boolean"});
+    let limit = json!({"type": "number", "minimum": -limits::BREAKPOINT_THRESHOLD, "maximum": limits::BREAKPOINT_THRESHOLD});
     let becomes = json!({"type": "string", "maxLength": limits::TEXT_CHARS});
-    let (share, time) =
-        (json!({"type": "number", "minimum": 0, "maximum": 1}), json!({"$ref": "#/$defs/duration"}));
+    let share = json!({"type": "number", "minimum": 0, "maximum": 1});
+    let time = json!({"$ref": "#/$defs/duration"});
     json!({"anyOf": [
         object(json!({"at": {"$ref": "#/$defs/duration"}, "off": off}), &["at"]),
         object(json!({"event": {"enum": EVENTS}, "node": node, "off": off}), &["event"]),

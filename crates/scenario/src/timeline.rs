@@ -1,25 +1,28 @@
-//! What has an instant: faults, actions, operations, branches.
+//! The scheduled entries of a scenario: faults, operator actions and scripted operations, and the branches
+//! that hold alternatives to them.
 
 use crate::document::Params;
-use crate::record::{Field, Port, Record, Unread, by_value, from_value};
+use crate::record::{Field, FieldVisitor, ReadError, Record, from_value, impl_serde};
 use crate::{Duration, LinkName, MessageName};
 use serde_json::Value;
 
-/// The fields of a fault that are not the kind's own parameters.
+/// The fields common to all faults. Any other field is a parameter of the fault's kind.
 pub const FAULT_FIELDS: [&str; 11] =
     ["at", "for", "kind", "node", "nodes", "link", "message", "groups", "zone", "role", "all"];
 
-/// Those of them that say what it hits.
-pub(crate) const TARGETS: [&str; 8] = ["node", "nodes", "link", "message", "groups", "zone", "role", "all"];
+/// The fields that specify a fault's target.
+pub(crate) const TARGET_FIELDS: [&str; 8] =
+    ["node", "nodes", "link", "message", "groups", "zone", "role", "all"];
 
-/// Stands for the node that leads when a fault begins, in `node`, `nodes`, `groups` and `link`.
+/// A placeholder for whichever node is the leader when a fault starts. It is allowed in `node`, `nodes`,
+/// `groups` and `link`.
 pub const LEADER: &str = "leader";
 
-/// What a fault hits. In JSON one field of the fault: `node`, `nodes`, `link`, `message`, `groups`, `zone`, `role`
-/// or `all`.
+/// The target of a fault. In JSON, it is one of the fields `node`, `nodes`, `link`, `message`, `groups`,
+/// `zone`, `role` and `all`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Target {
-    /// Nothing is said.
+    /// No target is specified.
     #[default]
     None,
     /// One node.
@@ -30,43 +33,43 @@ pub enum Target {
     Link(LinkName),
     /// One message.
     Message(MessageName),
-    /// The groups of a partition; nodes in none of them are together in one more.
+    /// The groups of a partition. Nodes that are not listed form one additional group.
     Groups(Vec<Vec<String>>),
     /// All nodes of a zone.
     Zone(String),
     /// All nodes of a role.
     Role(String),
-    /// Everything.
+    /// The whole system.
     All,
 }
 
-/// Something that breaks.
+/// A scheduled fault, such as a crash or a network partition.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Fault {
-    /// When.
+    /// The start time.
     pub at: Duration,
-    /// For how long; without it until the end.
+    /// The duration (`for` in JSON), or `None` if the fault lasts until the end of the run.
     pub lasts: Option<Duration>,
-    /// The kind's id.
+    /// The id of the fault kind.
     pub kind: String,
-    /// What it hits.
+    /// The nodes, links or message affected.
     pub target: Target,
-    /// The kind's own parameters.
+    /// The parameters specific to the fault kind.
     pub params: Params,
 }
 
 impl Record for Fault {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("at", &mut self.at);
-        port.may("for", &mut self.lasts);
-        port.need("kind", &mut self.kind);
-        self.target.field(port);
-        port.rest(&mut self.params);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("at", &mut self.at);
+        visitor.optional("for", &mut self.lasts);
+        visitor.required("kind", &mut self.kind);
+        self.target.visit(visitor);
+        visitor.flatten(&mut self.params);
     }
 }
 
 impl Target {
-    /// Whether it names the [`LEADER`].
+    /// Returns whether the target contains the [`LEADER`] placeholder.
     pub fn names_leader(&self) -> bool {
         match self {
             Self::Node(node) => node == LEADER,
@@ -77,51 +80,55 @@ impl Target {
         }
     }
 
-    /// The target with this node in place of the [`LEADER`]. If a list also names that node, the leader's place counts. A link
-    /// from the leader to itself does not exist, so it gives `None`.
+    /// Replaces the [`LEADER`] placeholder with the node `leader`.
+    ///
+    /// If a list or group also names that node explicitly, the explicit entry is dropped. Returns `None` if
+    /// the result would be a link from the leader to itself.
     pub fn with_leader(&self, leader: &str) -> Option<Self> {
-        let name = |node: &String| if node == LEADER { leader.to_owned() } else { node.clone() };
-        let list =
-            |nodes: &Vec<String>| nodes.iter().filter(|node| *node != leader).map(name).collect::<Vec<_>>();
+        let resolve = |node: &String| if node == LEADER { leader.to_owned() } else { node.clone() };
+        let resolve_list = |nodes: &Vec<String>| {
+            nodes.iter().filter(|node| *node != leader).map(resolve).collect::<Vec<_>>()
+        };
         Some(match self {
             _ if !self.names_leader() => self.clone(),
-            Self::Nodes(nodes) => Self::Nodes(list(nodes)),
+            Self::Nodes(nodes) => Self::Nodes(resolve_list(nodes)),
             Self::Groups(groups) => {
-                Self::Groups(groups.iter().map(list).filter(|it| !it.is_empty()).collect())
+                Self::Groups(groups.iter().map(resolve_list).filter(|group| !group.is_empty()).collect())
             }
             Self::Link(link) if link.from == leader || link.to == leader => return None,
             Self::Link(link) => {
-                Self::Link(LinkName { from: name(&link.from), to: name(&link.to), both: link.both })
+                Self::Link(LinkName { from: resolve(&link.from), to: resolve(&link.to), both: link.both })
             }
             _ => Self::Node(leader.to_owned()),
         })
     }
 
-    /// One field of an object that may have any of [`TARGETS`]; the first that is there counts.
-    fn field(&mut self, port: &mut Port<'_>) {
-        for name in TARGETS {
-            let Some(value) = port.given(name).filter(|value| !value.is_null()) else { continue };
+    /// Reads or writes the target as a field of the enclosing fault. If several are present, the first one
+    /// wins.
+    fn visit(&mut self, visitor: &mut FieldVisitor<'_>) {
+        for name in TARGET_FIELDS {
+            let Some(value) = visitor.input(name).filter(|value| !value.is_null()) else { continue };
             if *self != Self::None || (name == "all" && value == &Value::Bool(false)) {
                 continue;
             }
-            *self = Self::of_field(name);
-            let read = match self.content() {
+            *self = Self::empty_for_field(name);
+            let result = match self.content() {
                 (_, Some(content)) => content.read(value),
-                _ => value.as_bool().map(|_| ()).ok_or(Unread::TYPE),
+                _ => value.as_bool().map(|_| ()).ok_or(ReadError::TYPE),
             };
-            if let Err(unread) = read {
-                port.refuse(name, unread);
+            if let Err(error) = result {
+                visitor.fail(name, error);
             }
         }
         match self.content() {
             ("", _) => {}
-            (name, Some(content)) => port.write(name, content),
-            (name, None) => port.write(name, &mut true),
+            (name, Some(content)) => visitor.write(name, content),
+            (name, None) => visitor.write(name, &mut true),
         }
     }
 
-    /// A target of one of [`TARGETS`], with nothing in it yet.
-    fn of_field(name: &str) -> Self {
+    /// Returns an empty target of the variant that the field `name` selects.
+    fn empty_for_field(name: &str) -> Self {
         match name {
             "node" => Self::Node(String::new()),
             "nodes" => Self::Nodes(Vec::new()),
@@ -134,7 +141,7 @@ impl Target {
         }
     }
 
-    /// Its field, with what stands there.
+    /// Returns the name and value of the target's JSON field. `None` and `All` carry no value.
     fn content(&mut self) -> (&'static str, Option<&mut dyn Field>) {
         match self {
             Self::None => ("", None),
@@ -150,41 +157,41 @@ impl Target {
     }
 }
 
-/// The kind of the fault that expands into others.
+/// The fault kind that generates random faults; see [`crate::expand`].
 pub const CHAOS: &str = "chaos";
 
-/// What a fault of kind `chaos` says beside its time and target.
+/// The parameters of a `chaos` fault.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Chaos {
-    /// The kinds that it draws from.
+    /// The fault kinds to choose from.
     pub kinds: Vec<String>,
-    /// Incidents per second, on average.
+    /// The mean number of incidents per second.
     pub rate: f64,
-    /// How many may last at the same time; what would be one too many does not happen.
+    /// The maximum number of concurrent incidents. An incident that would exceed it is skipped.
     pub max_at_once: u32,
-    /// How long an incident lasts on average (from half of it to one and a half).
+    /// The mean duration of an incident. Actual durations range from 0.5 to 1.5 times this.
     pub each: Duration,
-    /// Whether its crashes cut the power instead of killing the process.
+    /// Whether crashes cut the host's power, instead of only killing the process.
     pub host: bool,
 }
 
 impl Record for Chaos {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("kinds", &mut self.kinds);
-        port.need("rate", &mut self.rate);
-        port.or("max_at_once", &mut self.max_at_once, &mut 1_u32);
-        port.or("each", &mut self.each, &mut Duration::from_secs(2));
-        port.may("host", &mut self.host);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("kinds", &mut self.kinds);
+        visitor.required("rate", &mut self.rate);
+        visitor.with_default("max_at_once", &mut self.max_at_once, &mut 1_u32);
+        visitor.with_default("each", &mut self.each, &mut Duration::from_secs(2));
+        visitor.optional("host", &mut self.host);
     }
 }
 
 impl Fault {
-    /// A fault without a duration, a target or parameters.
+    /// Creates a fault with no duration, target or parameters.
     pub fn new(at: Duration, kind: impl Into<String>) -> Self {
         Self { at, lasts: None, kind: kind.into(), target: Target::None, params: Params::new() }
     }
 
-    /// The chaos entry that this is, if it is one.
+    /// Returns the chaos parameters if this is a well-formed `chaos` fault.
     pub fn chaos(&self) -> Option<Chaos> {
         if self.kind != CHAOS {
             return None;
@@ -194,87 +201,92 @@ impl Fault {
     }
 }
 
-/// Something that the operator does.
+/// A scheduled operator action, such as adding a node.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Action {
-    /// When.
+    /// The time of the action.
     pub at: Duration,
-    /// The kind's id, one of those that the algorithm accepts.
+    /// The id of the action kind, which the algorithm must support.
     pub kind: String,
-    /// The node that it is about.
+    /// The node that the action applies to.
     pub node: Option<String>,
-    /// The kind's own parameters.
+    /// The parameters specific to the action kind.
     pub params: Params,
 }
 
 impl Record for Action {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("at", &mut self.at);
-        port.need("kind", &mut self.kind);
-        port.may("node", &mut self.node);
-        port.rest(&mut self.params);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("at", &mut self.at);
+        visitor.required("kind", &mut self.kind);
+        visitor.optional("node", &mut self.node);
+        visitor.flatten(&mut self.params);
     }
 }
 
-/// An operation spelt out.
+/// A scripted client operation.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Operation {
-    /// When it is invoked.
+    /// The invocation time.
     pub at: Duration,
-    /// Which client invokes it: `c1` …; it need not be one of the workload's.
+    /// The invoking client, such as `c1`. It does not have to be one of the workload's clients.
     pub client: String,
-    /// What it does: `read`, `write`, `cas`, `get`, `put`, `append`, or what the algorithm declares.
+    /// The function, as in Jepsen: `read`, `write`, `cas`, `get`, `put`, `append`, or one that the algorithm
+    /// declares.
     pub f: String,
-    /// On which key.
+    /// The key to operate on.
     pub key: Option<String>,
-    /// With which value; for `cas` the old one and the new one, for `transfer` the other account and the amount, for `insert` how
-    /// many letters come before and the new ones, for `txn` the steps: `["r", key]` or `["append", key, value]`.
+    /// The argument. It is a scalar, except for these functions:
+    ///
+    /// - `cas`: `[old value, new value]`
+    /// - `transfer`: `[other account, amount]`
+    /// - `insert`: `[character offset, text]`
+    /// - `txn`: a list of steps, each `["r", key]` or `["append", key, value]`
     pub value: Option<Value>,
-    /// Which node is asked first; without it, the one that the client would ask.
+    /// The node to contact first, or `None` to let the client choose.
     pub node: Option<String>,
 }
 
 impl Record for Operation {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("at", &mut self.at);
-        port.need("client", &mut self.client);
-        port.need("f", &mut self.f);
-        port.may("key", &mut self.key);
-        port.may("value", &mut self.value);
-        port.may("node", &mut self.node);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("at", &mut self.at);
+        visitor.required("client", &mut self.client);
+        visitor.required("f", &mut self.f);
+        visitor.optional("key", &mut self.key);
+        visitor.optional("value", &mut self.value);
+        visitor.optional("node", &mut self.node);
     }
 }
 
-/// A what-if: another course of events from some moment on.
+/// An alternative timeline that forks from its parent at a given time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Branch {
-    /// Its name.
+    /// The branch's unique name.
     pub name: String,
-    /// The branch that it leaves, one listed before it; without it the main line.
+    /// The parent branch, which must be listed earlier, or `None` for the main timeline.
     pub of: Option<String>,
-    /// The first instant that may differ: everything before it is shared with the parent. (A fork at a cursor
-    /// that stands at T leaves from T + 1 ns.)
+    /// The first time at which the branch may differ from its parent. Forking at a cursor at time T gives T +
+    /// 1 ns.
     pub from: Duration,
-    /// Whether what its parent has in store at `from` and after happens here too.
+    /// Whether the branch inherits the entries that its parent schedules at or after `from`.
     pub keep: bool,
-    /// What breaks in this branch only, none before `from`.
+    /// The branch's own faults, at or after `from`.
     pub faults: Vec<Fault>,
-    /// What the operator does in this branch only, nothing before `from`.
+    /// The branch's own actions, at or after `from`.
     pub actions: Vec<Action>,
-    /// What clients ask by hand in this branch only, nothing before `from`.
+    /// The branch's own scripted operations, at or after `from`.
     pub operations: Vec<Operation>,
 }
 
 impl Record for Branch {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("name", &mut self.name);
-        port.may("of", &mut self.of);
-        port.need("from", &mut self.from);
-        port.or("keep", &mut self.keep, &mut true);
-        port.may("faults", &mut self.faults);
-        port.may("actions", &mut self.actions);
-        port.may("operations", &mut self.operations);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("name", &mut self.name);
+        visitor.optional("of", &mut self.of);
+        visitor.required("from", &mut self.from);
+        visitor.with_default("keep", &mut self.keep, &mut true);
+        visitor.optional("faults", &mut self.faults);
+        visitor.optional("actions", &mut self.actions);
+        visitor.optional("operations", &mut self.operations);
     }
 }
 
-by_value!(Fault, Chaos, Action, Operation, Branch);
+impl_serde!(Fault, Chaos, Action, Operation, Branch);

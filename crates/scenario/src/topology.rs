@@ -1,121 +1,123 @@
-//! The links: what each is like, and which differ.
+//! The network's properties: defaults for all links, latencies between zones, and overrides for single links.
 
-use crate::record::{Port, Record, as_word, by_value};
+use crate::record::{FieldVisitor, Record, impl_enum_field, impl_serde};
 use crate::{Distribution, Scenario};
 use std::collections::BTreeMap;
 
-/// How long single kinds of message take, by the names that the system has for them.
-pub type Messages = BTreeMap<String, Distribution>;
+pub use crate::compat::topology::*;
 
-/// Zones, and links that differ from [`Network`].
+/// Latency overrides for particular kinds of message, keyed by the system's name for the kind.
+pub type MessageLatencies = BTreeMap<String, Distribution>;
+
+/// Zones and per-link settings, which override the defaults in [`Network`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Topology {
-    /// Racks or regions.
+    /// The racks or regions.
     pub zones: Vec<Zone>,
     /// Latencies between zones, and within one (`from` equal to `to`).
     pub zone_latency: Vec<ZoneLatency>,
-    /// Links that differ; these win over zones.
+    /// Overrides for single links. They take precedence over zone latencies.
     pub links: Vec<LinkSpec>,
 }
 
 impl Record for Topology {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.may("zones", &mut self.zones);
-        port.may("zone_latency", &mut self.zone_latency);
-        port.may("links", &mut self.links);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.optional("zones", &mut self.zones);
+        visitor.optional("zone_latency", &mut self.zone_latency);
+        visitor.optional("links", &mut self.links);
     }
 }
 
-/// A rack or a region.
+/// A group of nodes in the same rack or region.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Zone {
-    /// Its name.
+    /// The zone's unique name.
     pub name: String,
-    /// The nodes in it; each node is in one zone at most.
+    /// The member nodes. A node belongs to at most one zone.
     pub nodes: Vec<String>,
 }
 
 impl Record for Zone {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("name", &mut self.name);
-        port.pass("nodes", &mut self.nodes);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("name", &mut self.name);
+        visitor.always("nodes", &mut self.nodes);
     }
 }
 
 /// The latency between two zones.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ZoneLatency {
-    /// A zone.
+    /// The source zone.
     pub from: String,
-    /// Another zone, or the same.
+    /// The destination zone, which may equal the source.
     pub to: String,
-    /// How long a message takes.
+    /// The one-way message delay.
     pub latency: Distribution,
-    /// Only from `from` to `to`; otherwise both ways.
+    /// Whether this applies only from `from` to `to`, instead of in both directions.
     pub one_way: bool,
 }
 
 impl Record for ZoneLatency {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("from", &mut self.from);
-        port.need("to", &mut self.to);
-        port.need("latency", &mut self.latency);
-        port.may("one_way", &mut self.one_way);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("from", &mut self.from);
+        visitor.required("to", &mut self.to);
+        visitor.required("latency", &mut self.latency);
+        visitor.optional("one_way", &mut self.one_way);
     }
 }
 
-/// A link that differs from the others. What it leaves out is as in [`Network`] and the zones.
+/// Overrides for one link. Omitted properties come from the zone latencies and from [`Network`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LinkSpec {
-    /// A node.
+    /// The source node.
     pub from: String,
-    /// Another node.
+    /// The destination node.
     pub to: String,
-    /// How long a message takes.
+    /// The one-way message delay.
     pub latency: Option<Distribution>,
     /// The probability that a message is lost.
     pub loss: Option<f64>,
     /// Bytes per second; 0 is unlimited.
     pub bandwidth: Option<u64>,
-    /// Datagrams or a stream.
+    /// The delivery semantics.
     pub transport: Option<Transport>,
-    /// Kinds of message that take another time here.
-    pub messages: Messages,
-    /// Only from `from` to `to`; otherwise both ways.
+    /// Latency overrides for particular kinds of message on this link.
+    pub messages: MessageLatencies,
+    /// Whether this applies only from `from` to `to`, instead of in both directions.
     pub one_way: bool,
 }
 
 impl Record for LinkSpec {
-    fn fields(&mut self, port: &mut Port<'_>) {
-        port.need("from", &mut self.from);
-        port.need("to", &mut self.to);
-        port.may("latency", &mut self.latency);
-        port.may("loss", &mut self.loss);
-        port.may("bandwidth", &mut self.bandwidth);
-        port.may("transport", &mut self.transport);
-        port.may("messages", &mut self.messages);
-        port.may("one_way", &mut self.one_way);
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.required("from", &mut self.from);
+        visitor.required("to", &mut self.to);
+        visitor.optional("latency", &mut self.latency);
+        visitor.optional("loss", &mut self.loss);
+        visitor.optional("bandwidth", &mut self.bandwidth);
+        visitor.optional("transport", &mut self.transport);
+        visitor.optional("messages", &mut self.messages);
+        visitor.optional("one_way", &mut self.one_way);
     }
 }
 
-/// How messages travel.
+/// The delivery semantics of a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Transport {
-    /// What the algorithm assumes ([`crate::AlgorithmDecl::transport`]).
+    /// The algorithm's default, [`crate::AlgorithmDecl::transport`].
     #[default]
     Auto,
-    /// Independent delays; may reorder.
+    /// Like UDP: each message is delayed independently, so messages can be reordered.
     Datagram,
-    /// In order, no duplicates.
+    /// Like TCP: messages arrive in order and without duplicates.
     Stream,
 }
 
-as_word!(Transport { Auto: "auto", Datagram: "datagram", Stream: "stream" });
+impl_enum_field!(Transport { Auto: "auto", Datagram: "datagram", Stream: "stream" });
 
-/// All links that nothing else is said about.
+/// The default properties of all links.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Network {
-    /// How long a message takes.
+    /// The one-way message delay.
     pub latency: Distribution,
     /// The probability that a message is lost.
     pub loss: f64,
@@ -125,37 +127,38 @@ pub struct Network {
     pub reorder: f64,
     /// Bytes per second; 0 is unlimited.
     pub bandwidth: u64,
-    /// Datagrams or streams.
+    /// The delivery semantics.
     pub transport: Transport,
-    /// Kinds of message that take another time than `latency`.
-    pub messages: Messages,
+    /// Overrides of `latency` for particular kinds of message.
+    pub messages: MessageLatencies,
 }
 
 impl Record for Network {
-    fn fields(&mut self, port: &mut Port<'_>) {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
         let mut default = Self::default();
-        port.or("latency", &mut self.latency, &mut default.latency);
-        port.or("loss", &mut self.loss, &mut default.loss);
-        port.or("duplicate", &mut self.duplicate, &mut default.duplicate);
-        port.or("reorder", &mut self.reorder, &mut default.reorder);
-        port.or("bandwidth", &mut self.bandwidth, &mut default.bandwidth);
-        port.or("transport", &mut self.transport, &mut default.transport);
-        port.may("messages", &mut self.messages);
+        visitor.with_default("latency", &mut self.latency, &mut default.latency);
+        visitor.with_default("loss", &mut self.loss, &mut default.loss);
+        visitor.with_default("duplicate", &mut self.duplicate, &mut default.duplicate);
+        visitor.with_default("reorder", &mut self.reorder, &mut default.reorder);
+        visitor.with_default("bandwidth", &mut self.bandwidth, &mut default.bandwidth);
+        visitor.with_default("transport", &mut self.transport, &mut default.transport);
+        visitor.optional("messages", &mut self.messages);
     }
 }
 
 impl Scenario {
-    /// Forgets what is said of kinds of message that are not among these: another system has others.
-    pub fn keep_messages(&mut self, known: &[&str]) {
+    /// Removes the latency overrides of all message kinds except `kinds`. Call this after switching to a
+    /// different system, which has different messages.
+    pub fn retain_message_latencies(&mut self, kinds: &[&str]) {
         let links = self.topology.links.iter_mut().map(|link| &mut link.messages);
-        for said in links.chain([&mut self.network.messages]) {
-            for (kind, latency) in std::mem::take(said) {
-                if known.contains(&kind.as_str()) {
-                    said.insert(kind, latency);
+        for latencies in links.chain([&mut self.network.messages]) {
+            for (kind, latency) in std::mem::take(latencies) {
+                if kinds.contains(&kind.as_str()) {
+                    latencies.insert(kind, latency);
                 }
             }
         }
     }
 }
 
-by_value!(Topology, Zone, ZoneLatency, LinkSpec, Transport, Network);
+impl_serde!(Topology, Zone, ZoneLatency, LinkSpec, Transport, Network);

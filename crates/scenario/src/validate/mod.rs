@@ -1,44 +1,66 @@
-//! From text or JSON to a [`Scenario`], or to everything that is wrong with it, each with its path and with what
-//! would be accepted. Whatever the input, this neither panics nor takes more than memory in proportion to it.
+//! Turns JSON into a [`Scenario`], or reports everything that is wrong with it.
+//!
+//! Validation has four stages:
+//!
+//! 1. [Migrate](crate::migrate) the document to the current version.
+//! 2. Expand shorthands and product names into their canonical form.
+//! 3. Check every field against the catalog, collecting each [`Problem`] with its path and the accepted
+//!    values.
+//! 4. If there were no problems, deserialize the document.
+//!
+//! Input is untrusted. Validation never panics, and uses memory proportional to the size of the input.
 
+mod breakpoint;
 mod catalogue;
-mod lesson;
+mod distribution;
 mod document;
+mod format;
+mod lesson;
+mod message;
+mod params;
 mod problem;
-#[path = "message.rs"]
-mod sentence;
 mod settings;
 mod shorthand;
+mod suggest;
 mod syntax;
 mod timeline;
-#[path = "validator.rs"]
-mod walk;
+mod topology;
+mod validator;
+mod view;
 
 pub use catalogue::catalogue_problems;
+pub use message::{NOUN_ARG, ProblemMessage};
 pub use problem::{Problem, Problems};
-pub use sentence::{Sentence, WHAT};
-pub use walk::nearest;
+pub use suggest::nearest;
 
 use crate::catalogue::Catalogue;
 use crate::{Scenario, from_value, json, limits, migrate};
 use serde_json::Value;
 
-/// Reads a scenario from its JSON text.
+pub use crate::compat::validate::*;
+
+/// Parses and validates a scenario. The text may contain comments and trailing commas.
+///
+/// # Errors
+/// Returns the syntax error, or else every problem that [`validate`] finds.
 pub fn read(text: &str, catalogue: &Catalogue) -> Result<Scenario, Problems> {
     if text.len() > limits::DOCUMENT_BYTES {
         let accepted = format!("at most {} bytes", limits::DOCUMENT_BYTES);
-        let message = Sentence::new("problem-bytes", &[("size", &text.len().to_string())]);
+        let message = ProblemMessage::new("problem-bytes", &[("size", &text.len().to_string())]);
         return Err(Problems::one(Problem::new("too_large", "", message, accepted)));
     }
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     match json::parse(text) {
         Ok(value) => validate(value, catalogue),
-        Err(error) if json::too_deep(&error) => Err(Problems::one(too_deep())),
+        Err(error) if json::is_too_deep(&error) => Err(Problems::one(too_deep())),
         Err(error) => Err(Problems::one(syntax::problem(text, &error))),
     }
 }
 
-/// Reads a scenario from JSON. Shorthands and product names are replaced by their canonical form.
+/// Validates a JSON value as a scenario. Shorthands and product names are replaced by their canonical form.
+///
+/// # Errors
+/// Returns every problem in the document.
 pub fn validate(document: Value, catalogue: &Catalogue) -> Result<Scenario, Problems> {
     if !depth_within(&document, limits::DEPTH) {
         return Err(Problems::one(too_deep()));
@@ -48,15 +70,15 @@ pub fn validate(document: Value, catalogue: &Catalogue) -> Result<Scenario, Prob
         return Err(Problems::one(problem));
     }
     let mut document = migrate::migrate(document).map_err(Problems::one)?;
-    let mut walk = walk::Walk::new(catalogue);
-    walk.expand_shorthands(&mut document);
-    walk.document(&document);
-    if !walk.problems.is_empty() {
-        return Err(walk.problems);
+    let mut validator = validator::Validator::new(catalogue);
+    validator.expand_shorthands(&mut document);
+    validator.check_document(&document);
+    if !validator.problems.is_empty() {
+        return Err(validator.problems);
     }
-    // The walk has seen everything that reading could object to; should it have missed something, this says so.
+    // Deserialization only fails here if the validator missed something.
     from_value(&document).map_err(|error| {
-        Problems::one(Problem::new("wrong_type", "", Sentence::other(&error.to_string()), ""))
+        Problems::one(Problem::new("wrong_type", "", ProblemMessage::verbatim(&error.to_string()), ""))
     })
 }
 
@@ -65,10 +87,10 @@ fn too_deep() -> Problem {
     Problem::new("too_deep", "", "problem-deep", accepted)
 }
 
-fn depth_within(value: &Value, levels: usize) -> bool {
+fn depth_within(value: &Value, max_depth: usize) -> bool {
     match value {
-        Value::Array(list) => levels > 0 && list.iter().all(|value| depth_within(value, levels - 1)),
-        Value::Object(map) => levels > 0 && map.values().all(|value| depth_within(value, levels - 1)),
+        Value::Array(list) => max_depth > 0 && list.iter().all(|value| depth_within(value, max_depth - 1)),
+        Value::Object(map) => max_depth > 0 && map.values().all(|value| depth_within(value, max_depth - 1)),
         _ => true,
     }
 }

@@ -1,31 +1,30 @@
-//! What is wrong with a document.
+//! The errors that validation reports.
 
-use super::Sentence;
+use super::ProblemMessage;
 use std::fmt;
 
-/// One thing that is wrong.
+/// One error in a document.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// Where, such as `faults[2].node`; empty for the whole document.
+    /// The location, such as `faults[2].node`. Empty for the document as a whole.
     pub path: String,
-    /// What.
-    pub message: Sentence,
-    /// What would be accepted; empty where there is nothing to say.
+    /// The description of the error.
+    pub message: ProblemMessage,
+    /// A description of the values that would be accepted. May be empty.
     pub accepted: String,
-    /// The kind of problem, for programs: `syntax`, `too_large`, `too_deep`, `missing`,
-    /// `wrong_type`, `wrong_version`, `newer`, `unknown_field`, `unknown_name`, `out_of_range`, `duplicate`,
-    /// `conflict`.
+    /// The machine-readable category: `syntax`, `too_large`, `too_deep`, `missing`, `wrong_type`,
+    /// `wrong_version`, `newer`, `unknown_field`, `unknown_name`, `out_of_range`, `duplicate` or `conflict`.
     pub code: String,
-    /// It comes from a newer version.
+    /// Whether the likely cause is that a newer version of netsplit wrote the document.
     pub newer: bool,
 }
 
 impl Problem {
-    /// A problem at a path.
+    /// Creates a problem whose `newer` flag is unset.
     pub fn new(
         code: &str,
         path: impl Into<String>,
-        message: impl Into<Sentence>,
+        message: impl Into<ProblemMessage>,
         accepted: impl Into<String>,
     ) -> Self {
         Self {
@@ -48,27 +47,27 @@ impl fmt::Display for Problem {
     }
 }
 
-/// Everything that is wrong, in the order of the document's fields.
+/// All errors in a document, in the order in which they were found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Problems {
-    /// The first [`crate::limits::PROBLEMS`].
+    /// The problems, up to [`crate::limits::PROBLEMS`] of them.
     pub list: Vec<Problem>,
-    /// How many more there are.
+    /// The number of further problems, which were only counted.
     pub more: usize,
 }
 
 impl Problems {
-    /// Only this one.
+    /// Creates a list with a single problem.
     pub fn one(problem: Problem) -> Self {
         Self { list: vec![problem], more: 0 }
     }
 
-    /// Nothing is wrong.
+    /// Returns whether there are no problems.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
 
-    /// At least one of them comes from a newer version.
+    /// Returns whether any problem is attributed to a newer version of netsplit.
     pub fn newer(&self) -> bool {
         self.list.iter().any(|problem| problem.newer)
     }

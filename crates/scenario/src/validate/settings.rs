@@ -1,33 +1,42 @@
-//! Settings written the way their product writes them: `"min.insync.replicas": "2"` becomes `"min_insync": 2`.
+//! Translates a product's settings into parameters: `"min.insync.replicas": "2"` becomes `"min_insync": 2`.
 
-use super::Sentence;
-use super::shorthand::distinct;
-use super::walk::{Walk, field};
+use super::ProblemMessage;
+use super::format::{distinct, field_path};
+use super::validator::Validator;
 use crate::catalogue::{ParamDecl, ParamKind};
 use crate::product::AliasDecl;
 use crate::{Duration, LazyAlgorithm, json};
 use serde_json::{Map, Value};
 
-impl Walk<'_> {
-    /// Replaces product names in an object of parameters. A wrong value is reported under the name that the author wrote.
+/// Records which written setting set a parameter, to detect two settings that set the same one.
+struct SettingSource<'a> {
+    param: &'a str,
+    written_name: &'a str,
+}
+
+impl Validator<'_> {
+    /// Replaces product names in a parameter object. An invalid value is reported under the name that the
+    /// author wrote.
     pub(super) fn rename_settings(&mut self, path: &str, params: &mut Value, algorithm: &LazyAlgorithm) {
         let Some(written) = params.as_object() else { return };
         let mut canonical = Map::new();
-        // The written name that set each parameter.
-        let mut sources: Vec<(&str, &str)> = Vec::new();
+        let mut set_by: Vec<SettingSource<'_>> = Vec::new();
         for (name, value) in written {
-            let path = field(path, name);
-            let Some(assignments) = self.assignments(&path, name, value, algorithm) else {
-                // The check of the canonical document reports the unknown name.
+            let path = field_path(path, name);
+            let Some(assignments) = self.resolve_setting(&path, name, value, algorithm) else {
+                // Keep an unknown name, so that `check_settings` reports it later.
                 canonical.insert(name.clone(), value.clone());
                 continue;
             };
             for (param, value) in assignments {
-                if let Some((_, first)) = sources.iter().find(|(set, _)| *set == param) {
-                    let message = Sentence::new("problem-set-twice", &[("name", param), ("first", first)]);
-                    self.problem("duplicate", &path, message, "one of the two");
+                if let Some(first) = set_by.iter().find(|source| source.param == param) {
+                    let message = ProblemMessage::new(
+                        "problem-set-twice",
+                        &[("name", param), ("first", first.written_name)],
+                    );
+                    self.report("duplicate", &path, message, "one of the two");
                 } else {
-                    sources.push((param, name));
+                    set_by.push(SettingSource { param, written_name: name });
                     canonical.insert(param.to_owned(), value);
                 }
             }
@@ -35,61 +44,75 @@ impl Walk<'_> {
         *params = canonical.into();
     }
 
-    /// The parameters that one written setting sets, with their values; `None` if its name is unknown.
-    fn assignments<'d>(
+    /// Resolves one written setting to `(parameter id, value)` pairs, of which there can be several. The list
+    /// is empty if a problem was reported. Returns `None` if the name is unknown.
+    fn resolve_setting<'d>(
         &mut self,
         path: &str,
         name: &str,
         value: &Value,
         algorithm: &'d LazyAlgorithm,
     ) -> Option<Vec<(&'d str, Value)>> {
-        let param = |id: &str| algorithm.params.iter().find(|decl| decl.id == id);
-        // etcd's settings are known as command-line flags.
-        let bare = name.strip_prefix("--").unwrap_or(name);
+        let find_param = |id: &str| algorithm.params.iter().find(|decl| decl.id == id);
+        // Accept a leading `--`, because etcd documents its settings as command-line flags.
+        let name_without_dashes = name.strip_prefix("--").unwrap_or(name);
         let aliases: Vec<&AliasDecl> =
-            algorithm.names().aliases.iter().filter(|it| it.name == bare).collect();
-        let text = value.as_str().map_or_else(|| json::line(value), |text| text.trim().to_owned());
+            algorithm.names().aliases.iter().filter(|alias| alias.name == name_without_dashes).collect();
+        let text = value.as_str().map_or_else(|| json::compact(value), |text| text.trim().to_owned());
+        // First try the aliases' value tables, which can map one setting to several parameters.
         let translate = |alias: &&'d AliasDecl| {
-            let (_, value) = alias.values.iter().find(|(known, _)| known.eq_ignore_ascii_case(&text))?;
+            let (_, value) =
+                alias.values.iter().find(|(product_value, _)| product_value.eq_ignore_ascii_case(&text))?;
             Some((alias.param.as_str(), value.clone()))
         };
         let translated: Vec<(&str, Value)> = aliases.iter().filter_map(translate).collect();
         if !translated.is_empty() {
             return Some(translated);
         }
-        if let Some(decl) = param(name) {
-            // A parameter that has its product's name also takes the product's spelling of values.
+        if let Some(decl) = find_param(name) {
+            // The name is a parameter id. If the product uses the same name, accept its spelling of values
+            // too.
             let converted = match aliases.first() {
                 Some(alias) if is_choice(decl) || decl.read(value).is_none() => {
-                    convert(decl, &text, &alias.unit)
+                    parse_config_value(decl, &text, &alias.unit)
                 }
                 None if value.is_number() && is_choice(decl) => Some(text.into()),
                 _ => None,
             };
             return Some(vec![(&decl.id, converted.unwrap_or_else(|| value.clone()))]);
         }
+        // The name can only be an alias. If it has a value table, the value was not in it.
         let alias = aliases.first()?;
         if !alias.values.is_empty() {
-            let known = aliases.iter().flat_map(|alias| &alias.values).map(|(known, _)| known.as_str());
-            self.unknown("unknown_name", path, "problem-a-choice", &text, &distinct(known.collect()));
+            let product_values = aliases
+                .iter()
+                .flat_map(|alias| &alias.values)
+                .map(|(product_value, _)| product_value.as_str());
+            self.report_unknown(
+                "unknown_name",
+                path,
+                "problem-a-choice",
+                &text,
+                &distinct(product_values.collect()),
+            );
             return Some(Vec::new());
         }
-        let decl = param(&alias.param)?;
-        let value = convert(decl, &text, &alias.unit).unwrap_or_else(|| value.clone());
-        let before = self.problems.count();
+        let decl = find_param(&alias.param)?;
+        let value = parse_config_value(decl, &text, &alias.unit).unwrap_or_else(|| value.clone());
+        let problems_before = self.problems.count();
         if alias.nonzero && (value == 0 || value == "0s") {
-            let message = Sentence::new("problem-zero", &[("name", &decl.id)]);
-            self.problem("out_of_range", path, message, "a value above 0");
+            let message = ProblemMessage::new("problem-zero", &[("name", &decl.id)]);
+            self.report("out_of_range", path, message, "a value above 0");
         } else {
-            self.param(path, decl, &value);
+            self.check_param(path, decl, &value);
         }
-        Some(if self.problems.count() == before { vec![(&decl.id, value)] } else { Vec::new() })
+        Some(if self.problems.count() == problems_before { vec![(&decl.id, value)] } else { Vec::new() })
     }
 
-    /// Checks an object of canonical parameters. An unknown name is compared with the product's names too.
-    pub(super) fn settings(&mut self, path: &str, algorithm: &LazyAlgorithm, value: &Value) {
+    /// Checks an object of canonical parameters. Suggestions for an unknown name include the product names.
+    pub(super) fn check_settings(&mut self, path: &str, algorithm: &LazyAlgorithm, value: &Value) {
         let aliases = algorithm.names().aliases.iter().map(|alias| alias.name.as_str());
-        self.params_or(path, &algorithm.params, &aliases.collect::<Vec<_>>(), value);
+        self.check_params_with_aliases(path, &algorithm.params, &aliases.collect::<Vec<_>>(), value);
     }
 }
 
@@ -97,21 +120,22 @@ fn is_choice(decl: &ParamDecl) -> bool {
     matches!(decl.kind, ParamKind::Choice { .. })
 }
 
-/// Reads a value as configuration files spell it: numbers in quotes, `on` and `off`, options in capitals, and durations as a
-/// bare number of `unit`.
-fn convert(decl: &ParamDecl, text: &str, unit: &str) -> Option<Value> {
-    let is = |words: &[&str]| words.iter().any(|word| word.eq_ignore_ascii_case(text));
+/// Parses a value the way configuration files spell it: quoted numbers, `on` and `off`, options in any case,
+/// and durations as a bare number of `unit`.
+fn parse_config_value(decl: &ParamDecl, text: &str, unit: &str) -> Option<Value> {
+    let matches_any =
+        |spellings: &[&str]| spellings.iter().any(|spelling| spelling.eq_ignore_ascii_case(text));
     match &decl.kind {
-        ParamKind::Bool if is(&["true", "on", "yes", "1"]) => Some(true.into()),
-        ParamKind::Bool if is(&["false", "off", "no", "0"]) => Some(false.into()),
+        ParamKind::Bool if matches_any(&["true", "on", "yes", "1"]) => Some(true.into()),
+        ParamKind::Bool if matches_any(&["false", "off", "no", "0"]) => Some(false.into()),
         ParamKind::Int { .. } => text.parse::<i64>().ok().map(Value::from),
-        ParamKind::Real { .. } => json::number(text).map(Value::from),
+        ParamKind::Real { .. } => json::parse_number(text).map(Value::from),
         ParamKind::Duration { .. } => {
-            let unit = if json::number(text).is_some() { unit } else { "" };
+            let unit = if json::parse_number(text).is_some() { unit } else { "" };
             format!("{text}{unit}").parse::<Duration>().ok().map(|duration| duration.to_string().into())
         }
         ParamKind::Choice { options } => {
-            Some(options.iter().find(|(id, _)| is(&[id])).map_or(text, |(id, _)| id).into())
+            Some(options.iter().find(|(id, _)| matches_any(&[id])).map_or(text, |(id, _)| id).into())
         }
         _ => None,
     }

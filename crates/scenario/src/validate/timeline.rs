@@ -1,393 +1,398 @@
-//! The time line: operations, faults, actions, branches.
+//! Validates operations, faults, actions and branches.
+//!
+//! The `earliest` argument is the first time that an entry may have: zero on the main timeline, and the fork
+//! time on a branch.
 
-use super::Sentence;
-use super::walk::{Walk, clip, field, listed, nearest, refs};
-use crate::catalogue::{AlgorithmDecl, CLIENT_PREFIX, FaultDecl, NodeUse, OPERATIONS, TargetKind};
-use crate::names::NameSet;
-use crate::names::{LINK_ACCEPTED, MESSAGE_ACCEPTED, split_node};
-use crate::record::fields_of;
-use crate::timeline::{Branch, CHAOS, Chaos, FAULT_FIELDS, LEADER, Operation, TARGETS};
+use super::ProblemMessage;
+use super::format::{as_strs, excerpt, field_path, format_list};
+use super::suggest::nearest;
+use super::validator::Validator;
+use crate::catalogue::{
+    ActionDecl, AlgorithmDecl, CLIENT_PREFIX, FaultDecl, NodeUse, OPERATIONS, TargetKind,
+};
+use crate::names::{LINK_ACCEPTED, MESSAGE_ACCEPTED, NameSet, split_node};
+use crate::record::field_names;
+use crate::timeline::{Branch, CHAOS, Chaos, FAULT_FIELDS, LEADER, Operation, TARGET_FIELDS};
 use crate::{Duration, LinkName, MessageName, limits};
 use serde_json::{Map, Value};
 
-/// Operations whose value is a list of two.
-const PAIRS: [(&str, &str); 3] = [
+/// The operations whose value is a two-element list, as `(function, description for error messages)`.
+const PAIR_OPERATIONS: [(&str, &str); 3] = [
     ("cas", "a list of the old value and the new one"),
     ("transfer", "a list of the other account and the amount"),
     ("insert", "a list of how many letters come before, and the new ones"),
 ];
-/// A step of a transaction.
+/// Describes the syntax of a transaction step in error messages.
 const STEP_ACCEPTED: &str = "[\"r\", key], or [\"append\", key, value]";
 
-impl Walk<'_> {
-    pub(super) fn operations(
-        &mut self,
-        path: &str,
-        value: &Value,
-        decl: Option<&AlgorithmDecl>,
-        from: Duration,
-    ) {
-        let own = decl.map(|decl| decl.operations.as_slice()).filter(|own| !own.is_empty());
-        let functions = own.map_or(OPERATIONS.to_vec(), refs);
-        for (index, operation) in self.list(path, value, 0, limits::OPERATIONS).iter().enumerate() {
+impl Validator<'_> {
+    pub(super) fn check_operations(&mut self, path: &str, value: &Value, earliest: Duration) {
+        let functions = match self.scope.algorithm {
+            Some(algorithm) if !algorithm.operations.is_empty() => as_strs(&algorithm.operations),
+            _ => OPERATIONS.to_vec(),
+        };
+        for (index, operation) in self.check_list(path, value, 0, limits::OPERATIONS).iter().enumerate() {
             let path = format!("{path}[{index}]");
-            let Some(map) = self.object(&path, operation, &fields_of::<Operation>()) else { continue };
-            self.at(&path, map, from);
+            let Some(map) = self.check_object(&path, operation, &field_names::<Operation>()) else {
+                continue;
+            };
+            self.check_entry_time(&path, map, earliest);
             let accepted = format!("a client from c1 to c{}", limits::CLIENTS);
-            if let Some(client) = self.need(&path, map, "client", &accepted) {
-                let index = client.as_str().and_then(split_node);
-                if !index.is_some_and(|(prefix, i)| prefix == CLIENT_PREFIX && i <= limits::CLIENTS) {
-                    self.wrong(&field(&path, "client"), client, &accepted);
-                }
+            if let Some(client) = self.require(&path, map, "client", &accepted)
+                && !client.as_str().is_some_and(is_client_name)
+            {
+                self.report_wrong_type(&field_path(&path, "client"), client, &accepted);
             }
-            if let Some(f) = self.need(&path, map, "f", &listed(&functions)) {
-                self.one_of(&field(&path, "f"), f, "problem-an-operation", &functions);
+            if let Some(function) = self.require(&path, map, "f", &format_list(&functions)) {
+                self.check_one_of(&field_path(&path, "f"), function, "problem-an-operation", &functions);
             }
             if let Some(key) = map.get("key") {
-                self.text(&field(&path, "key"), key, limits::NAME_CHARS);
+                self.check_string(&field_path(&path, "key"), key, limits::NAME_CHARS);
             }
             if let Some(node) = map.get("node") {
-                self.node(&field(&path, "node"), node);
+                self.check_node(&field_path(&path, "node"), node);
             }
-            let f = map.get("f").and_then(Value::as_str).unwrap_or_default();
-            let pair = PAIRS.iter().find(|(known, _)| *known == f).map(|(_, accepted)| *accepted);
-            let path = field(&path, "value");
-            match (map.get("value"), pair) {
-                (Some(Value::Array(both)), Some(_)) if both.len() == 2 => {
-                    for (index, value) in both.iter().enumerate() {
-                        self.scalar(&format!("{path}[{index}]"), value);
-                    }
-                }
-                (Some(value), Some(accepted)) => self.wrong(&path, value, accepted),
-                (None, Some(accepted)) => self.problem("missing", &path, "problem-missing", accepted),
-                (Some(value), None) if f == "txn" => self.steps(&path, value),
-                (Some(value), None) => self.scalar(&path, value),
-                (None, None) => {}
-            }
+            let function = map.get("f").and_then(Value::as_str).unwrap_or_default();
+            self.check_operation_value(&field_path(&path, "value"), function, map.get("value"));
         }
     }
 
-    /// The steps of a transaction.
-    fn steps(&mut self, path: &str, value: &Value) {
-        for (index, step) in self.list(path, value, 1, limits::STEPS).iter().enumerate() {
+    /// Checks an operation's `value`, whose shape depends on its function.
+    fn check_operation_value(&mut self, path: &str, function: &str, value: Option<&Value>) {
+        let expected_pair =
+            PAIR_OPERATIONS.iter().find(|(name, _)| *name == function).map(|(_, accepted)| *accepted);
+        match (value, expected_pair) {
+            (Some(Value::Array(pair)), Some(_)) if pair.len() == 2 => {
+                for (index, value) in pair.iter().enumerate() {
+                    self.check_scalar(&format!("{path}[{index}]"), value);
+                }
+            }
+            (Some(value), Some(accepted)) => self.report_wrong_type(path, value, accepted),
+            (None, Some(accepted)) => self.report("missing", path, "problem-missing", accepted),
+            (Some(value), None) if function == "txn" => self.check_transaction_steps(path, value),
+            (Some(value), None) => self.check_scalar(path, value),
+            (None, None) => {}
+        }
+    }
+
+    fn check_transaction_steps(&mut self, path: &str, value: &Value) {
+        for (index, step) in self.check_list(path, value, 1, limits::TRANSACTION_STEPS).iter().enumerate() {
             let path = format!("{path}[{index}]");
             let parts = step.as_array().map(Vec::as_slice).unwrap_or_default();
             let name = parts.first().and_then(Value::as_str);
             match (name, parts.len()) {
                 (Some("r"), 2) | (Some("append"), 2 | 3) => {
-                    parts[1..].iter().for_each(|part| self.scalar(&path, part));
+                    parts[1..].iter().for_each(|part| self.check_scalar(&path, part));
                 }
-                _ => self.wrong(&path, step, STEP_ACCEPTED),
+                _ => self.report_wrong_type(&path, step, STEP_ACCEPTED),
             }
         }
     }
 
-    fn scalar(&mut self, path: &str, value: &Value) {
+    fn check_scalar(&mut self, path: &str, value: &Value) {
         match value {
-            Value::String(_) => drop(self.text(path, value, limits::TEXT_CHARS)),
+            Value::String(_) => drop(self.check_string(path, value, limits::TEXT_CHARS)),
             Value::Array(_) | Value::Object(_) => {
-                self.wrong(path, value, "a text, a number, true, false or null")
+                self.report_wrong_type(path, value, "a text, a number, true, false or null")
             }
             _ => {}
         }
     }
 
-    fn at(&mut self, path: &str, map: &Map<String, Value>, from: Duration) {
-        let Some(value) = self.need(path, map, "at", crate::duration::ACCEPTED) else { return };
-        let path = field(path, "at");
-        if self.instant(&path, value).is_some_and(|at| at < from) {
-            let accepted = format!("{from} or later");
-            self.problem("conflict", &path, "problem-before-branch", &accepted);
+    /// Checks an entry's required `at` field.
+    fn check_entry_time(&mut self, path: &str, map: &Map<String, Value>, earliest: Duration) {
+        let Some(value) = self.require(path, map, "at", crate::duration::ACCEPTED) else { return };
+        let path = field_path(path, "at");
+        if self.check_time(&path, value).is_some_and(|time| time < earliest) {
+            let accepted = format!("{earliest} or later");
+            self.report("conflict", &path, "problem-before-branch", &accepted);
         }
     }
 
-    pub(super) fn faults(&mut self, path: &str, value: &Value, decl: Option<&AlgorithmDecl>, from: Duration) {
+    pub(super) fn check_faults(&mut self, path: &str, value: &Value, earliest: Duration) {
         let mut kinds: Vec<&str> = self.catalogue.faults.iter().map(|fault| fault.kind.as_str()).collect();
         kinds.push(CHAOS);
-        for (index, fault) in self.list(path, value, 0, limits::FAULTS).iter().enumerate() {
+        for (index, fault) in self.check_list(path, value, 0, limits::FAULTS).iter().enumerate() {
             let path = format!("{path}[{index}]");
-            let Some(map) = self.map(&path, fault) else { continue };
-            self.at(&path, map, from);
-            if let Some(lasts) = map.get("for") {
-                self.instant(&field(&path, "for"), lasts);
+            let Some(map) = self.check_map(&path, fault) else { continue };
+            self.check_entry_time(&path, map, earliest);
+            if let Some(duration) = map.get("for") {
+                self.check_time(&field_path(&path, "for"), duration);
             }
-            let kind = self.need(&path, map, "kind", &listed(&kinds));
-            let kind =
-                kind.and_then(|kind| self.one_of(&field(&path, "kind"), kind, "problem-a-fault", &kinds));
-            let Some(kind) = kind else {
-                self.targets(&path, map, decl);
-                continue;
-            };
-            if kind == CHAOS {
-                self.chaos(&path, map, decl);
-                continue;
-            }
-            let catalogue = self.catalogue;
-            let Some(fault) = catalogue.fault(kind) else { continue };
-            self.fault(&path, map, fault, decl);
-        }
-    }
-
-    fn fault(
-        &mut self,
-        path: &str,
-        map: &Map<String, Value>,
-        fault: &FaultDecl,
-        decl: Option<&AlgorithmDecl>,
-    ) {
-        if map.contains_key("for") && !fault.has_duration {
-            let message = Sentence::new("problem-at-once", &[("kind", &fault.kind)]);
-            self.problem("conflict", &field(path, "for"), message, "no such field");
-        }
-        let hits = fault.target.fields();
-        for name in TARGETS.iter().filter(|name| map.contains_key(**name) && !hits.contains(name)) {
-            let message = Sentence::new("problem-aim", &[("kind", &fault.kind), ("name", name)]);
-            self.problem("conflict", &field(path, name), message, &listed(hits));
-        }
-        let said = TARGETS.iter().any(|name| map.contains_key(*name));
-        if fault.target.required() && !said {
-            let message = Sentence::new("problem-no-target", &[("kind", &fault.kind)]);
-            self.problem("missing", path, message, &format!("one of {}", listed(hits)));
-        }
-        self.targets(path, map, decl);
-        let mut known = vec!["at", "kind"];
-        known.extend(fault.has_duration.then_some("for"));
-        known.extend(hits);
-        known.extend(fault.params.iter().map(|param| param.id.as_str()));
-        for (name, value) in map {
-            let at = field(path, name);
-            match fault.params.iter().find(|param| param.id == *name) {
-                _ if FAULT_FIELDS.contains(&name.as_str()) => {}
-                Some(param) => self.param(&at, param, value),
-                None => self.unknown("unknown_field", &at, "problem-a-field", name, &known),
-            }
-        }
-    }
-
-    fn chaos(&mut self, path: &str, map: &Map<String, Value>, decl: Option<&AlgorithmDecl>) {
-        let hits = ["node", "nodes", "zone", "role", "all"];
-        let mut known = vec!["at", "for", "kind"];
-        known.extend(fields_of::<Chaos>());
-        known.extend(hits);
-        for name in map.keys().filter(|name| !known.contains(&name.as_str())) {
-            self.unknown("unknown_field", &field(path, name), "problem-a-field", name, &known);
-        }
-        self.targets(path, map, decl);
-        let catalogue = self.catalogue;
-        let drawn = catalogue.faults.iter().filter(|fault| fault.target != TargetKind::Message);
-        let kinds: Vec<&str> = drawn.map(|fault| fault.kind.as_str()).collect();
-        if let Some(value) = self.need(path, map, "kinds", &format!("a list of {}", listed(&kinds))) {
-            let at = field(path, "kinds");
-            for (index, kind) in self.list(&at, value, 1, limits::CHAOS_KINDS).iter().enumerate() {
-                self.one_of(&format!("{at}[{index}]"), kind, "problem-a-fault", &kinds);
-            }
-        }
-        let most = limits::CHAOS_RATE;
-        if let Some(rate) = self.need(path, map, "rate", "a number of incidents per second") {
-            self.real(&field(path, "rate"), rate, 0.0, most);
-        }
-        if let Some(value) = map.get("max_at_once") {
-            self.whole(&field(path, "max_at_once"), value, 1, i64::from(limits::NODES));
-        }
-        if let Some(value) = map.get("host") {
-            self.flag(&field(path, "host"), value);
-        }
-        if let Some(value) = map.get("each") {
-            self.duration(&field(path, "each"), value, Duration(1), limits::DURATION);
-        }
-    }
-
-    /// Every target that is said, and that it is only one.
-    fn targets(&mut self, path: &str, map: &Map<String, Value>, decl: Option<&AlgorithmDecl>) {
-        let mut first: Option<&str> = None;
-        for name in TARGETS {
-            let Some(value) = map.get(name) else { continue };
-            let path = field(path, name);
-            match first {
-                None => first = Some(name),
-                Some(first) => {
-                    let message = Sentence::new("problem-targets", &[("name", first)]);
-                    self.problem("conflict", &path, message, "one target");
-                }
-            }
-            // Without an algorithm no node is known, and everything said of nodes would be wrong for that alone.
-            match name {
-                "all" if value == &Value::Bool(true) => {}
-                "all" => self.wrong(&path, value, "true"),
-                "zone" => self.zone(&path, value),
-                _ if decl.is_none() => {}
-                "node" => drop(self.target_node(&path, value)),
-                "nodes" => self.group(&path, value, &mut NameSet::default()),
-                "link" => match value.as_str().and_then(|text| text.parse::<LinkName>().ok()) {
-                    Some(link) => self.ends(&path, &link.from, &link.to),
-                    None => self.wrong(&path, value, LINK_ACCEPTED),
-                },
-                "message" => match value.as_str().and_then(|text| text.parse::<MessageName>().ok()) {
-                    Some(name) => self.ends(&path, &name.from, &name.to),
-                    None => self.wrong(&path, value, MESSAGE_ACCEPTED),
-                },
-                "role" => {
-                    let roles = decl.into_iter().flat_map(|decl| &decl.roles).map(|role| role.id.as_str());
-                    let roles: Vec<&str> = roles.chain(["client"]).collect();
-                    self.one_of(&path, value, "problem-a-role", &roles);
-                }
-                _ => {
-                    let mut placed = NameSet::default();
-                    for (index, group) in self.list(&path, value, 1, limits::GROUPS).iter().enumerate() {
-                        self.group(&format!("{path}[{index}]"), group, &mut placed);
+            let kind = self.require(&path, map, "kind", &format_list(&kinds)).and_then(|kind| {
+                self.check_one_of(&field_path(&path, "kind"), kind, "problem-a-fault", &kinds)
+            });
+            match kind {
+                None => self.check_targets(&path, map),
+                Some(CHAOS) => self.check_chaos(&path, map),
+                Some(kind) => {
+                    if let Some(decl) = self.catalogue.fault(kind) {
+                        self.check_fault(&path, map, decl);
                     }
                 }
             }
         }
     }
 
-    fn ends(&mut self, path: &str, from: &str, to: &str) {
-        for end in [from, to].into_iter().filter(|end| *end != LEADER) {
-            self.node_exists(path, end);
+    /// Checks a fault's duration, target and parameters against the declaration of its kind.
+    fn check_fault(&mut self, path: &str, map: &Map<String, Value>, fault: &FaultDecl) {
+        if map.contains_key("for") && !fault.has_duration {
+            let message = ProblemMessage::new("problem-at-once", &[("kind", &fault.kind)]);
+            self.report("conflict", &field_path(path, "for"), message, "no such field");
+        }
+        let target_fields = fault.target.fields();
+        for name in
+            TARGET_FIELDS.iter().filter(|name| map.contains_key(**name) && !target_fields.contains(name))
+        {
+            let message = ProblemMessage::new("problem-aim", &[("kind", &fault.kind), ("name", name)]);
+            self.report("conflict", &field_path(path, name), message, &format_list(target_fields));
+        }
+        let has_target = TARGET_FIELDS.iter().any(|name| map.contains_key(*name));
+        if fault.target.required() && !has_target {
+            let message = ProblemMessage::new("problem-no-target", &[("kind", &fault.kind)]);
+            self.report("missing", path, message, &format!("one of {}", format_list(target_fields)));
+        }
+        self.check_targets(path, map);
+        let mut known = vec!["at", "kind"];
+        known.extend(fault.has_duration.then_some("for"));
+        known.extend(target_fields);
+        known.extend(fault.params.iter().map(|param| param.id.as_str()));
+        for (name, value) in map {
+            let param_path = field_path(path, name);
+            match fault.params.iter().find(|param| param.id == *name) {
+                _ if FAULT_FIELDS.contains(&name.as_str()) => {}
+                Some(param) => self.check_param(&param_path, param, value),
+                None => self.report_unknown("unknown_field", &param_path, "problem-a-field", name, &known),
+            }
         }
     }
 
-    /// A node that a fault hits: one that exists, or the leader.
-    fn target_node<'v>(&mut self, path: &str, value: &'v Value) -> Option<&'v str> {
+    fn check_chaos(&mut self, path: &str, map: &Map<String, Value>) {
+        let target_fields = ["node", "nodes", "zone", "role", "all"];
+        let mut known = vec!["at", "for", "kind"];
+        known.extend(field_names::<Chaos>());
+        known.extend(target_fields);
+        for name in map.keys().filter(|name| !known.contains(&name.as_str())) {
+            self.report_unknown("unknown_field", &field_path(path, name), "problem-a-field", name, &known);
+        }
+        self.check_targets(path, map);
+        let catalogue = self.catalogue;
+        let eligible = catalogue.faults.iter().filter(|fault| fault.target != TargetKind::Message);
+        let kinds: Vec<&str> = eligible.map(|fault| fault.kind.as_str()).collect();
+        if let Some(value) = self.require(path, map, "kinds", &format!("a list of {}", format_list(&kinds))) {
+            let kinds_path = field_path(path, "kinds");
+            for (index, kind) in
+                self.check_list(&kinds_path, value, 1, limits::CHAOS_KINDS).iter().enumerate()
+            {
+                self.check_one_of(&format!("{kinds_path}[{index}]"), kind, "problem-a-fault", &kinds);
+            }
+        }
+        if let Some(rate) = self.require(path, map, "rate", "a number of incidents per second") {
+            self.check_number(&field_path(path, "rate"), rate, 0.0, limits::CHAOS_RATE);
+        }
+        if let Some(value) = map.get("max_at_once") {
+            self.check_integer(&field_path(path, "max_at_once"), value, 1, i64::from(limits::NODES));
+        }
+        if let Some(value) = map.get("host") {
+            self.check_bool(&field_path(path, "host"), value);
+        }
+        if let Some(value) = map.get("each") {
+            self.check_duration(&field_path(path, "each"), value, Duration(1), limits::DURATION);
+        }
+    }
+
+    /// Checks each target field of a fault, and that there is at most one.
+    fn check_targets(&mut self, path: &str, map: &Map<String, Value>) {
+        let mut first: Option<&str> = None;
+        for name in TARGET_FIELDS {
+            let Some(value) = map.get(name) else { continue };
+            let path = field_path(path, name);
+            match first {
+                None => first = Some(name),
+                Some(first) => {
+                    let message = ProblemMessage::new("problem-targets", &[("name", first)]);
+                    self.report("conflict", &path, message, "one target");
+                }
+            }
+            match name {
+                "all" if value == &Value::Bool(true) => {}
+                "all" => self.report_wrong_type(&path, value, "true"),
+                "zone" => self.check_zone(&path, value),
+                // If the algorithm is unknown, so are its nodes. Reporting each of them would only add noise.
+                _ if self.scope.algorithm.is_none() => {}
+                "node" => drop(self.check_target_node(&path, value)),
+                "nodes" => self.check_group(&path, value, &mut NameSet::default()),
+                "link" => match value.as_str().and_then(|text| text.parse::<LinkName>().ok()) {
+                    Some(link) => self.check_endpoints(&path, &link.from, &link.to),
+                    None => self.report_wrong_type(&path, value, LINK_ACCEPTED),
+                },
+                "message" => match value.as_str().and_then(|text| text.parse::<MessageName>().ok()) {
+                    Some(name) => self.check_endpoints(&path, &name.from, &name.to),
+                    None => self.report_wrong_type(&path, value, MESSAGE_ACCEPTED),
+                },
+                "role" => {
+                    let roles = self
+                        .scope
+                        .algorithm
+                        .into_iter()
+                        .flat_map(|decl| &decl.roles)
+                        .map(|role| role.id.as_str());
+                    let roles: Vec<&str> = roles.chain(["client"]).collect();
+                    self.check_one_of(&path, value, "problem-a-role", &roles);
+                }
+                // The remaining field is `groups`.
+                _ => {
+                    let mut seen_nodes = NameSet::default();
+                    for (index, group) in self.check_list(&path, value, 1, limits::GROUPS).iter().enumerate()
+                    {
+                        self.check_group(&format!("{path}[{index}]"), group, &mut seen_nodes);
+                    }
+                }
+            }
+        }
+    }
+
+    fn check_endpoints(&mut self, path: &str, from: &str, to: &str) {
+        for endpoint in [from, to].into_iter().filter(|endpoint| *endpoint != LEADER) {
+            self.check_node_exists(path, endpoint);
+        }
+    }
+
+    /// Checks a node in a fault's target, where `leader` is allowed too.
+    fn check_target_node<'v>(&mut self, path: &str, value: &'v Value) -> Option<&'v str> {
         let means_leader = |name: &str| nearest(name, &[LEADER, "primary", "master"]).is_some();
         match value.as_str() {
             Some(LEADER) => Some(LEADER),
-            Some(name) if !self.nodes.contains(name) && means_leader(name) => {
-                let message =
-                    Sentence::new("problem-no-node-near", &[("name", &clip(name)), ("near", LEADER)]);
-                let accepted = format!("{}, {LEADER}", self.nodes.describe());
-                self.problem("unknown_name", path, message, &accepted);
+            Some(name) if !self.scope.nodes.contains(name) && means_leader(name) => {
+                let message = ProblemMessage::new(
+                    "problem-no-node-near",
+                    &[("name", &excerpt(name)), ("near", LEADER)],
+                );
+                let accepted = format!("{}, {LEADER}", self.scope.nodes.describe());
+                self.report("unknown_name", path, message, &accepted);
                 None
             }
-            _ => self.node(path, value),
+            _ => self.check_node(path, value),
         }
     }
 
-    fn group(&mut self, path: &str, value: &Value, placed: &mut NameSet) {
-        for (index, node) in self.list(path, value, 1, limits::NODES as usize).iter().enumerate() {
+    /// Checks a list of target nodes, none of which may already be in `seen_nodes`.
+    fn check_group(&mut self, path: &str, value: &Value, seen_nodes: &mut NameSet) {
+        for (index, node) in self.check_list(path, value, 1, limits::NODES as usize).iter().enumerate() {
             let path = format!("{path}[{index}]");
-            if let Some(node) = self.target_node(&path, node)
-                && !placed.insert(node)
+            if let Some(node) = self.check_target_node(&path, node)
+                && !seen_nodes.insert(node)
             {
-                self.problem("duplicate", &path, "problem-named", "a node not yet named");
+                self.report("duplicate", &path, "problem-named", "a node not yet named");
             }
         }
     }
 
-    pub(super) fn actions(
+    pub(super) fn check_actions(&mut self, path: &str, value: &Value, earliest: Duration) {
+        let algorithm = self.scope.algorithm;
+        let kinds: Vec<&str> =
+            algorithm.into_iter().flat_map(|decl| &decl.actions).map(|action| action.kind.as_str()).collect();
+        for (index, action) in self.check_list(path, value, 0, limits::ACTIONS).iter().enumerate() {
+            let path = format!("{path}[{index}]");
+            let Some(map) = self.check_map(&path, action) else { continue };
+            self.check_entry_time(&path, map, earliest);
+            if let Some(kind) = self.require(&path, map, "kind", &format_list(&kinds))
+                && let Some(algorithm) = algorithm
+                && let Some(kind) =
+                    self.check_one_of(&field_path(&path, "kind"), kind, "problem-an-action", &kinds)
+                && let Some(action) = algorithm.action(kind)
+            {
+                self.check_action(&path, map, action, algorithm);
+            }
+        }
+    }
+
+    /// Checks an action's node and parameters against the declaration of its kind.
+    fn check_action(
         &mut self,
         path: &str,
-        value: &Value,
-        decl: Option<&AlgorithmDecl>,
-        from: Duration,
+        map: &Map<String, Value>,
+        action: &ActionDecl,
+        algorithm: &AlgorithmDecl,
     ) {
-        let kinds: Vec<&str> =
-            decl.into_iter().flat_map(|decl| &decl.actions).map(|action| action.kind.as_str()).collect();
-        for (index, action) in self.list(path, value, 0, limits::ACTIONS).iter().enumerate() {
-            let path = format!("{path}[{index}]");
-            let Some(map) = self.map(&path, action) else { continue };
-            self.at(&path, map, from);
-            let Some(kind) = self.need(&path, map, "kind", &listed(&kinds)) else { continue };
-            let Some(decl) = decl else { continue };
-            let Some(kind) = self.one_of(&field(&path, "kind"), kind, "problem-an-action", &kinds) else {
-                continue;
-            };
-            let Some(action) = decl.action(kind) else { continue };
-            let at = field(&path, "node");
-            match (action.node, map.get("node")) {
-                (NodeUse::No, Some(_)) => {
-                    let message = Sentence::new("problem-no-one", &[("kind", kind)]);
-                    self.problem("conflict", &at, message, "no such field");
-                }
-                (NodeUse::Required | NodeUse::New, None) => {
-                    self.problem("missing", &at, "problem-missing", "the name of a node");
-                }
-                (NodeUse::New, Some(node)) => self.new_node(&at, node, decl),
-                (_, Some(node)) => drop(self.node(&at, node)),
-                (_, None) => {}
+        let node_path = field_path(path, "node");
+        match (action.node, map.get("node")) {
+            (NodeUse::No, Some(_)) => {
+                let message = ProblemMessage::new("problem-no-one", &[("kind", &action.kind)]);
+                self.report("conflict", &node_path, message, "no such field");
             }
-            let mut known = vec!["at", "kind"];
-            known.extend((action.node != NodeUse::No).then_some("node"));
-            known.extend(action.params.iter().map(|param| param.id.as_str()));
-            for (name, value) in map {
-                let at = field(&path, name);
-                match action.params.iter().find(|param| param.id == *name) {
-                    Some(param) => self.param(&at, param, value),
-                    None if ["at", "kind", "node"].contains(&name.as_str()) => {}
-                    None => self.unknown("unknown_field", &at, "problem-a-field", name, &known),
-                }
+            (NodeUse::Required | NodeUse::New, None) => {
+                self.report("missing", &node_path, "problem-missing", "the name of a node");
+            }
+            (NodeUse::New, Some(node)) => self.check_new_node(&node_path, node, algorithm),
+            (_, Some(node)) => drop(self.check_node(&node_path, node)),
+            (_, None) => {}
+        }
+        let mut known = vec!["at", "kind"];
+        known.extend((action.node != NodeUse::No).then_some("node"));
+        known.extend(action.params.iter().map(|param| param.id.as_str()));
+        for (name, value) in map {
+            let param_path = field_path(path, name);
+            match action.params.iter().find(|param| param.id == *name) {
+                Some(param) => self.check_param(&param_path, param, value),
+                None if ["at", "kind", "node"].contains(&name.as_str()) => {}
+                None => self.report_unknown("unknown_field", &param_path, "problem-a-field", name, &known),
             }
         }
     }
 
-    /// The name of a node that does not exist yet.
-    fn new_node(&mut self, path: &str, value: &Value, decl: &AlgorithmDecl) {
-        let prefixes: Vec<&str> = decl.roles.iter().map(|role| role.prefix.as_str()).collect();
+    /// Checks the name of a node that an action creates.
+    fn check_new_node(&mut self, path: &str, value: &Value, algorithm: &AlgorithmDecl) {
+        let prefixes: Vec<&str> = algorithm.roles.iter().map(|role| role.prefix.as_str()).collect();
         let accepted = format!("a new name: {} and a number up to {}", prefixes.join(" or "), limits::NODES);
         let name = value.as_str().unwrap_or_default();
-        if !is_new(name, decl) {
-            self.wrong(path, value, &accepted);
-        } else if self.nodes.initial(name) {
-            let message = Sentence::new("problem-exists", &[("name", &clip(name))]);
-            self.problem("duplicate", path, message, &accepted);
+        if !algorithm.is_valid_node_name(name) {
+            self.report_wrong_type(path, value, &accepted);
+        } else if self.scope.nodes.is_initial(name) {
+            let message = ProblemMessage::new("problem-exists", &[("name", &excerpt(name))]);
+            self.report("duplicate", path, message, &accepted);
         }
     }
 
-    /// The names that actions add.
-    pub(super) fn added(actions: &[&Value], decl: Option<&AlgorithmDecl>) -> NameSet {
-        let Some(decl) = decl else { return NameSet::default() };
-        let said = |action: &Value, name: &str| action.get(name).and_then(Value::as_str).map(str::to_owned);
-        actions
-            .iter()
-            .filter(|action| {
-                let kind = said(action, "kind").and_then(|kind| decl.action(&kind));
-                kind.is_some_and(|kind| kind.node == NodeUse::New)
-            })
-            .filter_map(|action| said(action, "node"))
-            .filter(|name| is_new(name, decl))
-            .take(limits::ACTIONS)
-            .collect()
-    }
-
-    /// The branches, and their names.
-    pub(super) fn branches(&mut self, value: &Value, decl: Option<&AlgorithmDecl>) -> Vec<String> {
+    /// Checks the branches, and returns their names.
+    pub(super) fn check_branches(&mut self, value: &Value) -> Vec<String> {
         let mut names: Vec<String> = Vec::new();
-        for (index, branch) in self.list("branches", value, 0, limits::BRANCHES).iter().enumerate() {
+        for (index, branch) in self.check_list("branches", value, 0, limits::BRANCHES).iter().enumerate() {
             let path = format!("branches[{index}]");
-            let Some(map) = self.object(&path, branch, &fields_of::<Branch>()) else { continue };
-            if let Some(of) = map.get("of") {
-                self.one_of(&field(&path, "of"), of, "problem-a-branch", &refs(&names));
+            let Some(map) = self.check_object(&path, branch, &field_names::<Branch>()) else { continue };
+            if let Some(parent) = map.get("of") {
+                self.check_one_of(&field_path(&path, "of"), parent, "problem-a-branch", &as_strs(&names));
             }
-            let at = field(&path, "name");
-            let name = self.need(&path, map, "name", "a name").and_then(|name| self.name(&at, name));
+            let name_path = field_path(&path, "name");
+            let name =
+                self.require(&path, map, "name", "a name").and_then(|name| self.check_name(&name_path, name));
             match name {
-                Some(name) if names.iter().any(|known| known == name) => {
-                    self.problem("duplicate", &at, "problem-branch-twice", "a name of its own");
+                Some(name) if names.iter().any(|other| other == name) => {
+                    self.report("duplicate", &name_path, "problem-branch-twice", "a name of its own");
                 }
                 Some(name) => names.push(name.to_owned()),
                 None => {}
             }
-            let from = self.need(&path, map, "from", crate::duration::ACCEPTED);
-            let from = from.and_then(|from| self.instant(&field(&path, "from"), from)).unwrap_or_default();
+            let from = self.require(&path, map, "from", crate::duration::ACCEPTED);
+            let from =
+                from.and_then(|from| self.check_time(&field_path(&path, "from"), from)).unwrap_or_default();
             if let Some(keep) = map.get("keep") {
-                self.flag(&field(&path, "keep"), keep);
+                self.check_bool(&field_path(&path, "keep"), keep);
             }
             if let Some(value) = map.get("faults") {
-                self.faults(&field(&path, "faults"), value, decl, from);
+                self.check_faults(&field_path(&path, "faults"), value, from);
             }
             if let Some(value) = map.get("actions") {
-                self.actions(&field(&path, "actions"), value, decl, from);
+                self.check_actions(&field_path(&path, "actions"), value, from);
             }
             if let Some(value) = map.get("operations") {
-                self.operations(&field(&path, "operations"), value, decl, from);
+                self.check_operations(&field_path(&path, "operations"), value, from);
             }
         }
         names
     }
 }
 
-fn is_new(name: &str, decl: &AlgorithmDecl) -> bool {
-    split_node(name).is_some_and(|(prefix, index)| {
-        index <= limits::NODES && decl.roles.iter().any(|role| role.prefix == prefix)
-    })
+fn is_client_name(name: &str) -> bool {
+    split_node(name).is_some_and(|(prefix, index)| prefix == CLIENT_PREFIX && index <= limits::CLIENTS)
 }

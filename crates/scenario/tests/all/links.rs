@@ -1,11 +1,12 @@
-//! Every link ever made opens for ever. `links-v1.txt` grows; none of its lines may change.
+//! Links must keep working forever. `links-v1.txt` is an append-only corpus of links, each followed by the
+//! JSON that it must decode to.
 
 use netsplit_scenario::{Decoded, decode, encode};
 
 use crate::common;
 
 #[test]
-fn old_links_open() {
+fn every_link_in_the_corpus_decodes() {
     let catalogue = common::catalogue();
     let corpus = include_str!("../links-v1.txt");
     let lines: Vec<&str> = corpus.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
@@ -16,50 +17,55 @@ fn old_links_open() {
             panic!("{link}: {:?}", decode(link, &catalogue))
         };
         assert_eq!(scenario.to_json(), *json, "{link}");
-        let Decoded::Scenario(again) = decode(&encode(&scenario), &catalogue) else { panic!("{link}") };
-        assert_eq!(again, scenario);
+        let Decoded::Scenario(round_tripped) = decode(&encode(&scenario), &catalogue) else {
+            panic!("{link}")
+        };
+        assert_eq!(round_tripped, scenario);
     }
 }
 
-/// What happens to links on their way.
+/// Applies the changes that email, chat, Markdown and word processors make to links.
 #[test]
-fn links_survive_the_post() {
+fn mangled_links_still_decode() {
     let catalogue = common::catalogue();
     let corpus = include_str!("../links-v1.txt");
     for link in corpus.lines().filter(|line| line.starts_with("#s=") || line.starts_with("1.")) {
-        let Decoded::Scenario(right) = decode(link, &catalogue) else { panic!("{link}") };
+        let Decoded::Scenario(expected) = decode(link, &catalogue) else { panic!("{link}") };
         let bare = link.trim_start_matches("#s=");
-        let address = format!("https://example.org/netsplit/?theme=light#s={bare}");
-        let (first, second) = address.split_at(address.len() - 20);
-        let encoded = |text: &str| -> String { text.bytes().map(|byte| format!("%{byte:02X}")).collect() };
-        for arrived in [
-            address.clone(),
-            format!("<{address}>"),
-            format!("({address})."),
-            format!("[the run]({address}), and more"),
-            format!("{address}\u{201d}"),
-            format!("{first}\r\n    {second}"),
-            format!("{first}\u{ad}\u{200b}{second}"),
-            format!("{first}=\r\n{second}").replace("s=1.", "s=3D1."),
-            address.replace('#', "&amp;embed=1#"),
-            address.replace("#s=", "%23s%3D"),
-            address.replace("#s=", "%2523s%253D"),
-            address.replace("#s=", "#embed=1&amp;s="),
-            format!("{address}&embed=1"),
-            address.replace("#s=", "#"),
-            address.replace("--", "\u{2013}"),
-            encoded(&address),
+        let url = format!("https://example.org/netsplit/?theme=light#s={bare}");
+        let (head, tail) = url.split_at(url.len() - 20);
+        let percent_encode =
+            |text: &str| -> String { text.bytes().map(|byte| format!("%{byte:02X}")).collect() };
+        for mangled in [
+            url.clone(),
+            format!("<{url}>"),
+            format!("({url})."),
+            format!("[the run]({url}), and more"),
+            format!("{url}\u{201d}"),
+            format!("{head}\r\n    {tail}"),
+            format!("{head}\u{ad}\u{200b}{tail}"),
+            format!("{head}=\r\n{tail}").replace("s=1.", "s=3D1."),
+            url.replace('#', "&amp;embed=1#"),
+            url.replace("#s=", "%23s%3D"),
+            url.replace("#s=", "%2523s%253D"),
+            url.replace("#s=", "#embed=1&amp;s="),
+            format!("{url}&embed=1"),
+            url.replace("#s=", "#"),
+            url.replace("--", "\u{2013}"),
+            percent_encode(&url),
             bare.to_owned(),
             format!("{bare}."),
         ] {
-            assert_eq!(decode(&arrived, &catalogue), Decoded::Scenario(right.clone()), "{arrived}");
+            assert_eq!(decode(&mangled, &catalogue), Decoded::Scenario(expected.clone()), "{mangled}");
         }
     }
 }
 
-/// Prints lines for the corpus: `MAKE=file.json cargo test -p netsplit-scenario --test all links:: -- --nocapture`.
+/// A tool, not a test: prints corpus entries for the documents in a file, which `---` lines separate.
+///
+/// `MAKE=file.json cargo test -p netsplit-scenario --test all links:: -- --nocapture`
 #[test]
-fn lines_for_the_corpus() {
+fn print_corpus_entries() {
     let Some(file) = std::env::var_os("MAKE") else { return };
     for text in std::fs::read_to_string(file).unwrap().split("\n---\n") {
         let scenario = netsplit_scenario::read(text, &common::catalogue()).unwrap();

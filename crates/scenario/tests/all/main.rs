@@ -1,9 +1,10 @@
-//! The crate's tests from outside, in one program: what they share is compiled once.
+//! The crate's integration tests, in one binary so that their shared code is compiled once.
 
-mod common;
+mod catalogue;
 mod chaos;
-mod malformed_input;
+mod common;
 mod links;
+mod malformed_input;
 mod problems;
 mod round_trips;
 mod shorthands;

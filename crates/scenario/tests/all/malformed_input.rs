@@ -1,4 +1,4 @@
-//! Whatever comes in, there is an answer, and it is bounded.
+//! Malformed, corrupted and oversized input gives a bounded error, and never a panic.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -8,48 +8,53 @@ use serde_json::{Value, json};
 
 use crate::common;
 
-const RICH: &str = include_str!("../rich.json");
+/// A valid document that uses every section.
+const RICH_DOCUMENT: &str = include_str!("../rich.json");
 
 fn is_broken(link: &str) -> bool {
     matches!(decode(link, &common::catalogue()), Decoded::Broken(_))
 }
 
-fn wrap(compressed: &[u8]) -> String {
+/// Builds a link with a correct checksum around arbitrary bytes.
+fn link_around(compressed: &[u8]) -> String {
     format!("1.{}.{:08x}", URL_SAFE_NO_PAD.encode(compressed), crc32fast::hash(compressed))
 }
 
 #[test]
-fn every_truncation_is_cut_short() {
+fn every_truncation_is_reported_as_cut_short() {
     let catalogue = common::catalogue();
-    let link = encode(&read(RICH, &catalogue).unwrap());
+    let link = encode(&read(RICH_DOCUMENT, &catalogue).unwrap());
     for end in 0..link.len() {
         let Decoded::Broken(broken) = decode(&format!("#s={}", &link[..end]), &catalogue) else {
             panic!("{end}")
         };
-        assert_eq!(broken.reason, Broken::CutShort, "{end}");
+        assert_eq!(broken.reason, BrokenLinkKind::CutShort, "{end}");
     }
     let Decoded::Broken(broken) = decode(&link[..link.len() / 2], &catalogue) else { panic!() };
     let salvage = broken.salvage.unwrap();
-    assert!(salvage.starts_with(r#"{"version":1"#) && RICH.contains("everything at once"), "{salvage}");
+    assert!(
+        salvage.starts_with(r#"{"version":1"#) && RICH_DOCUMENT.contains("everything at once"),
+        "{salvage}"
+    );
 }
 
 #[test]
-fn every_single_change_is_noticed() {
-    let link = encode(&read(RICH, &common::catalogue()).unwrap());
-    for at in 0..link.len() {
-        for new in ["A", "9", "-", ".", "#", "", "AA", "%"] {
-            let changed = format!("{}{new}{}", &link[..at], &link[at + 1..]);
-            if changed != link && new != "#" {
-                assert!(is_broken(&format!("#s={changed}")), "{at} {new}");
+fn every_single_character_change_is_detected() {
+    let link = encode(&read(RICH_DOCUMENT, &common::catalogue()).unwrap());
+    for index in 0..link.len() {
+        for replacement in ["A", "9", "-", ".", "#", "", "AA", "%"] {
+            let changed = format!("{}{replacement}{}", &link[..index], &link[index + 1..]);
+            if changed != link && replacement != "#" {
+                assert!(is_broken(&format!("#s={changed}")), "{index} {replacement}");
             }
         }
     }
 }
 
 #[test]
-fn breakpoints_are_few_and_short() {
+fn breakpoint_limits_are_enforced() {
     let catalogue = common::catalogue();
-    let with = |breakpoints: Value| {
+    let read_with = |breakpoints: Value| {
         let document = json!({
             "version": 1,
             "system": {"pattern": "leader_election", "algorithm": "raft"},
@@ -58,68 +63,68 @@ fn breakpoints_are_few_and_short() {
         read(&document.to_string(), &catalogue)
     };
     let many = |count: usize| Value::from(vec![json!({"at": "1s"}); count]);
-    assert!(with(many(limits::BREAKPOINTS)).is_ok());
-    assert_eq!(with(many(limits::BREAKPOINTS + 1)).unwrap_err().list.len(), 1);
-    assert!(with(many(50_000)).is_err());
-    let long = "x".repeat(limits::NAME_CHARS + 1);
-    let longer = "x".repeat(limits::TEXT_CHARS + 1);
-    for one in [
-        json!({"message": long}),
-        json!({"metric": long, "above": 1}),
-        json!({"fact": long, "becomes": "1", "node": "n1"}),
-        json!({"fact": "term", "becomes": longer, "node": "n1"}),
-        json!({"event": long}),
-        json!({"event": "fault", "node": long}),
+    assert!(read_with(many(limits::BREAKPOINTS)).is_ok());
+    assert_eq!(read_with(many(limits::BREAKPOINTS + 1)).unwrap_err().list.len(), 1);
+    assert!(read_with(many(50_000)).is_err());
+    let long_name = "x".repeat(limits::NAME_CHARS + 1);
+    let long_text = "x".repeat(limits::TEXT_CHARS + 1);
+    for breakpoint in [
+        json!({"message": long_name}),
+        json!({"metric": long_name, "above": 1}),
+        json!({"fact": long_name, "becomes": "1", "node": "n1"}),
+        json!({"fact": "term", "becomes": long_text, "node": "n1"}),
+        json!({"event": long_name}),
+        json!({"event": "fault", "node": long_name}),
         json!({"metric": "ok", "below": -1e300}),
         json!({"at": "99999999h"}),
     ] {
-        assert!(with(json!([one])).is_err(), "{one}");
+        assert!(read_with(json!([breakpoint])).is_err(), "{breakpoint}");
     }
 }
 
 #[test]
-fn a_bomb_is_refused() {
+fn a_decompression_bomb_is_rejected() {
     let catalogue = common::catalogue();
     let bomb = miniz_oxide::deflate::compress_to_vec(&vec![b' '; 30 << 20], 9);
-    let link = wrap(&bomb);
+    let link = link_around(&bomb);
     assert!(link.len() < limits::LINK_CHARS, "{}", link.len());
     let Decoded::Broken(broken) = decode(&link, &catalogue) else { panic!() };
-    assert_eq!(broken.reason, Broken::TooLong);
+    assert_eq!(broken.reason, BrokenLinkKind::TooLong);
     let Decoded::Broken(broken) = decode(&"1".repeat(limits::LINK_CHARS + 1), &catalogue) else { panic!() };
-    assert_eq!(broken.reason, Broken::TooLong);
+    assert_eq!(broken.reason, BrokenLinkKind::TooLong);
 }
 
 #[test]
-fn links_say_why_they_are_broken() {
+fn broken_links_report_their_cause() {
     let catalogue = common::catalogue();
     let reason = |link: &str| match decode(link, &catalogue) {
         Decoded::Broken(broken) => broken.reason,
         other => panic!("{link}: {other:?}"),
     };
-    assert_eq!(reason("#s="), Broken::CutShort);
-    assert_eq!(reason("1"), Broken::CutShort);
-    assert_eq!(reason("2.abc.00000000"), Broken::NewerVersion(Problems::default()));
-    assert_eq!(reason("hello"), Broken::Garbled);
-    assert_eq!(reason("1.AAAA.00000000"), Broken::Garbled);
-    assert_eq!(reason("1.AAAA.00000000.more"), Broken::Garbled);
-    assert_eq!(reason(&wrap(b"\xff\xff\xff")), Broken::Garbled);
-    let bytes = |text: &[u8]| wrap(&miniz_oxide::deflate::compress_to_vec(text, 9));
-    assert_eq!(reason(&bytes(b"\xff\xfe")), Broken::Garbled);
-    assert!(matches!(reason(&bytes(b"nonsense")), Broken::Invalid(_)));
-    assert!(matches!(reason(&bytes(b"{}")), Broken::Invalid(_)));
-    assert!(matches!(reason(&bytes(br#"{"version":2}"#)), Broken::NewerVersion(_)));
+    assert_eq!(reason("#s="), BrokenLinkKind::CutShort);
+    assert_eq!(reason("1"), BrokenLinkKind::CutShort);
+    assert_eq!(reason("2.abc.00000000"), BrokenLinkKind::NewerVersion(Problems::default()));
+    assert_eq!(reason("hello"), BrokenLinkKind::Garbled);
+    assert_eq!(reason("1.AAAA.00000000"), BrokenLinkKind::Garbled);
+    assert_eq!(reason("1.AAAA.00000000.more"), BrokenLinkKind::Garbled);
+    assert_eq!(reason(&link_around(b"\xff\xff\xff")), BrokenLinkKind::Garbled);
+    let compressed_link = |text: &[u8]| link_around(&miniz_oxide::deflate::compress_to_vec(text, 9));
+    assert_eq!(reason(&compressed_link(b"\xff\xfe")), BrokenLinkKind::Garbled);
+    assert!(matches!(reason(&compressed_link(b"nonsense")), BrokenLinkKind::Invalid(_)));
+    assert!(matches!(reason(&compressed_link(b"{}")), BrokenLinkKind::Invalid(_)));
+    assert!(matches!(reason(&compressed_link(br#"{"version":2}"#)), BrokenLinkKind::NewerVersion(_)));
     let mut trailing = miniz_oxide::deflate::compress_to_vec(b"{}", 9);
     trailing.push(0);
-    assert_eq!(reason(&wrap(&trailing)), Broken::Garbled);
-    for nothing in
+    assert_eq!(reason(&link_around(&trailing)), BrokenLinkKind::Garbled);
+    for url in
         ["", "  ", "#", "https://example.org/", "https://example.org/?scenario=x#top", "?src=x", "#s", "/a"]
     {
-        assert_eq!(decode(nothing, &catalogue), Decoded::Nothing, "{nothing}");
+        assert_eq!(decode(url, &catalogue), Decoded::Nothing, "{url}");
     }
 }
 
 #[test]
-fn depth_is_bounded() {
+fn nesting_depth_is_limited() {
     let catalogue = common::catalogue();
     for depth in [60, 70, 120, 200, 100_000] {
         let deep = format!("{}1{}", "[".repeat(depth), "]".repeat(depth));
@@ -132,7 +137,7 @@ fn depth_is_bounded() {
 }
 
 #[test]
-fn a_flood_of_errors_is_counted() {
+fn problems_beyond_the_limit_are_only_counted() {
     let catalogue = common::catalogue();
     let faults: Vec<Value> =
         (0..9_000).map(|i| json!({"at": "1s", "kind": "crahs", "node": format!("n{i}")})).collect();
@@ -149,80 +154,34 @@ fn a_flood_of_errors_is_counted() {
     assert_eq!(read(&too_large, &catalogue).unwrap_err().list[0].code, "too_large");
 }
 
-/// Any JSON, in words that the document uses.
-fn value() -> impl Strategy<Value = Value> {
-    let word = prop_oneof![
-        prop::sample::select(vec![
-            "n1",
-            "n9",
-            "c1",
-            "1s",
-            "5ms",
-            "crash",
-            "chaos",
-            "raft",
-            "leader_election",
-            "uniform",
-            "mixture",
-            "n1>n2",
-            "n1>n2@1",
-            "open",
-            "put",
-            "add_node",
-            "zone",
-            "all",
-            "",
-        ])
-        .prop_map(str::to_owned),
-        any::<String>(),
-    ];
+/// Strings that are meaningful as values in a document.
+#[rustfmt::skip]
+const KNOWN_STRINGS: &[&str] = &[
+    "n1", "n9", "c1", "1s", "5ms", "crash", "chaos", "raft", "leader_election", "uniform", "mixture", "n1>n2",
+    "n1>n2@1", "open", "put", "add_node", "zone", "all", "",
+];
+
+/// Field names that occur in a document.
+#[rustfmt::skip]
+const KNOWN_FIELDS: &[&str] = &[
+    "at", "for", "kind", "node", "nodes", "link", "message", "groups", "zone", "role", "all", "name", "from",
+    "to", "latency", "params", "min", "max", "parts", "weight", "of", "kinds", "rate", "cursor", "time",
+    "quantiles", "f", "key", "value", "client", "each", "keep",
+];
+
+/// Generates arbitrary JSON, biased toward the strings and field names of real documents.
+fn json_value() -> impl Strategy<Value = Value> {
+    let string = prop_oneof![prop::sample::select(KNOWN_STRINGS).prop_map(str::to_owned), any::<String>()];
     let leaf = prop_oneof![
         Just(Value::Null),
-        any::<bool>().prop_map(|b| json!(b)),
-        any::<i64>().prop_map(|n| json!(n)),
-        any::<u64>().prop_map(|n| json!(n)),
-        any::<f64>().prop_map(|n| json!(n)),
-        (0..20u32).prop_map(|n| json!(n)),
-        word.prop_map(|text| json!(text)),
+        any::<bool>().prop_map(Value::from),
+        any::<i64>().prop_map(Value::from),
+        any::<u64>().prop_map(Value::from),
+        any::<f64>().prop_map(Value::from),
+        (0..20u32).prop_map(Value::from),
+        string.prop_map(Value::from),
     ];
-    let key = prop_oneof![
-        prop::sample::select(vec![
-            "at",
-            "for",
-            "kind",
-            "node",
-            "nodes",
-            "link",
-            "message",
-            "groups",
-            "zone",
-            "role",
-            "all",
-            "name",
-            "from",
-            "to",
-            "latency",
-            "params",
-            "min",
-            "max",
-            "parts",
-            "weight",
-            "of",
-            "kinds",
-            "rate",
-            "cursor",
-            "time",
-            "quantiles",
-            "f",
-            "key",
-            "value",
-            "client",
-            "each",
-            "keep",
-        ])
-        .prop_map(str::to_owned),
-        any::<String>(),
-    ];
+    let key = prop_oneof![prop::sample::select(KNOWN_FIELDS).prop_map(str::to_owned), any::<String>()];
     leaf.prop_recursive(5, 60, 6, move |inner| {
         prop_oneof![
             prop::collection::vec(inner.clone(), 0..6).prop_map(Value::Array),
@@ -232,37 +191,42 @@ fn value() -> impl Strategy<Value = Value> {
     })
 }
 
-/// A valid document with some of it replaced.
-fn damaged() -> impl Strategy<Value = Value> {
-    (prop::collection::vec((any::<u32>(), value(), any::<bool>()), 1..5)).prop_map(|changes| {
-        let mut document: Value = serde_json::from_str(RICH).unwrap();
-        for (mut at, new, remove) in changes {
-            let mut place = &mut document;
-            loop {
-                let size = match place {
-                    Value::Array(list) => list.len() as u32,
-                    Value::Object(map) => map.len() as u32,
-                    _ => 0,
-                };
-                if size == 0 || at == 0 {
-                    break;
-                }
-                let index = (at % size) as usize;
-                at /= size;
-                place = match place {
-                    Value::Array(list) => &mut list[index],
-                    Value::Object(map) => map.values_mut().nth(index).unwrap(),
-                    _ => unreachable!(),
-                };
-            }
-            *place = if remove { Value::Null } else { new };
+/// Picks a nested value. `selector` is read as a mixed-radix number, whose digits choose a child at each
+/// level.
+fn select_nested(value: &mut Value, selector: usize) -> &mut Value {
+    let child_count = match value {
+        Value::Array(list) => list.len(),
+        Value::Object(map) => map.len(),
+        _ => 0,
+    };
+    if child_count == 0 || selector == 0 {
+        return value;
+    }
+    let index = selector % child_count;
+    let child = match value {
+        Value::Array(list) => &mut list[index],
+        Value::Object(map) => map.values_mut().nth(index).unwrap(),
+        _ => unreachable!(),
+    };
+    select_nested(child, selector / child_count)
+}
+
+/// Generates a valid document in which up to four values are replaced by null or by arbitrary JSON.
+fn damaged_document() -> impl Strategy<Value = Value> {
+    prop::collection::vec((any::<u32>(), json_value(), any::<bool>()), 1..5).prop_map(|changes| {
+        let mut document: Value = serde_json::from_str(RICH_DOCUMENT).unwrap();
+        for (selector, replacement, use_null) in changes {
+            *select_nested(&mut document, selector as usize) =
+                if use_null { Value::Null } else { replacement };
         }
         document
     })
 }
 
-/// Valid or not, serde agrees with the walk: what the walk lets pass can be read, and is written back the same.
-fn judge(document: Value) {
+/// Asserts that a document is either accepted and survives a round trip, or rejected with short messages that
+/// list the accepted values. An empty `accepted` would mean that the validator missed an error that
+/// deserialization found.
+fn assert_round_trips_or_explains(document: Value) {
     let catalogue = common::catalogue();
     match validate(document, &catalogue) {
         Ok(scenario) => assert_eq!(read(&scenario.to_json(), &catalogue).unwrap(), scenario),
@@ -280,17 +244,17 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(2_000))]
 
     #[test]
-    fn any_json_is_judged(value in value()) {
-        judge(value);
+fn arbitrary_json_is_handled(value in json_value()) {
+        assert_round_trips_or_explains(value);
     }
 
     #[test]
-    fn damaged_documents_are_judged(document in damaged()) {
-        judge(document);
+fn damaged_documents_are_handled(document in damaged_document()) {
+        assert_round_trips_or_explains(document);
     }
 
     #[test]
-    fn any_text_is_judged(text in any::<String>()) {
+fn arbitrary_text_is_rejected(text in any::<String>()) {
         let catalogue = common::catalogue();
         prop_assert!(read(&text, &catalogue).is_err());
         prop_assert!(!matches!(decode(&text, &catalogue), Decoded::Scenario(_)));
@@ -299,20 +263,20 @@ proptest! {
     }
 
     #[test]
-    fn any_bytes_in_a_sound_wrapper_are_judged(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
+fn arbitrary_bytes_with_a_valid_checksum_are_rejected(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
         let catalogue = common::catalogue();
-        prop_assert!(matches!(decode(&wrap(&bytes), &catalogue), Decoded::Broken(_)));
+        prop_assert!(matches!(decode(&link_around(&bytes), &catalogue), Decoded::Broken(_)));
         let compressed = miniz_oxide::deflate::compress_to_vec(&bytes, 6);
-        prop_assert!(matches!(decode(&wrap(&compressed), &catalogue), Decoded::Broken(_)));
+        prop_assert!(matches!(decode(&link_around(&compressed), &catalogue), Decoded::Broken(_)));
     }
 
     #[test]
-    fn cut_deflate_in_a_sound_wrapper_is_judged(cut in 0..1000usize, flip in 0..8u32) {
-        let mut bytes = miniz_oxide::deflate::compress_to_vec(RICH.as_bytes(), 9);
-        let at = cut % bytes.len();
-        let end = bytes.len() - at;
-        prop_assert!(is_broken(&wrap(&bytes[..end - 1])));
-        bytes[at] ^= 1 << flip;
-        let _ = decode(&wrap(&bytes), &common::catalogue());
+    fn damaged_deflate_streams_are_handled(cut in 0..1000usize, bit in 0..8u32) {
+        let mut bytes = miniz_oxide::deflate::compress_to_vec(RICH_DOCUMENT.as_bytes(), 9);
+        let offset = cut % bytes.len();
+        let end = bytes.len() - offset;
+        prop_assert!(is_broken(&link_around(&bytes[..end - 1])));
+        bytes[offset] ^= 1 << bit;
+        let _ = decode(&link_around(&bytes), &common::catalogue());
     }
 }

@@ -1,4 +1,4 @@
-//! What is written can be read, and is the same.
+//! Serializing a value and parsing it again gives the same value.
 
 use netsplit_scenario::*;
 use proptest::collection::{btree_map, vec};
@@ -9,30 +9,33 @@ use serde_json::{Value, json};
 use crate::common;
 
 fn duration() -> impl Strategy<Value = Duration> {
-    let most = limits::DURATION.0;
-    prop_oneof![0..=most, (0..=most / 1_000_000).prop_map(|ms| ms * 1_000_000)].prop_map(Duration)
+    let max_nanos = limits::DURATION.0;
+    prop_oneof![0..=max_nanos, (0..=max_nanos / 1_000_000).prop_map(|ms| ms * 1_000_000)].prop_map(Duration)
 }
 
-/// Short enough for the parameters of the declarations.
-fn short() -> impl Strategy<Value = Duration> {
+/// Generates durations of up to ten minutes, the limit for latencies.
+fn short_duration() -> impl Strategy<Value = Duration> {
     (0..=600_000_000_000u64).prop_map(Duration)
 }
 
 fn distribution() -> BoxedStrategy<Distribution> {
     let leaf = prop_oneof![
-        short().prop_map(Distribution::Constant),
-        (short(), short()).prop_map(|(a, b)| Distribution::Uniform { min: a.min(b), max: a.max(b) }),
-        (short(), short()).prop_map(|(mean, sd)| Distribution::Normal { mean, sd }),
-        (short(), 0.0..=5.0f64).prop_map(|(median, sigma)| Distribution::LogNormal { median, sigma }),
-        short().prop_map(|mean| Distribution::Exponential { mean }),
-        (short(), 0.1..=100.0f64).prop_map(|(scale, shape)| Distribution::Pareto { scale, shape }),
-        vec(short(), 2..6).prop_map(|mut quantiles| {
+        short_duration().prop_map(Distribution::Constant),
+        (short_duration(), short_duration())
+            .prop_map(|(a, b)| Distribution::Uniform { min: a.min(b), max: a.max(b) }),
+        (short_duration(), short_duration()).prop_map(|(mean, sd)| Distribution::Normal { mean, sd }),
+        (short_duration(), 0.0..=5.0f64)
+            .prop_map(|(median, sigma)| Distribution::LogNormal { median, sigma }),
+        short_duration().prop_map(|mean| Distribution::Exponential { mean }),
+        (short_duration(), 0.1..=100.0f64).prop_map(|(scale, shape)| Distribution::Pareto { scale, shape }),
+        vec(short_duration(), 2..6).prop_map(|mut quantiles| {
             quantiles.sort();
             Distribution::Empirical { quantiles }
         }),
     ];
-    let part =
-        |of: BoxedStrategy<Distribution>| (1e-9..=1e9f64, of).prop_map(|(weight, of)| Part { weight, of });
+    let part = |of: BoxedStrategy<Distribution>| {
+        (1e-9..=1e9f64, of).prop_map(|(weight, of)| MixturePart { weight, of })
+    };
     leaf.prop_recursive(2, 6, 3, move |inner| {
         vec(part(inner), 1..4).prop_map(|parts| Distribution::Mixture { parts })
     })
@@ -43,7 +46,8 @@ fn node() -> impl Strategy<Value = String> {
     (1..=5u32).prop_map(|index| format!("n{index}"))
 }
 
-fn pair() -> impl Strategy<Value = (String, String)> {
+/// Generates two different node names.
+fn node_pair() -> impl Strategy<Value = (String, String)> {
     (1..=5u32, 1..=4u32).prop_map(|(a, step)| (format!("n{a}"), format!("n{}", (a + step - 1) % 5 + 1)))
 }
 
@@ -53,9 +57,9 @@ fn fault() -> impl Strategy<Value = Fault> {
         Just(("crash", Target::Nodes(vec!["n1".into(), "n2".into()]))),
         Just(("crash", Target::Role("server".into()))),
         Just(("crash", Target::All)),
-        (pair(), any::<bool>())
+        (node_pair(), any::<bool>())
             .prop_map(|((from, to), both)| { ("loss", Target::Link(LinkName { from, to, both })) }),
-        (pair(), 0..1u64 << 50, 0..3u32, 0..3u32).prop_map(|((from, to), at, nth, copy)| {
+        (node_pair(), 0..1u64 << 50, 0..3u32, 0..3u32).prop_map(|((from, to), at, nth, copy)| {
             ("drop", Target::Message(MessageName { from, to, at, nth, copy }))
         }),
         Just(("partition", Target::Groups(vec![vec!["n1".into()], vec!["n2".into(), "n3".into()]]))),
@@ -77,10 +81,10 @@ fn fault() -> impl Strategy<Value = Fault> {
 fn breakpoint() -> impl Strategy<Value = BreakpointSpec> {
     let limit = -1e15..1e15f64;
     (0..6u8, duration(), "\\PC{1,20}", "\\PC{0,20}", limit, any::<bool>(), any::<bool>()).prop_map(
-        |(kind, at, name, text, limit, node, off)| {
-            let node = node.then(|| "n2".to_owned());
+        |(variant, at, name, text, limit, has_node, off)| {
+            let node = has_node.then(|| "n2".to_owned());
             let spec = BreakpointSpec { off, ..BreakpointSpec::default() };
-            match kind {
+            match variant {
                 0 => BreakpointSpec { at: Some(at.max(Duration(1))), ..spec },
                 1 => BreakpointSpec { event: Some("lost".to_owned()), node, ..spec },
                 2 => BreakpointSpec { message: Some(name), ..spec },
@@ -97,88 +101,127 @@ fn breakpoint() -> impl Strategy<Value = BreakpointSpec> {
     )
 }
 
-fn scenario() -> impl Strategy<Value = Scenario> {
-    let texts = (
-        ".{0,40}",
-        "\\PC{0,80}",
-        prop_oneof![any::<String>().prop_map(Seed::Text), (0..1u64 << 53).prop_map(Seed::Number)],
-    );
-    let system = (of(5..=9u32), of(short()), of(0.0..=1.0f64), of(distribution()));
-    let network = (distribution(), 0.0..=1.0f64, 0..1u64 << 39, any::<bool>());
-    let workload = (0..=1000u32, 0.001..1e6f64, distribution(), 0.0..=1.0f64, 0.0..=5.0f64, any::<bool>());
-    let lines = (vec(fault(), 0..6), vec(fault(), 0..3), btree_map("[a-z]{1,4}", any::<i64>(), 0..3));
-    let view = (of((duration(), 0..1u64 << 53)), of(any::<u32>()), of(1e-6..1e6f64), of(".{0,20}"));
-    let view = (view, vec(breakpoint(), 0..5));
-    (texts, duration(), system, network, workload, lines, view).prop_map(
-        |((title, notes, seed), end, system, network, workload, lines, view)| {
-            let mut s = Scenario::new("leader_election", "raft");
-            (s.title, s.notes, s.seed) = (title, notes, seed);
-            s.duration = Duration(end.0.max(1));
-            s.system.nodes = system.0;
-            if let Some(heartbeat) = system.1.filter(|d| (1_000_000..=10_000_000_000).contains(&d.0)) {
-                s.system.params.insert("heartbeat".into(), json!(heartbeat));
-            }
-            if let Some(jitter) = system.2 {
-                s.system.overrides.insert("n2".into(), Params::from([("jitter".into(), json!(jitter))]));
-            }
-            s.topology.zones = vec![Zone { name: "east".into(), nodes: vec!["n1".into()] }];
-            if let Some(latency) = system.3 {
-                let (from, to) = ("east".to_owned(), "east".to_owned());
-                s.topology.zone_latency = vec![ZoneLatency { from, to, latency, one_way: true }];
-            }
-            (s.network.latency, s.network.loss, s.network.bandwidth) = (network.0, network.1, network.2);
-            if network.3 {
-                s.network.messages.insert("AppendEntries".to_owned(), s.network.latency.clone());
-            }
-            s.network.transport = if network.3 { Transport::Stream } else { Transport::Auto };
-            (s.workload.clients, s.workload.rate, s.workload.think) = (workload.0, workload.1, workload.2);
-            (s.workload.read_share, s.workload.skew, s.workload.sessions) =
-                (workload.3, workload.4, workload.5);
-            s.workload.mode = if workload.5 { Mode::Open } else { Mode::Closed };
-            s.workload.retry_budget = workload.3;
-            s.workload.client_skew = workload.4.min(3.0);
-            s.faults = lines.0;
-            if !lines.1.is_empty() {
-                let (name, of, from) = ("what if".to_owned(), None, Duration::ZERO);
-                s.branches = vec![Branch {
-                    name,
-                    of,
-                    from,
-                    keep: false,
-                    faults: lines.1,
-                    actions: vec![],
-                    operations: vec![],
-                }];
-            }
-            if !lines.2.is_empty() {
-                s.lesson = Some(json!(lines.2));
-            }
-            let (view, breakpoints) = view;
-            s.view.breakpoints = breakpoints;
-            s.view.cursor = view.0.map(|(time, events)| Cursor { time, events });
-            s.view.trace_hash = view.1.map(TraceHash);
-            (s.view.speed, s.view.selection) = (view.2, view.3);
-            s
-        },
-    )
+prop_compose! {
+    fn system()(nodes in of(5..=9u32), heartbeat in of(short_duration()), jitter in of(0.0..=1.0f64)) -> System {
+        let mut system = Scenario::new("leader_election", "raft").system;
+        system.nodes = nodes;
+        let valid_heartbeats = Duration::from_millis(1)..=Duration::from_secs(10);
+        if let Some(heartbeat) = heartbeat.filter(|heartbeat| valid_heartbeats.contains(heartbeat)) {
+            system.params.insert("heartbeat".into(), json!(heartbeat));
+        }
+        if let Some(jitter) = jitter {
+            system.overrides.insert("n2".into(), Params::from([("jitter".into(), json!(jitter))]));
+        }
+        system
+    }
+}
+
+fn topology() -> impl Strategy<Value = Topology> {
+    of(distribution()).prop_map(|latency| {
+        let within_east =
+            |latency| ZoneLatency { from: "east".into(), to: "east".into(), latency, one_way: true };
+        Topology {
+            zones: vec![Zone { name: "east".into(), nodes: vec!["n1".into()] }],
+            zone_latency: latency.map(within_east).into_iter().collect(),
+            links: Vec::new(),
+        }
+    })
+}
+
+prop_compose! {
+    fn network()(
+        latency in distribution(),
+        loss in 0.0..=1.0f64,
+        bandwidth in 0..1u64 << 39,
+        has_overrides in any::<bool>(),
+    ) -> Network {
+        let mut network = Network { latency, loss, bandwidth, ..Network::default() };
+        if has_overrides {
+            network.messages.insert("AppendEntries".to_owned(), network.latency.clone());
+            network.transport = Transport::Stream;
+        }
+        network
+    }
+}
+
+prop_compose! {
+    fn workload()(
+        clients in 0..=1000u32,
+        mode in prop_oneof![Just(Mode::Open), Just(Mode::Closed)],
+        rate in 0.001..1e6f64,
+        think in distribution(),
+        read_share in 0.0..=1.0f64,
+        skew in 0.0..=5.0f64,
+        client_skew in 0.0..=3.0f64,
+        retry_budget in 0.0..=1.0f64,
+        sessions in any::<bool>(),
+    ) -> Workload {
+        Workload {
+            clients, mode, rate, think, read_share, skew, client_skew, retry_budget, sessions,
+            ..Workload::default()
+        }
+    }
+}
+
+/// Generates no branch, or one with its own faults.
+fn branches() -> impl Strategy<Value = Vec<Branch>> {
+    vec(fault(), 0..3).prop_map(|faults| {
+        if faults.is_empty() {
+            return Vec::new();
+        }
+        vec![Branch { name: "what if".to_owned(), keep: false, faults, ..Branch::default() }]
+    })
+}
+
+prop_compose! {
+    fn view()(
+        cursor in of((duration(), 0..1u64 << 53).prop_map(|(time, events)| Cursor { time, events })),
+        trace_hash in of(any::<u32>().prop_map(TraceHash)),
+        speed in of(1e-6..1e6f64),
+        selection in of(".{0,20}"),
+        breakpoints in vec(breakpoint(), 0..5),
+    ) -> View {
+        View { cursor, trace_hash, speed, selection, breakpoints, ..View::default() }
+    }
+}
+
+prop_compose! {
+    fn scenario()(
+        (title, notes) in (".{0,40}", "\\PC{0,80}"),
+        seed in prop_oneof![any::<String>().prop_map(Seed::Text), (0..1u64 << 53).prop_map(Seed::Number)],
+        duration in duration(),
+        system in system(),
+        (topology, network) in (topology().boxed(), network().boxed()),
+        workload in workload().boxed(),
+        (faults, branches) in (vec(fault(), 0..6).boxed(), branches().boxed()),
+        lesson in btree_map("[a-z]{1,4}", any::<i64>(), 0..3),
+        view in view().boxed(),
+    ) -> Scenario {
+        Scenario {
+            title, notes, seed, system, topology, network, workload, faults, branches, view,
+            duration: duration.max(Duration(1)),
+            lesson: (!lesson.is_empty()).then(|| json!(lesson)),
+            ..Scenario::default()
+        }
+    }
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
-    fn a_document_reads_back(scenario in scenario()) {
+fn documents_round_trip(scenario in scenario()) {
         let catalogue = common::catalogue();
-        prop_assert_eq!(&read(&scenario.to_json(), &catalogue).map_err(|p| p.to_string()).unwrap(), &scenario);
+        prop_assert_eq!(&read(&scenario.to_json(), &catalogue).map_err(|problems| problems.to_string()).unwrap(), &scenario);
         prop_assert_eq!(&read(&scenario.to_json_pretty(), &catalogue).unwrap(), &scenario);
     }
 
     #[test]
-    fn a_link_reads_back(scenario in scenario()) {
+fn links_round_trip(scenario in scenario()) {
         let catalogue = common::catalogue();
         let link = encode(&scenario);
         prop_assert!(link.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c)));
-        let around = [
+        let spellings = [
             link.clone(),
             format!("s={link}"),
             format!("#s={link}"),
@@ -186,14 +229,14 @@ proptest! {
             format!("#x=1&s={link}&y=2"),
             format!("  {}\n{}\n", &link[..5], &link[5..]),
         ];
-        for link in around {
-            let Decoded::Scenario(read) = decode(&link, &catalogue) else { panic!("{link}") };
-            prop_assert_eq!(&*read, &scenario);
+        for link in spellings {
+            let Decoded::Scenario(decoded) = decode(&link, &catalogue) else { panic!("{link}") };
+            prop_assert_eq!(&*decoded, &scenario);
         }
     }
 
     #[test]
-    fn durations_read_back(nanos in any::<u64>()) {
+fn durations_round_trip(nanos in any::<u64>()) {
         let text = Duration(nanos).to_string();
         prop_assert_eq!(text.parse::<Duration>().unwrap(), Duration(nanos));
         let seconds = format!("{}.{:09}s", nanos / 1_000_000_000, nanos % 1_000_000_000);
@@ -201,22 +244,22 @@ proptest! {
     }
 
     #[test]
-    fn message_names_read_back((from, to) in pair(), at in any::<u64>(), nth in any::<u32>(), copy in any::<u32>()) {
+fn message_names_round_trip((from, to) in node_pair(), at in any::<u64>(), nth in any::<u32>(), copy in any::<u32>()) {
         let name = MessageName { from, to, at, nth, copy };
         prop_assert_eq!(name.to_string().parse::<MessageName>().unwrap(), name);
     }
 
     #[test]
-    fn leaving_out_defaults_changes_no_value(scenario in scenario()) {
+fn omitting_defaults_preserves_effective_values(scenario in scenario()) {
         let catalogue = common::catalogue();
-        let mut short = scenario.clone();
-        catalogue.leave_out_defaults(&mut short);
+        let mut shortened = scenario.clone();
+        catalogue.leave_out_defaults(&mut shortened);
         let decl = catalogue.algorithm("leader_election", "raft").unwrap();
         prop_assert_eq!(
-            catalogue::resolve(&decl.params, &short.system.params),
+            catalogue::resolve(&decl.params, &shortened.system.params),
             catalogue::resolve(&decl.params, &scenario.system.params)
         );
-        prop_assert_eq!(decl.node_names(&short), decl.node_names(&scenario));
+        prop_assert_eq!(decl.node_names(&shortened), decl.node_names(&scenario));
     }
 }
 
@@ -246,7 +289,7 @@ fn durations_print_with_the_largest_exact_unit() {
 }
 
 #[test]
-fn message_names_are_what_a_person_sees() {
+fn message_names_follow_their_syntax() {
     for text in ["n1>n2@12.480123456", "n1>n2@0", "c12>lb1@3.5/1", "n1>n2@3.5/1+2", "n1>n2@3+1"] {
         assert_eq!(text.parse::<MessageName>().unwrap().to_string(), text);
     }
@@ -266,11 +309,11 @@ fn message_names_are_what_a_person_sees() {
 }
 
 #[test]
-fn seeds_have_one_value() {
+fn seeds_map_to_fixed_values() {
     assert_eq!(Seed::Number(7).value(), 7);
     assert_eq!(Seed::Text("7".into()).value(), 7);
     assert_eq!(Seed::Text("18446744073709551615".into()).value(), u64::MAX);
-    // FNV-1a's published answers.
+    // The published FNV-1a test vectors.
     assert_eq!(Seed::Text(String::new()).value(), 0xcbf2_9ce4_8422_2325);
     assert_eq!(Seed::Text("a".into()).value(), 0xaf63_dc4c_8601_ec8c);
     assert_eq!(Seed::Text("foobar".into()).value(), 0x8594_4171_f739_67e8);
@@ -278,10 +321,10 @@ fn seeds_have_one_value() {
     assert_eq!(Seed::from_text("42"), Seed::Number(42));
 }
 
-/// Defaults are frozen: this list may grow by fields that change nothing unless they are said; a new version gets a
-/// list of its own.
+/// Defaults are frozen. This list may only gain fields whose default leaves existing documents unaffected. A
+/// new document version needs its own list.
 #[test]
-fn the_defaults_of_version_1() {
+fn version_1_defaults_are_unchanged() {
     let scenario = Scenario::new("p", "a");
     assert_eq!(scenario.to_json(), r#"{"version":1,"system":{"pattern":"p","algorithm":"a"}}"#);
     let network: Vec<(String, Value)> =
@@ -313,12 +356,12 @@ fn the_defaults_of_version_1() {
         ("stop", Value::Null),
         ("warm_up", json!("0s")),
     ];
-    let said: Vec<(String, Value)> = network.into_iter().chain(workload).collect();
+    let declared: Vec<(String, Value)> = network.into_iter().chain(workload).collect();
     let frozen: Vec<(String, Value)> = frozen.into_iter().map(|(id, value)| (id.to_owned(), value)).collect();
-    assert_eq!(said, frozen);
+    assert_eq!(declared, frozen);
     assert_eq!((scenario.seed, scenario.duration), (Seed::Number(1), Duration::from_secs(60)));
-    // What serde fills in is the same.
-    let read: Scenario =
+    // Deserializing with serde fills in the same defaults.
+    let deserialized: Scenario =
         serde_json::from_str(r#"{"version":1,"system":{"pattern":"p","algorithm":"a"}}"#).unwrap();
-    assert_eq!(read, Scenario::new("p", "a"));
+    assert_eq!(deserialized, Scenario::new("p", "a"));
 }

@@ -1,4 +1,4 @@
-//! Documents as people write them read as the same scenario as their canonical form.
+//! Documents that use shorthands parse to the same scenario as their canonical form.
 
 use netsplit_scenario::catalogue::{PresetDecl, PresetValueDecl};
 use netsplit_scenario::product::{AliasDecl, ProductDecl, ProductNames};
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::common;
 
-/// The common catalogue, in which Raft also models a product called "acme".
+/// Returns the common catalog, with Raft extended to model a fictional product called "acme".
 fn catalogue() -> Catalogue {
     let mut catalogue = common::catalogue();
     let mut raft = catalogue.patterns[0].algorithms.remove(0);
@@ -49,23 +49,23 @@ fn scenario(text: &str) -> Scenario {
     read(text, &catalogue()).unwrap_or_else(|problems| panic!("{text}\n{problems}"))
 }
 
-fn refusal(text: &str) -> String {
+fn error_text(text: &str) -> String {
     read(text, &catalogue()).expect_err(text).to_string()
 }
 
-/// The canonical parameters of Raft for these written ones.
-fn params(written: &str) -> Value {
+/// Returns the canonical form of the given Raft parameters.
+fn canonical_params(written: &str) -> Value {
     json!(scenario(&format!(r#"{{"system": {{"algorithm": "raft", "params": {written}}}}}"#)).system.params)
 }
 
 #[test]
 fn comments_and_trailing_commas_are_ignored() {
-    let read = scenario(
+    let parsed = scenario(
         "\u{feff}// see https://example.org, \"quoted\r\n/* zwölf\n */ {\"title\": \"a // b /* c */ \\\" ,}\", // d\n\
          \"topics\": [\"x\\\\\", /* e */ ], \"system\": \"raft\", /**/ } // end",
     );
-    assert_eq!(read.title, "a // b /* c */ \" ,}");
-    assert_eq!(read.topics, ["x\\"]);
+    assert_eq!(parsed.title, "a // b /* c */ \" ,}");
+    assert_eq!(parsed.topics, ["x\\"]);
     for text in ["[,]", "{,}", "[1,,]", "{\"a\":,}", "[1 / 2]", "[1] /*/", "[\"a\\"] {
         assert!(json::parse(text).is_err(), "{text}");
     }
@@ -74,11 +74,11 @@ fn comments_and_trailing_commas_are_ignored() {
 #[test]
 fn a_syntax_error_keeps_its_position_after_comments() {
     let text = "{\n  /* one\n  two */ \"topics\": [\"a\",], // three\n  /* four */ \"seed\" 5\n}";
-    assert!(refusal(text).contains("expected `:` at line 4 column 21"), "{}", refusal(text));
+    assert!(error_text(text).contains("expected `:` at line 4 column 21"), "{}", error_text(text));
 }
 
 #[test]
-fn other_formats_are_named() {
+fn errors_recognize_other_file_formats() {
     for (text, cause) in [
         ("# Kafka\nsystem: kafka\nduration: 5s", "looks like YAML"),
         ("---\nsystem:\n  algorithm: raft", "looks like YAML"),
@@ -90,7 +90,7 @@ fn other_formats_are_named() {
         ("{'system': 'raft'}", "straight double quotes"),
         ("{\"system\": “raft”}", "straight double quotes"),
     ] {
-        assert!(refusal(text).contains(cause), "{text}: {}", refusal(text));
+        assert!(error_text(text).contains(cause), "{text}: {}", error_text(text));
     }
 }
 
@@ -100,10 +100,10 @@ fn a_system_needs_only_its_name() {
     for text in [r#"{"system": "round_robin"}"#, r#"{"system": {"algorithm": "round_robin"}}"#] {
         assert_eq!(json::parse(&scenario(text).to_json()).unwrap(), json::parse(canonical).unwrap());
     }
-    assert!(refusal(r#"{"system": "rafft"}"#).contains(r#"did you mean "raft"?"#));
-    assert!(refusal(r#"{"system": "round"}"#).contains(r#"did you mean "round_robin"?"#));
+    assert!(error_text(r#"{"system": "rafft"}"#).contains(r#"did you mean "raft"?"#));
+    assert!(error_text(r#"{"system": "round"}"#).contains(r#"did you mean "round_robin"?"#));
     assert!(
-        refusal(r#"{"system": {"pattern": "load_balancing", "algorithm": "raft"}}"#)
+        error_text(r#"{"system": {"pattern": "load_balancing", "algorithm": "raft"}}"#)
             .contains("unknown algorithm")
     );
 }
@@ -145,29 +145,35 @@ fn a_preset_fills_in_what_is_not_set() {
     let system = scenario(r#"{"system": {"preset": "acme", "params": {"heartbeat.ms": 7}}}"#).system;
     assert_eq!(json!(system.params), json!({"heartbeat": "7ms", "prevote": true}));
     assert!(
-        refusal(r#"{"preset": "acne"}"#)
+        error_text(r#"{"preset": "acne"}"#)
             .starts_with(r#"preset: unknown preset "acne"; did you mean "acme"?"#)
     );
     assert!(
-        refusal(r#"{"system": {"algorithm": "bully", "preset": "acme"}}"#)
+        error_text(r#"{"system": {"algorithm": "bully", "preset": "acme"}}"#)
             .starts_with("system.preset: unknown")
     );
-    assert!(refusal(r#"{"preset": "acme", "system": {"preset": "acme"}}"#).contains("already set"));
+    assert!(error_text(r#"{"preset": "acme", "system": {"preset": "acme"}}"#).contains("already set"));
 }
 
 #[test]
-fn settings_take_their_products_names_and_spellings() {
-    assert_eq!(params(r#"{"reads": 1}"#), json!({"reads": "1"}));
+fn settings_accept_product_names_and_spellings() {
+    assert_eq!(canonical_params(r#"{"reads": 1}"#), json!({"reads": "1"}));
     for value in ["1500", "\"1500\"", "\"1.5s\"", "1500.0"] {
-        assert_eq!(params(&format!(r#"{{"heartbeat.ms": {value}}}"#)), json!({"heartbeat": "1500ms"}));
+        assert_eq!(
+            canonical_params(&format!(r#"{{"heartbeat.ms": {value}}}"#)),
+            json!({"heartbeat": "1500ms"})
+        );
     }
-    assert_eq!(params(r#"{"batch.size": "8", "pre.vote": "on"}"#), json!({"batch": 8, "prevote": true}));
-    assert_eq!(params(r#"{"mode": "SAFE"}"#), json!({"reads": "log", "prevote": true}));
-    assert_eq!(params(r#"{"mode": "fast"}"#), json!({"reads": "stale"}));
+    assert_eq!(
+        canonical_params(r#"{"batch.size": "8", "pre.vote": "on"}"#),
+        json!({"batch": 8, "prevote": true})
+    );
+    assert_eq!(canonical_params(r#"{"mode": "SAFE"}"#), json!({"reads": "log", "prevote": true}));
+    assert_eq!(canonical_params(r#"{"mode": "fast"}"#), json!({"reads": "stale"}));
 }
 
 #[test]
-fn a_wrong_setting_is_reported_under_the_name_that_was_written() {
+fn an_invalid_setting_is_reported_under_its_written_name() {
     for (written, problem) in [
         (r#"{"batch": 2, "batch.size": 2}"#, r#"["batch.size"]: "batch" is already set by "batch""#),
         (r#"{"mode": "safe", "pre.vote": true}"#, r#""prevote" is already set by "mode""#),
@@ -178,32 +184,32 @@ fn a_wrong_setting_is_reported_under_the_name_that_was_written() {
         (r#"{"--heartbeat.ms": 0}"#, "zero means something else"),
         (r#"{"reads": 2}"#, r#"unknown choice "2""#),
     ] {
-        let refusal = refusal(&format!(r#"{{"system": {{"algorithm": "raft", "params": {written}}}}}"#));
-        assert!(refusal.contains(problem) && refusal.lines().count() == 1, "{refusal}");
+        let error = error_text(&format!(r#"{{"system": {{"algorithm": "raft", "params": {written}}}}}"#));
+        assert!(error.contains(problem) && error.lines().count() == 1, "{error}");
     }
 }
 
 #[test]
 fn shorthands_work_in_overrides_comparisons_and_lessons() {
-    let read = scenario(
+    let parsed = scenario(
         r#"{"system": {"algorithm": "raft", "overrides": {"n2": {"batch.size": 3}}},
             "compare": {"params": {"heartbeat.ms": 9}},
             "lesson": {"steps": [{"text": "1m30s", "at": "1s500ms", "run": {"system": "acme"}, "goal": {
                 "text": "Wait.", "when": [{"at": "2s"}], "solution": {"system": {"algorithm": "raft", "params": {"reads": 1}}}
             }}]}}"#,
     );
-    assert_eq!(json!(read.system.overrides), json!({"n2": {"batch": 3}}));
-    assert_eq!(json!(read.compare.as_ref().unwrap().params), json!({"heartbeat": "9ms"}));
-    let step = &read.lesson.as_ref().unwrap()["steps"][0];
+    assert_eq!(json!(parsed.system.overrides), json!({"n2": {"batch": 3}}));
+    assert_eq!(json!(parsed.compare.as_ref().unwrap().params), json!({"heartbeat": "9ms"}));
+    let step = &parsed.lesson.as_ref().unwrap()["steps"][0];
     assert_eq!([&step["text"], &step["at"]], ["1m30s", "1500ms"]);
     assert_eq!(step["run"]["system"]["params"]["prevote"], true);
     let solution = json!({"pattern": "leader_election", "algorithm": "raft", "params": {"reads": "1"}});
     assert_eq!(step["goal"]["solution"]["system"], solution);
-    assert_eq!(scenario(&read.to_json()), read);
+    assert_eq!(scenario(&parsed.to_json()), parsed);
 }
 
 #[test]
-fn the_leader_takes_the_place_of_a_node() {
+fn the_leader_placeholder_resolves_to_a_node() {
     let target = |kind: &str, target: &str| {
         let text = format!(r#"{{"system": "raft", "faults": [{{"at": "1s", "kind": "{kind}", {target}}}]}}"#);
         scenario(&text).faults.remove(0).target
@@ -218,11 +224,11 @@ fn the_leader_takes_the_place_of_a_node() {
     }
     assert_eq!(target("loss", r#""link": "leader<>n2""#).with_leader("n2"), None::<Target>);
     let primary = r#"{"system": "raft", "faults": [{"at": "1s", "kind": "crash", "node": "primary"}]}"#;
-    assert!(refusal(primary).contains(r#"did you mean "leader"?"#));
+    assert!(error_text(primary).contains(r#"did you mean "leader"?"#));
 }
 
 #[test]
-fn the_catalogue_and_the_schema_have_the_product_names() {
+fn product_names_appear_in_the_catalog_and_the_schema() {
     let catalogue = catalogue();
     assert!(catalogue_problems(&catalogue).is_empty());
     let copy: Catalogue = serde_json::from_str(&serde_json::to_string(&catalogue.clone()).unwrap()).unwrap();

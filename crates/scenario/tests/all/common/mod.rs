@@ -1,4 +1,5 @@
-//! A small catalogue for the tests. It must not change: the corpus of links is read with it.
+//! A small catalog for the tests and the fuzz targets. It must not change, because the link corpus depends on
+//! it.
 
 use netsplit_scenario::catalogue::*;
 use netsplit_scenario::{Duration, Transport, declarations};
@@ -17,9 +18,21 @@ fn param(id: &str, kind: ParamKind, default: Value) -> ParamDecl {
     }
 }
 
-fn fault(kind: &str, target: TargetKind, has_duration: bool, params: Vec<ParamDecl>) -> FaultDecl {
-    let (label, help) = (kind.to_owned(), format!("A {kind}."));
-    FaultDecl { kind: kind.to_owned(), label, help, target, has_duration, params }
+/// Declares a fault kind that lasts for a period.
+fn fault(kind: &str, target: TargetKind, params: Vec<ParamDecl>) -> FaultDecl {
+    FaultDecl {
+        kind: kind.to_owned(),
+        label: kind.to_owned(),
+        help: format!("A {kind}."),
+        target,
+        has_duration: true,
+        params,
+    }
+}
+
+/// Declares a fault kind that has no duration.
+fn one_shot_fault(kind: &str, target: TargetKind) -> FaultDecl {
+    FaultDecl { has_duration: false, ..fault(kind, target, vec![]) }
 }
 
 fn action(kind: &str, node: NodeUse, params: Vec<ParamDecl>) -> ActionDecl {
@@ -30,15 +43,16 @@ fn role(id: &str, prefix: &str, count: RoleCount) -> RoleDecl {
     RoleDecl { id: id.to_owned(), label: id.to_owned(), prefix: prefix.to_owned(), count }
 }
 
-fn duration(min: u64, max: u64) -> ParamKind {
-    ParamKind::Duration { min: Duration::from_millis(min), max: Duration::from_millis(max) }
+fn duration(min_ms: u64, max_ms: u64) -> ParamKind {
+    ParamKind::Duration { min: Duration::from_millis(min_ms), max: Duration::from_millis(max_ms) }
 }
 
 fn choice(ids: &[&str]) -> ParamKind {
     ParamKind::Choice { options: ids.iter().map(|id| ((*id).to_owned(), (*id).to_owned())).collect() }
 }
 
-/// Two patterns, three algorithms, a fault of every target kind, a parameter of every type.
+/// Returns a catalog with two patterns, three algorithms, a fault for every target kind, and a parameter of
+/// every type.
 pub fn catalogue() -> Catalogue {
     let raft = AlgorithmDecl {
         id: "raft".to_owned(),
@@ -109,24 +123,18 @@ pub fn catalogue() -> Catalogue {
         network: declarations::network(),
         workload: declarations::workload(),
         faults: vec![
-            fault("crash", TargetKind::Node, true, vec![]),
-            fault("restart", TargetKind::Node, false, vec![]),
+            fault("crash", TargetKind::Node, vec![]),
+            one_shot_fault("restart", TargetKind::Node),
             fault(
                 "slow",
                 TargetKind::Node,
-                true,
                 vec![param("factor", ParamKind::Real { min: 1.0, max: 1e3 }, json!(10))],
             ),
-            fault("loss", TargetKind::Link, true, vec![param("share", share(), json!(0.1))]),
-            fault("drop", TargetKind::Message, false, vec![]),
-            fault("partition", TargetKind::Groups, true, vec![]),
-            fault("spike", TargetKind::Any, true, vec![param("by", duration(0, 60_000), json!("100ms"))]),
-            fault(
-                "hot_key",
-                TargetKind::None,
-                true,
-                vec![param("key", ParamKind::Text { max: 20 }, json!("k1"))],
-            ),
+            fault("loss", TargetKind::Link, vec![param("share", share(), json!(0.1))]),
+            one_shot_fault("drop", TargetKind::Message),
+            fault("partition", TargetKind::Groups, vec![]),
+            fault("spike", TargetKind::Any, vec![param("by", duration(0, 60_000), json!("100ms"))]),
+            fault("hot_key", TargetKind::None, vec![param("key", ParamKind::Text { max: 20 }, json!("k1"))]),
         ],
     }
 }
