@@ -1,5 +1,7 @@
-//! How faithful each system is. A system's `fidelity.json` is the only declaration: the page's "About this model" and
-//! `docs/fidelity.md` are both made from it. It is in English only.
+//! Loads each system's `fidelity.json`, which states how closely the model follows the real system.
+//!
+//! Both the page's "About this model" panel and `docs/fidelity.md` are generated from these files. They are
+//! not translated.
 
 use std::fs;
 use std::path::Path;
@@ -8,42 +10,50 @@ use serde_json::{Map, Value};
 
 use crate::read;
 
-/// The fields that hold one text: the system's name, and the product or paper that it follows.
-const TEXTS: [&str; 2] = ["name", "follows"];
-/// The fields that hold a list of texts.
-pub const LISTS: [&str; 3] = ["sources", "assumptions", "omissions"];
+pub use crate::compat::fidelity::*;
 
-/// The declarations of all systems, by the name of their folder.
+/// The string fields: the system's name, and the product or paper that it follows.
+const STRING_FIELDS: [&str; 2] = ["name", "follows"];
+/// The fields that hold a list of strings.
+pub const LIST_FIELDS: [&str; 3] = ["sources", "assumptions", "omissions"];
+
+/// Returns every system's declaration, keyed by directory name. `root` is the repository root.
 ///
 /// # Errors
 /// A system has no `fidelity.json`, or one of its fields is missing, empty or unknown.
-pub fn gather(root: &Path) -> Result<Map<String, Value>, String> {
+pub fn load(root: &Path) -> Result<Map<String, Value>, String> {
     let systems = root.join("crates/protocols/systems");
     let entries = fs::read_dir(&systems).map_err(|error| format!("{}: {error}", systems.display()))?;
     let mut folders: Vec<_> =
         entries.filter_map(|entry| Some(entry.ok()?.path())).filter(|path| path.is_dir()).collect();
     folders.sort();
-    let mut all = Map::new();
+    let mut declarations = Map::new();
     for folder in folders {
         let file = folder.join("fidelity.json");
-        let declaration = parse(&read(&file)?).map_err(|why| format!("{}: {why}", file.display()))?;
-        all.insert(folder.file_name().unwrap_or_default().to_string_lossy().into_owned(), declaration);
+        let declaration = parse(&read(&file)?).map_err(|error| format!("{}: {error}", file.display()))?;
+        declarations
+            .insert(folder.file_name().unwrap_or_default().to_string_lossy().into_owned(), declaration);
     }
-    Ok(all)
+    Ok(declarations)
 }
 
 fn parse(text: &str) -> Result<Value, String> {
     let fields: Map<String, Value> = serde_json::from_str(text).map_err(|error| error.to_string())?;
-    let is_text = |value: &Value| value.as_str().is_some_and(|text| !text.is_empty());
-    let is_list =
-        |value: &Value| value.as_array().is_some_and(|list| !list.is_empty() && list.iter().all(is_text));
-    if let Some(name) = TEXTS.iter().find(|name| !fields.get(**name).is_some_and(is_text)) {
+    let is_nonempty_string = |value: &Value| value.as_str().is_some_and(|text| !text.is_empty());
+    let is_nonempty_list = |value: &Value| {
+        value.as_array().is_some_and(|list| !list.is_empty() && list.iter().all(is_nonempty_string))
+    };
+    if let Some(name) = STRING_FIELDS.iter().find(|name| !fields.get(**name).is_some_and(is_nonempty_string))
+    {
         return Err(format!("`{name}` must be a text"));
     }
-    if let Some(name) = LISTS.iter().find(|name| !fields.get(**name).is_some_and(is_list)) {
+    if let Some(name) = LIST_FIELDS.iter().find(|name| !fields.get(**name).is_some_and(is_nonempty_list)) {
         return Err(format!("`{name}` must be a list of at least one text"));
     }
-    match fields.keys().find(|name| !TEXTS.contains(&name.as_str()) && !LISTS.contains(&name.as_str())) {
+    match fields
+        .keys()
+        .find(|name| !STRING_FIELDS.contains(&name.as_str()) && !LIST_FIELDS.contains(&name.as_str()))
+    {
         Some(name) => Err(format!("there is no field `{name}`")),
         None => Ok(fields.into()),
     }
@@ -55,13 +65,13 @@ mod tests {
 
     #[test]
     fn an_error_names_the_field() {
-        let with = |rest: &str| {
+        let parse_with = |rest: &str| {
             parse(&format!(
                 r#"{{"name": "a", "follows": "b", "sources": ["c"], "assumptions": ["d"]{rest}}}"#
             ))
         };
-        assert!(with(r#", "omissions": ["e"]"#).is_ok());
-        assert!(with(r#", "omissions": []"#).unwrap_err().contains("`omissions`"));
-        assert!(with(r#", "omissions": ["e"], "notes": 1"#).unwrap_err().contains("`notes`"));
+        assert!(parse_with(r#", "omissions": ["e"]"#).is_ok());
+        assert!(parse_with(r#", "omissions": []"#).unwrap_err().contains("`omissions`"));
+        assert!(parse_with(r#", "omissions": ["e"], "notes": 1"#).unwrap_err().contains("`notes`"));
     }
 }

@@ -1,76 +1,85 @@
-//! The gallery's scenarios, with their texts in another language put in place of the English ones.
+//! Loads the gallery's scenarios and the lessons, and translates their texts.
+//!
+//! Scenario files are written in English. A translation file maps scenario names to partial documents, which
+//! have the same structure as the scenario but contain only the translated strings.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use serde_json::{Map, Value};
 
-use crate::{ENGLISH, Language, read};
+use crate::{ENGLISH, Language, is_language_file, read};
 
-/// What people read in a scenario; all else in it is for the machine.
-const READ: [&str; 5] = ["/title", "/notes", "/moments", "/lesson", "/compare/title"];
-/// Fields within those that are no sentences.
-const UNREAD: [&str; 12] = [
+/// JSON pointers to the parts of a scenario that contain prose.
+const TRANSLATED_SECTIONS: [&str; 5] = ["/title", "/notes", "/moments", "/lesson", "/compare/title"];
+/// Fields within those parts that hold data instead of prose.
+const UNTRANSLATED_FIELDS: [&str; 12] = [
     "at", "when", "at_most", "id", "look_at", "scenario", "link", "kind", "run", "tools", "solution",
     "number",
 ];
 
-/// The scenarios in a language, a line each.
-pub(crate) fn gather(files: &[PathBuf], code: &str, language: &mut Language) -> Result<String, String> {
+/// Returns the translated scenarios in the format of [`Language::gallery`], and records missing and invalid
+/// translations in `language`.
+pub(crate) fn load(files: &[PathBuf], code: &str, language: &mut Language) -> Result<String, String> {
     let mut documents = BTreeMap::new();
     let in_folder = |path: &Path, name: &str| path.parent().is_some_and(|folder| folder.ends_with(name));
     for path in files.iter().filter(|path| in_folder(path, "stories") || in_folder(path, "lessons")) {
         let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        documents.insert(name, parse(path)?);
+        documents.insert(name, read_json(path)?);
     }
     if code != ENGLISH {
-        let mut said: Map<String, Value> = Map::new();
-        let is = |path: &&PathBuf| {
-            let beside = path.file_stem().is_some_and(|name| name == code);
-            path.extension().is_some_and(|kind| kind == "json")
-                && (beside || in_folder(path, &format!("locales/{code}")))
-        };
-        for path in files.iter().filter(is) {
-            let Value::Object(own) = parse(path)? else {
-                return Err(format!("{}: no object", path.display()));
-            };
-            said.extend(own);
-        }
+        let mut translations = load_translations(files, code)?;
         for (name, document) in &mut documents {
-            let own = said.remove(name);
-            for field in READ {
-                if let Some(english) = document.pointer_mut(field) {
-                    let own = own.as_ref().and_then(|own| own.pointer(field));
-                    translate(english, own, &format!("{name}{field}"), language);
+            let translation = translations.remove(name);
+            for pointer in TRANSLATED_SECTIONS {
+                if let Some(english) = document.pointer_mut(pointer) {
+                    let section = translation.as_ref().and_then(|translation| translation.pointer(pointer));
+                    translate(english, section, &format!("{name}{pointer}"), language);
                 }
             }
         }
-        language.wrong.extend(said.into_iter().map(|(name, _)| format!("{name}: no such scenario")));
+        language.wrong.extend(translations.keys().map(|name| format!("{name}: no such scenario")));
     }
     Ok(documents.iter().map(|(name, document)| format!("{name}\t{document}\n")).collect())
 }
 
-fn parse(path: &Path) -> Result<Value, String> {
+/// Merges a language's translation files into one map, keyed by scenario name.
+fn load_translations(files: &[PathBuf], code: &str) -> Result<Map<String, Value>, String> {
+    let mut translations = Map::new();
+    for path in files.iter().filter(|path| is_language_file(path, code, "json")) {
+        let Value::Object(entries) = read_json(path)? else {
+            return Err(format!("{}: no object", path.display()));
+        };
+        translations.extend(entries);
+    }
+    Ok(translations)
+}
+
+fn read_json(path: &Path) -> Result<Value, String> {
     serde_json::from_str(&read(path)?).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-/// Puts the texts of one value into another of the same shape.
-fn translate(english: &mut Value, own: Option<&Value>, path: &str, language: &mut Language) {
+/// Replaces each string in `english` with the string at the same position in `translation`.
+fn translate(english: &mut Value, translation: Option<&Value>, path: &str, language: &mut Language) {
     match english {
-        Value::String(text) => match own {
-            Some(Value::String(own)) => text.clone_from(own),
-            // One word may be a name; a sentence is none.
+        Value::String(text) => match translation {
+            Some(Value::String(translated)) => text.clone_from(translated),
+            // A single word may be a proper name, which needs no translation.
             None if !text.contains(' ') => {}
             _ => language.missing.push(path.to_owned()),
         },
         Value::Array(items) => {
-            for (at, item) in items.iter_mut().enumerate() {
-                translate(item, own.and_then(|own| own.get(at)), &format!("{path}/{at}"), language);
+            for (index, item) in items.iter_mut().enumerate() {
+                let translated = translation.and_then(|translation| translation.get(index));
+                translate(item, translated, &format!("{path}/{index}"), language);
             }
         }
         Value::Object(fields) => {
-            for (key, field) in fields.iter_mut().filter(|(key, _)| !UNREAD.contains(&key.as_str())) {
-                translate(field, own.and_then(|own| own.get(key)), &format!("{path}/{key}"), language);
+            for (key, field) in
+                fields.iter_mut().filter(|(key, _)| !UNTRANSLATED_FIELDS.contains(&key.as_str()))
+            {
+                let translated = translation.and_then(|translation| translation.get(key));
+                translate(field, translated, &format!("{path}/{key}"), language);
             }
         }
         _ => {}

@@ -1,12 +1,17 @@
-//! What netsplit says, gathered into one text for each language when it is built.
+//! Compiles netsplit's translations into one bundle per language, at build time.
 //!
-//! A language is a folder in `static/locales/`, named by its code (`en`, `de`). Its words are:
-//! - the messages of that folder's Fluent files, and of `<code>.ftl` in the folders of parts and systems ([`messages`]);
-//! - the gallery's scenarios and the lessons. Their texts are English; `<code>.json` beside a system's `en.ftl`, or in the
-//!   folder of the language, has the others, by the scenario's name and in the shape of its document ([`gallery`]).
+//! Each language has a directory in `static/locales/`, named by its code (`en`, `de`). [`load`] combines two
+//! kinds of content into a [`Language`]:
 //!
-//! What a language does not say yet is said in English, and listed in [`Language::missing`].
+//! - [`messages`]: the Fluent files in that directory, and each `<code>.ftl` under `crates/protocols`.
+//! - [`gallery`]: the built-in scenarios and lessons, translated by the JSON files in that directory and by
+//!   each system's `<code>.json`.
+//!
+//! Untranslated text falls back to English, and is listed in [`Language::missing`].
+//!
+//! [`fidelity`] and [`literals`] extract other build-time data from the systems' directories.
 
+mod compat;
 pub mod fidelity;
 pub mod gallery;
 pub mod literals;
@@ -15,40 +20,44 @@ pub mod messages;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The language in which everything is written first.
+pub use compat::root::*;
+
+/// The code of the source language.
 pub const ENGLISH: &str = "en";
 
-/// All words of a language.
+/// The compiled text of one language.
 #[derive(Clone, Debug, Default)]
 pub struct Language {
-    /// Messages, a line each (see [`messages::compile`]).
+    /// The messages, in the format of [`messages::compile`].
     pub messages: String,
-    /// Scenarios of the gallery and lessons, a line each: name, tab, document; in the order of their names.
+    /// The gallery's scenarios and the lessons, sorted by name. Each line is a name, a tab and a JSON
+    /// document.
     pub gallery: String,
-    /// What is said in English for want of a translation: ids of messages, and `scenario/path` of texts.
+    /// The texts that fell back to English, as message ids or as `scenario/path`.
     pub missing: Vec<String>,
-    /// Translations that cannot be right: of something that does not exist, or with an argument that English has not.
+    /// Descriptions of invalid translations: those without an English original, and those that use an
+    /// argument which the original lacks.
     pub wrong: Vec<String>,
 }
 
 impl Language {
-    /// What a message says, compiled as [`messages::compile`] has it; nothing where there is none of this id.
+    /// Returns the compiled text of a message (see [`messages::compile`]), or `None` if the id is unknown.
     #[must_use]
-    pub fn say(&self, id: &str) -> Option<&str> {
+    pub fn message(&self, id: &str) -> Option<&str> {
         self.messages.lines().find_map(|line| line.strip_prefix(id)?.strip_prefix('\0'))
     }
 
-    /// One text for the page: the messages, an empty line, the gallery.
+    /// Returns the bundle that the page loads: the messages, a blank line, and the gallery.
     #[must_use]
-    pub fn text(&self) -> String {
+    pub fn bundle(&self) -> String {
         format!("{}\n{}", self.messages, self.gallery)
     }
 }
 
-/// The codes of all languages, English first.
+/// Returns the codes of all languages, with English first. `root` is the repository root.
 ///
 /// # Errors
-/// The folder `static/locales` cannot be read.
+/// The directory `static/locales` cannot be read.
 pub fn languages(root: &Path) -> Result<Vec<String>, String> {
     let folder = root.join("static/locales");
     let entries = fs::read_dir(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
@@ -58,33 +67,41 @@ pub fn languages(root: &Path) -> Result<Vec<String>, String> {
     Ok(codes)
 }
 
-/// The words of a language.
+/// Loads and compiles the language with the given code. `root` is the repository root.
 ///
 /// # Errors
-/// A file cannot be read, or does not say what its kind of file has to say.
-pub fn gather(root: &Path, code: &str) -> Result<Language, String> {
+/// A file is unreadable or malformed, or two files define the same message differently.
+pub fn load(root: &Path, code: &str) -> Result<Language, String> {
     let mut files = Vec::new();
     for folder in ["crates/protocols", "crates/lab/lessons", "static/locales"] {
-        files_in(&root.join(folder), &mut files)?;
+        collect_files(&root.join(folder), &mut files)?;
     }
     files.sort();
     let mut language = Language::default();
-    language.messages = messages::gather(&files, code, &mut language)?;
-    language.gallery = gallery::gather(&files, code, &mut language)?;
+    language.messages = messages::load(&files, code, &mut language)?;
+    language.gallery = gallery::load(&files, code, &mut language)?;
     Ok(language)
 }
 
-/// Adds all files in a folder and in those within it that are no code.
-fn files_in(folder: &Path, into: &mut Vec<PathBuf>) -> Result<(), String> {
+/// Recursively adds the files in `folder` to `files`, except Rust sources and files without an extension.
+fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
     let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     for path in entries.filter_map(|entry| Some(entry.ok()?.path())) {
         if path.is_dir() {
-            files_in(&path, into)?;
+            collect_files(&path, files)?;
         } else if path.extension().is_some_and(|extension| extension != "rs") {
-            into.push(path);
+            files.push(path);
         }
     }
     Ok(())
+}
+
+/// Returns whether `path` is `<code>.<extension>`, or a file with that extension in `locales/<code>`.
+fn is_language_file(path: &Path, code: &str, extension: &str) -> bool {
+    let is_named_by_code = path.file_stem().is_some_and(|name| name == code);
+    let is_in_locale_folder =
+        path.parent().is_some_and(|folder| folder.ends_with(Path::new("locales").join(code)));
+    path.extension().is_some_and(|actual| actual == extension) && (is_named_by_code || is_in_locale_folder)
 }
 
 fn read(path: &Path) -> Result<String, String> {

@@ -1,7 +1,8 @@
-//! The string literals in each system's source code.
+//! Extracts the string literals from each system's source code.
 //!
-//! Systems do not declare which states and facts their nodes can show; they name them where they build a view. These literals
-//! are a superset of those names, which is enough to tell that a condition asks for something that a system does not have.
+//! Systems do not declare which states and facts their nodes can display: those names appear only in the code
+//! that builds a view. The literals are a superset of the names, which is enough to warn when a breakpoint
+//! condition refers to something that a system never displays.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -9,57 +10,66 @@ use std::path::{Path, PathBuf};
 
 use crate::read;
 
-/// Precedes a literal that is directly the label of a fact.
+pub use crate::compat::literals::*;
+
+/// The prefix that marks a literal as the label of a fact.
 const FACT_MARK: char = '!';
 
-/// Modules of `netsplit-parts` that describe systems, and so add nothing to what a node shows.
-const NOT_PARTS: [&str; 6] = ["aliases", "compat", "declare", "lib", "operations", "record"];
+/// Modules of `netsplit-parts` that only declare systems, and so contribute nothing that a node displays.
+const IGNORED_MODULES: [&str; 6] = ["aliases", "compat", "declare", "lib", "operations", "record"];
 
-/// One line for each system: its folder's name, then the literals of that folder and of the shared parts that it uses, separated
-/// by tabs. A literal that is the first argument of `Item::Fact` also appears with a leading `!`.
+/// Returns one tab-separated line per system: its directory name, then the literals in its code and in the
+/// shared parts that it uses. A literal that is the first argument of `Item::Fact` also appears with a
+/// leading `!`.
 ///
 /// # Errors
-/// A folder or a file cannot be read.
-pub fn gather(root: &Path) -> Result<String, String> {
+/// A directory or a file cannot be read.
+pub fn collect(root: &Path) -> Result<String, String> {
     let source = root.join("crates/protocols");
-    let parts = modules(&source.join("parts/src"), &["tests"])?;
-    // Many systems use a constant of the Raft or Paxos part without showing its roles, which are in its `show` module.
-    let parts_without_views = modules(&source.join("parts/src"), &["tests", "show"])?;
-    let mut out = String::new();
-    for (folder, code) in modules(&source.join("systems"), &["tests"])? {
+    let parts = read_modules(&source.join("parts/src"), &["tests"])?;
+    // Many systems use only a constant from the Raft or Paxos part. The role names in such a part's `show`
+    // module count only for systems that refer to that module.
+    let parts_without_views = read_modules(&source.join("parts/src"), &["tests", "show"])?;
+    let mut output = String::new();
+    for (folder, code) in read_modules(&source.join("systems"), &["tests"])? {
         let parts = if code.contains("show::") { &parts } else { &parts_without_views };
-        let (mut pending, mut used, mut found) = (vec![&code], BTreeSet::new(), BTreeSet::new());
+        // Follow `module::` references transitively, from the system into the shared parts.
+        let mut pending = vec![&code];
+        let mut visited_parts = BTreeSet::new();
+        let mut literals = BTreeSet::new();
         while let Some(code) = pending.pop() {
-            literals(code, &mut found);
-            let is_used = |name: &String| code.contains(&format!("{name}::"));
-            pending.extend(
-                parts.iter().filter(|(name, _)| is_used(name) && used.insert(*name)).map(|(_, code)| code),
-            );
+            extract_literals(code, &mut literals);
+            for (name, part_code) in parts {
+                if code.contains(&format!("{name}::")) && visited_parts.insert(name) {
+                    pending.push(part_code);
+                }
+            }
         }
-        out += &[folder].into_iter().chain(found).collect::<Vec<_>>().join("\t");
-        out.push('\n');
+        output += &[folder].into_iter().chain(literals).collect::<Vec<_>>().join("\t");
+        output.push('\n');
     }
-    Ok(out)
+    Ok(output)
 }
 
-/// The code of each module in a folder, by name, without comment lines and without the submodules in `skipped`.
-fn modules(folder: &Path, skipped: &[&str]) -> Result<BTreeMap<String, String>, String> {
+/// Returns the source code of each module in a directory, keyed by name, without the submodules in `skipped`.
+fn read_modules(folder: &Path, skipped: &[&str]) -> Result<BTreeMap<String, String>, String> {
     let mut modules = BTreeMap::new();
-    for path in entries(folder)? {
+    for path in list_dir(folder)? {
         let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let code = code(&path, skipped)?;
-        if !NOT_PARTS.contains(&name.as_str()) && !code.is_empty() {
+        let code = read_code(&path, skipped)?;
+        if !IGNORED_MODULES.contains(&name.as_str()) && !code.is_empty() {
             modules.insert(name, code);
         }
     }
     Ok(modules)
 }
 
-fn code(path: &Path, skipped: &[&str]) -> Result<String, String> {
+/// Concatenates the Rust code in a file or directory, without comment lines and inline test modules.
+fn read_code(path: &Path, skipped: &[&str]) -> Result<String, String> {
     if path.file_stem().is_some_and(|name| skipped.iter().any(|skip| name == *skip)) {
         Ok(String::new())
     } else if path.is_dir() {
-        entries(path)?.iter().map(|path| code(path, skipped)).collect()
+        list_dir(path)?.iter().map(|path| read_code(path, skipped)).collect()
     } else if path.extension().is_some_and(|extension| extension == "rs") {
         let text = read(path)?;
         let lines = text.lines().take_while(|line| *line != "mod tests {");
@@ -73,24 +83,25 @@ fn code(path: &Path, skipped: &[&str]) -> Result<String, String> {
     }
 }
 
-fn entries(folder: &Path) -> Result<Vec<PathBuf>, String> {
+fn list_dir(folder: &Path) -> Result<Vec<PathBuf>, String> {
     let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     Ok(entries.filter_map(|entry| Some(entry.ok()?.path())).collect())
 }
 
-/// Adds the literals that fit on one line.
-fn literals(code: &str, into: &mut BTreeSet<String>) {
-    let mut before = "";
+/// Adds the single-line string literals in `code` to `literals`.
+fn extract_literals(code: &str, literals: &mut BTreeSet<String>) {
+    let mut preceding_code = "";
     for line in code.lines() {
+        // Splitting at quotes gives pieces that alternate between code and literals.
         for (index, piece) in line.split('"').enumerate().filter(|(_, piece)| !piece.is_empty()) {
             if index % 2 == 0 {
-                before = piece;
+                preceding_code = piece;
                 continue;
             }
-            if before.ends_with("Item::Fact(") {
-                into.insert(format!("{FACT_MARK}{piece}"));
+            if preceding_code.ends_with("Item::Fact(") {
+                literals.insert(format!("{FACT_MARK}{piece}"));
             }
-            into.insert(piece.to_owned());
+            literals.insert(piece.to_owned());
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Fluent files as one text that needs no Fluent at run time.
+//! Compiles Fluent files into a compact text format, so that the page needs no Fluent parser. [`compile`]
+//! describes the format.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -6,96 +7,108 @@ use std::path::{Path, PathBuf};
 
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement, VariantKey};
 
-use crate::{ENGLISH, Language, read};
+use crate::{ENGLISH, Language, is_language_file, read};
 
-/// The message that says which language this is, by its code. No file has it.
-pub const CODE: &str = "language";
-/// What the id of a message ends with where it is the English text in another language's words.
-pub const IN_ENGLISH: &str = ".en";
+pub use crate::compat::messages::*;
 
-/// What the ids of kinds of message begin with. Systems declare their English names, which need no file.
-pub const KIND: &str = "kind-";
+/// The id of a generated message that holds the language's code.
+pub const LANGUAGE_ID: &str = "language";
+/// The id suffix under which a translated bundle keeps the English text of a node label.
+///
+/// Documents refer to labels such as "Leader" in English, whatever the page's language is.
+pub const ENGLISH_SUFFIX: &str = ".en";
+/// The id prefix of message kinds. These have no English Fluent message, because systems declare their
+/// English names in code.
+pub const KIND_PREFIX: &str = "kind-";
 
-/// The messages of a language, completed with English ones.
-pub(crate) fn gather(files: &[PathBuf], code: &str, language: &mut Language) -> Result<String, String> {
-    let is = |path: &Path, code: &str| {
-        let beside = path.file_stem().is_some_and(|name| name == code);
-        let within = path.parent().is_some_and(|folder| folder.ends_with(Path::new("locales").join(code)));
-        path.extension().is_some_and(|kind| kind == "ftl") && (beside || within)
-    };
-    let of = |code: &str| table(files.iter().filter(|path| is(path, code)));
-    let mut all = of(ENGLISH)?;
+// The control characters that structure a compiled message; see `compile`.
+const ARGUMENT_START: char = '\u{1}';
+const NAME_END: char = '\u{2}';
+const SELECT_START: char = '\u{3}';
+const VARIANT_START: char = '\u{4}';
+const KEY_END: char = '\u{5}';
+const SELECT_END: char = '\u{6}';
+
+/// Compiled message texts, keyed by id.
+type MessageTable = BTreeMap<String, String>;
+
+/// Returns a language's compiled messages, with English as the fallback, and records missing and invalid
+/// translations in `language`.
+pub(crate) fn load(files: &[PathBuf], code: &str, language: &mut Language) -> Result<String, String> {
+    let read_language =
+        |code: &str| read_table(files.iter().filter(|path| is_language_file(path, code, "ftl")));
+    let mut messages = read_language(ENGLISH)?;
     if code != ENGLISH {
-        let own = of(code)?;
-        language.missing.extend(all.keys().filter(|id| !own.contains_key(*id)).cloned());
-        // What nodes show of themselves is said by parts and systems, but for roles that many have.
-        let parts = table(files.iter().filter(|path| path.ends_with("en.ftl")))?;
-        let mut shown = Vec::new();
-        for (id, text) in own {
-            match all.get_mut(&id) {
-                Some(english) if arguments(&text).is_subset(&arguments(english)) => {
-                    let said = std::mem::replace(english, text);
-                    let own = id.starts_with("role-") || parts.contains_key(&id);
-                    if said != *english && own && is_label(&id, &said) {
-                        shown.push((id + IN_ENGLISH, said));
+        let translations = read_language(code)?;
+        language.missing.extend(messages.keys().filter(|id| !translations.contains_key(*id)).cloned());
+        // Node labels are defined in the `en.ftl` of a part or system, except for the shared `role-`
+        // messages.
+        let protocol_messages = read_table(files.iter().filter(|path| path.ends_with("en.ftl")))?;
+        let mut english_labels = Vec::new();
+        for (id, translation) in translations {
+            match messages.get_mut(&id) {
+                Some(text) if argument_names(&translation).is_subset(&argument_names(text)) => {
+                    let english = std::mem::replace(text, translation);
+                    let is_from_protocol = id.starts_with("role-") || protocol_messages.contains_key(&id);
+                    if english != *text && is_from_protocol && may_be_node_label(&id, &english) {
+                        english_labels.push((id + ENGLISH_SUFFIX, english));
                     }
                 }
                 Some(_) => language.wrong.push(format!("{id}: an argument that English has not")),
-                None if id.starts_with(KIND) => drop(all.insert(id, text)),
+                None if id.starts_with(KIND_PREFIX) => drop(messages.insert(id, translation)),
                 None => language.wrong.push(format!("{id}: no such message")),
             }
         }
-        all.extend(shown);
+        messages.extend(english_labels);
     }
-    all.insert(CODE.to_owned(), code.to_owned());
-    Ok(compile(&all))
+    messages.insert(LANGUAGE_ID.to_owned(), code.to_owned());
+    Ok(compile(&messages))
 }
 
-/// Whether this may be the name of something that a node shows of itself. Documents ask for that by its English name
-/// ("Leader"), whatever the page speaks.
-fn is_label(id: &str, english: &str) -> bool {
-    /// Most letters of such a name.
-    const LONGEST: usize = 30;
-    /// Other things that have short names.
-    const OTHERS: [&str; 15] = [
-        "param",
-        "series",
-        "lane",
-        "action",
-        "promise",
-        "preset",
-        "plot",
-        "group",
-        "chart",
-        "invariant",
-        "pace",
-        "message",
-        "problem",
-        "kind",
-        "phrase",
+/// Guesses whether a message is a label that a node displays, such as "Leader": short, plain text whose id
+/// does not mark it as something else.
+fn may_be_node_label(id: &str, english: &str) -> bool {
+    const MAX_LABEL_BYTES: usize = 30;
+    /// Id segments of other messages that are also short.
+    #[rustfmt::skip]
+    const OTHER_CATEGORIES: [&str; 15] = [
+        "param", "series", "lane", "action", "promise", "preset", "plot", "group", "chart", "invariant",
+        "pace", "message", "problem", "kind", "phrase",
     ];
-    let other = |part: &str| OTHERS.contains(&part);
-    english.len() <= LONGEST
+    english.len() <= MAX_LABEL_BYTES
         && !english.contains(char::is_control)
         && !id.contains('.')
-        && !id.split('-').any(other)
+        && !id.split('-').any(|segment| OTHER_CATEGORIES.contains(&segment))
 }
 
-/// One line a message, in the order of ids: its id, U+0000, its text; an attribute is one named `message.attribute`.
-/// In it U+0001 begins an argument, U+0002 ends its name; U+0003 begins a selection by an argument, U+0004 a variant,
-/// U+0005 ends its key, U+0006 ends the selection, whose default comes last. (A table of pieces would be three times as
-/// large, for its pointers.)
+/// Serializes compiled messages, sorted by id. Each line is an id, U+0000, and the text. A Fluent attribute
+/// has the id `message.attribute`.
+///
+/// Control characters mark the structure within a text:
+///
+/// | Fluent | Compiled |
+/// |---|---|
+/// | `{ $name }` | U+0001 `name` U+0002 |
+/// | `{ $name -> … }` | U+0003 `name` U+0002, the variants with the default last, U+0006 |
+/// | `[key] text` | U+0004 `key` U+0005 `text` |
+///
+/// A table of parsed pieces would be three times as large, because of its pointers.
 #[must_use]
 pub fn compile(table: &BTreeMap<String, String>) -> String {
     table.iter().map(|(id, text)| format!("{id}\0{text}\n")).collect()
 }
 
-/// The names of a compiled text's arguments.
-fn arguments(text: &str) -> BTreeSet<&str> {
-    text.split(['\u{1}', '\u{3}']).skip(1).filter_map(|rest| Some(rest.split_once('\u{2}')?.0)).collect()
+/// Returns the names of the arguments that a compiled text uses.
+fn argument_names(text: &str) -> BTreeSet<&str> {
+    text.split([ARGUMENT_START, SELECT_START])
+        .skip(1)
+        .filter_map(|rest| Some(rest.split_once(NAME_END)?.0))
+        .collect()
 }
 
-fn table<'a>(sources: impl Iterator<Item = &'a PathBuf>) -> Result<BTreeMap<String, String>, String> {
+/// Parses and compiles Fluent files. Several files may define the same id only if they give it the same text.
+fn read_table<'a>(sources: impl Iterator<Item = &'a PathBuf>) -> Result<MessageTable, String> {
+    // Each text is stored with the file that first defined it.
     let mut table: BTreeMap<String, (String, &Path)> = BTreeMap::new();
     let mut clashes = Vec::new();
     for path in sources {
@@ -105,18 +118,20 @@ fn table<'a>(sources: impl Iterator<Item = &'a PathBuf>) -> Result<BTreeMap<Stri
         for entry in resource.body {
             let Entry::Message(message) = entry else { continue };
             let id = message.id.name;
-            let own = message.value.iter().map(|value| (id.to_owned(), value));
+            let main_value = message.value.iter().map(|value| (id.to_owned(), value));
             let attributes = message.attributes.iter();
-            let attributes = attributes.map(|part| (format!("{id}.{}", part.id.name), &part.value));
-            for (id, value) in own.chain(attributes) {
-                let text = text(value)?;
+            let attributes =
+                attributes.map(|attribute| (format!("{id}.{}", attribute.id.name), &attribute.value));
+            for (id, value) in main_value.chain(attributes) {
+                let text = compile_pattern(value)?;
                 if text.contains(['\n', '\0']) {
                     return Err(format!("{}: {id} is longer than a line", path.display()));
                 }
-                let (first, from) = table.entry(id.clone()).or_insert_with(|| (text.clone(), path));
-                if *first != text {
-                    let (from, path) = (from.display(), path.display());
-                    clashes.push(format!("{id} is {first:?} in {from}, and {text:?} in {path}"));
+                let (first_text, first_path) =
+                    table.entry(id.clone()).or_insert_with(|| (text.clone(), path));
+                if *first_text != text {
+                    let (first_path, path) = (first_path.display(), path.display());
+                    clashes.push(format!("{id} is {first_text:?} in {first_path}, and {text:?} in {path}"));
                 }
             }
         }
@@ -127,48 +142,51 @@ fn table<'a>(sources: impl Iterator<Item = &'a PathBuf>) -> Result<BTreeMap<Stri
     Ok(table.into_iter().map(|(id, (text, _))| (id, text)).collect())
 }
 
-fn text(pattern: &Pattern<&str>) -> Result<String, String> {
-    let element = |element: &PatternElement<&str>| match element {
+fn compile_pattern(pattern: &Pattern<&str>) -> Result<String, String> {
+    let compile_element = |element: &PatternElement<&str>| match element {
         PatternElement::TextElement { value } => Ok((*value).to_owned()),
-        PatternElement::Placeable { expression } => expressed(expression),
+        PatternElement::Placeable { expression } => compile_expression(expression),
     };
-    pattern.elements.iter().map(element).collect()
+    pattern.elements.iter().map(compile_element).collect()
 }
 
-fn expressed(expression: &Expression<&str>) -> Result<String, String> {
+fn compile_expression(expression: &Expression<&str>) -> Result<String, String> {
     Ok(match expression {
-        Expression::Inline(InlineExpression::Placeable { expression }) => expressed(expression)?,
+        Expression::Inline(InlineExpression::Placeable { expression }) => compile_expression(expression)?,
         Expression::Inline(InlineExpression::NumberLiteral { value }) => (*value).to_owned(),
         Expression::Inline(InlineExpression::StringLiteral { value }) => {
             let mut text = String::new();
             let _ = fluent_syntax::unicode::unescape_unicode(&mut text, value);
             text
         }
-        Expression::Inline(inline) => format!("\u{1}{}\u{2}", variable(inline)?),
+        Expression::Inline(inline) => format!("{ARGUMENT_START}{}{NAME_END}", variable_name(inline)?),
         Expression::Select { selector, variants } => {
-            let mut code = format!("\u{3}{}\u{2}", variable(selector)?);
-            let ordered = variants.iter().filter(|variant| !variant.default);
-            for variant in ordered.chain(variants.iter().filter(|variant| variant.default)) {
+            let mut compiled = format!("{SELECT_START}{}{NAME_END}", variable_name(selector)?);
+            let non_default = variants.iter().filter(|variant| !variant.default);
+            for variant in non_default.chain(variants.iter().filter(|variant| variant.default)) {
                 let key = match &variant.key {
                     VariantKey::Identifier { name } => name,
                     VariantKey::NumberLiteral { value } => value,
                 };
-                let text = text(&variant.value)?;
-                if text.contains('\u{3}') {
+                let text = compile_pattern(&variant.value)?;
+                if text.contains(SELECT_START) {
                     return Err(format!("a selection in a selection: {text}"));
                 }
-                let _ = write!(code, "\u{4}{key}\u{5}{text}");
+                let _ = write!(compiled, "{VARIANT_START}{key}{KEY_END}{text}");
             }
-            code + "\u{6}"
+            compiled.push(SELECT_END);
+            compiled
         }
     })
 }
 
-fn variable(inline: &InlineExpression<&str>) -> Result<String, String> {
+/// Returns the variable that an expression refers to. A call such as `NUMBER($count)` counts as its first
+/// argument.
+fn variable_name(inline: &InlineExpression<&str>) -> Result<String, String> {
     match inline {
         InlineExpression::VariableReference { id } => Ok(id.name.to_owned()),
         InlineExpression::FunctionReference { arguments, .. } => {
-            arguments.positional.first().map_or_else(|| Ok(String::new()), variable)
+            arguments.positional.first().map_or_else(|| Ok(String::new()), variable_name)
         }
         other => Err(format!("not provided for: {other:?}")),
     }
