@@ -1,5 +1,8 @@
-//! Serves the page's files over HTTP: `cargo xtask serve` from a folder, `netsplit serve` out of itself. It answers GET
-//! and HEAD, and lets every origin read the files, since a sandboxed frame has none of its own.
+//! A minimal HTTP server for the page's static files.
+//!
+//! `cargo xtask serve` serves a [`Folder`], and `netsplit serve` serves the files [`Packed`] into its binary.
+//! Only GET and HEAD are supported. Responses allow any origin (CORS), because a page embedded in a sandboxed
+//! iframe has an opaque origin.
 
 use std::borrow::Cow;
 use std::fs;
@@ -9,27 +12,34 @@ use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+/// The first port to try if none is specified.
 const FIRST_PORT: u16 = 8080;
-const LONGEST_LINE: u64 = 16 * 1024;
+/// The maximum length of a request line or a header.
+const MAX_LINE_BYTES: u64 = 16 * 1024;
+const PLAIN_TEXT: &str = "text/plain; charset=utf-8";
 
-/// Where files come from.
+/// A source of files to serve.
 pub trait Files: Send + Sync + 'static {
-    /// The content at a path ("static/css/tokens.css"), which has no `..` and no leading slash.
+    /// Returns the content of a file, if it exists. `path` is relative, like `static/css/tokens.css`, and
+    /// contains no `..`.
     fn content(&self, path: &str) -> Option<Cow<'_, [u8]>>;
 }
 
-/// Files of a folder; none outside it, wherever links lead.
+/// The files in a directory. Symbolic links that point outside it are not followed.
 pub struct Folder(pub PathBuf);
 
 impl Files for Folder {
     fn content(&self, path: &str) -> Option<Cow<'_, [u8]>> {
-        let (file, folder) = (self.0.join(path).canonicalize().ok()?, self.0.canonicalize().ok()?);
-        let inside = file.starts_with(folder) && file.is_file();
-        inside.then(|| fs::read(file).ok().map(Cow::Owned)).flatten()
+        let file = self.0.join(path).canonicalize().ok()?;
+        let folder = self.0.canonicalize().ok()?;
+        if !file.starts_with(folder) || !file.is_file() {
+            return None;
+        }
+        fs::read(file).ok().map(Cow::Owned)
     }
 }
 
-/// Files that are part of the program: paths and contents.
+/// Files embedded in the executable, as `(path, content)`.
 pub struct Packed(pub &'static [(&'static str, &'static [u8])]);
 
 impl Files for Packed {
@@ -38,10 +48,10 @@ impl Files for Packed {
     }
 }
 
-/// Listens at a port, or at the first free one from 8080 on.
+/// Binds to `port`, or to the first free port from 8080 to 8179 if none is given.
 ///
 /// # Errors
-/// Why the port cannot be used, in a sentence.
+/// Returns a message for the user if the port is unavailable or no port is free.
 pub fn listen(address: IpAddr, port: Option<u16>) -> Result<TcpListener, String> {
     let bind = |port| TcpListener::bind((address, port));
     match port {
@@ -52,46 +62,36 @@ pub fn listen(address: IpAddr, port: Option<u16>) -> Result<TcpListener, String>
     }
 }
 
-/// Serves until the process ends.
+/// Serves `files` until the process exits, with one thread per connection.
 pub fn serve(listener: &TcpListener, files: impl Files) {
     let files = Arc::new(files);
     for stream in listener.incoming().flatten() {
         let files = files.clone();
         std::thread::spawn(move || {
-            // A browser that goes away in the middle is nobody's fault.
-            let _ = answer(stream, &*files);
+            // Browsers often disconnect in the middle of a response, so I/O errors are not worth reporting.
+            let _ = handle_connection(stream, &*files);
         });
     }
 }
 
-fn answer(stream: TcpStream, files: &impl Files) -> io::Result<()> {
+/// Responds to requests until the client closes the connection or is idle for 30 seconds.
+fn handle_connection(stream: TcpStream, files: &impl Files) -> io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(30)))?;
     stream.set_nodelay(true)?;
     let mut reader = BufReader::new(stream.try_clone()?);
     let mut writer = stream;
-    loop {
-        let Some(request) = read_line(&mut reader)? else { return Ok(()) };
+    while let Some(request_line) = read_line(&mut reader)? {
+        // Skip the headers.
         while read_line(&mut reader)?.is_some_and(|header| !header.is_empty()) {}
-        let mut words = request.split(' ');
-        let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-        let plain = "text/plain; charset=utf-8";
-        let mut moved = String::new();
-        let (status, media, body) = match method {
-            "GET" | "HEAD" => match find(files, target) {
-                // What a folder's page refers to lies in the folder.
-                Some((path, _)) if is_folder(&path, target) => {
-                    let (folder, rest) = target.split_at(target.find(['?', '#']).unwrap_or(target.len()));
-                    moved = format!("Location: {folder}/{rest}\r\n");
-                    ("301 Moved Permanently", plain, Cow::Borrowed(&b""[..]))
-                }
-                Some((path, content)) => ("200 OK", media(&path), content),
-                None => ("404 Not Found", plain, Cow::Borrowed(&b"There is no such file.\n"[..])),
-            },
-            _ => ("405 Method Not Allowed", plain, Cow::Borrowed(&b"GET and HEAD only.\n"[..])),
-        };
+        let mut parts = request_line.split(' ');
+        let method = parts.next().unwrap_or_default();
+        let target = parts.next().unwrap_or_default();
+        let Response { status, content_type, redirect, body } = respond(files, method, target);
+        let location = redirect.map(|url| format!("Location: {url}\r\n")).unwrap_or_default();
         write!(
             writer,
-            "HTTP/1.1 {status}\r\nContent-Type: {media}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\n{moved}\
+            "HTTP/1.1 {status}\r\nContent-Type: {content_type}\r\nContent-Length: {}\r\n\
+             Cache-Control: no-cache\r\n{location}\
              Access-Control-Allow-Origin: *\r\nX-Content-Type-Options: nosniff\r\n\r\n",
             body.len()
         )?;
@@ -100,33 +100,65 @@ fn answer(stream: TcpStream, files: &impl Files) -> io::Result<()> {
         }
         writer.flush()?;
     }
+    Ok(())
+}
+
+struct Response<'f> {
+    status: &'static str,
+    content_type: &'static str,
+    redirect: Option<String>,
+    body: Cow<'f, [u8]>,
+}
+
+impl Response<'_> {
+    fn plain_text(status: &'static str, text: &'static str) -> Self {
+        Self { status, content_type: PLAIN_TEXT, redirect: None, body: Cow::Borrowed(text.as_bytes()) }
+    }
+}
+
+fn respond<'f>(files: &'f impl Files, method: &str, target: &str) -> Response<'f> {
+    if !matches!(method, "GET" | "HEAD") {
+        return Response::plain_text("405 Method Not Allowed", "GET and HEAD only.\n");
+    }
+    let Some((path, body)) = resolve(files, target) else {
+        return Response::plain_text("404 Not Found", "There is no such file.\n");
+    };
+    // Relative URLs in a directory's index page only resolve correctly if the page's URL ends in a slash.
+    if lacks_trailing_slash(&path, target) {
+        let (directory, query) = target.split_at(target.find(['?', '#']).unwrap_or(target.len()));
+        let redirect = Some(format!("{directory}/{query}"));
+        return Response { redirect, ..Response::plain_text("301 Moved Permanently", "") };
+    }
+    Response { status: "200 OK", content_type: content_type(&path), redirect: None, body }
 }
 
 fn read_line(reader: &mut impl BufRead) -> io::Result<Option<String>> {
     let mut line = String::new();
-    let read = reader.take(LONGEST_LINE).read_line(&mut line)?;
-    Ok((read > 0).then(|| line.trim_end().to_owned()))
+    let bytes_read = reader.take(MAX_LINE_BYTES).read_line(&mut line)?;
+    Ok((bytes_read > 0).then(|| line.trim_end().to_owned()))
 }
 
-/// What a request means: a file, or a folder's `index.html`.
-fn find<'f>(files: &'f impl Files, target: &str) -> Option<(String, Cow<'f, [u8]>)> {
-    let path = decode(target.split(['?', '#']).next()?)?;
+/// Resolves a request target to the path and content of a file, or of a directory's `index.html`. Paths that
+/// contain `..` are rejected.
+fn resolve<'f>(files: &'f impl Files, target: &str) -> Option<(String, Cow<'f, [u8]>)> {
+    let path = percent_decode(target.split(['?', '#']).next()?)?;
     let relative = Path::new(path.trim_start_matches('/'));
     if relative.components().any(|part| !matches!(part, Component::Normal(_) | Component::CurDir)) {
         return None;
     }
     let path = relative.to_str()?.trim_end_matches('/').to_owned();
-    let entry = if path.is_empty() { "index.html".to_owned() } else { format!("{path}/index.html") };
-    [path, entry].into_iter().find_map(|path| files.content(&path).map(|content| (path, content)))
+    let index_page = if path.is_empty() { "index.html".to_owned() } else { format!("{path}/index.html") };
+    [path, index_page].into_iter().find_map(|path| files.content(&path).map(|content| (path, content)))
 }
 
-/// Whether a request means a folder and does not say so by a slash at its end.
-fn is_folder(path: &str, target: &str) -> bool {
-    let asked = target.split(['?', '#']).next().unwrap_or_default();
-    path.ends_with("index.html") && !asked.ends_with('/') && !asked.ends_with(".html")
+/// Returns whether `target`, which resolved to `path`, names a directory without a trailing slash.
+fn lacks_trailing_slash(path: &str, target: &str) -> bool {
+    let url_path = target.split(['?', '#']).next().unwrap_or_default();
+    path.ends_with("index.html") && !url_path.ends_with('/') && !url_path.ends_with(".html")
 }
 
-fn decode(path: &str) -> Option<String> {
+/// Decodes `%XX` escapes. Rejects malformed escapes, invalid UTF-8, backslashes and NUL.
+fn percent_decode(path: &str) -> Option<String> {
     let mut bytes = Vec::with_capacity(path.len());
     let mut rest = path.as_bytes();
     while let Some((&first, tail)) = rest.split_first() {
@@ -142,7 +174,7 @@ fn decode(path: &str) -> Option<String> {
     String::from_utf8(bytes).ok().filter(|path| !path.contains(['\\', '\0']))
 }
 
-fn media(path: &str) -> &'static str {
+fn content_type(path: &str) -> &'static str {
     match path.rsplit_once('.').map_or("", |(_, extension)| extension) {
         "html" => "text/html; charset=utf-8",
         "js" | "mjs" => "text/javascript; charset=utf-8",
@@ -166,21 +198,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_outside_the_folder_is_found() {
+    fn paths_outside_the_folder_are_rejected() {
         let folder = Folder(Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
-        assert!(find(&folder, "/lib.rs?v=1").is_some());
-        assert!(find(&folder, "/%6cib.rs").is_some());
+        assert!(resolve(&folder, "/lib.rs?v=1").is_some());
+        assert!(resolve(&folder, "/%6cib.rs").is_some());
         for target in
             ["/../Cargo.toml", "/%2e%2e/Cargo.toml", "//etc/passwd", "/..%2fCargo.toml", "/%", "/a%00", "/"]
         {
-            assert!(find(&folder, target).is_none(), "{target}");
+            assert!(resolve(&folder, target).is_none(), "{target}");
         }
     }
 
     #[test]
-    fn a_folder_means_its_entry_page() {
+    fn a_directory_resolves_to_its_index_page() {
         let files = Packed(&[("index.html", b"top"), ("a/index.html", b"a"), ("a/b.wasm", b"b")]);
-        let found = |target| find(&files, target).map(|(path, content)| (media(&path), content.into_owned()));
+        let found = |target| {
+            resolve(&files, target).map(|(path, content)| (content_type(&path), content.into_owned()))
+        };
         assert_eq!(found("/"), Some(("text/html; charset=utf-8", b"top".to_vec())));
         assert_eq!(found("/a/?embed=1"), Some(("text/html; charset=utf-8", b"a".to_vec())));
         assert_eq!(found("/a/b.wasm"), Some(("application/wasm", b"b".to_vec())));
@@ -188,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn it_answers_a_browser() {
+    fn pipelined_requests_get_their_responses() {
         let listener = listen(IpAddr::from([127, 0, 0, 1]), Some(0)).unwrap();
         let address = listener.local_addr().unwrap();
         std::thread::spawn(move || {
@@ -198,14 +232,14 @@ mod tests {
         stream.write_all(b"GET / HTTP/1.1\r\nHost: x\r\n\r\nPUT / HTTP/1.1\r\n\r\n").unwrap();
         stream.write_all(b"GET /a?embed=1 HTTP/1.1\r\n\r\n").unwrap();
         stream.shutdown(std::net::Shutdown::Write).unwrap();
-        let mut heard = String::new();
-        stream.read_to_string(&mut heard).unwrap();
-        assert!(heard.starts_with("HTTP/1.1 200 OK\r\nContent-Type: text/html"), "{heard}");
-        assert!(heard.contains("Access-Control-Allow-Origin: *\r\n"), "{heard}");
-        assert!(heard.contains("\r\n\r\nhelloHTTP/1.1 405 "), "{heard}");
+        let mut responses = String::new();
+        stream.read_to_string(&mut responses).unwrap();
+        assert!(responses.starts_with("HTTP/1.1 200 OK\r\nContent-Type: text/html"), "{responses}");
+        assert!(responses.contains("Access-Control-Allow-Origin: *\r\n"), "{responses}");
+        assert!(responses.contains("\r\n\r\nhelloHTTP/1.1 405 "), "{responses}");
         assert!(
-            heard.contains("HTTP/1.1 301 ") && heard.contains("\r\nLocation: /a/?embed=1\r\n"),
-            "{heard}"
+            responses.contains("HTTP/1.1 301 ") && responses.contains("\r\nLocation: /a/?embed=1\r\n"),
+            "{responses}"
         );
     }
 }

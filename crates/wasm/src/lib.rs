@@ -1,9 +1,13 @@
-//! The JavaScript API, for people who build their own page: a thin class over [`netsplit_lab::Experiment`].
-//! Everything that goes in and out is a plain object; times are numbers of nanoseconds.
+//! The JavaScript API, for building a custom frontend: a thin wrapper around [`netsplit_lab::Experiment`].
+//!
+//! Arguments and results are plain JavaScript objects, and times are numbers of nanoseconds. The *cursor* is
+//! the current playback position, and the *frontier* is the furthest time simulated so far.
+//!
+//! The doc comments and parameter names of exported items become part of the TypeScript declarations.
 
 #![allow(
     missing_docs,
-    reason = "types.d.ts describes each item; the macro's own structs have no place for it"
+    reason = "types.d.ts documents the types, and the structs that wasm_bindgen generates cannot have docs"
 )]
 
 use netsplit_lab::scenario::{self, Action, Decoded, Fault, Problems, Scenario};
@@ -15,9 +19,9 @@ use wasm_bindgen::prelude::*;
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = include_str!("types.d.ts");
 
-/// Plain objects, typed for TypeScript by the section above.
+/// Opaque JavaScript values, each tagged with its TypeScript type from `types.d.ts`.
 mod types {
-    #![allow(missing_docs, reason = "types.d.ts describes each")]
+    #![allow(missing_docs, reason = "types.d.ts documents these types")]
 
     use wasm_bindgen::prelude::*;
 
@@ -69,22 +73,22 @@ fn start() {
     words::fill(words::ENGLISH);
 }
 
-fn out<T: JsCast>(value: &impl Serialize) -> Result<T, JsError> {
+fn to_js<T: JsCast>(value: &impl Serialize) -> Result<T, JsError> {
     let value = value.serialize(&Serializer::json_compatible())?;
     Ok(value.unchecked_into())
 }
 
-/// An `Error` whose message lists every problem with its path.
-fn refuse(problems: &Problems) -> JsError {
+/// Creates an `Error` whose message lists every problem with its path.
+fn to_js_error(problems: &Problems) -> JsError {
     JsError::new(&problems.to_string())
 }
 
-fn time(ns: f64) -> u64 {
-    // `as` saturates: negative and not-a-number give 0.
-    ns as u64
+/// Converts a time or a count from JavaScript. The cast saturates, so negative numbers and NaN become 0.
+fn to_u64(number: f64) -> u64 {
+    number as u64
 }
 
-/// A running experiment.
+/// A simulation that can be played, rewound and modified.
 #[wasm_bindgen]
 pub struct Lab {
     experiment: Experiment,
@@ -92,7 +96,8 @@ pub struct Lab {
 
 #[wasm_bindgen]
 impl Lab {
-    /// Brings a scenario to life, given as an object or as the text of a file. It throws an `Error` that names every problem with its path.
+    /// Opens a scenario, given as an object or as JSON text. If it is invalid, throws an `Error` that lists
+    /// every problem with its path.
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: &JsScenarioInput) -> Result<Lab, JsError> {
         let document: serde_json::Value = serde_wasm_bindgen::from_value(scenario.into())?;
@@ -100,84 +105,86 @@ impl Lab {
             serde_json::Value::String(text) => scenario::read(&text, declared::shared()),
             document => scenario::validate(document, declared::shared()),
         };
-        Self::begin(&scenario.map_err(|p| refuse(&p))?)
+        Self::open(&scenario.map_err(|problems| to_js_error(&problems))?)
     }
 
-    /// Opens a link: a whole URL or what follows its `#`. The cursor is put where the link says.
+    /// Opens a shared link, given as a full URL or as its fragment, and moves the cursor to the saved
+    /// position.
     #[wasm_bindgen(js_name = fromLink)]
     pub fn from_link(link: &str) -> Result<Lab, JsError> {
         match scenario::decode(link, declared::shared()) {
             Decoded::Scenario(scenario) => {
-                let mut lab = Self::begin(&scenario)?;
+                let mut lab = Self::open(&scenario)?;
                 if lab.experiment.saved_cursor().is_some() {
                     lab.experiment.begin();
                 }
                 Ok(lab)
             }
             Decoded::Nothing => Err(JsError::new("there is no scenario in this link")),
-            Decoded::Broken(broken) => Err(JsError::new(&broken.to_string())),
+            Decoded::Broken(error) => Err(JsError::new(&error.to_string())),
         }
     }
 
-    /// Opens a scenario of the gallery.
+    /// Opens the gallery scenario with the given id.
     #[wasm_bindgen(js_name = fromGallery)]
     pub fn from_gallery(id: &str) -> Result<Lab, JsError> {
         let entry = gallery::find(id).ok_or_else(|| JsError::new("there is no such scenario"))?;
-        let scenario = scenario::read(entry.json, declared::shared()).map_err(|p| refuse(&p))?;
-        Self::begin(&scenario)
+        let scenario =
+            scenario::read(entry.json, declared::shared()).map_err(|problems| to_js_error(&problems))?;
+        Self::open(&scenario)
     }
 
-    fn begin(scenario: &Scenario) -> Result<Lab, JsError> {
-        Ok(Self { experiment: Experiment::open(scenario).map_err(|p| refuse(&p))? })
+    fn open(scenario: &Scenario) -> Result<Lab, JsError> {
+        Ok(Self { experiment: Experiment::open(scenario).map_err(|problems| to_js_error(&problems))? })
     }
 
-    /// Another experiment that stands at the same moment and shares the past.
+    /// Returns an independent copy with the same history and cursor.
     pub fn fork(&self) -> Lab {
         Self { experiment: self.experiment.fork() }
     }
 
-    /// Runs on to an instant (ns), but about so many events at most.
+    /// Advances to the time `until` (ns), but stops early after roughly `budget` events.
     pub fn advance(&mut self, until: f64, budget: f64) -> Result<JsAdvance, JsError> {
-        let advance = self.experiment.advance(time(until), time(budget));
-        out(&serde_json::json!({ "reached": advance.reached_ns, "done": advance.done }))
+        let advance = self.experiment.advance(to_u64(until), to_u64(budget));
+        to_js(&serde_json::json!({ "reached": advance.reached_ns, "done": advance.done }))
     }
 
-    /// Runs on until so many events have been processed in all, or the run ends.
+    /// Advances until `event` events have been processed in total, or until the run ends.
     #[wasm_bindgen(js_name = runToEvent)]
     pub fn run_to_event(&mut self, event: f64) {
-        self.experiment.run_to_event(time(event));
+        self.experiment.run_to_event(to_u64(event));
     }
 
-    /// The last event that was processed, in one line; for comparing two runs.
+    /// A one-line description of the last processed event, useful for comparing two runs.
     #[wasm_bindgen(getter, js_name = lastEvent)]
     pub fn last_event(&self) -> Option<String> {
         self.experiment.last_event()
     }
 
-    /// Runs one event; false at the end of the run.
+    /// Processes one event. Returns false at the end of the run.
     pub fn step(&mut self) -> bool {
         self.experiment.step()
     }
 
-    /// Undoes one event; false at the start.
+    /// Undoes one event. Returns false at the start of the run.
     #[wasm_bindgen(js_name = stepBack)]
     pub fn step_back(&mut self) -> bool {
         self.experiment.step_back()
     }
 
-    /// Puts the cursor at an instant (ns).
+    /// Moves the cursor to the time `at` (ns).
     pub fn seek(&mut self, at: f64) {
-        self.experiment.seek(time(at));
+        self.experiment.seek(to_u64(at));
     }
 
-    /// Injects a fault 1 ns after the cursor, whatever its `at` says; returns its index.
+    /// Injects a fault 1 ns after the cursor, ignoring its `at` field. Returns the fault's index.
     pub fn inject(&mut self, fault: &JsFault) -> Result<u32, JsError> {
-        let fault: Fault = now(fault.into())?;
-        let index = self.experiment.inject(fault).map_err(|p| refuse(&p))?;
+        let fault: Fault = parse_timeline_entry(fault.into())?;
+        let index = self.experiment.inject(fault).map_err(|problems| to_js_error(&problems))?;
         Ok(index as u32)
     }
 
-    /// Takes a fault out as if it had never been.
+    /// Removes a fault from the timeline, as if it had never happened.
     #[wasm_bindgen(js_name = removeFault)]
     pub fn remove_fault(&mut self, index: u32) {
         self.experiment.remove_fault(index as usize);
@@ -189,115 +196,126 @@ impl Lab {
         self.experiment.end_fault(index as usize);
     }
 
-    /// Runs an action 1 ns after the cursor; returns its index.
+    /// Performs an action 1 ns after the cursor. Returns the action's index.
     pub fn act(&mut self, action: &JsAction) -> Result<u32, JsError> {
-        let action: Action = now(action.into())?;
-        let index = self.experiment.act(action).map_err(|p| refuse(&p))?;
+        let action: Action = parse_timeline_entry(action.into())?;
+        let index = self.experiment.act(action).map_err(|problems| to_js_error(&problems))?;
         Ok(index as u32)
     }
 
-    /// The picture at the cursor.
+    /// Returns the state to render at the cursor.
     pub fn frame(&self) -> Result<JsFrame, JsError> {
-        out(&self.experiment.frame())
+        to_js(&self.experiment.frame())
     }
 
-    /// Everything about one node at the cursor.
+    /// Returns the detailed state of one node at the cursor.
     pub fn inspect(&self, node: u32) -> Result<JsNode, JsError> {
-        out(&self.experiment.inspect(node))
+        to_js(&self.experiment.inspect(node))
     }
 
-    /// The kinds of message, by `kind` of a frame's messages.
+    /// Returns the message kinds, indexed by the `kind` of a frame's messages.
     pub fn legend(&self) -> Result<JsLegend, JsError> {
-        out(&self.experiment.legend())
+        to_js(&self.experiment.legend())
     }
 
-    /// Entries of the event log from an event's number on, up to the cursor.
+    /// Returns up to `limit` event log entries, from event number `from_event` up to the cursor.
     pub fn log(&self, from_event: f64, limit: u32) -> Result<JsLog, JsError> {
-        out(&self.experiment.log(time(from_event), limit as usize))
+        to_js(&self.experiment.log(to_u64(from_event), limit as usize))
     }
 
-    /// The charts, up to the frontier.
+    /// Returns the chart data up to the frontier.
     pub fn charts(&self) -> Result<JsCharts, JsError> {
-        out(&self.experiment.charts())
+        to_js(&self.experiment.charts())
     }
 
-    /// The faults on the time line.
+    /// Returns the faults on the timeline.
     pub fn faults(&self) -> Result<JsFaults, JsError> {
-        out(&self.experiment.faults())
+        to_js(&self.experiment.faults())
     }
 
-    /// The bands on the lanes.
+    /// Returns the bands (intervals of a state, such as being the leader) to draw on the timeline's lanes.
     pub fn bands(&self) -> Result<JsBands, JsError> {
-        out(&self.experiment.bands())
+        to_js(&self.experiment.bands())
     }
 
-    /// The space-time diagram from an instant to another one (ns), with at most so many events.
+    /// Returns the space-time diagram between the times `from` and `to` (ns), limited to `most` events.
     #[wasm_bindgen(js_name = spaceTime)]
     pub fn space_time(&self, from: f64, to: f64, most: u32) -> Result<JsSpaceTime, JsError> {
-        out(&spacetime::space_time(&self.experiment, time(from), time(to), most as usize))
+        to_js(&spacetime::space_time(&self.experiment, to_u64(from), to_u64(to), most as usize))
     }
 
-    /// What happened before an event, among those from another one on, and the chain of its causes.
+    /// Returns the causal past of `event` and its chain of causes, considering only events from `from_event`
+    /// on.
     pub fn past(&self, event: f64, from_event: f64) -> Result<JsPast, JsError> {
-        out(&causes::past(&self.experiment, time(event), time(from_event)))
+        to_js(&causes::past(&self.experiment, to_u64(event), to_u64(from_event)))
     }
 
-    /// What the last event at a node, up to the cursor, changed in it.
+    /// Returns the state changes made by the node's most recent event at or before the cursor.
     pub fn changed(&mut self, node: u32) -> Result<JsChanged, JsError> {
-        out(&changes::changed(&mut self.experiment, node))
+        to_js(&changes::changed(&mut self.experiment, node))
     }
 
-    /// The run for other programs: "jsonl" (the trace), "shiviz" (its first events), "csv", "prometheus", "svg" (the stage).
+    /// Exports the run as "jsonl" (the trace), "shiviz" (the start of the trace), "csv" or "prometheus"
+    /// (metrics), or "svg" (the current frame).
     #[wasm_bindgen(js_name = exportAs)]
     pub fn export_as(&self, format: &str) -> Result<String, JsError> {
-        let (x, mut text) = (&self.experiment, String::new());
+        let experiment = &self.experiment;
+        let mut text = String::new();
         match format {
-            "jsonl" => export::trace::json_lines(x, 1, u64::MAX, &mut |line| text.push_str(line)),
+            "jsonl" => export::trace::json_lines(experiment, 1, u64::MAX, &mut |line| text.push_str(line)),
             "shiviz" => {
-                export::trace::shiviz(x, 1, export::trace::SHIVIZ_EVENTS, &mut |line| text.push_str(line));
+                export::trace::shiviz(experiment, 1, export::trace::SHIVIZ_EVENTS, &mut |line| {
+                    text.push_str(line)
+                });
             }
-            "csv" => text = export::metrics::csv(x),
-            "prometheus" => text = export::metrics::prometheus(x),
-            "svg" => text = export::svg::stage(&x.frame(), &x.legend(), &x.document().title),
+            "csv" => text = export::metrics::csv(experiment),
+            "prometheus" => text = export::metrics::prometheus(experiment),
+            "svg" => {
+                text = export::svg::stage(
+                    &experiment.frame(),
+                    &experiment.legend(),
+                    &experiment.document().title,
+                )
+            }
             _ => return Err(JsError::new("there is no such format")),
         }
         Ok(text)
     }
 
-    /// What happened up to the cursor.
+    /// Returns the report on the run up to the cursor.
     pub fn report(&self) -> Result<JsReport, JsError> {
-        out(&self.experiment.report())
+        to_js(&self.experiment.report())
     }
 
-    /// The scenario with what was injected by hand and the cursor.
+    /// Returns the scenario, including injected faults and actions and the cursor position.
     pub fn scenario(&self) -> Result<JsScenario, JsError> {
-        out(&self.experiment.scenario())
+        to_js(&self.experiment.scenario())
     }
 
-    /// What to put after a page's address to come back to this moment: `#s=1.…`.
+    /// Returns the URL fragment (`#s=1.…`) that reopens the run at the cursor.
     pub fn link(&self) -> String {
         netsplit_lab::link(self.experiment.scenario())
     }
 
-    /// The cursor's time (ns).
+    /// The time at the cursor (ns).
     #[wasm_bindgen(getter)]
     pub fn now(&self) -> f64 {
         self.experiment.now() as f64
     }
 
-    /// How far it has been simulated (ns).
+    /// The furthest time simulated so far (ns).
     #[wasm_bindgen(getter)]
     pub fn frontier(&self) -> f64 {
         self.experiment.frontier() as f64
     }
 
-    /// The run's length (ns).
+    /// The length of the run (ns).
     #[wasm_bindgen(getter)]
     pub fn duration(&self) -> f64 {
         self.experiment.duration() as f64
     }
 
-    /// Events processed at the cursor.
+    /// The number of events processed up to the cursor.
     #[wasm_bindgen(getter)]
     pub fn events(&self) -> f64 {
         self.experiment.events() as f64
@@ -309,15 +327,15 @@ impl Lab {
         self.experiment.trace_hash()
     }
 
-    /// The cursor stands at the end of the run.
+    /// Whether the cursor is at the end of the run.
     #[wasm_bindgen(getter)]
     pub fn finished(&self) -> bool {
         self.experiment.finished()
     }
 }
 
-/// Reads an entry of the time line; what happens by hand needs no `at`.
-fn now<T: serde::de::DeserializeOwned>(value: JsValue) -> Result<T, JsError> {
+/// Parses a fault or an action. `at` may be omitted, because the cursor determines the time.
+fn parse_timeline_entry<T: serde::de::DeserializeOwned>(value: JsValue) -> Result<T, JsError> {
     let mut entry: serde_json::Value = serde_wasm_bindgen::from_value(value)?;
     if let Some(fields) = entry.as_object_mut() {
         fields.entry("at").or_insert_with(|| "0s".into());
@@ -325,14 +343,14 @@ fn now<T: serde::de::DeserializeOwned>(value: JsValue) -> Result<T, JsError> {
     serde_json::from_value(entry).map_err(|error| JsError::new(&error.to_string()))
 }
 
-/// The scenarios that ship with netsplit.
+/// Returns the built-in scenarios.
 #[wasm_bindgen(js_name = gallery)]
 pub fn gallery_entries() -> Result<JsGallery, JsError> {
-    out(&gallery::gallery())
+    to_js(&gallery::gallery())
 }
 
-/// Patterns, algorithms, parameters and faults, with bounds, defaults and help.
+/// Returns all patterns, algorithms, parameters and fault kinds, with their bounds, defaults and help texts.
 #[wasm_bindgen]
 pub fn catalogue() -> Result<JsCatalogue, JsError> {
-    out(declared::shared())
+    to_js(declared::shared())
 }
