@@ -1,123 +1,91 @@
-//! Every mistake on purpose is offered with a scenario, and found within 200 seeds of it; without the mistake 1,000 seeds
-//! of the same scenario find nothing. The ordinary test has a budget for each system and looks at as many seeds as fit;
-//! `cargo xtask soak` looks at all of them.
+//! Checks that every planted bug has a story, that the story exposes the bug, and that it is clean without the bug.
+//!
+//! A planted bug is an option of an algorithm's `broken` parameter. The id of its story starts with `broken-`, and the
+//! story's `compare` section turns the bug off.
 
-#![allow(clippy::disallowed_types, clippy::disallowed_methods, reason = "how long to go on is wall time")]
-
-#[allow(dead_code, reason = "this program uses a part of it")]
-#[path = "all/common/mod.rs"]
-mod common;
-
-use std::sync::Mutex;
-use std::thread;
-use std::time::{Duration, Instant};
-
-use common::{compared, story};
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::{Experiment, Grade, gallery, sweep};
+use netsplit_lab::{Grade, gallery, sweep};
 use netsplit_protocols::registry;
 use netsplit_sim::declare::Kind;
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::stories::{alternative_of, story};
+use netsplit_testkit::{for_each_in_parallel, stories};
 
-/// The scenarios that offer a mistake, with their names: all of an algorithm, or all that there are.
-fn stories(algorithm: Option<&str>) -> Vec<(&'static str, Scenario)> {
-    let of = gallery().iter().filter(|entry| algorithm.is_none_or(|id| id == entry.algorithm));
-    of.filter(|entry| entry.id.starts_with("broken-")).map(|entry| (entry.id, story(entry.id))).collect()
+/// Each bug must show within this many seeds.
+const SEEDS_WITH_BUG: u64 = 200;
+
+/// Returns the id and the scenario of every story about a planted bug.
+fn bug_stories() -> Vec<(&'static str, Scenario)> {
+    let ids = gallery().iter().map(|entry| entry.id).filter(|id| id.starts_with("broken-"));
+    ids.map(|id| (id, story(id))).collect()
 }
 
-/// What speaks against a run: the first invariant that it breaks, or what its clients saw.
-fn found(scenario: &Scenario, seed: u64) -> Option<&'static str> {
-    let mut x = Experiment::open(&sweep::with_seed(scenario, seed)).expect("it was read");
-    x.keep_no_copies();
+/// Runs a scenario up to its first violation. Returns the invariant's id, or "clients" for an inconsistent history.
+fn first_violation(scenario: &Scenario, seed: u64) -> Option<&'static str> {
+    let mut experiment = stories::open(&sweep::with_seed(scenario, seed));
+    experiment.keep_no_copies();
     for second in 1.. {
-        let until = x.duration().min(second * 1_000_000_000);
-        while !x.advance(until, u64::MAX).done {}
-        if let Some(broken) = x.breaches().iter().find(|breach| breach.grade == Grade::Broken) {
-            return Some(broken.invariant);
+        let until = experiment.duration().min(second * SECOND);
+        while !experiment.advance(until, u64::MAX).done {}
+        if let Some(violation) =
+            experiment.breaches().iter().find(|violation| violation.grade == Grade::Broken)
+        {
+            return Some(violation.invariant);
         }
-        while !x.judge(u64::MAX) {}
-        if x.consistency().is_some_and(|found| found.grade == Grade::Broken) {
+        while !experiment.judge(u64::MAX) {}
+        if experiment.consistency().is_some_and(|consistency| consistency.grade == Grade::Broken) {
             return Some("clients");
         }
-        if until == x.duration() {
+        if until == experiment.duration() {
             break;
         }
     }
     None
 }
 
-/// What the ordinary test spends on the scenarios of one system. Events would be no measure: those of one system take ten times
-/// as long as those of another.
-const BUDGET: Duration = Duration::from_millis(1500);
-
-/// Finds each mistake of an algorithm within 200 seeds, and nothing in up to 1,000 seeds without it. With a budget, each of its
-/// scenarios may take its share of that, and has at least the first seed that shows the mistake and 10 without it.
-fn look(algorithm: &str, budget: Option<Duration>) {
-    let stories = stories(Some(algorithm));
-    let share = budget.map(|budget| budget / stories.len() as u32);
-    for (id, story) in stories {
-        let began = Instant::now();
-        let (mut hits, mut seeds, mut first) = (0, 0, None);
-        // Only a soak asks how many seeds show it.
-        while seeds < 200 && (first.is_none() || budget.is_none()) {
-            seeds += 1;
-            let wrong = found(&story, seeds);
-            hits += u64::from(wrong.is_some());
-            first = first.or(wrong.map(|wrong| (seeds, wrong)));
+/// Checks every story. With the bug, it stops after `max_hits` violations. Without it, it runs `clean_seeds` seeds.
+fn check_stories(max_hits: usize, clean_seeds: u64) {
+    for_each_in_parallel(bug_stories(), |(id, buggy)| {
+        let hit = |seed| Some((seed, first_violation(&buggy, seed)?));
+        let hits: Vec<_> = (1..=SEEDS_WITH_BUG).filter_map(hit).take(max_hits).collect();
+        assert!(!hits.is_empty(), "{id}: the bug was not found");
+        let fixed = alternative_of(&buggy);
+        for seed in 1..=clean_seeds {
+            assert_eq!(first_violation(&fixed, seed), None, "{id} without the bug, seed {seed}");
         }
-        assert!(hits > 0, "{id}: not found");
-        let other = compared(&story);
-        let mut clean = 0;
-        while clean < 1000 && (clean < 10 || share.is_none_or(|share| began.elapsed() < share)) {
-            clean += 1;
-            assert_eq!(found(&other, clean), None, "{id} without the mistake, seed {clean}");
-        }
-        println!("{id}: {hits} of {seeds} seeds, first {first:?}; nothing in {clean} without it");
-    }
-}
-
-/// All systems, as many at a time as there are processors.
-fn look_at_all(budget: Option<Duration>) {
-    let with = |id: &&str| !stories(Some(id)).is_empty();
-    let open: Vec<&str> = registry::algorithms().map(|algorithm| algorithm.id).filter(with).collect();
-    let open = Mutex::new(open);
-    thread::scope(|scope| {
-        for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
-            scope.spawn(|| {
-                while let Some(algorithm) = { open.lock().expect("nobody panics with it").pop() } {
-                    look(algorithm, budget);
-                }
-            });
-        }
+        println!(
+            "{id}: {} hits, first {:?}; none in {clean_seeds} seeds without the bug",
+            hits.len(),
+            hits[0]
+        );
     });
 }
 
 #[test]
-fn every_mistake_has_a_scenario() {
-    let stories = stories(None);
-    let offers = |what: &str| {
-        let is =
-            |(_, story): &(&str, Scenario)| format!("{:?}", story.system.params["broken"]).contains(what);
-        stories.iter().any(is)
+fn every_planted_bug_has_a_story() {
+    let stories = bug_stories();
+    let has_story = |bug: &str| {
+        stories.iter().any(|(_, scenario)| format!("{:?}", scenario.system.params["broken"]).contains(bug))
     };
-    let mut mistakes = 0;
+    let mut bugs = 0;
     for algorithm in registry::algorithms() {
         let Some(param) = algorithm.params.iter().find(|param| param.id == "broken") else { continue };
-        let Kind::Choice(choices) = param.kind else { panic!("{}: a choice of mistakes", algorithm.id) };
-        for (mistake, _) in choices.iter().filter(|(id, _)| *id != "none") {
-            assert!(offers(mistake), "{}: {mistake}", algorithm.id);
-            mistakes += 1;
+        let Kind::Choice(choices) = param.kind else { panic!("{}: `broken` must be a choice", algorithm.id) };
+        for (bug, _) in choices.iter().filter(|(id, _)| *id != "none") {
+            assert!(has_story(bug), "{}: {bug}", algorithm.id);
+            bugs += 1;
         }
     }
-    assert!(mistakes >= stories.len() && stories.len() >= 31, "{mistakes} {}", stories.len());
+    assert!(bugs >= stories.len() && stories.len() >= 31, "{bugs} bugs, {} stories", stories.len());
 }
 
 #[test]
-fn each_is_found_within_200_seeds_and_nothing_without_it() {
-    look_at_all(Some(BUDGET));
+fn every_planted_bug_is_found_and_three_seeds_without_it_are_clean() {
+    check_stories(1, 3);
 }
 
 #[test]
-#[ignore = "minutes: cargo xtask soak"]
-fn in_200_seeds_and_none_of_a_thousand_without() {
-    look_at_all(None);
+#[ignore = "takes minutes; run by `cargo xtask soak`"]
+fn every_planted_bug_is_found_and_a_thousand_seeds_without_it_are_clean() {
+    check_stories(usize::MAX, 1000);
 }

@@ -1,121 +1,110 @@
-//! Helpers that the tests of this program share.
+//! Loads and runs scenario documents as JSON values, which a test can edit first.
+//!
+//! These runs record every client operation, and keep no snapshots for rewinding. All functions panic if the
+//! document is invalid.
 
-use std::ops::Range;
 use std::path::Path;
 
-use netsplit_checker::{Event, Outcome};
-use netsplit_lab::report::Verdict;
 use netsplit_lab::scenario::{self, Scenario};
 use netsplit_lab::{Experiment, declared, sweep};
-use serde_json::Value;
+use netsplit_sim::time::Nanos;
+use serde_json::{Value, json};
 
-pub const SECOND: u64 = 1_000_000_000;
-
-/// The document `scenarios/NAME.json`, for a test to change before it runs.
-pub fn document(name: &str) -> Value {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/faults/scenarios/{name}.json"));
-    let text = std::fs::read_to_string(&file).unwrap_or_else(|error| panic!("{name}: {error}"));
-    serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"))
+/// Loads `tests/scenarios/NAME.json` from a system's folder.
+pub fn load(system: &str, name: &str) -> Value {
+    let systems = Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols/systems");
+    let file = systems.join(format!("{system}/tests/scenarios/{name}.json"));
+    let text = std::fs::read_to_string(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+    serde_json::from_str(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()))
 }
 
-pub fn read(document: &Value) -> Scenario {
+/// Returns a document that runs an election algorithm for 25 s with these parameters, and defaults for the rest.
+pub fn leader_election(algorithm: &str, params: &Value) -> Value {
+    let system = json!({"pattern": "leader_election", "algorithm": algorithm, "params": params});
+    json!({"version": 1, "duration": "25s", "system": system})
+}
+
+/// Returns a document that sends 20 writes per second to a replication algorithm for 20 s, under these faults.
+pub fn replicated_writes(algorithm: &str, faults: &Value) -> Value {
+    json!({
+        "version": 1, "seed": 1, "duration": "20s",
+        "system": {"pattern": "replication", "algorithm": algorithm},
+        "workload": {"mode": "open", "rate": 20, "read_share": 0, "timeout": "1s"},
+        "faults": faults,
+    })
+}
+
+/// Returns a document in which three eventually consistent nodes take writes, and `fault` hits all of them at 3 s.
+pub fn eventual_writes(algorithm: &str, params: &Value, mut fault: Value) -> Value {
+    fault["at"] = json!("3s");
+    fault["nodes"] = json!(["n1", "n2", "n3"]);
+    json!({
+        "version": 1, "seed": 1, "duration": "10s",
+        "system": {"pattern": "eventual_consistency", "algorithm": algorithm, "nodes": 3, "params": params},
+        "network": {"latency": "1ms"},
+        "workload": {"clients": 2, "mode": "open", "rate": 20, "keys": 1_000, "read_share": 0, "timeout": "1s"},
+        "faults": [fault],
+    })
+}
+
+/// Returns a document for a sharding algorithm whose two clients send only these operations.
+pub fn scripted_sharding(algorithm: &str, nodes: u32, faults: &Value, operations: &Value) -> Value {
+    json!({
+        "version": 1, "seed": 1, "duration": "10s", "faults": faults, "operations": operations,
+        "system": {"pattern": "sharding", "algorithm": algorithm, "nodes": nodes},
+        "network": {"latency": "10ms"},
+        "workload": {"clients": 2, "start": "1h", "timeout": "5s"},
+    })
+}
+
+/// Sets the system parameters in the JSON object `params`, and keeps the document's other parameters.
+pub fn with_params(mut document: Value, params: &Value) -> Value {
+    for (id, value) in params.as_object().expect("parameters are a JSON object") {
+        document["system"]["params"][id] = value.clone();
+    }
+    document
+}
+
+/// Converts a document to a scenario.
+pub fn validate(document: &Value) -> Scenario {
     scenario::validate(document.clone(), declared::shared())
         .unwrap_or_else(|problems| panic!("{problems}\n{document}"))
 }
 
-pub fn open(scenario: &Scenario) -> Experiment {
-    let mut x = Experiment::open(scenario).unwrap_or_else(|problems| panic!("{problems}"));
-    x.keep_no_copies();
-    // Otherwise the history omits requests that carry no data, which is all of load balancing.
-    x.keep_calls();
-    x
+/// Opens a document without running it.
+pub fn open(document: &Value) -> Experiment {
+    open_scenario(&validate(document))
 }
 
-pub fn advance(x: &mut Experiment, until: u64) {
-    while !x.advance(until, u64::MAX).done {}
+/// Like [`open`], for a document that has been validated.
+pub fn open_scenario(scenario: &Scenario) -> Experiment {
+    let mut experiment = crate::stories::open(scenario);
+    experiment.keep_no_copies();
+    // Otherwise the history omits requests that carry no data, which is all of load balancing.
+    experiment.keep_calls();
+    experiment
+}
+
+/// Continues a run up to the time `until`, or to its end if that comes first.
+pub fn advance(experiment: &mut Experiment, until: Nanos) {
+    while !experiment.advance(until, u64::MAX).done {}
+}
+
+/// Runs a document up to the time `until`.
+pub fn run_until(document: &Value, until: Nanos) -> Experiment {
+    let mut experiment = open(document);
+    advance(&mut experiment, until);
+    experiment
 }
 
 /// Runs a document to its end.
 pub fn run(document: &Value) -> Experiment {
-    run_seed(document, read(document).seed.value())
+    run_seed(document, validate(document).seed.value())
 }
 
 /// Runs a document to its end with another seed.
 pub fn run_seed(document: &Value, seed: u64) -> Experiment {
-    let mut x = open(&sweep::with_seed(&read(document), seed));
-    advance(&mut x, u64::MAX);
-    x
-}
-
-pub fn verdict(x: &Experiment, promise: &str) -> Verdict {
-    let verdicts = x.report().verdicts;
-    verdicts.into_iter().find(|verdict| verdict.promise == promise).unwrap_or_else(|| panic!("no {promise}"))
-}
-
-/// An operation of the workload that has ended. Times are nanoseconds.
-pub struct Completed {
-    pub client: String,
-    pub began: u64,
-    pub ended: u64,
-    pub outcome: Outcome,
-}
-
-impl Completed {
-    pub fn is_ok(&self) -> bool {
-        matches!(self.outcome, Outcome::Ok(_))
-    }
-}
-
-/// The operations that ended within a period, in that order.
-pub fn completed(x: &Experiment, period: Range<u64>) -> Vec<Completed> {
-    let records = x.history().records();
-    let first = records.partition_point(|record| record.time < period.start);
-    let within = records[first..].iter().take_while(|record| record.time < period.end);
-    within
-        .filter(|record| x.history().is_load(record))
-        .filter_map(|record| match record.what {
-            Event::Complete { invoke, outcome } => Some(Completed {
-                client: x.process_name(record.process),
-                began: records[invoke].time,
-                ended: record.time,
-                outcome,
-            }),
-            Event::Invoke(_) => None,
-        })
-        .collect()
-}
-
-/// A figure that was measured on the real product, and how to measure it in netsplit.
-pub struct Figure {
-    pub experiment: &'static str,
-    pub quantity: &'static str,
-    /// "s", or "" for a count.
-    pub unit: &'static str,
-    /// The median of the real trials. Infinity stands for "never".
-    pub real: f64,
-    /// Measures one run, given its seed.
-    pub measure: fn(u64) -> f64,
-}
-
-impl Figure {
-    /// Seeds that the median is taken over.
-    pub const SEEDS: u64 = 21;
-
-    pub fn simulated(&self) -> f64 {
-        let mut values: Vec<f64> = (0..Self::SEEDS).map(self.measure).collect();
-        values.sort_by(f64::total_cmp);
-        values[values.len() / 2]
-    }
-
-    pub fn assert_within_a_quarter(&self) {
-        let (simulated, real) = (self.simulated(), self.real);
-        let close = (real * 0.75..=real * 1.25).contains(&simulated);
-        assert!(
-            close,
-            "{}, {}: {simulated} {unit} against {real} {unit}",
-            self.experiment,
-            self.quantity,
-            unit = self.unit
-        );
-    }
+    let mut experiment = open_scenario(&sweep::with_seed(&validate(document), seed));
+    advance(&mut experiment, u64::MAX);
+    experiment
 }

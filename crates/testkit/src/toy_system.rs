@@ -1,12 +1,13 @@
-//! A small system for each object that clients can ask for: servers that keep everything in memory, the keys spread over them.
-//! It is as plain as a system can be, and what `slips` is on, each of them makes a mistake now and then.
+//! A minimal system for each kind of object that clients can use: queues, logs, sets, counters, locks,
+//! accounts and lists.
+//!
+//! Keys are spread over the servers, which keep everything in memory and replicate nothing. With the
+//! parameter `buggy`, each server mishandles every 13th request, which gives the checkers something to find.
 
-#![allow(dead_code, reason = "each test uses a part of it")]
-
-use netsplit_protocols::operations::{self, Model, Object};
-use netsplit_protocols::parts::client::{Answer, ClientConfig, ClientMessage, Reply, Request, Route};
-use netsplit_protocols::parts::host::{Envelope, Hosted, Overview, hosted_cluster};
-use netsplit_protocols::registry::{Algorithm, REPLICATION, Setup};
+use netsplit_parts::client::{Answer, ClientConfig, ClientMessage, Reply, Request, Route};
+use netsplit_parts::host::{Envelope, Hosted, Overview, hosted_cluster};
+use netsplit_parts::operations::{self, Model, Object};
+use netsplit_parts::record::{Algorithm, REPLICATION, Setup};
 use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Kind, MessageKind, Param, Promise, Role, Shape};
 use netsplit_sim::digest::Digest;
@@ -16,11 +17,11 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::view::{Body, Detail, NodeView};
 
-/// Servers say nothing to each other.
+/// The type of messages between servers. There are none.
 #[derive(Clone, Debug)]
-pub enum Silence {}
+pub enum NoMessage {}
 
-impl Message for Silence {
+impl Message for NoMessage {
     fn kind(&self) -> u8 {
         match *self {}
     }
@@ -29,105 +30,105 @@ impl Message for Silence {
     }
 }
 
-/// A server.
+/// A server of a toy system.
 #[derive(Clone, Debug)]
-pub struct Shop {
+pub struct Server {
     objects: &'static [Object],
     servers: u32,
-    slips: bool,
-    /// Elements by key.
+    buggy: bool,
+    /// The elements of queues, logs, sets and lists, by key.
     lists: Map<u64, Vec<u64>>,
-    /// Sums, balances and holders of locks.
+    /// Counter values, account balances and lock holders, by key.
     numbers: Map<u64, u64>,
     accounts: u64,
-    done: u64,
-    /// Money that is on its way to an account, where that takes a while.
-    moving: Option<(u64, u64)>,
+    request_count: u64,
+    /// The account and amount of a transfer that a buggy server has debited but not yet credited.
+    delayed_credit: Option<(u64, u64)>,
 }
 
-type Context<'a> = Ctx<'a, Shop>;
+type Context<'a> = Ctx<'a, Server>;
 
-impl Shop {
+impl Server {
     fn model(&self, function: Function) -> Option<Model> {
         operations::of(self.objects, function).map(|object| object.model)
     }
 
-    /// What an account has.
     fn balance(&self, account: u64) -> u64 {
-        let Some(Model::Accounts(first)) = self.model(Function::Transfer) else { return 0 };
-        self.numbers.get(&account).copied().unwrap_or(first as u64)
+        let Some(Model::Accounts(opening_balance)) = self.model(Function::Transfer) else { return 0 };
+        self.numbers.get(&account).copied().unwrap_or(opening_balance as u64)
     }
 
-    fn apply(&mut self, client: NodeId, op: &Operation, ctx: &mut Context<'_>) -> Answer {
-        self.done += 1;
-        let slips = self.slips && self.done.is_multiple_of(13);
-        let model = self.model(op.function);
-        let list = self.lists.slot(op.key, Vec::new);
-        Answer::Ok(match op.function {
+    fn apply(&mut self, client: NodeId, operation: &Operation, ctx: &mut Context<'_>) -> Answer {
+        self.request_count += 1;
+        let misbehaves = self.buggy && self.request_count.is_multiple_of(13);
+        let model = self.model(operation.function);
+        let list = self.lists.slot(operation.key, Vec::new);
+        Answer::Ok(match operation.function {
             Function::Enqueue | Function::Append => {
-                list.push(op.value);
+                list.push(operation.value);
                 None
             }
             Function::Dequeue if list.is_empty() => None,
-            Function::Dequeue if slips => list.pop(),
+            Function::Dequeue if misbehaves => list.pop(),
             Function::Dequeue => Some(list.remove(0)),
             Function::Add if model == Some(Model::Set) => {
-                list.extend((!slips).then_some(op.value));
+                list.extend((!misbehaves).then_some(operation.value));
                 None
             }
             Function::Add => {
-                *self.numbers.slot(op.key, || 0) += if slips { 0 } else { op.value };
+                *self.numbers.slot(operation.key, || 0) += if misbehaves { 0 } else { operation.value };
                 None
             }
             Function::Poll => {
-                let shown = list.len() - usize::from(slips && !list.is_empty());
-                Some(ctx.keep(&list[..shown]))
+                let visible = list.len() - usize::from(misbehaves && !list.is_empty());
+                Some(ctx.keep(&list[..visible]))
             }
-            Function::Read => Some(self.numbers.get(&op.key).copied().unwrap_or(0)),
+            Function::Read => Some(self.numbers.get(&operation.key).copied().unwrap_or(0)),
             Function::Acquire => {
-                let holder = *self.numbers.slot(op.key, || u64::from(client.0));
-                if holder != u64::from(client.0) && !slips {
+                let holder = *self.numbers.slot(operation.key, || u64::from(client.0));
+                if holder != u64::from(client.0) && !misbehaves {
                     return Answer::Refused(Cause::Unavailable);
                 }
-                self.numbers.insert(op.key, u64::from(client.0));
+                self.numbers.insert(operation.key, u64::from(client.0));
                 None
             }
             Function::Release => {
-                self.numbers.remove(&op.key);
+                self.numbers.remove(&operation.key);
                 None
             }
             Function::Transfer => {
-                let (from, to) = (self.balance(op.key), self.balance(op.expected));
-                if from < op.value {
+                let (from, to) = (self.balance(operation.key), self.balance(operation.expected));
+                if from < operation.value {
                     return Answer::Ok(Some(0));
                 }
-                if op.key != op.expected {
-                    self.numbers.insert(op.key, from - op.value);
-                    if slips {
-                        self.moving = Some((op.expected, op.value));
+                if operation.key != operation.expected {
+                    self.numbers.insert(operation.key, from - operation.value);
+                    if misbehaves {
+                        self.delayed_credit = Some((operation.expected, operation.value));
                         ctx.set_timer(50 * MILLISECOND, ());
                     } else {
-                        self.numbers.insert(op.expected, to + op.value);
+                        self.numbers.insert(operation.expected, to + operation.value);
                     }
                 }
                 Some(1)
             }
             Function::Balances => {
-                let all: Vec<u64> = (0..self.accounts).flat_map(|at| [at, self.balance(at)]).collect();
+                let all: Vec<u64> =
+                    (0..self.accounts).flat_map(|account| [account, self.balance(account)]).collect();
                 Some(ctx.keep(&all))
             }
             Function::Transact => {
-                let mut seen = Vec::new();
-                for step in Step::of(&ctx.kept(op.value)) {
+                let mut reads = Vec::new();
+                for step in Step::of(&ctx.kept(operation.value)) {
                     let list = self.lists.slot(step.key, Vec::new);
                     if step.append > 0 {
                         list.push(step.append);
                     } else {
-                        seen.push(list[..list.len() - usize::from(slips && !list.is_empty())].to_vec());
+                        reads.push(list[..list.len() - usize::from(misbehaves && !list.is_empty())].to_vec());
                     }
                 }
-                let seen: Vec<&[u64]> = seen.iter().map(Vec::as_slice).collect();
-                Some(ctx.keep(&Step::answer(&seen)))
+                let reads: Vec<&[u64]> = reads.iter().map(Vec::as_slice).collect();
+                Some(ctx.keep(&Step::answer(&reads)))
             }
             _ => {
                 return Answer::Refused(Cause::Error);
@@ -146,8 +147,8 @@ impl Shop {
     }
 }
 
-impl Node for Shop {
-    type Message = Envelope<Silence>;
+impl Node for Server {
+    type Message = Envelope<NoMessage>;
     type Timer = ();
     type Disk = ();
     type Watch = ();
@@ -159,9 +160,9 @@ impl Node for Shop {
         }
     }
     fn timer(&mut self, (): (), _: &mut Context<'_>) {
-        if let Some((account, amount)) = self.moving.take() {
-            let has = self.balance(account);
-            self.numbers.insert(account, has + amount);
+        if let Some((account, amount)) = self.delayed_credit.take() {
+            let balance = self.balance(account);
+            self.numbers.insert(account, balance + amount);
         }
     }
     fn digest(&self) -> u64 {
@@ -173,47 +174,48 @@ impl Node for Shop {
     }
 }
 
-impl Overview for Shop {}
+impl Overview for Server {}
 
-/// The world, for tests that look into it.
-pub fn cluster(setup: &Setup, objects: &'static [Object]) -> Cluster<Hosted<Shop>> {
+/// Builds a cluster that serves these objects, for tests that inspect its nodes.
+pub fn cluster(setup: &Setup, objects: &'static [Object]) -> Cluster<Hosted<Server>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    let shop = Shop {
+    let server = Server {
         objects,
         servers: setup.nodes,
-        slips: setup.settings.bool("slips"),
+        buggy: setup.settings.bool("buggy"),
         lists: Map::new(),
         numbers: Map::new(),
         accounts: setup.workload.keys,
-        done: 0,
-        moving: None,
+        request_count: 0,
+        delayed_credit: None,
     };
-    let nodes = servers.iter().map(|me| (setup.meta(format!("n{}", me.0 + 1), 0), shop.clone())).collect();
+    let nodes = servers.iter().map(|me| (setup.meta(format!("n{}", me.0 + 1), 0), server.clone())).collect();
     let clients = ClientConfig::new(setup.workload.clone(), servers, Route::Map).asking(objects);
     hosted_cluster(setup, nodes, clients, 1)
 }
 
 fn promises(id: &'static str) -> Vec<Promise> {
-    let sentence = "Whoever asks is answered as if nobody else did.";
+    let sentence = "Operations behave as if they ran one at a time.";
     vec![Promise { id, aspect: Aspect::Consistency, promised: true, assuming: &[], sentence }]
 }
 
-const SLIPS: Param = Param {
-    id: "slips",
-    label: "Slips",
+const BUGGY: Param = Param {
+    id: "buggy",
+    label: "Buggy",
     unit: "",
     group: "",
     kind: Kind::Bool(false),
-    help: "Now and then.",
+    help: "Mishandles every 13th request.",
 };
 
-macro_rules! shops {
+macro_rules! toy_systems {
     ($($name:ident $object:ident $promise:literal,)*) => {
-        $(pub static $name: Algorithm = Algorithm {
+        $(#[doc = concat!("The toy system that serves [`Object::", stringify!($object), "`].")]
+        pub static $name: Algorithm = Algorithm {
             id: stringify!($name),
             pattern: REPLICATION,
             nodes: (1, 9, 1),
-            params: &[SLIPS],
+            params: &[BUGGY],
             operations: &[Object::$object],
             messages: &[
                 MessageKind { label: "Request", role: Role::Client, shape: Shape::Circle },
@@ -223,12 +225,12 @@ macro_rules! shops {
             build: |setup| Box::new(cluster(setup, $name.operations)),
             ..Algorithm::PLAIN
         };)*
-        /// One for each object.
-        pub static SHOPS: &[&Algorithm] = &[$(&$name),*];
+        /// All toy systems.
+        pub static ALL: &[&Algorithm] = &[$(&$name),*];
     };
 }
 
-shops! {
+toy_systems! {
     QUEUE QUEUES "linearizable",
     LOG LOGS "linearizable",
     SET SETS "linearizable",

@@ -1,7 +1,8 @@
-//! What a hand changes in the past makes a branch; the old course of events is kept, and both travel in the link.
+//! Editing the past creates a branch. The old timeline is kept, and a link carries both.
 
 use netsplit_lab::scenario::{self, Decoded, Duration, Fault, Operation, Scenario, Seed, Target};
 use netsplit_lab::{Branches, Experiment, catalogue, default_scenario};
+use netsplit_testkit::quick_or_soak;
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
@@ -101,7 +102,7 @@ fn reopen(all: &Branches) -> Branches {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 64, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: quick_or_soak(32, 64), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn lines_are_the_runs_that_they_say(

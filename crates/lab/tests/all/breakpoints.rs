@@ -1,4 +1,4 @@
-//! A run stops where it was told to, and nowhere else; what an event changed is shown with the value before.
+//! A run stops at its breakpoints and nowhere else, and an event's changes are shown with their old values.
 
 use netsplit_lab::breakpoints::{self, Break, Breakpoint};
 use netsplit_lab::scenario::{BreakpointSpec, Duration, Fault, Target};

@@ -1,12 +1,8 @@
-//! What partitions cost, under settings of which it is known.
+//! Measures the consistency and availability that a partition costs, in systems where the answer is known.
 
-use netsplit_lab::scenario::{self, Scenario};
+use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{Cap, Experiment, GivenUp, Measured};
-
-fn gallery(id: &str) -> Scenario {
-    let entry = netsplit_lab::gallery().iter().find(|entry| entry.id == id).expect("there");
-    scenario::read(entry.json, netsplit_lab::declared::shared()).expect("valid")
-}
+use netsplit_testkit::stories::story;
 
 fn measured(scenario: &Scenario) -> Vec<Measured> {
     let mut x = Experiment::open(scenario).expect("valid");
@@ -23,7 +19,7 @@ fn measured(scenario: &Scenario) -> Vec<Measured> {
 
 #[test]
 fn raft_gives_up_availability_and_anti_entropy_gives_up_consistency() {
-    let runs = measured(&gallery("minority-leader"));
+    let runs = measured(&story("minority-leader"));
     let cut = &runs[0].cuts[0];
     assert_eq!(cut.given_up, GivenUp::Availability, "{cut:?}");
     // Nobody on the minority's side answers, and everybody on the other one does.
@@ -37,7 +33,7 @@ fn raft_gives_up_availability_and_anti_entropy_gives_up_consistency() {
     assert_eq!((available.cuts[0].from, available.cuts[0].to), (cut.from, cut.to));
     assert!(runs.len() > 1 && runs.len() <= 3);
 
-    let runs = measured(&gallery("drift-apart"));
+    let runs = measured(&story("drift-apart"));
     let cut = &runs[0].cuts[0];
     assert_eq!(cut.given_up, GivenUp::Consistency, "{cut:?}");
     assert!(cut.silent.is_empty() && cut.live == 5, "{cut:?}");
@@ -56,7 +52,7 @@ fn raft_gives_up_availability_and_anti_entropy_gives_up_consistency() {
 
 #[test]
 fn asynchronous_primary_backup_loses_both_and_a_cut_between_nobody_costs_nothing() {
-    let mut scenario = gallery("acknowledged-then-gone");
+    let mut scenario = story("acknowledged-then-gone");
     let runs = measured(&scenario);
     assert_eq!(runs[0].cuts[0].given_up, GivenUp::Both, "{:?}", runs[0].cuts);
     assert_eq!(runs[1].title, "Synchronous");

@@ -1,4 +1,4 @@
-//! The space-time diagram and the causal past, against what they are by definition.
+//! Checks the space-time diagram, logical clocks and causal pasts against the definition of happens-before.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,17 +1,12 @@
-//! What the judges say of runs that are known to be right or wrong.
+//! Runs the checkers on scenarios that are known to keep or to violate their guarantees.
 
 use netsplit_lab::judges::{self, BUDGET, Row};
 use netsplit_lab::scenario::{self, Duration, Fault, LinkName, Operation, Scenario, Target};
-use netsplit_lab::{Experiment, Grade, gallery, text};
+use netsplit_lab::{Grade, gallery, text};
+use netsplit_testkit::stories::seek_to_end;
 
 fn seconds(seconds: f64) -> Duration {
     Duration((seconds * 1e9) as u64)
-}
-
-fn run(scenario: &Scenario) -> Experiment {
-    let mut x = Experiment::open(scenario).expect("valid");
-    x.seek(scenario.duration.0);
-    x
 }
 
 fn row(rows: &[Row], id: &str) -> Row {
@@ -31,7 +26,7 @@ fn raft_keeps_everything() {
     let mut scenario = Scenario::new("leader_election", "raft");
     scenario.duration = Duration::from_secs(10);
     scenario.faults.push(partition(3.0, 3.0, &["n1", "n2"], &["n3", "n4", "n5"]));
-    let x = run(&scenario);
+    let x = seek_to_end(&scenario);
     let rows = judges::rows(&x, BUDGET);
     for row in rows.iter().filter(|row| row.aspect != "liveness") {
         assert_eq!((row.grade, row.number), (Grade::Kept, 0), "{row:?}");
@@ -70,7 +65,7 @@ fn replicas_that_were_apart_gave_stale_reads_and_agree_in_the_end() {
         operation(7.0, "c2", "read", None, "n3"),
         operation(8.0, "c2", "read", None, "n3"),
     ];
-    let mut x = run(&scenario);
+    let mut x = seek_to_end(&scenario);
     let rows = judges::rows(&x, BUDGET);
     let linearizable = row(&rows, "linearizable");
     assert_eq!((linearizable.grade, linearizable.number), (Grade::NeverPromised, 2));
@@ -100,7 +95,7 @@ fn what_an_asynchronous_failover_loses_is_counted() {
     scenario.duration = Duration::from_secs(24);
     scenario.workload.clients = 2;
     scenario.faults.push(partition(5.0, 10.0, &["n1", "c1"], &["n2", "n3", "c2"]));
-    let x = run(&scenario);
+    let x = seek_to_end(&scenario);
     let lost = x.report().metrics.own["lost_writes"];
     assert!(lost > 5.0, "{lost}");
     let rows = judges::rows(&x, BUDGET);
@@ -141,7 +136,7 @@ fn fencing_is_judged_without_the_excuse_of_a_pause() {
             (again.target, again.lasts) = (Target::Node("s1".to_owned()), Some(seconds(0.1)));
             scenario.faults.push(again);
         }
-        let x = run(&scenario);
+        let x = seek_to_end(&scenario);
         let rows = judges::rows(&x, BUDGET);
         let found = rows.iter().find(|row| row.id == "lease_fenced").map(|row| (row.grade, row.promised));
         (row(&rows, "fenced").grade, row(&rows, "linearizable").grade, found)
@@ -164,7 +159,7 @@ fn who_waits_in_vain_is_counted_and_excused_by_faults_alone() {
     let raft = |seconds: u64, faults: Vec<Fault>| {
         let mut scenario = Scenario::new("leader_election", "raft");
         (scenario.duration, scenario.faults) = (Duration::from_secs(seconds), faults);
-        let rows = judges::rows(&run(&scenario), BUDGET);
+        let rows = judges::rows(&seek_to_end(&scenario), BUDGET);
         row(&rows, "live").clone()
     };
     // A minority cut off for long, and a majority for a short while.
@@ -183,7 +178,7 @@ fn who_waits_in_vain_is_counted_and_excused_by_faults_alone() {
         for (id, value) in [("election_min", least), ("election_max", most), ("heartbeat", heartbeat)] {
             scenario.system.params.insert(id.to_owned(), value.into());
         }
-        row(&judges::rows(&run(&scenario), BUDGET), "live")
+        row(&judges::rows(&seek_to_end(&scenario), BUDGET), "live")
     };
     // Timers that let nobody stand: no fault is to blame.
     let never = timers("30s", "35s", "50ms");
@@ -199,7 +194,7 @@ fn a_row_that_is_asked_for_alone_is_the_one_among_all() {
     let mut broken = 0;
     for id in ["acknowledged-then-gone", "broken-acceptor-forgets", "broken-two-phase-early", "fast-clock"] {
         let entry = gallery().iter().find(|entry| entry.id == id).expect("it is in the gallery");
-        let x = run(&scenario::read(entry.json, &netsplit_lab::catalogue()).expect("valid"));
+        let x = seek_to_end(&scenario::read(entry.json, &netsplit_lab::catalogue()).expect("valid"));
         let rows = judges::rows(&x, BUDGET);
         for one in &rows {
             assert_eq!(judges::row(&x, &one.id, BUDGET), Some(row(&rows, &one.id)), "{id}");
@@ -250,7 +245,7 @@ fn nothing_is_lost_where_a_majority_keeps_it_on_disk() {
             blip
         }));
         scenario.faults.extend((0..3).map(|n| crash(14 + 4 * n, &all[n as usize..=n as usize])));
-        let x = run(&scenario);
+        let x = seek_to_end(&scenario);
         assert!(x.report().metrics.operations.ok > 100, "{algorithm}");
         let rows = judges::rows(&x, BUDGET);
         (row(&rows, "durable").clone(), row(&rows, "lost_updates").clone())

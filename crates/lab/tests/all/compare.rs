@@ -1,4 +1,5 @@
-//! Two runs that differ in one thing see the same traffic; where they part is named.
+//! Two runs that differ in one setting see the same traffic, and the first event at which they diverge is
+//! reported.
 
 use std::collections::BTreeSet;
 
@@ -8,8 +9,7 @@ use netsplit_lab::scenario::{Branch, Compare, Distribution, Duration, Fault, Mod
 use netsplit_lab::{Experiment, catalogue, default_scenario};
 use netsplit_protocols::registry;
 use netsplit_sim::declare::Settings;
-
-use crate::common;
+use netsplit_testkit::stories::story;
 
 const END: u64 = 6_000_000_000;
 
@@ -211,7 +211,7 @@ fn other_rules_part_at_the_first_choice_and_the_same_run_never() {
 
 #[test]
 fn the_same_events_that_say_something_else_are_no_equal_runs() {
-    let story = common::story("broken-leader-commit");
+    let story = story("broken-leader-commit");
     let mut pair = Pair::open(&story).expect("valid");
     while !pair.advance(story.duration.0, 1000).done {}
     let found = pair.both().diverges().expect("their hashes differ");

@@ -1,4 +1,4 @@
-//! What other programs read is what they expect.
+//! Checks that exported traces, logs, charts and images are valid input for other programs.
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -6,6 +6,7 @@ use std::process::{Command, Stdio};
 
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::{Experiment, catalogue, causes, default_scenario, export, spacetime};
+use netsplit_testkit::quick_or_soak;
 use serde_json::Value;
 
 const END: u64 = 4_000_000_000;
@@ -86,7 +87,7 @@ fn read_shiviz(log: &str) -> Vec<(String, BTreeMap<String, u64>)> {
 #[test]
 fn a_log_for_shiviz_follows_its_rules() {
     for x in all() {
-        for (from, to) in [(1, u64::MAX), (100, 600)] {
+        for (from, to) in [(1, quick_or_soak(1_000, u64::MAX)), (100, 600)] {
             let mut log = String::new();
             export::trace::shiviz(&x, from, to, &mut |line| log.push_str(line));
             let events = read_shiviz(&log);

@@ -1,4 +1,4 @@
-//! What a picture says that no node knows: who keeps a hot key, and who is on which side of a partition.
+//! Checks the global information in a frame: the owner of a hot key, and the sides of a partition.
 
 use netsplit_lab::scenario::{self, Action, Duration, Fault, Target};
 use netsplit_lab::spacetime::space_time;

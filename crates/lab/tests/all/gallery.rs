@@ -1,7 +1,7 @@
-//! Every scenario of the gallery is valid, runs, and gives the trace that it always gave.
+//! Every scenario of the gallery is valid, and produces the trace hash recorded in `tests/golden.txt`.
 //!
-//! `cargo xtask renew` writes the hashes anew (`NETSPLIT_BLESS=1`); where one of an existing scenario changes, a semantics
-//! number has to rise with it.
+//! `cargo xtask renew` records the hashes again (`NETSPLIT_BLESS=1`). If the hash of an existing scenario
+//! changes, a semantics number must increase.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -11,16 +11,10 @@ use netsplit_lab::first::First;
 use netsplit_lab::scenario::{self, Action, Duration, Scenario, Target};
 use netsplit_lab::story::{Ahead, Falls};
 use netsplit_lab::{Experiment, catalogue, default_scenario, gallery};
+use netsplit_testkit::stories::run_to_end;
 
 fn golden() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/golden.txt")
-}
-
-fn run(scenario: &Scenario) -> Experiment {
-    let mut x =
-        Experiment::open(scenario).unwrap_or_else(|problems| panic!("{}: {problems}", scenario.title));
-    while !x.advance(x.duration(), u64::MAX).done {}
-    x
 }
 
 fn all() -> Vec<(String, Scenario)> {
@@ -53,7 +47,7 @@ fn the_gallery_runs_as_it_always_did() {
     let mut lines = BTreeMap::new();
     let mut table = String::new();
     for (id, scenario) in all() {
-        let x = run(&scenario);
+        let x = run_to_end(&scenario);
         let report = x.report();
         let operations = &report.metrics.operations;
         let _ = writeln!(

@@ -1,4 +1,4 @@
-//! What the inspector tells of a node: timers, disk, clock, lives.
+//! Checks the inspector's details of a node: timers, disk, clock and incarnations.
 
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::{Experiment, Inside, Life, NodeFrame, catalogue, default_scenario};

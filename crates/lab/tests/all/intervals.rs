@@ -1,23 +1,14 @@
-//! What nodes have for a time, and where a diagram has room for it.
+//! Checks the intervals in a space-time diagram, such as leases and commit waits, and the layout of their
+//! labels.
 
+use netsplit_lab::default_scenario;
 use netsplit_lab::lasting::Span;
 use netsplit_lab::lasting::place::{Ground, Placed, place};
-use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
+use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::spacetime::{Lane, SpaceTime, row, space_time};
-use netsplit_lab::{Experiment, catalogue, default_scenario, gallery, scenario};
+use netsplit_testkit::stories::{seek_to, story};
 
 const MS: u64 = 1_000_000;
-
-fn told(id: &str) -> Scenario {
-    let entry = gallery().iter().find(|entry| entry.id == id).expect("in the gallery");
-    scenario::read(entry.json, &catalogue()).expect("valid")
-}
-
-fn run(scenario: &Scenario, until: u64) -> Experiment {
-    let mut x = Experiment::open(scenario).expect("valid");
-    x.seek(until);
-    x
-}
 
 fn lane<'a>(diagram: &'a SpaceTime, name: &str) -> &'a Lane {
     diagram.lanes.iter().find(|lane| lane.name == name).expect("there")
@@ -29,7 +20,7 @@ fn spans<'a>(lane: &'a Lane, form: &'a str) -> impl Iterator<Item = &'a Span> {
 
 #[test]
 fn a_commit_waits_until_its_date_has_surely_passed() {
-    let x = run(&told("spanner-commit-wait"), 2_150 * MS);
+    let x = seek_to(&story("spanner-commit-wait"), 2_150 * MS);
     let diagram = space_time(&x, 1_990 * MS, 2_150 * MS, usize::MAX);
     let n1 = lane(&diagram, "n1");
     let [wait] = spans(n1, "wait").collect::<Vec<_>>()[..] else { panic!("{:?}", n1.spans) };
@@ -56,9 +47,9 @@ fn a_commit_waits_until_its_date_has_surely_passed() {
 
 #[test]
 fn without_the_wait_the_date_may_still_be_to_come() {
-    let mut scenario = told("spanner-commit-wait");
+    let mut scenario = story("spanner-commit-wait");
     scenario.system.params.insert("broken".to_owned(), "no_wait".into());
-    let x = run(&scenario, 2_100 * MS);
+    let x = seek_to(&scenario, 2_100 * MS);
     let diagram = space_time(&x, 1_990 * MS, 2_100 * MS, usize::MAX);
     let readings = &lane(&diagram, "n1").readings;
     assert!(readings.iter().any(|reading| reading.ends && !reading.past()), "{readings:?}");
@@ -66,7 +57,7 @@ fn without_the_wait_the_date_may_still_be_to_come() {
 
 #[test]
 fn who_sleeps_through_the_end_of_a_lease_still_has_it() {
-    let x = run(&told("late-client-none"), 12_000 * MS);
+    let x = seek_to(&story("late-client-none"), 12_000 * MS);
     let diagram = space_time(&x, 1, x.now(), usize::MAX);
     let late = diagram.lanes.iter().flat_map(|lane| &lane.spans).find(|span| span.over.is_some());
     let late = late.expect("somebody believes in an old lease");
@@ -88,7 +79,7 @@ fn leases_of_two_leaders_never_overlap() {
         (fault.target, fault.lasts) = (Target::Node(node.to_owned()), Some(Duration::from_millis(900)));
         scenario.faults.push(fault);
     }
-    let x = run(&scenario, 7_000 * MS);
+    let x = seek_to(&scenario, 7_000 * MS);
     let diagram = space_time(&x, 1, x.now(), usize::MAX);
     let mut leases: Vec<&Span> = diagram.lanes.iter().flat_map(|lane| spans(lane, "lease")).collect();
     leases.sort_by_key(|span| span.from);
@@ -110,9 +101,9 @@ fn words_never_lie_over_each_other() {
     let mut busy = default_scenario("replication", "spanner");
     busy.workload.clients = 6;
     for x in [
-        run(&busy, 3_000 * MS),
-        run(&told("spanner-commit-wait"), 2_150 * MS),
-        run(&told("late-client-none"), 12_000 * MS),
+        seek_to(&busy, 3_000 * MS),
+        seek_to(&story("spanner-commit-wait"), 2_150 * MS),
+        seek_to(&story("late-client-none"), 12_000 * MS),
     ] {
         for (part, size) in
             [(100, (824.0, 540.0)), (1_000, (824.0, 540.0)), (60, (390.0, 330.0)), (2_000, (390.0, 330.0))]

@@ -1,22 +1,13 @@
 //! Faults on `"leader"`, and the longest time without a successful write.
 
-use netsplit_lab::scenario::{Duration, Fault, LEADER, Target, validate};
-use netsplit_lab::{Experiment, WriteOutage, declared, default_scenario, sweep};
+use netsplit_lab::scenario::{Duration, Fault, LEADER, Target};
+use netsplit_lab::{Experiment, WriteOutage, default_scenario, sweep};
 use netsplit_protocols::registry::{self, Leader};
+use netsplit_testkit::stories::seek_to_end;
+use netsplit_testkit::{documents, stories};
 use serde_json::{Value, json};
 
 const SECOND: u64 = 1_000_000_000;
-
-fn open(document: Value) -> Experiment {
-    let scenario = validate(document, declared::shared()).unwrap_or_else(|problems| panic!("{problems}"));
-    Experiment::open(&scenario).expect("it runs")
-}
-
-fn run(document: Value) -> Experiment {
-    let mut x = open(document);
-    x.seek(x.duration());
-    x
-}
 
 fn raft(faults: Value) -> Value {
     json!({"system": "raft", "duration": "6s", "faults": faults})
@@ -32,10 +23,10 @@ fn hits(x: &Experiment) -> Vec<String> {
 
 #[test]
 fn a_fault_on_the_leader_is_the_same_as_one_on_that_node() {
-    let x = run(raft(json!([crash("2s", LEADER), crash("3s", LEADER)])));
+    let x = seek_to_end(&documents::validate(&raft(json!([crash("2s", LEADER), crash("3s", LEADER)]))));
     let [first, second] = &hits(&x)[..] else { panic!("{:?}", hits(&x)) };
     assert_ne!(first, second);
-    let named = run(raft(json!([crash("2s", first), crash("3s", second)])));
+    let named = seek_to_end(&documents::validate(&raft(json!([crash("2s", first), crash("3s", second)]))));
     assert_eq!(x.trace_hash(), named.trace_hash());
     assert_eq!(x.faults(), named.faults());
     assert!(
@@ -49,7 +40,7 @@ fn a_fault_on_the_leader_is_the_same_as_one_on_that_node() {
 #[test]
 fn rewinding_forking_injecting_and_sweeping_find_the_same_leader() {
     let document = raft(json!([crash("2s", LEADER), crash("3s", LEADER)]));
-    let mut x = run(document.clone());
+    let mut x = seek_to_end(&documents::validate(&document.clone()));
     let (hash, nodes, report) = (x.trace_hash(), hits(&x), x.report());
     for back_to in [0, 2 * SECOND - 1, 2 * SECOND, 3 * SECOND + 1] {
         x.seek(back_to);
@@ -59,12 +50,12 @@ fn rewinding_forking_injecting_and_sweeping_find_the_same_leader() {
     }
     // A report before the frontier replays the run.
     x.seek(4 * SECOND);
-    let mut fresh = open(document);
+    let mut fresh = stories::open(&documents::validate(&document));
     fresh.seek(4 * SECOND);
     assert_eq!(x.report(), fresh.report());
     assert_eq!(sweep::one(x.document(), 1).expect("valid").trace_hash, hash);
 
-    let mut live = open(raft(json!([])));
+    let mut live = stories::open(&documents::validate(&raft(json!([]))));
     for fault in x.document().faults.clone() {
         live.seek(fault.at.0 - 1);
         live.inject(fault).expect("valid");
@@ -79,19 +70,23 @@ fn rewinding_forking_injecting_and_sweeping_find_the_same_leader() {
 #[test]
 fn a_deposed_leader_is_passed_over() {
     let isolate = json!({"at": "2s", "kind": "partition", "groups": [[LEADER]]});
-    let x = run(raft(json!([isolate, {"at": "4s", "kind": "pause", "nodes": [LEADER]}])));
+    let x = seek_to_end(&documents::validate(&raft(
+        json!([isolate, {"at": "4s", "kind": "pause", "nodes": [LEADER]}]),
+    )));
     let nodes = hits(&x);
     assert!(nodes.len() == 2 && nodes[0] != nodes[1], "{nodes:?}");
     let link = |from: &str| json!({"at": "2s", "kind": "cut", "link": format!("{from}<>c1")});
     assert_eq!(
-        run(raft(json!([link(LEADER)]))).trace_hash(),
-        run(raft(json!([link(&nodes[0])]))).trace_hash()
+        seek_to_end(&documents::validate(&raft(json!([link(LEADER)])))).trace_hash(),
+        seek_to_end(&documents::validate(&raft(json!([link(&nodes[0])])))).trace_hash()
     );
 }
 
 #[test]
 fn without_a_leader_the_fault_has_no_effect() {
-    let mut x = run(raft(json!([{"at": "1ms", "kind": "crash", "nodes": [LEADER, "n2"]}])));
+    let mut x = seek_to_end(&documents::validate(&raft(
+        json!([{"at": "1ms", "kind": "crash", "nodes": [LEADER, "n2"]}]),
+    )));
     let report = x.report();
     assert!(report.leader_faults.is_empty());
     assert!(matches!(&report.no_effect[..], [label] if label.contains(LEADER)), "{:?}", report.no_effect);
@@ -102,14 +97,21 @@ fn without_a_leader_the_fault_has_no_effect() {
 #[test]
 fn a_primary_is_known_from_the_start() {
     let slow = json!({"at": "0s", "kind": "slow", "node": LEADER});
-    assert_eq!(hits(&run(json!({"system": "single_leader", "duration": "1s", "faults": [slow]}))), ["n1"]);
+    assert_eq!(
+        hits(&seek_to_end(&documents::validate(
+            &json!({"system": "single_leader", "duration": "1s", "faults": [slow]})
+        ))),
+        ["n1"]
+    );
 }
 
 #[test]
 fn chaos_finds_the_leader_for_each_incident() {
     let chaos =
         json!({"at": "1s", "kind": "chaos", "kinds": ["crash"], "rate": 2, "each": "1s", "node": LEADER});
-    let mut nodes = hits(&run(json!({"system": "raft", "duration": "10s", "faults": [chaos]})));
+    let mut nodes = hits(&seek_to_end(&documents::validate(
+        &json!({"system": "raft", "duration": "10s", "faults": [chaos]}),
+    )));
     nodes.dedup();
     assert!(nodes.len() > 1, "{nodes:?}");
 }
@@ -134,11 +136,11 @@ fn every_system_that_declares_a_leader_has_one_to_crash() {
     }
     let classic =
         json!({"system": {"algorithm": "rabbitmq", "params": {"kind": "classic"}}, "duration": "2s"});
-    assert_eq!(run(classic).leader().as_deref(), Some("n1"));
+    assert_eq!(seek_to_end(&documents::validate(&classic)).leader().as_deref(), Some("n1"));
 }
 
 fn outage(document: Value) -> WriteOutage {
-    run(document).report().metrics.longest_write_outage.expect("clients write")
+    seek_to_end(&documents::validate(&document)).report().metrics.longest_write_outage.expect("clients write")
 }
 
 #[test]
@@ -161,7 +163,7 @@ fn a_write_outage_may_last_to_the_end() {
     let down = json!([{"at": "2s", "kind": "crash", "role": "server"}]);
     let gap = outage(raft(down.clone()));
     assert!(gap.ongoing && (4000.0..4500.0).contains(&gap.ms), "{gap:?}");
-    let swept = sweep::one(open(raft(down)).document(), 1).expect("valid");
+    let swept = sweep::one(stories::open(&documents::validate(&raft(down))).document(), 1).expect("valid");
     assert_eq!(swept.values[sweep::WRITE_OUTAGE].to_bits(), gap.ms.to_bits());
 }
 
@@ -171,7 +173,7 @@ fn idle_clients_and_the_warm_up_are_no_outage() {
     let workload = json!({"warm_up": "4s", "stop": "5s"});
     let gap = outage(json!({"system": "raft", "duration": "10s", "workload": workload, "faults": down}));
     assert!(gap.ms < 700.0, "{gap:?}");
-    let balancer = run(json!({"system": "round_robin", "duration": "1s"}));
+    let balancer = seek_to_end(&documents::validate(&json!({"system": "round_robin", "duration": "1s"})));
     assert_eq!(balancer.report().metrics.longest_write_outage, None);
 }
 

@@ -1,4 +1,4 @@
-//! Every lesson and challenge that ships with netsplit: its solutions lead through it, and nothing else does.
+//! Every lesson and challenge can be completed with its solutions, and wrong attempts do not count.
 
 use netsplit_lab::lesson::{self, Goal, Lesson, Solution, arrives, check, deeds, solve, tools};
 use netsplit_lab::scenario::document::View;

@@ -1,4 +1,4 @@
-//! Every message that the algorithms speak of is in the locale's files.
+//! Every message id that the systems use exists in the locale files.
 
 use std::path::Path;
 

@@ -1,47 +1,35 @@
-//! The crate's tests from outside, in one program: it is linked once, and tests of different files run side by side.
-//! Three stand apart: `languages.rs` changes the language of its whole process, `memory.rs` its allocator, and
-//! `cargo xtask soak` runs `mistakes.rs`.
+//! The lab's integration tests. They form one program, so that it is linked once and all files' tests run in parallel.
+//!
+//! A test of a single system belongs in that system's folder. The other programs in `tests/` are:
+//! - `faults`: the fault matrices and `docs/fidelity.md`;
+//! - `planted_bugs`: finds every planted bug, and is also run by `cargo xtask soak`;
+//! - `languages` and `memory`: they change the language and the allocator of their whole process.
 
 mod branches;
-mod breaches;
 mod breakpoints;
 mod cap;
-mod cassandra;
-mod causes;
-mod ceph;
-mod common;
+mod causality;
+mod checkers;
 mod compare;
-mod dynamo;
-mod dynamodb;
-mod elections;
-mod etcd;
+mod election_stories;
 mod export;
 mod frames;
 mod gallery;
-mod hdfs;
-mod idle;
-mod inside;
-mod judges;
-mod lasting;
+mod inspector;
+mod intervals;
 mod leader;
 mod lessons;
 mod locale;
-mod mongodb;
-mod numbers;
+mod metrics;
+mod no_op_faults;
 mod operations;
 mod outages;
-mod pace;
+mod playback;
 mod products;
-mod queue_stories;
-mod quorum;
-mod raft_stories;
 mod released;
 mod replay;
 mod seek;
-mod spanner;
-mod split_stories;
-mod stories;
 mod sweeps;
 mod verdict;
+mod violations;
 mod warnings;
-mod zookeeper;

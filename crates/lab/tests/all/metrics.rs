@@ -1,10 +1,11 @@
-//! What the numbers of a run say: who loses requests is not the faster for it, the warm-up is in none of them, and whoever
-//! stands at the same moment has the same ones.
+//! Checks a run's metrics. Failed requests must not improve latency, the warm-up is excluded, and the values
+//! depend only on the cursor's position.
 
 use netsplit_lab::compare::Pair;
 use netsplit_lab::metrics::Latency;
 use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
 use netsplit_lab::{Experiment, Report, declared, default_scenario, link, sweep};
+use netsplit_testkit::stories::run_to_end;
 use serde_json::json;
 
 const SECOND: u64 = 1_000_000_000;
@@ -20,12 +21,6 @@ fn balanced(algorithm: &str) -> Scenario {
     scenario.workload.mode = Mode::Open;
     scenario.workload.rate = 100.0;
     scenario
-}
-
-fn run(scenario: &Scenario) -> Experiment {
-    let mut x = Experiment::open(scenario).expect("valid");
-    while !x.advance(x.duration(), u64::MAX).done {}
-    x
 }
 
 fn latency(report: &Report) -> Latency {
@@ -64,9 +59,9 @@ fn a_lost_request_counts_as_its_timeout() {
 #[test]
 fn a_refusal_is_no_fast_answer() {
     let mut scenario = balanced("round_robin");
-    let whole = latency(&run(&scenario).report());
+    let whole = latency(&run_to_end(&scenario).report());
     scenario.faults = vec![fault(1, "crash", "b1"), fault(1, "crash", "b2")];
-    let report = run(&scenario).report();
+    let report = run_to_end(&scenario).report();
     let operations = &report.metrics.operations;
     assert!(operations.failed > 50, "{operations:?}");
     assert!(latency(&report).p90 >= 1000.0 && whole.p90 < 500.0, "{:?}", latency(&report));
@@ -83,14 +78,14 @@ fn who_still_waits_counts() {
     let mut all = Fault::new(Duration::from_secs(5), "pause");
     all.target = Target::Role("server".to_owned());
     scenario.faults.push(all);
-    let x = run(&scenario);
+    let x = run_to_end(&scenario);
     let (_, failed, waiting) = x.answered();
     assert_eq!((failed, waiting), (0, 3));
     let latency = latency(&x.report());
     assert!(latency.unanswered == 3 && latency.max > 4500.0, "{latency:?}");
     // Nobody hangs where all is well, and the last request is only on its way.
     scenario.faults.clear();
-    assert_eq!(run(&scenario).answered().2, 0);
+    assert_eq!(run_to_end(&scenario).answered().2, 0);
 }
 
 #[test]
@@ -102,7 +97,7 @@ fn a_client_that_has_crashed_waits_for_nothing() {
     scenario.workload.timeout = Duration::from_secs(60);
     scenario.workload.warm_up = Duration::from_secs(3);
     scenario.faults = vec![all, fault(7, "crash", "c1")];
-    let report = run(&scenario).report();
+    let report = run_to_end(&scenario).report();
     assert_eq!(report.metrics.operations.by_cause.get("client_crash"), Some(&1));
     assert_eq!((report.metrics.operations.open, latency(&report).unanswered), (2, 2));
 }
@@ -113,7 +108,7 @@ fn numbers_are_those_of_the_moment() {
     let mut scenario = balanced("round_robin");
     scenario.faults = vec![fault(6, "pause", "b1")];
     for second in [0, 3, 7, 10] {
-        let mut far = run(&scenario);
+        let mut far = run_to_end(&scenario);
         far.seek(second * SECOND);
         let mut near = Experiment::open(&scenario).expect("valid");
         near.seek(second * SECOND);
@@ -128,7 +123,7 @@ fn numbers_are_those_of_the_moment() {
 fn a_link_brings_all_that_was_seen() {
     let mut scenario = balanced("two_choices");
     scenario.faults = vec![fault(6, "pause", "b1")];
-    let mut maker = run(&scenario);
+    let mut maker = run_to_end(&scenario);
     maker.seek(4 * SECOND);
     let Decoded::Scenario(read) = decode(&link(maker.scenario()), declared::shared()) else {
         panic!("a link")
@@ -147,10 +142,10 @@ fn the_warm_up_is_in_no_number() {
     let mut pause = fault(0, "pause", "b1");
     pause.lasts = Some(Duration::from_secs(3));
     scenario.faults = vec![pause];
-    let whole = run(&scenario);
+    let whole = run_to_end(&scenario);
     let all = whole.report();
     scenario.workload.warm_up = Duration::from_secs(5);
-    let x = run(&scenario);
+    let x = run_to_end(&scenario);
     let report = x.report();
     assert_eq!(all.trace_hash, report.trace_hash, "the run is the same");
     assert!(all.metrics.operations.timed_out > 0 && report.metrics.operations.timed_out == 0);
@@ -173,7 +168,7 @@ fn the_warm_up_is_in_no_number() {
 fn a_violation_in_the_warm_up_is_one() {
     let text = netsplit_lab::gallery::find("broken-log-not-persisted").expect("in the gallery").json;
     let mut scenario = netsplit_lab::scenario::read(text, declared::shared()).expect("valid");
-    let verdicts = |scenario: &Scenario| run(scenario).report().verdicts;
+    let verdicts = |scenario: &Scenario| run_to_end(scenario).report().verdicts;
     let before = verdicts(&scenario);
     scenario.workload.warm_up = Duration(scenario.duration.0 - 1);
     assert_eq!(verdicts(&scenario), before);

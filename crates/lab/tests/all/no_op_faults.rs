@@ -1,4 +1,4 @@
-//! Whether a fault does anything in a run is known beforehand: what is said of each is held against what it does.
+//! Checks the prediction that a fault has no effect on a system, by running every system with every fault.
 
 use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::document::Mode;

@@ -1,23 +1,21 @@
-//! Objects of every kind, from a client's question to the verdict: in small systems that answer rightly, and in the same ones
-//! with a slip now and then, which the history alone shows.
-
-#[path = "../../../protocols/tests/all/shop/mod.rs"]
-mod shop;
+//! Follows each kind of object from a client's request to the verdict, using the toy systems with and without
+//! their bugs.
 
 use netsplit_lab::report::history_line;
 use netsplit_lab::scenario::{Duration, Mode, Operation, Scenario};
 use netsplit_lab::{Experiment, Grade, judges};
 use netsplit_protocols::registry::Algorithm;
+use netsplit_testkit::toy_system;
 use serde_json::{Value, json};
 
-fn scenario(algorithm: &Algorithm, slips: bool) -> Scenario {
+fn scenario(algorithm: &Algorithm, buggy: bool) -> Scenario {
     let mut scenario = Scenario::new("replication", algorithm.id);
     scenario.duration = Duration::from_secs(30);
     scenario.workload.mode = Mode::Open;
     scenario.workload.rate = 50.0;
     scenario.workload.clients = 5;
     scenario.workload.keys = 4;
-    scenario.system.params.insert("slips".to_owned(), slips.into());
+    scenario.system.params.insert("buggy".to_owned(), buggy.into());
     scenario
 }
 
@@ -31,7 +29,7 @@ fn run(algorithm: &'static Algorithm, scenario: Scenario) -> Experiment {
 
 #[test]
 fn what_is_right_is_kept_and_what_slips_is_found_by_the_history_alone() {
-    for algorithm in shop::SHOPS {
+    for algorithm in toy_system::ALL {
         let promise = algorithm.operations[0].promise;
         let fine = run(algorithm, scenario(algorithm, false));
         let found = fine.consistency().expect("something is promised");
@@ -39,10 +37,10 @@ fn what_is_right_is_kept_and_what_slips_is_found_by_the_history_alone() {
         assert_eq!((found.grade, found.violations), (Grade::Kept, 0), "{}: {found:?}", algorithm.id);
         assert!(found.operations > 500, "{}: {found:?}", algorithm.id);
 
-        let slips = run(algorithm, scenario(algorithm, true));
-        let found = slips.consistency().expect("something is promised");
+        let buggy = run(algorithm, scenario(algorithm, true));
+        let found = buggy.consistency().expect("something is promised");
         assert_eq!(found.grade, Grade::Broken, "{}: {found:?}", algorithm.id);
-        let why = slips.finding(0).expect("it is explained");
+        let why = buggy.finding(0).expect("it is explained");
         println!("  {}. {} {}", why.title, why.sentence, why.because);
         why.shown.iter().for_each(|op| println!("    {}", op.sentence));
         why.links.iter().for_each(|link| println!("    {}", link.sentence));
@@ -53,15 +51,15 @@ fn what_is_right_is_kept_and_what_slips_is_found_by_the_history_alone() {
         assert_eq!(why.shown.iter().filter(|op| op.odd).count(), 1, "{why:?}");
         let said = [&why.title, &why.sentence, &why.because, &why.proof];
         assert!(said.iter().all(|said| said.contains(' ') && !said.contains("  ")), "{why:?}");
-        assert!(slips.around(0).is_some_and(|around| around.bars.len() == why.shown.len()));
-        let row = judges::declared(&slips, judges::BUDGET).into_iter().find(|row| row.id == promise);
+        assert!(buggy.around(0).is_some_and(|around| around.bars.len() == why.shown.len()));
+        let row = judges::declared(&buggy, judges::BUDGET).into_iter().find(|row| row.id == promise);
         assert!(row.is_some_and(|row| row.grade == Grade::Broken && !row.operations.is_empty()));
     }
 }
 
 #[test]
 fn looking_back_changes_no_verdict() {
-    let mut x = run(&shop::LOCK, scenario(&shop::LOCK, true));
+    let mut x = run(&toy_system::LOCK, scenario(&toy_system::LOCK, true));
     let (found, count) = (x.consistency(), x.violations().len());
     x.seek(1_000_000_000);
     assert!(x.consistency().is_some_and(|early| early.violations < count), "most slips come later");
@@ -102,7 +100,7 @@ fn a_person_asks_for_the_same_things() {
         by_hand(4, "dequeue", "q", Value::Null),
         by_hand(5, "dequeue", "q", Value::Null),
     ];
-    let (_, answers) = asked(&shop::QUEUE, queue);
+    let (_, answers) = asked(&toy_system::QUEUE, queue);
     let expected = [
         "c1 put milk into q",
         "c1 put 7 into q",
@@ -117,7 +115,7 @@ fn a_person_asks_for_the_same_things() {
         by_hand(2, "transfer", "k0", json!(["k1", 80])),
         by_hand(3, "balances", "", Value::Null),
     ];
-    let (x, answers) = asked(&shop::ACCOUNTS, bank);
+    let (x, answers) = asked(&toy_system::ACCOUNTS, bank);
     let expected = [
         "c1 moved 30 from k0 to k1",
         "c1 could not move 80 from k0: there was not so much",
@@ -132,7 +130,7 @@ fn a_person_asks_for_the_same_things() {
     assert_eq!((&lines[3]["type"], &lines[5]["value"]["1"]), (&json!("fail"), &json!(130)));
 
     let steps = json!([["append", "x", 1], ["r", "x"], ["append", "y", 2]]);
-    let (x, answers) = asked(&shop::LISTS, vec![by_hand(1, "txn", "", steps)]);
+    let (x, answers) = asked(&toy_system::LISTS, vec![by_hand(1, "txn", "", steps)]);
     assert_eq!(answers, ["c1 did x + 1, x [1], y + 2"]);
     let line: Value = serde_json::from_str(&history_line(&x, &x.history().records()[1])).expect("JSON");
     assert_eq!((&line["f"], &line["value"][1][2]), (&json!("txn"), &json!([1])));

@@ -3,9 +3,8 @@
 use netsplit_lab::scenario::{self, Scenario};
 use netsplit_lab::story::Ahead;
 use netsplit_lab::{Cap, Experiment, catalogue, first::First};
+use netsplit_testkit::stories::{run_until, story};
 use serde_json::{Value, json};
-
-use crate::common::{run_until, story};
 
 const SECOND: u64 = 1_000_000_000;
 

@@ -1,10 +1,9 @@
-//! Every story of the gallery is played as the page plays it.
+//! Plays every story at the speed that the page uses, and checks that its key moments come soon enough.
 
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::story::{Ahead, Falls, Plan};
 use netsplit_lab::{Experiment, gallery};
-
-use crate::common::story;
+use netsplit_testkit::stories::story;
 
 /// A picture (s).
 const PICTURE: f64 = 1.0 / 60.0;

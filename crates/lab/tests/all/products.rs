@@ -1,4 +1,4 @@
-//! Systems, presets and settings by their products' names.
+//! Documents can name systems, presets and settings as the real products do.
 
 use netsplit_lab::declared;
 use netsplit_lab::scenario::{System, validate};

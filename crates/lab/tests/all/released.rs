@@ -1,5 +1,5 @@
-//! What documents have ever said: algorithms that are not offered any more run as they always did, bit for bit, and no name that
-//! was once accepted is refused.
+//! Compatibility with released documents: retired algorithms produce the same traces, and every name that was
+//! once accepted still is.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;

@@ -1,8 +1,9 @@
-//! A run with faults injected by hand, whenever and however, equals the replay from its link; and time travel
-//! changes nothing.
+//! A run with interactively injected faults equals the replay from its link, and rewinding does not change
+//! it.
 
 use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalogue::TargetKind};
 use netsplit_lab::{Experiment, catalogue, default_scenario};
+use netsplit_testkit::quick_or_soak;
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
@@ -194,7 +195,7 @@ fn check(which: usize, seed: u64, deeds: &[Deed]) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: quick_or_soak(64, 200), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn live_injection_equals_replay(

@@ -1,7 +1,8 @@
-//! Going back and forth changes nothing, and is quick.
+//! Seeking back and forth does not change a run, and is fast.
 
 use netsplit_lab::scenario::{Duration, Fault, Mode, Scenario, Seed};
 use netsplit_lab::{Experiment, catalogue, default_scenario};
+use netsplit_testkit::quick_or_soak;
 use proptest::prelude::*;
 
 const END: u64 = 4_000_000_000;
@@ -44,7 +45,7 @@ fn same(a: &Experiment, b: &Experiment) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 96, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: quick_or_soak(32, 96), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn seeking_anywhere_and_playing_on_changes_nothing(

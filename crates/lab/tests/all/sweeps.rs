@@ -1,4 +1,4 @@
-//! A sweep comes to what whole runs come to, verdicts and broken invariants among it.
+//! A sweep reports the same verdicts and invariant violations as full runs do.
 
 use netsplit_lab::declared::shared;
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target, read};

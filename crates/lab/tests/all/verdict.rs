@@ -1,7 +1,8 @@
-//! The verdict on what clients saw, on runs that are known to be right or wrong.
+//! Checks the consistency verdict and its explanation, on runs that are known to be correct or incorrect.
 
 use netsplit_lab::scenario::{Duration, Fault, Operation, Scenario, Target};
 use netsplit_lab::{Experiment, Grade};
+use netsplit_testkit::stories::seek_to_end;
 
 fn seconds(seconds: f64) -> Duration {
     Duration((seconds * 1e9) as u64)
@@ -40,8 +41,7 @@ fn stale() -> Scenario {
 }
 
 fn judged(scenario: &Scenario) -> Experiment {
-    let mut x = Experiment::open(scenario).expect("valid");
-    x.seek(scenario.duration.0);
+    let mut x = seek_to_end(scenario);
     while !x.judge(100) {}
     x
 }

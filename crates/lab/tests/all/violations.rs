@@ -1,7 +1,9 @@
-//! Invariants that a run breaks are kept with their event, told in the log and the report, and forgotten with the past.
+//! Invariant violations are stored with their event, appear in the log and the report, and disappear on a
+//! rewind.
 
 use netsplit_lab::scenario::{self, Duration, Fault, Scenario, Target};
 use netsplit_lab::{Experiment, Grade, LASTS};
+use netsplit_testkit::stories::story;
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -45,18 +47,13 @@ fn breaches_are_kept_told_and_rewound() {
     assert!(!anew.breaches().is_empty());
 }
 
-fn gallery(id: &str) -> Scenario {
-    let entry = netsplit_lab::gallery().iter().find(|entry| entry.id == id).expect("in the gallery");
-    scenario::read(entry.json, netsplit_lab::declared::shared()).expect("valid")
-}
-
 fn lost(x: &Experiment) -> Vec<netsplit_lab::Breach> {
     x.breaches().into_iter().filter(|breach| breach.invariant == LASTS).collect()
 }
 
 #[test]
 fn acknowledged_writes_that_vanish_are_told_when_they_do() {
-    let mut x = Experiment::open(&gallery("acknowledged-then-gone")).expect("valid");
+    let mut x = Experiment::open(&story("acknowledged-then-gone")).expect("valid");
     x.seek(14 * SECOND);
     assert!(lost(&x).is_empty(), "n1 still has them");
     x.seek(x.duration());
@@ -89,7 +86,7 @@ fn acknowledged_writes_that_vanish_are_told_when_they_do() {
 /// Spare servers that never joined are no part of the majority that would know better.
 #[test]
 fn three_servers_that_lose_acknowledged_writes_are_told() {
-    let mut scenario = gallery("broken-log-not-persisted");
+    let mut scenario = story("broken-log-not-persisted");
     scenario.system.nodes = Some(3);
     let told = |scenario: &Scenario| {
         let mut x = Experiment::open(scenario).expect("valid");
@@ -115,7 +112,7 @@ fn three_servers_that_lose_acknowledged_writes_are_told() {
 #[test]
 fn no_write_is_said_to_be_gone_that_is_there_in_the_end() {
     for entry in netsplit_lab::gallery() {
-        let scenario = gallery(entry.id);
+        let scenario = story(entry.id);
         if !matches!(scenario.system.pattern.as_str(), "leader_election" | "replication") {
             continue;
         }

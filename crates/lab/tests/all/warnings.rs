@@ -1,24 +1,21 @@
 //! Warnings about documents that are valid but probably mistaken.
 
-use netsplit_lab::scenario::{BreakpointSpec, Duration, read, validate};
+use netsplit_lab::scenario::{BreakpointSpec, Duration, read};
 use netsplit_lab::{Experiment, breakpoints, declared, gallery};
-use serde_json::{Value, json};
-
-fn open(document: Value) -> Experiment {
-    Experiment::open(&validate(document, declared::shared()).expect("valid")).expect("it runs")
-}
+use netsplit_testkit::{documents, stories};
+use serde_json::json;
 
 #[test]
 fn entries_after_the_end_of_the_run_get_a_warning() {
     let crash = |at: &str| json!({"at": at, "kind": "crash", "node": "n1"});
-    let x = open(json!({
+    let x = stories::open(&documents::validate(&json!({
         "version": 1,
         "duration": "10s",
         "system": {"pattern": "leader_election", "algorithm": "raft"},
         "faults": [crash("9999ms"), crash("10s"), crash("2m")],
         "operations": [{"at": "11s", "client": "c1", "f": "read"}],
         "branches": [{"name": "late", "from": "1s", "faults": [crash("12s")]}],
-    }));
+    })));
     let warnings = x.warnings();
     let paths: Vec<_> = warnings.iter().filter_map(|warning| warning.split(' ').next()).collect();
     assert_eq!(paths, ["faults[1]", "faults[2]", "operations[0]", "branches[0].faults[0]"]);
@@ -28,9 +25,14 @@ fn entries_after_the_end_of_the_run_get_a_warning() {
 #[test]
 fn a_fault_on_the_leader_of_a_leaderless_system_gets_a_warning() {
     let faults = json!([{"at": "1s", "kind": "crash", "node": "leader"}]);
-    let warnings = open(json!({"system": "cassandra", "faults": faults})).warnings();
+    let warnings =
+        stories::open(&documents::validate(&json!({"system": "cassandra", "faults": faults}))).warnings();
     assert!(matches!(&warnings[..], [only] if only.contains("cassandra never has one")), "{warnings:?}");
-    assert!(open(json!({"system": "kafka", "faults": faults})).warnings().is_empty());
+    assert!(
+        stories::open(&documents::validate(&json!({"system": "kafka", "faults": faults})))
+            .warnings()
+            .is_empty()
+    );
 }
 
 #[test]
@@ -47,13 +49,13 @@ fn a_condition_on_something_that_the_system_lacks_gets_a_warning() {
         ("raft", fact("Color", "3"), r#"has a fact "Color""#),
         ("raft", fact("caption", "epoch 3"), "no such value"),
     ] {
-        let warnings = open(json!({
+        let warnings = stories::open(&documents::validate(&json!({
             "system": system,
             "duration": "1s",
             "moments": [{"when": condition, "text": "Now."}],
             "view": {"breakpoints": [condition]},
             "lesson": {"steps": [{"text": "Try it.", "goal": {"text": "Do it.", "when": [condition]}}]},
-        }))
+        })))
         .condition_warnings();
         let paths: Vec<_> = warnings.iter().filter_map(|warning| warning.split(' ').next()).collect();
         assert_eq!(

@@ -1,10 +1,11 @@
 //! How systems behave under faults, tested through scenario documents as users run them.
 //!
-//! - `cases`: scenarios whose right answer comes from a product's source or from a run of the real product.
-//! - `fidelity`: `docs/fidelity.md` against the declarations and the measured figures.
+//! - `cases`: scenarios that several systems must handle alike.
+//! - `fidelity`: checks that `docs/fidelity.md` is up to date.
+//! - `figures`: collects the systems' measurements of real products for that page.
 //! - `matrix`: every kind of node against every kind of fault, and random faults over random settings.
 
 mod cases;
 mod fidelity;
-mod kit;
+mod figures;
 mod matrix;

@@ -1,4 +1,4 @@
-//! What clients ask is what the system's record says, and they find whom to ask.
+//! Checks that clients send the operations that a system declares, and find the right server for each key.
 
 use std::collections::BTreeMap;
 
@@ -6,34 +6,23 @@ use netsplit_protocols::operations::Object;
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
 use netsplit_protocols::registry::{Algorithm, Setup, algorithms};
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{Network, Profile};
 use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_testkit::{SetupBuilder, engine, toy_system};
 
-use crate::shop;
-
-fn setup(algorithm: &Algorithm, nodes: u32) -> Setup {
-    let latency = Distribution::Constant(MILLISECOND);
-    Setup {
-        seed: 3,
-        nodes,
-        spares: algorithm.spares,
-        settings: Settings::defaults(algorithm.params),
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(latency, Transport::Stream)),
-        zones: Vec::new(),
-        workload: Workload { arrivals: Arrivals::Open, rate: 90.0, keys: 4, ..Workload::default() },
-    }
+/// An open-loop workload of 90 operations per second on four keys.
+fn baseline(algorithm: &Algorithm) -> SetupBuilder {
+    let workload = Workload { arrivals: Arrivals::Open, rate: 90.0, keys: 4, ..Workload::default() };
+    SetupBuilder::new(algorithm).seed(3).spares(algorithm.spares).workload(workload)
 }
 
 fn seen(setup: &Setup, algorithm: &Algorithm) -> Vec<Observation> {
     let mut sim = (algorithm.build)(setup);
     sim.run(10 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
-    seen
+    engine::observations(&mut *sim)
 }
 
 /// How often each function was asked for.
@@ -49,8 +38,8 @@ fn asked(seen: &[Observation]) -> BTreeMap<Function, u64> {
 
 #[test]
 fn the_workload_asks_what_the_record_declares() {
-    for algorithm in shop::SHOPS {
-        let counts = asked(&seen(&setup(algorithm, 1), algorithm));
+    for algorithm in toy_system::ALL {
+        let counts = asked(&seen(&baseline(algorithm).nodes(1).build(), algorithm));
         println!("{}: {counts:?}", algorithm.id);
         let declared = algorithm.operations[0].functions;
         assert!(declared.iter().all(|(function, _)| counts[function] > 100), "{counts:?}");
@@ -61,7 +50,7 @@ fn the_workload_asks_what_the_record_declares() {
 #[test]
 fn every_system_is_asked_only_what_it_declares() {
     for algorithm in algorithms() {
-        let mut setup = setup(algorithm, algorithm.nodes.2);
+        let mut setup = baseline(algorithm).nodes(algorithm.nodes.2).build();
         setup.network =
             Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), algorithm.transport));
         for function in asked(&seen(&setup, algorithm)).into_keys() {
@@ -73,9 +62,9 @@ fn every_system_is_asked_only_what_it_declares() {
 
 #[test]
 fn a_client_learns_whom_to_ask_for_which_key() {
-    let mut setup = setup(&shop::COUNTER, 4);
+    let mut setup = baseline(&toy_system::COUNTER).nodes(4).build();
     setup.workload.timeout = 100 * MILLISECOND;
-    let all = seen(&setup, &shop::COUNTER);
+    let all = seen(&setup, &toy_system::COUNTER);
     let mut keys: BTreeMap<(NodeId, u64), Operation> = BTreeMap::new();
     let mut first: BTreeMap<(NodeId, u64), u64> = BTreeMap::new();
     let mut began = BTreeMap::new();
@@ -105,8 +94,8 @@ fn a_client_learns_whom_to_ask_for_which_key() {
 #[test]
 fn a_person_asks_for_what_is_offered_and_nothing_else() {
     use netsplit_sim::Simulation;
-    let setup = setup(&shop::LOCK, 1);
-    let mut sim = shop::cluster(&setup, &[Object { aside: true, ..Object::LOCKS }, Object::QUEUES]);
+    let setup = baseline(&toy_system::LOCK).nodes(1).build();
+    let mut sim = toy_system::cluster(&setup, &[Object { aside: true, ..Object::LOCKS }, Object::QUEUES]);
     sim.listen(true);
     let client = Some(NodeId(1));
     for (at, function) in [Function::Acquire, Function::Enqueue, Function::Write].into_iter().enumerate() {
@@ -115,8 +104,7 @@ fn a_person_asks_for_what_is_offered_and_nothing_else() {
         sim.schedule_action((1 + at as u64) * MILLISECOND, action);
     }
     sim.run(10 * MILLISECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let refused = seen.iter().filter(|seen| matches!(seen.what, What::NoEffect(_))).count();
     let enqueued = seen.iter().filter(|seen| {
         matches!(seen.what, What::Invoke(Operation { function: Function::Enqueue, value: 7, .. }, _))
@@ -128,12 +116,11 @@ fn a_person_asks_for_what_is_offered_and_nothing_else() {
 fn what_a_transaction_reads_comes_back_by_its_name() {
     use netsplit_sim::Simulation;
     use netsplit_sim::history::Step;
-    let mut setup = setup(&shop::LISTS, 1);
-    setup.settings.set("slips", Value::Bool(false)).expect("declared");
-    let mut sim = shop::cluster(&setup, shop::LISTS.operations);
+    let mut setup = baseline(&toy_system::LISTS).nodes(1).build();
+    setup.settings.set("buggy", Value::Bool(false)).expect("declared");
+    let mut sim = toy_system::cluster(&setup, toy_system::LISTS.operations);
     sim.run(2 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let mut asked = BTreeMap::new();
     let mut reads = 0;
     for what in seen {

@@ -1,4 +1,5 @@
-//! Many replicated groups in one cluster, several on each node: each has its own leader, timers, disk and syncs.
+//! Runs many Raft groups in one cluster, several on each node, to check that the shared Raft code keeps their
+//! leaders, timers and disks apart.
 
 use std::sync::Arc;
 
@@ -8,13 +9,14 @@ use netsplit_protocols::parts::raft::{
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::view::{Body, Detail, NodeView};
 use netsplit_sim::{Cluster, Simulation};
+use netsplit_testkit::faults;
 
 /// More than a set of 128 bits could number.
 const NODES: u32 = 150;
@@ -158,15 +160,7 @@ fn disks_hold_what_replicas_believe(sim: &Cluster<Host>) {
 #[test]
 fn each_group_has_a_leader_of_its_own_and_commits() {
     let mut sim = cluster(7);
-    sim.schedule_fault(Fault {
-        at: SECOND,
-        duration: Some(300 * MILLISECOND),
-        kind: FaultKind::Crash { host: false },
-        from: vec![Selector::Node(NodeId(149))],
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    });
+    sim.schedule_fault(faults::on_nodes(SECOND, 300 * MILLISECOND, FaultKind::Crash { host: false }, &[149]));
     for step in 1..=300 {
         sim.run(step * 10 * MILLISECOND, u64::MAX);
         disks_hold_what_replicas_believe(&sim);

@@ -1,116 +1,111 @@
-//! Random schedules within the assumptions of the classical elections: delays are bounded, no message between live
-//! nodes is lost, and all that fails is that nodes crash and start again.
+//! Random schedules within the assumptions of the classic election algorithms: nodes crash and restart, but
+//! latency is bounded and no message between running nodes is lost.
 
-use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::{Algorithm, Setup};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_parts::record::Algorithm;
+use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::draw;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::fault::{Fault, FaultKind};
 use netsplit_sim::time::{MILLISECOND, Nanos};
-use netsplit_sim::{Node, NodeId, Simulation};
+use netsplit_sim::{Cluster, Node, NodeId, Simulation};
 
-/// Greatest delay of a message (ns).
-pub const DELAY: Nanos = 30 * MILLISECOND;
+use super::{Draws, last_active_node, timestamped};
+use crate::{SetupBuilder, faults};
 
-pub fn setup(algorithm: &Algorithm, seed: u64, nodes: u32, rate: f64) -> Setup {
-    let latency = Distribution::Uniform { min: MILLISECOND, max: DELAY };
-    // Datagrams that are not lost: a stream would lose what is under way when its other end starts again.
-    let transport = Transport::Datagram;
-    let workload = Workload { clients: 2, arrivals: Arrivals::Open, rate, ..Workload::default() };
-    Setup {
-        seed,
-        nodes,
-        spares: 0,
-        settings: Settings::defaults(algorithm.params),
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(latency, transport)),
-        zones: Vec::new(),
-        workload,
-    }
+const MAX_LATENCY: Nanos = 30 * MILLISECOND;
+
+/// Returns the usual setup for these schedules: messages that take 1 to 30 ms, and two open-loop clients.
+pub fn baseline(algorithm: &Algorithm) -> SetupBuilder {
+    SetupBuilder::new(algorithm)
+        .latency(Distribution::Uniform { min: MILLISECOND, max: MAX_LATENCY })
+        // A stream would lose the messages in flight when its other end restarts.
+        .datagrams()
+        .workload(Workload { clients: 2, arrivals: Arrivals::Open, ..Workload::default() })
 }
 
-pub fn broken(mut setup: Setup, how: &'static str) -> Setup {
-    setup.settings.set("broken", Value::Choice(how)).expect("declared");
-    setup
-}
-
-/// What a run gives to look at after each of its events.
+/// Checks a run. An error ends it. In both methods, `up` tells for each node whether it is running.
 pub trait Observer<N: Node> {
-    /// After `who` handled an event.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Result<(), String>;
-    /// All crashes and restarts are long over.
+    /// Called after `node` has handled an event.
+    fn after_event(&mut self, nodes: &[N], node: NodeId, up: &[bool]) -> Result<(), String>;
+
+    /// Called when no node has crashed or restarted for [`Schedule::settle_time`].
     fn settled(&mut self, nodes: &[N], up: &[bool]) -> Result<(), String>;
 }
 
-/// Crashes and restarts for `length`, at random instants, now and then with a pause of `settle` in which all must
-/// agree. Half of the crashes take whom `aim` names.
-pub fn storm<N: Node>(
-    sim: &mut netsplit_sim::Cluster<N>,
-    seed: u64,
-    nodes: u32,
-    length: Nanos,
-    settle: Nanos,
-    aim: impl Fn(&[N]) -> Option<usize>,
-    observer: &mut impl Observer<N>,
-) -> Result<(), String> {
-    let word = |what: u64, k: u64| draw::word(draw::join(draw::mix(seed), what), k);
-    let up = |sim: &netsplit_sim::Cluster<N>| -> Vec<bool> {
-        sim.core().nodes.iter().map(|node| node.up).collect()
-    };
-    let mut count = 0;
-    while sim.now() < length {
-        count += 1;
-        // A long calm, a moment, or until another node takes over and a little longer.
-        let calm = word(1, count) % 4 == 0;
-        let change = word(1, count) % 4 == 1;
-        let pause = word(2, count) % (600 * MILLISECOND);
-        let mut until = sim.now() + if calm || change { settle } else { 0 } + pause;
-        let mut led = aim(sim.nodes());
-        loop {
-            if change && aim(sim.nodes()).is_some() && aim(sim.nodes()) != led {
-                until = until.min(sim.now() + word(8, count) % DELAY);
-                led = aim(sim.nodes());
+/// One random schedule.
+#[derive(Clone, Copy, Debug)]
+pub struct Schedule {
+    /// The seed of the faults.
+    pub seed: u64,
+    /// The number of servers. They must be the cluster's first nodes.
+    pub servers: u32,
+    /// The minimum length of the run.
+    pub duration: Nanos,
+    /// The time that the algorithm may take to agree on a leader after a crash or restart.
+    pub settle_time: Nanos,
+}
+
+impl Schedule {
+    /// Runs a cluster under this schedule. Half of the crashes hit the node whose index `find_leader` returns.
+    ///
+    /// # Errors
+    /// Returns the observer's first error.
+    pub fn run<N: Node>(
+        &self,
+        sim: &mut Cluster<N>,
+        find_leader: impl Fn(&[N]) -> Option<usize>,
+        observer: &mut impl Observer<N>,
+    ) -> Result<(), String> {
+        let mut draws = Draws { seed: self.seed, step: 0 };
+        while sim.now() < self.duration {
+            draws.step += 1;
+            // The next fault comes after the cluster has settled (1 in 4), right after a change of leader (1 in 4),
+            // or else after a short pause.
+            let lets_settle = draws.one_in(4, 1);
+            let awaits_new_leader = draws.bits(1) % 4 == 1;
+            let long_wait = if lets_settle || awaits_new_leader { self.settle_time } else { 0 };
+            let mut until = sim.now() + long_wait + draws.bits(2) % (600 * MILLISECOND);
+            let mut leader = find_leader(sim.nodes());
+            loop {
+                if awaits_new_leader
+                    && let Some(current) = find_leader(sim.nodes())
+                    && Some(current) != leader
+                {
+                    until = until.min(sim.now() + draws.bits(8) % MAX_LATENCY);
+                    leader = Some(current);
+                }
+                let events_before = sim.events();
+                sim.run(until, 1);
+                if sim.events() == events_before {
+                    break;
+                }
+                timestamped(sim, observer.after_event(sim.nodes(), last_active_node(sim), &running(sim)))?;
             }
-            let before = sim.events();
-            sim.run(until, 1);
-            if sim.events() == before {
-                break;
+            if lets_settle {
+                timestamped(sim, observer.settled(sim.nodes(), &running(sim)))?;
             }
-            let who = NodeId(sim.core().trace.last().map_or(0, |record| record.node));
-            let running = up(sim);
-            observer
-                .after(sim.nodes(), who, &running)
-                .map_err(|why| format!("at {} ns: {why}", sim.now()))?;
+            let fault = self.crash_or_restart(sim, draws, find_leader(sim.nodes()));
+            sim.schedule_fault(fault);
         }
-        if calm {
-            let running = up(sim);
-            observer.settled(sim.nodes(), &running).map_err(|why| format!("at {} ns: {why}", sim.now()))?;
-        }
-        let any = draw::below(word(3, count), nodes) as usize;
-        let target = aim(sim.nodes()).filter(|_| word(4, count) & 1 == 0).unwrap_or(any);
-        let down = (0..nodes as usize).filter(|at| !sim.core().nodes[*at].up).collect::<Vec<_>>();
-        // As many nodes start again as crash, and one is always left.
-        let kind = if down.is_empty() || (word(5, count) & 1 == 0 && down.len() + 1 < nodes as usize) {
-            FaultKind::Crash { host: word(6, count) & 1 == 0 }
-        } else {
-            FaultKind::Restart
-        };
-        let target = match kind {
-            FaultKind::Restart => down[draw::below(word(7, count), down.len() as u32) as usize],
-            _ => target,
-        };
-        let from = vec![Selector::Node(NodeId(target as u32))];
-        sim.schedule_fault(Fault {
-            at: sim.now() + 1,
-            duration: None,
-            kind,
-            from,
-            to: Vec::new(),
-            message: None,
-            directed: false,
-        });
+        Ok(())
     }
-    Ok(())
+
+    /// Draws the next fault. Crashes and restarts are equally likely, except that the last server keeps running.
+    fn crash_or_restart<N: Node>(&self, sim: &Cluster<N>, draws: Draws, leader: Option<usize>) -> Fault {
+        let up = running(sim);
+        let down: Vec<u32> = (0..self.servers).filter(|server| !up[*server as usize]).collect();
+        let can_spare_one = down.len() + 1 < self.servers as usize;
+        let at = sim.now() + 1;
+        if down.is_empty() || (draws.one_in(2, 5) && can_spare_one) {
+            let leader = leader.filter(|_| draws.one_in(2, 4));
+            let victim = leader.map_or(draws.below(self.servers, 3), |index| index as u32);
+            faults::on_nodes(at, None, FaultKind::Crash { host: draws.one_in(2, 6) }, &[victim])
+        } else {
+            let server = down[draws.below(down.len() as u32, 7) as usize];
+            faults::on_nodes(at, None, FaultKind::Restart, &[server])
+        }
+    }
+}
+
+fn running<N: Node>(sim: &Cluster<N>) -> Vec<bool> {
+    sim.core().nodes.iter().map(|node| node.up).collect()
 }

@@ -16,10 +16,11 @@ mod recovery;
 mod single;
 
 use std::sync::Mutex;
-use std::{env, panic, thread};
+use std::{env, panic};
 
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::draw;
+use netsplit_testkit::for_each_in_parallel;
 use serde_json::{Value, json};
 
 /// One run of a matrix.
@@ -56,8 +57,7 @@ fn sample(algorithm: &Algorithm, mut cells: Vec<Cell>, default_size: usize) -> V
 
 /// Checks a sample of each algorithm's cells, and reports all that fail.
 fn check(cells: fn(&Algorithm) -> Vec<Cell>, default_size: usize) {
-    let queue =
-        Mutex::new(registry::algorithms().filter(|algorithm| is_chosen(algorithm)).collect::<Vec<_>>());
+    let algorithms = registry::algorithms().filter(|algorithm| is_chosen(algorithm));
     let failures = Mutex::new(Vec::new());
     let check_one = |algorithm: &Algorithm| {
         let cells = sample(algorithm, cells(algorithm), default_size);
@@ -70,15 +70,7 @@ fn check(cells: fn(&Algorithm) -> Vec<Cell>, default_size: usize) {
         }
         println!("{}: {} cells", algorithm.id, cells.len());
     };
-    thread::scope(|scope| {
-        for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
-            scope.spawn(|| {
-                while let Some(algorithm) = { queue.lock().unwrap().pop() } {
-                    check_one(algorithm);
-                }
-            });
-        }
-    });
+    for_each_in_parallel(algorithms, check_one);
     let mut failures = failures.into_inner().unwrap();
     failures.sort();
     assert!(failures.is_empty(), "{} cells failed:\n{}", failures.len(), failures.join("\n"));

@@ -4,17 +4,18 @@ use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::declare::{Kind, Param};
 use netsplit_sim::draw;
 use netsplit_sim::fault::{FAULTS, Target};
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::documents;
 use serde_json::{Map, Value, json};
 
 use super::{Cell, default_document};
-use crate::kit;
 
 /// Cells per algorithm in the whole matrix.
 const SEEDS: u64 = 200;
 
 pub(super) fn cells(algorithm: &Algorithm) -> Vec<Cell> {
     let cell = |seed| Cell { name: format!("seed {seed:03}"), document: document(algorithm, seed) };
-    let has_no_warning = |cell: &Cell| kit::open(&kit::read(&cell.document)).setting_warnings().is_empty();
+    let has_no_warning = |cell: &Cell| documents::open(&cell.document).setting_warnings().is_empty();
     (0..SEEDS).map(cell).filter(has_no_warning).collect()
 }
 
@@ -58,7 +59,7 @@ fn value(param: &Param, bits: u64) -> Option<Value> {
         Kind::Int(usual, least, most) => Some(json!(scaled(usual as f64, least as f64, most as f64) as i64)),
         Kind::Real(usual, least, most) => Some(json!(scaled(usual, least, most))),
         Kind::Duration(usual, least, most) => {
-            let usual = if usual == 0 { kit::SECOND } else { usual };
+            let usual = if usual == 0 { SECOND } else { usual };
             Some(json!(format!("{}ns", scaled(usual as f64, least as f64, most as f64) as u64)))
         }
         _ => None,

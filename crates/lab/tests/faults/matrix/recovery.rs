@@ -3,9 +3,10 @@
 use std::cell::OnceCell;
 
 use netsplit_lab::Experiment;
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::results::Completed;
+use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
-
-use crate::kit::{self, Completed, SECOND};
 
 /// The length of a cell's run. It ends earlier once the system serves again.
 pub(super) const RUN_SECONDS: u64 = 240;
@@ -25,7 +26,7 @@ struct Service {
 
 impl Service {
     fn of_last_window(x: &Experiment) -> Self {
-        let operations = kit::completed(x, x.now().saturating_sub(WINDOW)..x.now());
+        let operations = results::completed(x, x.now().saturating_sub(WINDOW)..x.now());
         let succeeded: Vec<&Completed> = operations.iter().filter(|operation| operation.is_ok()).collect();
         let mut clients: Vec<&str> = succeeded.iter().map(|operation| operation.client.as_str()).collect();
         clients.sort_unstable();
@@ -37,8 +38,8 @@ impl Service {
     fn without_faults(document: &Value, at: u64) -> Self {
         let mut document = document.clone();
         document["faults"] = json!([]);
-        let mut x = kit::open(&kit::read(&document));
-        kit::advance(&mut x, at);
+        let mut x = documents::open(&document);
+        documents::advance(&mut x, at);
         Self::of_last_window(&x)
     }
 
@@ -48,12 +49,12 @@ impl Service {
 }
 
 pub(super) fn check(document: &Value) -> Result<(), String> {
-    let scenario = kit::read(document);
+    let scenario = documents::validate(document);
     let perfect = Service { success: 1.0, clients: scenario.workload.clients as usize };
-    let mut x = kit::open(&scenario);
+    let mut x = documents::open_scenario(&scenario);
     let healed = x.faults().iter().map(|fault| fault.to).max().unwrap_or(0);
     let baseline = OnceCell::new();
-    kit::advance(&mut x, healed + MIN_CALM);
+    documents::advance(&mut x, healed + MIN_CALM);
     let recovered = loop {
         let service = Service::of_last_window(&x);
         let usual = || *baseline.get_or_init(|| Service::without_faults(document, healed + MIN_CALM));
@@ -71,7 +72,7 @@ pub(super) fn check(document: &Value) -> Result<(), String> {
             x.act(remedy.to_action()).map_err(|problems| format!("{remedy:?} is refused: {problems}"))?;
         }
         let next = x.now() + WINDOW;
-        kit::advance(&mut x, next);
+        documents::advance(&mut x, next);
     };
     let verdicts = x.report().verdicts;
     match verdicts.iter().find(|verdict| verdict.verdict == "broken") {

@@ -4,10 +4,11 @@ use netsplit_lab::Experiment;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{FAULTS, FaultDeclaration, Target};
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::documents;
 use serde_json::{Value, json};
 
 use super::{Cell, default_document};
-use crate::kit::{self, SECOND};
 
 /// When the fault begins (s).
 const AT: u64 = 6;
@@ -15,8 +16,8 @@ const AT: u64 = 6;
 const DURATIONS: [&str; 2] = ["3s", "25s"];
 
 pub(super) fn cells(algorithm: &Algorithm) -> Vec<Cell> {
-    let scenario = kit::read(&default_document(algorithm, 0));
-    let probe = kit::open(&scenario);
+    let scenario = documents::validate(&default_document(algorithm, 0));
+    let probe = documents::open_scenario(&scenario);
     let mut cells = Vec::new();
     for declared in FAULTS.iter().filter(|fault| netsplit_lab::idle(&scenario, fault.id).is_none()) {
         for (name, mut fault) in variants(declared, algorithm, &probe) {
@@ -86,8 +87,8 @@ fn targets(
 /// Replaces the fault's node by the first message from or to it after [`AT`]. Returns false if there is none within 5 s.
 fn aim_at_message(fault: &mut Value, document: &Value) -> bool {
     let node = fault.as_object_mut().and_then(|fault| fault.remove("node")).expect("a node");
-    let mut x = kit::open(&kit::read(document));
-    kit::advance(&mut x, AT * SECOND);
+    let mut x = documents::open(document);
+    documents::advance(&mut x, AT * SECOND);
     while x.now() < (AT + 5) * SECOND {
         let involves = |name: &String| name.split(['>', '@']).any(|end| node == end);
         if let Some(name) = x.frame().messages.into_iter().map(|message| message.id).find(involves) {
@@ -95,7 +96,7 @@ fn aim_at_message(fault: &mut Value, document: &Value) -> bool {
             return true;
         }
         let next = x.now() + SECOND / 50;
-        kit::advance(&mut x, next);
+        documents::advance(&mut x, next);
     }
     false
 }

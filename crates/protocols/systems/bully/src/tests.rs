@@ -1,11 +1,11 @@
-//! One node on the bench: what it says to whom.
+//! Unit tests: the messages that a single node sends.
 
+use netsplit_parts::host::Envelope;
 use netsplit_sim::Bench;
 use netsplit_sim::declare::Settings;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
 use super::*;
-use netsplit_parts::host::Envelope;
 
 fn third_of_five() -> Server {
     Server::new(Arc::new(Config::of(&Settings::default())), NodeId(2), 5)

@@ -1,38 +1,28 @@
-//! What reads and writes cost, what leases are for, and that nothing is lost when servers come, go and crash.
+//! Unit tests: costs of reads and writes, leases against stale values, and membership changes under faults.
 
-use netsplit_sim::chaos::{self, Chaos};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::draw;
-use netsplit_sim::history::{Function, Observation, Outcome, What};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::history::{Function, Outcome, What};
 use netsplit_sim::node::Action;
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const TRIP: Nanos = 10 * MILLISECOND;
 const QUERY: Nanos = 4 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
 
-fn setup(seed: u64, latency: Distribution, said: &[(&str, Value)], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let always = [("query", Value::Duration(QUERY)), ("sync", Value::Law(Distribution::Constant(SYNC)))];
-    for (id, value) in always.iter().chain(said) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    let network = Network::uniform(Profile::new(latency, Transport::Stream));
-    Setup { seed, nodes: 4, spares: 4, settings, overrides: Vec::new(), network, zones: Vec::new(), workload }
+/// Four cache servers and four spares, with constant query and sync times.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&CACHE_SERVERS).nodes(4).spares(4).duration("query", QUERY).sync_time(SYNC)
 }
 
 fn add(node: u32) -> Action {
     Action { id: "add_node".to_owned(), node: Some(NodeId(node)), args: Vec::new() }
-}
-
-fn seen(sim: &mut Cluster<Hosted<Member>>) -> Vec<Observation> {
-    let mut all = Vec::new();
-    sim.drain(&mut all);
-    all
 }
 
 #[test]
@@ -41,10 +31,17 @@ fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_cop
     let workload = Workload { clients: 1, arrivals: Arrivals::Closed, think, keys: 1, ..Workload::default() };
     for copies in [1, 3] {
         let said = [("service", Value::Duration(0)), ("copies", Value::Int(copies))];
-        let mut sim = cluster(&setup(3, Distribution::Constant(TRIP), &said, workload.clone()));
+        let mut sim = cluster(
+            &baseline()
+                .seed(3)
+                .latency(Distribution::Constant(TRIP))
+                .params(&said)
+                .workload(workload.clone())
+                .build(),
+        );
         sim.run(60 * SECOND + 500 * MILLISECOND, u64::MAX);
         let (mut open, mut cold, mut messages, mut kinds) = (None, copies > 1, 0, [0u64; 3]);
-        for o in seen(&mut sim) {
+        for o in engine::observations(&mut sim) {
             match o.what {
                 What::Invoke(operation, _) => open = Some((operation.function, o.time)),
                 What::Complete(_, outcome, _) => {
@@ -86,10 +83,17 @@ fn old_value(leases: bool, seeds: u64) -> Option<u64> {
     let workload = Workload { clients: 4, rate: 120.0, keys: 2, ..Workload::default() };
     (0..seeds).find(|seed| {
         let latency = Distribution::Exponential { mean: TRIP };
-        let mut sim = cluster(&setup(*seed, latency, &[("leases", Value::Bool(leases))], workload.clone()));
+        let mut sim = cluster(
+            &baseline()
+                .seed(*seed)
+                .latency(latency)
+                .params(&[("leases", Value::Bool(leases))])
+                .workload(workload.clone())
+                .build(),
+        );
         sim.watch(true);
         sim.run(4 * SECOND, u64::MAX);
-        seen(&mut sim).iter().any(|o| matches!(o.what, What::Breach(_)))
+        engine::observations(&mut sim).iter().any(|o| matches!(o.what, What::Breach(_)))
     })
 }
 
@@ -98,13 +102,14 @@ fn only_leases_keep_old_values_out() {
     let found = old_value(false, 200);
     println!("without leases an old value stays with seed {found:?}");
     assert!(found.is_some());
-    assert_eq!(old_value(true, 300), None);
+    assert_eq!(old_value(true, seeds(80, 300).count), None);
 }
 
 #[test]
 fn nothing_is_lost_when_servers_come_and_go_and_crash() {
+    let seeds = seeds(24, 60);
     let (mut acknowledged, mut after) = (0, 0);
-    for seed in 0..60u64 {
+    for seed in seeds {
         let word = |what: u64| draw::word(draw::mix(seed), what);
         let way = ["ring", "modulo", "rendezvous", "jump"][(word(0) % 4) as usize];
         let said = [
@@ -115,23 +120,22 @@ fn nothing_is_lost_when_servers_come_and_go_and_crash() {
         ];
         let workload = Workload { clients: 3, rate: 40.0, keys: 30, ..Workload::default() };
         let latency = Distribution::Uniform { min: MILLISECOND, max: 9 * MILLISECOND };
-        let mut sim = cluster(&setup(seed, latency, &said, workload));
+        let mut sim =
+            cluster(&baseline().seed(seed).latency(latency).params(&said).workload(workload).build());
         sim.watch(true);
         sim.schedule_action(2 * SECOND, add(5));
         sim.schedule_action(4 * SECOND, add(6));
         let leaves = Action { id: "decommission".to_owned(), ..add(1 + (word(4) % 4) as u32) };
         sim.schedule_action(6 * SECOND, leaves);
-        let kinds = chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect();
-        let storm = Chaos { kinds, rate: 1.0, max_at_once: 2, from: SECOND, until: 9 * SECOND, place: 0 };
-        for mut fault in chaos::expand(seed, &storm, &(0..5).map(NodeId).collect::<Vec<_>>()) {
-            let longest = (9 * SECOND).saturating_sub(fault.at).max(1);
-            fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+        let kinds = chaos::KINDS;
+        let storm = RandomFaults { kinds, rate: 1.0, max_at_once: 2, period: SECOND..9 * SECOND };
+        for fault in storm.generate_bounded(seed, 0..5) {
             sim.schedule_fault(fault);
         }
         sim.run(14 * SECOND, u64::MAX);
         let written = &sim.nodes()[0].server().and_then(Member::database).expect("the first").log;
         let mut open = Vec::new();
-        for o in seen(&mut sim.clone()) {
+        for o in engine::observations(&mut sim.clone()) {
             match o.what {
                 What::Invoke(operation, _) => open.push((o.node, operation)),
                 What::Complete(number, Outcome::Ok(_), _) => {
@@ -149,5 +153,5 @@ fn nothing_is_lost_when_servers_come_and_go_and_crash() {
         }
     }
     println!("{acknowledged} writes acknowledged, {after} operations answered after the storm");
-    assert!(acknowledged > 60 * 60 && after > 60 * 60);
+    assert!(acknowledged > seeds.scale(60 * 60) && after > seeds.scale(60 * 60));
 }

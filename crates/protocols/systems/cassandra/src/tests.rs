@@ -1,7 +1,9 @@
-//! What reads and writes cost, where copies are, how each way of repair works alone, moves under traffic, and random schedules.
+//! Unit tests: costs of reads and writes, replica placement, each repair mechanism, membership changes, and
+//! random schedules.
 
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::history::{Cause, Function, Observation, Outcome, What};
@@ -9,29 +11,21 @@ use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::engine::Summary;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const SYNC: Nanos = 2 * MILLISECOND;
 
-fn setup(nodes: u32, said: &[(&str, Value)], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let always = [("service", Value::Duration(0)), ("sync", Value::Law(Distribution::Constant(SYNC)))];
-    for (id, value) in always.iter().chain(said) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    let latency = Distribution::Constant(5 * MILLISECOND);
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 2,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(latency, Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
+/// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&CASSANDRA)
+        .no_service_time()
+        .sync_time(SYNC)
+        .constant_latency(5 * MILLISECOND)
+        .spares(2)
 }
 
 fn levels(read: &'static str, write: &'static str) -> Vec<(&'static str, Value)> {
@@ -48,50 +42,10 @@ fn silent() -> Workload {
     Workload { start: 3600 * SECOND, timeout: 10 * SECOND, ..calm(0.0) }
 }
 
-fn fault(at: Nanos, duration: Option<Nanos>, kind: FaultKind, nodes: &[u32]) -> Fault {
-    let from = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    Fault { at, duration, kind, from, to: Vec::new(), message: None, directed: false }
-}
-
 /// What the first client asks by hand, and of whom.
 fn asks(function: Function, value: u64, whom: u32, nodes: u32) -> Action {
     let args = vec![function as u64, 0, value, 0, u64::from(whom) + 1];
     Action { id: "operation".to_owned(), node: Some(NodeId(nodes + 2)), args }
-}
-
-/// What came of each operation, how long it took, what was told, and what broke.
-#[derive(Debug, Default)]
-struct Seen {
-    done: Vec<(Function, Outcome, Nanos)>,
-    notes: Vec<&'static str>,
-    breaches: Vec<&'static str>,
-}
-
-fn seen(sim: &mut Cluster<Hosted<Server>>) -> Seen {
-    let (mut all, mut open, mut seen) = (Vec::new(), Vec::new(), Seen::default());
-    sim.drain(&mut all);
-    for Observation { time, node, what, .. } in all {
-        match what {
-            What::Invoke(operation, _) => open.push((node, operation, time)),
-            What::Complete(number, outcome, _) => {
-                let of =
-                    open.iter().find(|(client, operation, _)| (*client, operation.number) == (node, number));
-                let (_, operation, began) = of.expect("it began");
-                seen.done.push((operation.function, outcome, time - began));
-            }
-            What::Note(text, _) => seen.notes.push(text.id),
-            What::Breach(breach) => seen.breaches.push(breach.invariant),
-            _ => {}
-        }
-    }
-    seen
-}
-
-fn begin(setup: &Setup) -> Cluster<Hosted<Server>> {
-    let mut sim = cluster(setup);
-    sim.listen(true);
-    sim.watch(true);
-    sim
 }
 
 fn server(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
@@ -119,9 +73,9 @@ fn operations_take_as_long_as_the_answers_that_their_level_needs() {
     for (level, needs) in [("one", 1), ("quorum", 2), ("all", 3)] {
         for (log, disk) in [("periodic", 0), ("batch", SYNC)] {
             for share in [0.0, 1.0] {
-                let mut said = levels(level, level);
-                said.push(("commitlog_sync", Value::Choice(log)));
-                let mut setup = setup(NODES, &said, calm(share));
+                let mut params = levels(level, level);
+                params.push(("commitlog_sync", Value::Choice(log)));
+                let mut setup = baseline().nodes(NODES).params(&params).workload(calm(share)).build();
                 for from in 0..=client {
                     for to in 0..=client {
                         let latency = Distribution::Constant(trip(from, to));
@@ -129,7 +83,7 @@ fn operations_take_as_long_as_the_answers_that_their_level_needs() {
                         setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
                     }
                 }
-                let mut sim = begin(&setup);
+                let mut sim = engine::monitored(cluster(&setup));
                 sim.run(19 * SECOND + SECOND / 2, u64::MAX);
                 let homes = homes(&sim);
                 let both = |node: u32| if node == 0 { 0 } else { trip(0, node) + trip(node, 0) };
@@ -142,7 +96,7 @@ fn operations_take_as_long_as_the_answers_that_their_level_needs() {
                 let reads = asked[..needs].iter().map(|node| both(*node)).max().expect("some");
                 let inner = if share > 0.5 { reads } else { writes[needs - 1] };
                 let took = trip(client, 0) + inner + trip(0, client);
-                let all = seen(&mut sim).done;
+                let all = Summary::drain(&mut sim).completed;
                 assert!(all.len() > 15, "{all:?}");
                 let exact = |(_, outcome, time): &&(Function, Outcome, Nanos)| {
                     matches!(outcome, Outcome::Ok(_)) && *time == took
@@ -165,8 +119,8 @@ fn operations_take_as_long_as_the_answers_that_their_level_needs() {
 
 /// The share of the ring that two dead nodes leave without a quorum: its mean over all pairs, and the share of pairs that hurt nobody.
 fn two_die(tokens: i64, allocated: bool) -> (f64, f64) {
-    let said = [("num_tokens", Value::Int(tokens)), ("allocate_tokens", Value::Bool(allocated))];
-    let sim = begin(&setup(12, &said, silent()));
+    let params = [("num_tokens", Value::Int(tokens)), ("allocate_tokens", Value::Bool(allocated))];
+    let sim = engine::monitored(cluster(&baseline().nodes(12).params(&params).workload(silent()).build()));
     let ring = &server(&sim, 0).ring;
     let (mut sum, mut harmless, mut pairs) = (0.0, 0, 0);
     for a in 0..12 {
@@ -198,10 +152,10 @@ fn two_deaths_hurt_as_many_rows_with_one_token_as_with_256_but_not_as_often() {
 #[test]
 fn copies_are_in_different_racks_and_nodes_own_alike() {
     for strategy in ["network_topology", "simple"] {
-        let said = [("strategy", Value::Choice(strategy))];
-        let mut setup = setup(9, &said, silent());
+        let params = [("strategy", Value::Choice(strategy))];
+        let mut setup = baseline().nodes(9).params(&params).workload(silent()).build();
         setup.zones = (0..9).map(|at| (format!("n{}", at + 1), 1 + (at / 3) as u16)).collect();
-        let sim = begin(&setup);
+        let sim = engine::monitored(cluster(&setup));
         let ring = &server(&sim, 0).ring.now;
         let mut racks = 0;
         let mut owned = [0.0; 9];
@@ -222,15 +176,15 @@ fn copies_are_in_different_racks_and_nodes_own_alike() {
 
 #[test]
 fn a_quorum_of_each_datacentre_answers_alone() {
-    let mut said = levels("local_quorum", "local_quorum");
-    said.push(("zones", Value::Choice("datacenters")));
-    let mut setup = setup(6, &said, silent());
+    let mut params = levels("local_quorum", "local_quorum");
+    params.push(("zones", Value::Choice("datacenters")));
+    let mut setup = baseline().nodes(6).params(&params).workload(silent()).build();
     setup.zones = (0..6).map(|at| (format!("n{}", at + 1), 1 + (at % 2) as u16)).collect();
-    let mut sim = begin(&setup);
+    let mut sim = engine::monitored(cluster(&setup));
     let groups =
         [[0, 2, 4, 8], [1, 3, 5, 9]].map(|group| group.map(|node| Selector::Node(NodeId(node))).to_vec());
     let apart = FaultKind::Partition(groups.to_vec());
-    sim.schedule_fault(Fault { from: Vec::new(), ..fault(4 * SECOND, Some(4 * SECOND), apart, &[]) });
+    sim.schedule_fault(Fault { from: Vec::new(), ..faults::on_nodes(4 * SECOND, 4 * SECOND, apart, &[]) });
     for (at, function, value) in [(1, Function::Write, 7), (5, Function::Write, 8), (6, Function::Read, 0)] {
         sim.schedule_action(at * SECOND, asks(function, value, 0, 6));
     }
@@ -238,17 +192,17 @@ fn a_quorum_of_each_datacentre_answers_alone() {
     assert_eq!((0..6).filter_map(|node| held(&sim, node)).collect::<Vec<_>>(), [7; 6]);
     sim.run(7 * SECOND, u64::MAX);
     assert_eq!((held(&sim, 4), held(&sim, 5)), (Some(8), Some(7)));
-    let done = seen(&mut sim).done;
+    let done = Summary::drain(&mut sim).completed;
     assert!(done.iter().all(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))), "{done:?}");
 }
 
 /// A write to k0 that one of its replicas misses, as it is cut off from 2 s to 4 s; the nodes and that replica.
-fn missed(said: &[(&str, Value)]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
-    let mut sim = begin(&setup(5, said, silent()));
+fn missed(params: &[(&str, Value)]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
+    let mut sim = engine::monitored(cluster(&baseline().nodes(5).params(params).workload(silent()).build()));
     let homes: [u32; 3] = homes(&sim).try_into().expect("three");
-    sim.schedule_fault(fault(
+    sim.schedule_fault(faults::on_nodes(
         2 * SECOND,
-        Some(4 * SECOND),
+        4 * SECOND,
         FaultKind::Partition(vec![vec![Selector::Node(NodeId(homes[2]))]]),
         &[],
     ));
@@ -262,12 +216,12 @@ fn missed(said: &[(&str, Value)]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
 #[test]
 fn a_hint_alone_mends_what_was_missed() {
     for (hints, ends) in [(true, 8), (false, 7)] {
-        let mut said = levels("one", "quorum");
-        said.push(("hinted_handoff", Value::Bool(hints)));
-        let (mut sim, homes) = missed(&said);
+        let mut params = levels("one", "quorum");
+        params.push(("hinted_handoff", Value::Bool(hints)));
+        let (mut sim, homes) = missed(&params);
         sim.run(30 * SECOND, u64::MAX);
         assert_eq!(held(&sim, homes[2]), Some(ends));
-        let notes = seen(&mut sim).notes;
+        let notes = Summary::drain(&mut sim).notes;
         assert_eq!(notes.contains(&"cassandra-replays"), hints, "{notes:?}");
         assert_eq!(server(&sim, homes[0]).store.waiting(), 0);
     }
@@ -276,14 +230,14 @@ fn a_hint_alone_mends_what_was_missed() {
 #[test]
 fn a_read_alone_mends_what_was_missed_before_it_answers() {
     for (repair, ends) in [("blocking", 8), ("none", 7)] {
-        let mut said = levels("quorum", "quorum");
-        said.extend([("hinted_handoff", Value::Bool(false)), ("read_repair", Value::Choice(repair))]);
-        let (mut sim, homes) = missed(&said);
+        let mut params = levels("quorum", "quorum");
+        params.extend([("hinted_handoff", Value::Bool(false)), ("read_repair", Value::Choice(repair))]);
+        let (mut sim, homes) = missed(&params);
         // The replica that missed the write is the nearest to itself.
         sim.schedule_action(8 * SECOND, asks(Function::Read, 0, homes[2], 5));
         sim.run(9 * SECOND, u64::MAX);
         assert_eq!(held(&sim, homes[2]), Some(ends));
-        let (_, outcome, took) = *seen(&mut sim).done.last().expect("read");
+        let (_, outcome, took) = *Summary::drain(&mut sim).completed.last().expect("read");
         // The client's way there and back, a digest, then data; the repair is its own.
         assert_eq!((outcome, took), (Outcome::Ok(Some(8)), 30 * MILLISECOND), "{repair}");
     }
@@ -291,14 +245,16 @@ fn a_read_alone_mends_what_was_missed_before_it_answers() {
 
 #[test]
 fn what_cannot_succeed_is_refused_and_what_may_have_is_unknown() {
-    let mut sim = begin(&setup(5, &levels("quorum", "quorum"), silent()));
+    let mut sim = engine::monitored(cluster(
+        &baseline().nodes(5).params(&levels("quorum", "quorum")).workload(silent()).build(),
+    ));
     let homes = homes(&sim);
     let crash = FaultKind::Crash { host: true };
-    sim.schedule_fault(fault(2 * SECOND, None, crash, &homes[1..]));
+    sim.schedule_fault(faults::on_nodes(2 * SECOND, None, crash, &homes[1..]));
     sim.schedule_action(3 * SECOND, asks(Function::Write, 8, homes[0], 5));
     sim.schedule_action(60 * SECOND, asks(Function::Write, 9, homes[0], 5));
     sim.run(70 * SECOND, u64::MAX);
-    let done = seen(&mut sim).done;
+    let done = Summary::drain(&mut sim).completed;
     let outcomes: Vec<(Outcome, Nanos)> = done.iter().map(|(_, outcome, took)| (*outcome, *took)).collect();
     let (unknown, refused) = (Outcome::Unknown(Cause::Timeout), Outcome::Fail(Cause::Unavailable));
     assert_eq!(outcomes, [(unknown, 2_010 * MILLISECOND), (refused, 10 * MILLISECOND)]);
@@ -325,8 +281,8 @@ fn complete(sim: &Cluster<Hosted<Server>>, nodes: u32) -> usize {
 #[test]
 fn nodes_join_are_replaced_and_leave_while_clients_go_on() {
     for what in ["join", "replace", "leave"] {
-        let mut said = levels("quorum", "quorum");
-        said.extend([("scale", Value::Int(20)), ("replace", Value::Bool(what == "replace"))]);
+        let mut params = levels("quorum", "quorum");
+        params.extend([("scale", Value::Int(20)), ("replace", Value::Bool(what == "replace"))]);
         let workload = Workload {
             clients: 4,
             rate: 200.0,
@@ -336,27 +292,33 @@ fn nodes_join_are_replaced_and_leave_while_clients_go_on() {
             stop: 20 * SECOND,
             ..Workload::default()
         };
-        let mut sim = begin(&setup(6, &said, workload));
+        let mut sim =
+            engine::monitored(cluster(&baseline().nodes(6).params(&params).workload(workload).build()));
         let act = |id: &str, node| Action { id: id.to_owned(), node, args: Vec::new() };
         match what {
             "leave" => sim.schedule_action(5 * SECOND, act("decommission", Some(NodeId(2)))),
             _ => sim.schedule_action(8 * SECOND, act("add_node", None)),
         };
         if what == "replace" {
-            sim.schedule_fault(fault(5 * SECOND, None, FaultKind::Crash { host: true }, &[3]));
+            sim.schedule_fault(faults::on_nodes(5 * SECOND, None, FaultKind::Crash { host: true }, &[3]));
         }
         sim.run(40 * SECOND, u64::MAX);
-        let seen = seen(&mut sim);
-        let failed = seen.done.iter().filter(|(_, outcome, _)| !matches!(outcome, Outcome::Ok(_))).count();
+        let seen = Summary::drain(&mut sim);
+        let failed =
+            seen.completed.iter().filter(|(_, outcome, _)| !matches!(outcome, Outcome::Ok(_))).count();
         let (new, gone) = (server(&sim, 6), server(&sim, 2));
-        println!("{what}: {} done, {failed} failed, {} rows came to n7", seen.done.len(), new.moves.received);
-        assert!(seen.breaches.is_empty(), "{what}: {:?}", seen.breaches);
+        println!(
+            "{what}: {} done, {failed} failed, {} rows came to n7",
+            seen.completed.len(),
+            new.moves.received
+        );
+        assert!(seen.violations.is_empty(), "{what}: {:?}", seen.violations);
         assert_eq!(new.own.status == Status::Normal, what != "leave");
         assert_eq!(gone.own.status == Status::Left, what == "leave");
         assert_eq!(new.own.tokens, if what == "replace" { 3 } else { 6 });
         // Who asked the dead node waits for an answer until the client gives up.
         assert!(
-            seen.done.len() > 3_500 && failed <= if what == "replace" { 200 } else { 0 },
+            seen.completed.len() > 3_500 && failed <= if what == "replace" { 200 } else { 0 },
             "{what}: {failed}"
         );
         if what != "replace" {
@@ -368,25 +330,23 @@ fn nodes_join_are_replaced_and_leave_while_clients_go_on() {
 }
 
 /// What became of a run under chaos: which invariants broke, acknowledged writes that are nowhere, answers, and copies that differ.
-fn storm(seed: u64, said: &[(&str, Value)], kinds: &[&str]) -> (Vec<&'static str>, usize, usize, usize) {
+fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (Vec<&'static str>, usize, usize, usize) {
     // Transactions that meet hold each other up.
-    let lwt = said.iter().any(|(id, _)| *id == "lwt");
+    let lwt = params.iter().any(|(id, _)| *id == "lwt");
     let (rate, keys) = if lwt { (40.0, 16) } else { (120.0, 2) };
     let workload =
         Workload { clients: 4, rate, keys, stop: 6 * SECOND, timeout: 3 * SECOND, ..Workload::default() };
     let mut all = vec![("scale", Value::Int(20)), ("commitlog_sync", Value::Choice("batch"))];
-    all.extend(said.iter().map(|(id, value)| (*id, value.clone())));
-    let mut setup = setup(3 + 2 * (seed % 2) as u32, &all, workload);
+    all.extend(params.iter().map(|(id, value)| (*id, value.clone())));
+    let mut setup = baseline().nodes(3 + 2 * (seed % 2) as u32).params(&all).workload(workload).build();
     setup.seed = seed;
     setup.network = Network::uniform(Profile::new(
         Distribution::Uniform { min: MILLISECOND, max: 40 * MILLISECOND },
         Transport::Stream,
     ));
-    let mut sim = begin(&setup);
-    let kinds = kinds.iter().map(|kind| (*kind).to_owned()).collect();
-    let chaos = Chaos { kinds, rate: 2.0, max_at_once: 2, from: SECOND / 2, until: 6 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    for fault in chaos::expand(seed, &chaos, &nodes) {
+    let mut sim = engine::monitored(cluster(&setup));
+    let chaos = RandomFaults { kinds, rate: 2.0, max_at_once: 2, period: SECOND / 2..6 * SECOND };
+    for fault in chaos.generate(seed, 0..setup.nodes) {
         sim.schedule_fault(fault);
     }
     sim.run(25 * SECOND, u64::MAX);
@@ -420,16 +380,18 @@ fn storm(seed: u64, said: &[(&str, Value)], kinds: &[&str]) -> (Vec<&'static str
 
 #[test]
 fn quorums_keep_what_they_promise_and_weaker_settings_do_not() {
+    let seeds = seeds(40, 150);
+    let runs = seeds.count;
     let quorum = levels("quorum", "quorum");
     let (mut answers, mut differ) = (0, 0);
-    for seed in 0..150 {
+    for seed in seeds {
         let (breaches, gone, answered, differs) = storm(seed, &quorum, chaos::KINDS);
         assert!(breaches.is_empty() && gone == 0, "seed {seed}: {breaches:?}, {gone} gone");
         answers += answered;
         differ += usize::from(differs > 0);
     }
-    println!("QUORUM: 150 schedules, {answers} answers, copies differ after {differ} of them");
-    assert!(answers > 150 * 200, "{answers}");
+    println!("QUORUM: {runs} schedules, {answers} answers, copies differ after {differ} of them");
+    assert!(answers > seeds.scale(150 * 200), "{answers}");
     let with = |read, write, more: &[(&'static str, Value)]| [levels(read, write), more.to_vec()].concat();
     let weaker: [(&str, Vec<(&str, Value)>, &[&str], &str); 3] = [
         ("ONE and ONE", with("one", "one", &[]), &["latency", "crash"], "reads_meet_writes"),
@@ -441,8 +403,8 @@ fn quorums_keep_what_they_promise_and_weaker_settings_do_not() {
             "reads_go_on",
         ),
     ];
-    for (name, said, kinds, breaks) in weaker {
-        let first = (0..200).find(|seed| storm(*seed, &said, kinds).0.contains(&breaks));
+    for (name, params, kinds, breaks) in weaker {
+        let first = (0..200).find(|seed| storm(*seed, &params, kinds).0.contains(&breaks));
         println!("{name}: broken by seed {first:?}");
         assert!(first.is_some(), "{name}");
     }
@@ -457,16 +419,19 @@ fn quorums_keep_what_they_promise_and_weaker_settings_do_not() {
 #[test]
 fn reads_go_back_only_if_they_answer_before_their_repair() {
     let goes_back = |broken: &'static str, seed: u64| {
-        let mut said = levels("quorum", "quorum");
-        said.extend([("broken", Value::Choice(broken)), ("speculative_retry", Value::Bool(false))]);
+        let mut params = levels("quorum", "quorum");
+        params.extend([("broken", Value::Choice(broken)), ("speculative_retry", Value::Bool(false))]);
         let think = Distribution::Constant(10 * MILLISECOND);
-        let mut setup = setup(9, &said, Workload { clients: 40, think, timeout: 3 * SECOND, ..calm(0.9) });
+        let mut setup = baseline()
+            .nodes(9)
+            .params(&params)
+            .workload(Workload { clients: 40, think, timeout: 3 * SECOND, ..calm(0.9) })
+            .build();
         let latency = Distribution::LogNormal { median: 5 * MILLISECOND, sigma: 1.5 };
         (setup.seed, setup.network) = (seed, Network::uniform(Profile::new(latency, Transport::Stream)));
-        let mut sim = begin(&setup);
+        let mut sim = engine::monitored(cluster(&setup));
         sim.run(10 * SECOND, u64::MAX);
-        let mut observed = Vec::new();
-        sim.drain(&mut observed);
+        let observed = engine::observations(&mut sim);
         observed
             .iter()
             .any(|seen| matches!(&seen.what, What::Breach(breach) if breach.invariant == "reads_go_on"))
@@ -478,11 +443,12 @@ fn reads_go_back_only_if_they_answer_before_their_repair() {
 #[test]
 fn a_transaction_takes_four_round_trips_and_a_serial_read_three() {
     for share in [0.0, 1.0] {
-        let said = [levels("one", "quorum"), vec![("lwt", Value::Bool(true))]].concat();
-        let mut sim = begin(&setup(5, &said, calm(share)));
+        let params = [levels("one", "quorum"), vec![("lwt", Value::Bool(true))]].concat();
+        let mut sim =
+            engine::monitored(cluster(&baseline().nodes(5).params(&params).workload(calm(share)).build()));
         sim.run(19 * SECOND + SECOND / 2, u64::MAX);
         let homes = homes(&sim);
-        let all = seen(&mut sim).done;
+        let all = Summary::drain(&mut sim).completed;
         let trips = if share > 0.5 { 3 } else { 4 };
         let took = (1 + trips) * 10 * MILLISECOND;
         let exact = |(_, outcome, time): &(Function, Outcome, Nanos)| {
@@ -504,13 +470,16 @@ fn a_transaction_takes_four_round_trips_and_a_serial_read_three() {
 
 #[test]
 fn a_comparison_holds_once() {
-    let mut sim = begin(&setup(5, &levels("quorum", "quorum"), silent()));
+    let mut sim = engine::monitored(cluster(
+        &baseline().nodes(5).params(&levels("quorum", "quorum")).workload(silent()).build(),
+    ));
     for (at, value, whom) in [(1_000, 7, 0), (1_000, 8, 1), (3_000, 9, 2)] {
         sim.schedule_action(at * MILLISECOND, asks(Function::Cas, value, whom, 5));
     }
     sim.schedule_action(4 * SECOND, asks(Function::Read, 0, 3, 5));
     sim.run(5 * SECOND, u64::MAX);
-    let outcomes: Vec<Outcome> = seen(&mut sim).done.iter().map(|(_, outcome, _)| *outcome).collect();
+    let outcomes: Vec<Outcome> =
+        Summary::drain(&mut sim).completed.iter().map(|(_, outcome, _)| *outcome).collect();
     let held = outcomes[..3].iter().filter(|outcome| **outcome == Outcome::Ok(Some(1))).count();
     assert_eq!((outcomes.len(), held, outcomes[2]), (4, 1, Outcome::Ok(Some(0))), "{outcomes:?}");
     assert!(matches!(outcomes[3], Outcome::Ok(Some(7 | 8))), "{outcomes:?}");
@@ -518,28 +487,31 @@ fn a_comparison_holds_once() {
 
 #[test]
 fn transactions_keep_their_order_whatever_fails_and_whatever_clocks_say() {
-    let said = [levels("one", "quorum"), vec![("lwt", Value::Bool(true))]].concat();
+    let seeds = seeds(30, 100);
+    let runs = seeds.count;
+    let params = [levels("one", "quorum"), vec![("lwt", Value::Bool(true))]].concat();
     let mut answers = 0;
-    for seed in 0..100 {
-        let (breaches, gone, answered, _) = storm(seed, &said, chaos::KINDS);
+    for seed in seeds {
+        let (breaches, gone, answered, _) = storm(seed, &params, chaos::KINDS);
         assert!(breaches.is_empty() && gone == 0, "seed {seed}: {breaches:?}, {gone} gone");
         answers += answered;
     }
-    println!("transactions: 100 schedules, {answers} answers");
-    assert!(answers > 100 * 60, "{answers}");
+    println!("transactions: {runs} schedules, {answers} answers");
+    assert!(answers > seeds.scale(100 * 60), "{answers}");
 }
 
 #[test]
 fn a_plain_write_after_a_transaction_with_a_fast_clock_is_lost() {
     for (lwt, ends) in [(false, 7), (true, 8)] {
-        let said = [levels("quorum", "quorum"), vec![("lwt", Value::Bool(lwt))]].concat();
-        let mut sim = begin(&setup(5, &said, silent()));
-        sim.schedule_fault(fault(0, None, FaultKind::ClockOffset(3_000_000_000), &[0]));
+        let params = [levels("quorum", "quorum"), vec![("lwt", Value::Bool(lwt))]].concat();
+        let mut sim =
+            engine::monitored(cluster(&baseline().nodes(5).params(&params).workload(silent()).build()));
+        sim.schedule_fault(faults::on_nodes(0, None, FaultKind::ClockOffset(3_000_000_000), &[0]));
         sim.schedule_action(SECOND, asks(Function::Cas, 7, 0, 5));
         sim.schedule_action(2 * SECOND, asks(Function::Write, 8, 1, 5));
         sim.schedule_action(3 * SECOND, asks(Function::Read, 0, 2, 5));
         sim.run(4 * SECOND, u64::MAX);
-        let done = seen(&mut sim).done;
+        let done = Summary::drain(&mut sim).completed;
         assert_eq!(
             done.iter().filter(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))).count(),
             3,
@@ -551,8 +523,8 @@ fn a_plain_write_after_a_transaction_with_a_fast_clock_is_lost() {
 
 #[test]
 fn a_repair_alone_mends_what_was_missed() {
-    let said = [levels("one", "quorum"), vec![("hinted_handoff", Value::Bool(false))]].concat();
-    let (mut sim, homes) = missed(&said);
+    let params = [levels("one", "quorum"), vec![("hinted_handoff", Value::Bool(false))]].concat();
+    let (mut sim, homes) = missed(&params);
     sim.schedule_action(
         20 * SECOND,
         Action { id: "repair".to_owned(), node: Some(NodeId(homes[1])), args: Vec::new() },
@@ -565,22 +537,23 @@ fn a_repair_alone_mends_what_was_missed() {
     assert_eq!(job.differed, 2);
     let leaf = job.branch.iter().max_by_key(|branch| branch.depth).expect("a branch");
     assert!(leaf.depth == 3 && job.branch[0].value == "differs", "{:?}", job.branch);
-    assert!(seen(&mut sim).notes.contains(&"cassandra-repaired"));
+    assert!(Summary::drain(&mut sim).notes.contains(&"cassandra-repaired"));
 }
 
 #[test]
 fn deleted_rows_rise_unless_they_are_repaired_while_there_are_tombstones() {
     for (back, repaired, ends) in [(12, false, Some(7)), (5, true, None)] {
-        let said = [
+        let params = [
             ("hinted_handoff", Value::Bool(false)),
             ("gc_grace", Value::Duration(5 * SECOND)),
             ("scale", Value::Int(20)),
         ];
-        let said = [levels("quorum", "quorum"), said.to_vec()].concat();
-        let mut sim = begin(&setup(5, &said, silent()));
+        let params = [levels("quorum", "quorum"), params.to_vec()].concat();
+        let mut sim =
+            engine::monitored(cluster(&baseline().nodes(5).params(&params).workload(silent()).build()));
         let homes = homes(&sim);
         let away = FaultKind::Partition(vec![vec![Selector::Node(NodeId(homes[2]))]]);
-        sim.schedule_fault(fault(2 * SECOND, Some((back - 2) * SECOND), away, &[]));
+        sim.schedule_fault(faults::on_nodes(2 * SECOND, (back - 2) * SECOND, away, &[]));
         sim.schedule_action(SECOND, asks(Function::Write, 7, homes[0], 5));
         sim.schedule_action(3 * SECOND, asks(Function::Delete, 0, homes[0], 5));
         if repaired {
@@ -589,9 +562,13 @@ fn deleted_rows_rise_unless_they_are_repaired_while_there_are_tombstones() {
         }
         sim.schedule_action(16 * SECOND, asks(Function::Read, 0, homes[2], 5));
         sim.run(18 * SECOND, u64::MAX);
-        let seen = seen(&mut sim);
-        assert_eq!(seen.done.last().map(|(_, outcome, _)| *outcome), Some(Outcome::Ok(ends)), "{seen:?}");
-        assert!(seen.notes.contains(&"cassandra-purges") && seen.breaches.is_empty());
+        let seen = Summary::drain(&mut sim);
+        assert_eq!(
+            seen.completed.last().map(|(_, outcome, _)| *outcome),
+            Some(Outcome::Ok(ends)),
+            "{seen:?}"
+        );
+        assert!(seen.notes.contains(&"cassandra-purges") && seen.violations.is_empty());
         assert_eq!(held(&sim, homes[0]), ends, "the read has spread it");
     }
 }

@@ -1,47 +1,35 @@
-//! What a write costs, how long a failure lasts, and random schedules.
+//! Unit tests: the cost of a write, failure detection and recovery, and random schedules.
 
-use netsplit_sim::chaos::{self, Chaos};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{Fault, FaultKind};
 use netsplit_sim::history::{Function, Observation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::crush::ONE;
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 mod placement;
 
 const TRIP: Nanos = 10 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
 
-/// A cluster of the default size. Objects that are there from the start are few, and need no time to be copied.
-fn setup(seed: u64, said: &[(&str, Value)], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let always = [
-        ("service", Value::Duration(0)),
-        ("copy", Value::Duration(MILLISECOND)),
-        ("sync", Value::Law(Distribution::Constant(SYNC))),
-    ];
-    for (id, value) in always.iter().chain(said) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    let network = Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream));
-    Setup {
-        seed,
-        nodes: 12,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network,
-        zones: Vec::new(),
-        workload,
-    }
+/// Twelve OSDs with constant delays. Copying an object takes only 1 ms, so recovery is fast.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&CEPH)
+        .no_service_time()
+        .sync_time(SYNC)
+        .constant_latency(TRIP)
+        .nodes(12)
+        .duration("copy", MILLISECOND)
 }
 
 fn calm(read_share: f64) -> Workload {
@@ -49,22 +37,15 @@ fn calm(read_share: f64) -> Workload {
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 40, ..Workload::default() }
 }
 
-fn fault(at: Nanos, lasts: Option<Nanos>, kind: FaultKind, nodes: &[u32]) -> Fault {
-    let from = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    Fault { at, duration: lasts, kind, from, to: Vec::new(), message: None, directed: false }
-}
-
-fn run(setup: &Setup, faults: &[Fault], until: Nanos) -> (Cluster<Hosted<Member>>, Vec<Observation>) {
-    let mut sim = cluster(setup);
-    sim.listen(true);
-    sim.watch(true);
-    for fault in faults {
-        sim.schedule_fault(fault.clone());
-    }
-    sim.run(until, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
-    (sim, seen)
+/// Runs a cluster under these faults, and returns it with everything that was observed.
+fn run_and_observe(
+    setup: &Setup,
+    faults: &[Fault],
+    until: Nanos,
+) -> (Cluster<Hosted<Member>>, Vec<Observation>) {
+    let mut sim = engine::run_with_faults(cluster(setup), faults, until);
+    let observations = engine::observations(&mut sim);
+    (sim, observations)
 }
 
 /// Of each operation its key, whether it wrote, when it began, how long it took, and whether it was answered.
@@ -105,9 +86,13 @@ fn value(sim: &Cluster<Hosted<Member>>, id: &str) -> u64 {
 #[test]
 fn a_write_takes_the_clients_hop_and_the_slowest_copy() {
     let (slow, extra) = (6, 30 * MILLISECOND);
-    let setup = setup(1, &[], calm(0.5));
+    let setup = baseline().workload(calm(0.5)).build();
     let plan = Plan::new(&setup);
-    let (sim, seen) = run(&setup, &[fault(0, None, FaultKind::Latency(extra), &[slow])], 90 * SECOND);
+    let (sim, seen) = run_and_observe(
+        &setup,
+        &[faults::on_nodes(0, None, FaultKind::Latency(extra), &[slow])],
+        90 * SECOND,
+    );
     let (mut writes, mut seen_slow) = (0, [0; 3]);
     for (key, wrote, _, took, ok) in operations(&seen) {
         let osds = plan.place(plan.group(key), &[ONE; 12]);
@@ -139,9 +124,10 @@ fn a_process_that_is_gone_is_down_at_once_and_a_silent_machine_after_20_s() {
     for seed in 0..5 {
         for host in [false, true] {
             let at = 5 * SECOND + seed * 700 * MILLISECOND;
-            let crash = fault(at, None, FaultKind::Crash { host }, &[3]);
+            let crash = faults::on_nodes(at, None, FaultKind::Crash { host }, &[3]);
             let workload = Workload { keys: 60, timeout: 60 * SECOND, ..calm(0.3) };
-            let (sim, seen) = run(&setup(seed, &[], workload), &[crash], 60 * SECOND);
+            let (sim, seen) =
+                run_and_observe(&baseline().seed(seed).workload(workload).build(), &[crash], 60 * SECOND);
             let down = noted(&seen, if host { "ceph-down-silent" } else { "ceph-down-refuses" });
             assert_eq!(down.len(), 1, "{seed}");
             if host {
@@ -164,9 +150,10 @@ fn a_process_that_is_gone_is_down_at_once_and_a_silent_machine_after_20_s() {
 fn who_is_down_for_ten_minutes_is_out_and_its_data_are_copied() {
     for scale in [1, 20] {
         let said = [("scale", Value::Int(scale))];
-        let crash = fault(5 * SECOND, None, FaultKind::Crash { host: false }, &[3]);
+        let crash = faults::on_nodes(5 * SECOND, None, FaultKind::Crash { host: false }, &[3]);
         let end = 5 * SECOND + 660 * SECOND / scale as u64;
-        let (sim, seen) = run(&setup(1, &said, calm(0.5)), &[crash], end);
+        let (sim, seen) =
+            run_and_observe(&baseline().params(&said).workload(calm(0.5)).build(), &[crash], end);
         let out = noted(&seen, "ceph-out")[0] - 5 * SECOND;
         println!("out after {} ms", out / MILLISECOND);
         assert!((600..607).contains(&(out * scale as u64 / SECOND)));
@@ -181,10 +168,17 @@ fn who_is_down_for_ten_minutes_is_out_and_its_data_are_copied() {
 
 /// n10 and n7 crash, n4 goes on with their object, and loses its disk before they are back: how many acknowledged writes are gone.
 fn lost(min_size: i64) -> (usize, usize) {
-    let setup = setup(1, &[("min_size", Value::Int(min_size))], Workload { keys: 1, ..calm(0.0) });
+    let setup = baseline()
+        .params(&[("min_size", Value::Int(min_size))])
+        .workload(Workload { keys: 1, ..calm(0.0) })
+        .build();
     let lasts = Some(20 * SECOND);
-    let crash = fault(5 * SECOND, lasts, FaultKind::Crash { host: false }, &[9, 6]);
-    let (sim, seen) = run(&setup, &[crash, fault(24 * SECOND, None, FaultKind::LoseDisk, &[3])], 60 * SECOND);
+    let crash = faults::on_nodes(5 * SECOND, lasts, FaultKind::Crash { host: false }, &[9, 6]);
+    let (sim, seen) = run_and_observe(
+        &setup,
+        &[crash, faults::on_nodes(24 * SECOND, None, FaultKind::LoseDisk, &[3])],
+        60 * SECOND,
+    );
     let done = operations(&seen).into_iter().filter(|(_, writes, _, _, ok)| *writes && *ok).count();
     let versions = sim.data().versions.expect("all groups are served");
     (done - versions.first().map_or(0, |(_, values)| values.len()).min(done), done)
@@ -200,8 +194,8 @@ fn with_one_copy_needed_a_single_disk_loses_what_it_alone_has() {
 #[test]
 fn one_full_disk_stops_all_writes_and_no_read() {
     let workload = Workload { clients: 4, keys: 400, rate: 20.0, read_share: 0.5, ..Workload::default() };
-    let setup = setup(1, &[("capacity", Value::Int(60))], workload);
-    let (sim, seen) = run(&setup, &[], 60 * SECOND);
+    let setup = baseline().params(&[("capacity", Value::Int(60))]).workload(workload).build();
+    let (sim, seen) = run_and_observe(&setup, &[], 60 * SECOND);
     let full = noted(&seen, "ceph-pool-full")[0];
     let late = operations(&seen).into_iter().filter(|(_, _, began, ..)| *began > full + SECOND);
     let (writes, reads): (Vec<_>, Vec<_>) = late.partition(|(_, writes, ..)| *writes);
@@ -215,21 +209,17 @@ fn one_full_disk_stops_all_writes_and_no_read() {
 
 #[test]
 fn who_is_taken_out_serves_until_others_have_everything() {
-    let setup = setup(
-        1,
-        &[("scale", Value::Int(10))],
-        Workload { clients: 4, rate: 40.0, keys: 50, ..Workload::default() },
-    );
-    let mut sim = cluster(&setup);
-    sim.listen(true);
-    sim.watch(true);
+    let setup = baseline()
+        .params(&[("scale", Value::Int(10))])
+        .workload(Workload { clients: 4, rate: 40.0, keys: 50, ..Workload::default() })
+        .build();
+    let mut sim = engine::monitored(cluster(&setup));
     sim.schedule_action(
         2 * SECOND,
         Action { id: "mark_out".to_owned(), node: Some(NodeId(3)), args: Vec::new() },
     );
     sim.run(20 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let osd = |node: usize| sim.nodes()[node].server().and_then(Member::osd).expect("there");
     assert!(osd(3).groups.is_empty(), "{:?}", osd(3).groups.keys().collect::<Vec<_>>());
     let waits = operations(&seen).iter().map(|it| it.3).max().expect("some") / MILLISECOND;
@@ -245,14 +235,16 @@ fn who_is_taken_out_serves_until_others_have_everything() {
 #[test]
 fn nothing_is_copied_to_a_disk_that_is_nearly_full() {
     // Of 36 objects for which a disk has room it has 30 on average.
-    let setup = setup(1, &[("scale", Value::Int(10)), ("capacity", Value::Int(36))], calm(1.0));
+    let setup = baseline()
+        .params(&[("scale", Value::Int(10)), ("capacity", Value::Int(36))])
+        .workload(calm(1.0))
+        .build();
     let mut sim = cluster(&setup);
     sim.listen(true);
     let out = Action { id: "mark_out".to_owned(), node: Some(NodeId(3)), args: Vec::new() };
     sim.schedule_action(2 * SECOND, out);
     sim.run(20 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let refused = noted(&seen, "ceph-too-full").len();
     println!("{refused} times a disk was too full; {} copies are misplaced", value(&sim, "misplaced"));
     // Who had the groups before goes on serving them.
@@ -262,10 +254,11 @@ fn nothing_is_copied_to_a_disk_that_is_nearly_full() {
 
 #[test]
 fn without_monitors_all_goes_on_until_the_next_failure() {
-    let monitors = fault(3 * SECOND, Some(40 * SECOND), FaultKind::Crash { host: false }, &[12]);
-    let crash = fault(20 * SECOND, None, FaultKind::Crash { host: false }, &[3]);
+    let monitors = faults::on_nodes(3 * SECOND, 40 * SECOND, FaultKind::Crash { host: false }, &[12]);
+    let crash = faults::on_nodes(20 * SECOND, None, FaultKind::Crash { host: false }, &[3]);
     let workload = Workload { clients: 3, rate: 20.0, keys: 40, ..Workload::default() };
-    let (sim, seen) = run(&setup(1, &[], workload), &[monitors, crash], 60 * SECOND);
+    let (sim, seen) =
+        run_and_observe(&baseline().workload(workload).build(), &[monitors, crash], 60 * SECOND);
     let all = operations(&seen);
     let failed = |from: Nanos, to: Nanos| {
         all.iter().filter(|it| (from * SECOND..to * SECOND).contains(&it.2) && !it.4).count()
@@ -277,16 +270,10 @@ fn without_monitors_all_goes_on_until_the_next_failure() {
 }
 
 /// Faults of all kinds from 1 s to 10 s.
-fn weather(seed: u64, nodes: u32) -> Vec<Fault> {
-    let kinds = chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect();
-    let storm = Chaos { kinds, rate: 1.5, max_at_once: 2, from: SECOND, until: 10 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..nodes).map(NodeId).collect();
-    let mut faults = chaos::expand(seed, &storm, &nodes);
-    for fault in &mut faults {
-        let longest = 10 * SECOND - fault.at;
-        fault.duration = fault.duration.map(|lasts| lasts.min(longest));
-    }
-    faults
+fn random_faults(seed: u64, nodes: u32) -> Vec<Fault> {
+    let kinds = chaos::KINDS;
+    let storm = RandomFaults { kinds, rate: 1.5, max_at_once: 2, period: SECOND..10 * SECOND };
+    storm.generate_bounded(seed, 0..nodes)
 }
 
 /// Crashes, cuts, pauses and slow disks with a hundredth of the waiting times: no invariant breaks, and in the end everything has
@@ -300,12 +287,12 @@ fn storm(seed: u64, broken: &'static str) -> Result<(usize, usize), String> {
         ("apart", Value::Choice(["host", "rack", "osd"][(word(1) % 3) as usize])),
         ("broken", Value::Choice(broken)),
     ];
-    let mut setup = setup(seed, &said, workload);
+    let mut setup = baseline().seed(seed).params(&said).workload(workload).build();
     setup.nodes = 4 + (word(2) % 9) as u32;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 8 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
-    let faults = weather(seed, setup.nodes);
-    let (sim, seen) = run(&setup, &faults, 25 * SECOND);
+    let faults = random_faults(seed, setup.nodes);
+    let (sim, seen) = run_and_observe(&setup, &faults, 25 * SECOND);
     if let Some(breach) = breaches(&seen).first() {
         return Err(format!("seed {seed}: {breach}"));
     }
@@ -324,12 +311,14 @@ fn storm(seed: u64, broken: &'static str) -> Result<(usize, usize), String> {
 
 #[test]
 fn all_copies_are_back_after_a_storm() {
-    let runs: Vec<Result<(usize, usize), String>> = (0..40).map(|seed| storm(seed, "none")).collect();
+    let seeds = seeds(12, 40);
+    let count = seeds.count;
+    let runs: Vec<Result<(usize, usize), String>> = seeds.range().map(|seed| storm(seed, "none")).collect();
     let wrong: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
     let sums = runs.iter().flatten().fold((0, 0), |sums, run| (sums.0 + run.0, sums.1 + run.1));
-    println!("40 storms: {} answers, groups became active {} times", sums.0, sums.1);
-    assert!(wrong.is_empty(), "{} of 40, first {:?}", wrong.len(), &wrong[..wrong.len().min(6)]);
-    assert!(sums.0 > 40 * 300 && sums.1 > 40 * 50);
+    println!("{count} storms: {} answers, groups became active {} times", sums.0, sums.1);
+    assert!(wrong.is_empty(), "{} of {count}, first {:?}", wrong.len(), &wrong[..wrong.len().min(6)]);
+    assert!(sums.0 > seeds.scale(40 * 300) && sums.1 > seeds.scale(40 * 50));
     for (broken, invariant) in [("early", "all_copies"), ("no_peering", "whole_log")] {
         let first = (0..200).find(|seed| storm(*seed, broken).is_err_and(|why| why.contains(invariant)));
         println!("{broken}: found with seed {first:?}");
@@ -342,10 +331,11 @@ fn clients_are_served_soon_after_a_storm() {
     // With all waiting times as they are, and as many disks as there happen to be.
     let (mut all, mut late) = (0, 0);
     for seed in 0..24 {
-        let mut setup = setup(seed, &[], Workload { rate: 12.0, ..Workload::default() });
+        let mut setup =
+            baseline().seed(seed).workload(Workload { rate: 12.0, ..Workload::default() }).build();
         setup.settings = Settings::defaults(Config::TABLE);
         setup.nodes = 3 + (seed % 14) as u32;
-        let (_, seen) = run(&setup, &weather(seed, setup.nodes), 24 * SECOND);
+        let (_, seen) = run_and_observe(&setup, &random_faults(seed, setup.nodes), 24 * SECOND);
         assert_eq!(breaches(&seen).len(), 0, "{seed}");
         let done: Vec<Nanos> = operations(&seen).iter().filter(|it| it.4).map(|it| it.2).collect();
         let calm = done.iter().filter(|began| **began > 16 * SECOND).count();

@@ -1,39 +1,27 @@
-//! One server on the bench, what writes and reads cost without faults, and schedules of crashes.
+//! Unit tests: a single server, costs of reads and writes, and random schedules.
 
+use netsplit_parts::client::Request;
+use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
-use netsplit_sim::chaos::{self, Chaos};
 use netsplit_sim::declare::Value;
 use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, seeds};
 
 use super::message::Resume;
 use super::state::Update;
 use super::*;
-use netsplit_parts::client::Request;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 /// How long a message takes.
 const TRIP: Nanos = 7 * MILLISECOND;
 /// How long a sync takes.
 const SYNC: Nanos = 2 * MILLISECOND;
 
-fn setup(nodes: u32, reads: &'static str, workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let mut set = |id, value| settings.set(id, value).expect("declared");
-    set("reads", Value::Choice(reads));
-    set("service", Value::Duration(0));
-    set("sync", Value::Law(Distribution::Constant(SYNC)));
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
+/// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&CHAIN).no_service_time().sync_time(SYNC).constant_latency(TRIP)
 }
 
 /// One client after the other, a second between two operations of each.
@@ -79,7 +67,7 @@ fn a_write_takes_as_long_as_its_way_down_the_chain() {
         let way = Nanos::from(nodes + 1) * TRIP + Nanos::from(nodes) * SYNC;
         // As many go up again, from the tail to the head.
         let messages = 2 * nodes as usize;
-        for cost in costs(&setup(nodes, "tail", calm(0.0))) {
+        for cost in costs(&baseline().nodes(nodes).choice("reads", "tail").workload(calm(0.0)).build()) {
             assert_eq!(cost, (way, messages), "{nodes} servers");
         }
     }
@@ -87,10 +75,10 @@ fn a_write_takes_as_long_as_its_way_down_the_chain() {
 
 #[test]
 fn a_read_is_passed_on_to_the_tail_or_answered_at_once() {
-    for cost in costs(&setup(4, "tail", calm(1.0))) {
+    for cost in costs(&baseline().nodes(4).choice("reads", "tail").workload(calm(1.0)).build()) {
         assert_eq!(cost, (3 * TRIP, 3));
     }
-    for cost in costs(&setup(4, "any", calm(1.0))) {
+    for cost in costs(&baseline().nodes(4).choice("reads", "any").workload(calm(1.0)).build()) {
         assert_eq!(cost, (2 * TRIP, 2));
     }
 }
@@ -178,18 +166,18 @@ fn a_server_asks_the_tail_where_its_newest_version_may_not_be_committed() {
 /// How many servers were taken out, and how many answers came afterwards.
 fn storm(seed: u64) -> Result<(usize, usize), String> {
     let workload = Workload { rate: 60.0, retries: 2, keys: 3, ..Workload::default() };
-    let mut setup = setup(2 + (seed % 4) as u32, if seed & 1 == 0 { "tail" } else { "any" }, workload);
+    let mut setup = baseline()
+        .nodes(2 + (seed % 4) as u32)
+        .choice("reads", if seed & 1 == 0 { "tail" } else { "any" })
+        .workload(workload)
+        .build();
     setup.seed = seed;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 20 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
-    let mut sim = cluster(&setup);
-    sim.listen(true);
-    sim.watch(true);
-    let kinds = ["crash", "pause", "unsynced_lost", "partition", "one_way", "cut", "latency"];
-    let kinds = kinds.map(str::to_owned).to_vec();
-    let chaos = Chaos { kinds, rate: 2.0, max_at_once: 3, from: SECOND, until: 10 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..=setup.nodes).map(NodeId).collect();
-    for fault in chaos::expand(seed, &chaos, &nodes) {
+    let mut sim = engine::monitored(cluster(&setup));
+    let kinds = &["crash", "pause", "unsynced_lost", "partition", "one_way", "cut", "latency"];
+    let chaos = RandomFaults { kinds, rate: 2.0, max_at_once: 3, period: SECOND..10 * SECOND };
+    for fault in chaos.generate(seed, 0..=setup.nodes) {
         sim.schedule_fault(fault);
     }
     sim.run(18 * SECOND, u64::MAX);
@@ -211,7 +199,7 @@ fn storm(seed: u64) -> Result<(usize, usize), String> {
 
 #[test]
 fn the_chain_survives_schedules_of_crashes_and_cuts() {
-    let runs: Vec<Result<(usize, usize), String>> = (0..300).map(storm).collect();
+    let runs: Vec<Result<(usize, usize), String>> = seeds(80, 300).range().map(storm).collect();
     let wrong: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
     assert!(wrong.is_empty(), "{} of {}, first {}", wrong.len(), runs.len(), wrong[0]);
     let (out, answered) = runs.iter().flatten().fold((0, 0), |sum, run| (sum.0 + run.0, sum.1 + run.1));

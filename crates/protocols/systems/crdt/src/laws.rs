@@ -1,7 +1,8 @@
-//! The laws of the types, without a network: thousands of random courses of updates and merges, each gone three times, by state, by
-//! delta and by operations.
+//! Checks the algebraic laws of the data types without a network. Each random sequence of updates and merges
+//! is replicated by state, by delta and by operation.
 
 use netsplit_sim::draw;
+use netsplit_testkit::seeds;
 
 use super::clock::Dot;
 use super::settings::{Data, Kind, Mistake, Rules};
@@ -165,15 +166,17 @@ fn course(kind: Kind, broken: Mistake, seed: u64) -> (Option<String>, usize) {
 
 #[test]
 fn merges_commute_group_and_repeat_and_all_three_ways_agree() {
+    let seeds = seeds(500, COURSES);
+    let runs = seeds.count;
     for kind in KINDS {
         let mut updates = 0;
-        for seed in 0..COURSES {
+        for seed in seeds {
             let (wrong, made) = course(kind, Mistake::Nothing, seed);
             assert_eq!(wrong, None, "{kind:?}, seed {seed}");
             updates += made;
         }
-        println!("{kind:?}: {COURSES} courses, {updates} updates");
-        assert!(updates > 20 * COURSES as usize);
+        println!("{kind:?}: {runs} courses, {updates} updates");
+        assert!(updates > 20 * runs as usize);
     }
 }
 

@@ -1,19 +1,20 @@
-//! What an update costs by each way, that replicas agree in the end whatever broke, and what plain data loses.
+//! Unit tests: the cost of an update in each replication mode, convergence after random faults, and the
+//! updates that non-CRDT types lose.
 
+use netsplit_parts::client::{ClientMessage, Request};
+use netsplit_parts::host::Envelope;
+use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::declare::Value as Chosen;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::{Operation, What};
 use netsplit_sim::network::{Network, Profile};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind as Event;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, seeds};
 
 use super::replica::Tick;
 use super::*;
-use netsplit_parts::client::{ClientMessage, Request};
-use netsplit_parts::host::Envelope;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const TRIP: Nanos = 7 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
@@ -21,22 +22,9 @@ const EVERY: Nanos = 500 * MILLISECOND;
 
 type Choice = (&'static str, &'static str);
 
-fn setup(record: &Algorithm, nodes: u32, chosen: &[Choice], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(record.params);
-    let mut set = |id, value| settings.set(id, value).expect("declared");
-    set("service", Chosen::Duration(0));
-    set("sync", Chosen::Law(Distribution::Constant(SYNC)));
-    chosen.iter().for_each(|(id, option)| set(id, Chosen::Choice(option)));
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Datagram)),
-        zones: Vec::new(),
-        workload,
-    }
+/// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
+fn baseline(algorithm: &Algorithm) -> SetupBuilder {
+    SetupBuilder::new(algorithm).no_service_time().sync_time(SYNC).constant_latency(TRIP).datagrams()
 }
 
 /// One client that adds something once.
@@ -61,11 +49,12 @@ fn having(sim: &Cluster<Hosted<Replica>>) -> usize {
 #[test]
 fn a_client_waits_for_its_own_site_alone() {
     for by in ["state", "delta", "operations"] {
-        let mut sim = cluster(&setup(&COUNTER, 5, &[("type", "g"), ("by", by)], once()));
+        let mut sim = cluster(
+            &baseline(&COUNTER).nodes(5).choices(&[("type", "g"), ("by", by)]).workload(once()).build(),
+        );
         sim.listen(true);
         sim.run(2 * SECOND, u64::MAX);
-        let mut seen = Vec::new();
-        sim.drain(&mut seen);
+        let seen = engine::observations(&mut sim);
         let done = seen.iter().find(|seen| matches!(seen.what, What::Complete(..))).expect("answered");
         assert_eq!(done.time, SECOND + 2 * TRIP + SYNC, "{by}");
     }
@@ -74,7 +63,13 @@ fn a_client_waits_for_its_own_site_alone() {
 #[test]
 fn an_operation_goes_to_each_other_site_once() {
     for sites in 2..=6_u32 {
-        let mut sim = cluster(&setup(&COUNTER, sites, &[("type", "g"), ("by", "operations")], once()));
+        let mut sim = cluster(
+            &baseline(&COUNTER)
+                .nodes(sites)
+                .choices(&[("type", "g"), ("by", "operations")])
+                .workload(once())
+                .build(),
+        );
         sim.listen(true);
         let there = SECOND + TRIP + SYNC + TRIP;
         sim.run(there - 1, u64::MAX);
@@ -90,7 +85,13 @@ fn an_operation_goes_to_each_other_site_once() {
 #[test]
 fn each_site_sends_its_state_once_a_round() {
     for sites in 2..=6_u32 {
-        let mut sim = cluster(&setup(&COUNTER, sites, &[("type", "g"), ("by", "state")], once()));
+        let mut sim = cluster(
+            &baseline(&COUNTER)
+                .nodes(sites)
+                .choices(&[("type", "g"), ("by", "state")])
+                .workload(once())
+                .build(),
+        );
         sim.listen(true);
         // Rounds begin at any instant of the first one.
         sim.run(40 * EVERY + TRIP - 1, u64::MAX);
@@ -104,7 +105,13 @@ fn each_site_sends_its_state_once_a_round() {
 #[test]
 fn a_delta_goes_from_each_to_each_once_and_then_nobody_speaks() {
     for sites in 2..=6_u32 {
-        let mut sim = cluster(&setup(&COUNTER, sites, &[("type", "g"), ("by", "delta")], once()));
+        let mut sim = cluster(
+            &baseline(&COUNTER)
+                .nodes(sites)
+                .choices(&[("type", "g"), ("by", "delta")])
+                .workload(once())
+                .build(),
+        );
         sim.listen(true);
         sim.run(100 * SECOND, u64::MAX);
         let pairs = (sites * (sites - 1)) as usize;
@@ -137,24 +144,20 @@ const STORM: [&str; 10] = [
 /// come together.
 fn storm(record: &Algorithm, seed: u64, chosen: &[Choice]) -> Storm {
     let workload = Workload { clients: 4, rate: 25.0, keys: 3, stop: 10 * SECOND, ..Workload::default() };
-    let mut setup = setup(record, 2 + (seed % 4) as u32, chosen, workload);
+    let mut setup = baseline(record).nodes(2 + (seed % 4) as u32).choices(chosen).workload(workload).build();
     setup.seed = seed;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 90 * MILLISECOND };
     let (loss, duplicate, reorder) = (0.1, 0.1, 0.1);
     let profile = Profile { loss, duplicate, reorder, ..Profile::new(latency, Transport::Datagram) };
     setup.network = Network::uniform(profile);
-    let mut sim = cluster(&setup);
-    sim.listen(true);
-    sim.watch(true);
-    let kinds = STORM.map(str::to_owned).to_vec();
-    let storm = Chaos { kinds, rate: 1.5, max_at_once: 3, from: SECOND, until: 9 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    for fault in chaos::expand(seed, &storm, &nodes) {
+    let mut sim = engine::monitored(cluster(&setup));
+    let kinds = &STORM;
+    let storm = RandomFaults { kinds, rate: 1.5, max_at_once: 3, period: SECOND..9 * SECOND };
+    for fault in storm.generate(seed, 0..setup.nodes) {
         sim.schedule_fault(fault);
     }
     sim.run(45 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let breach = |what: What| if let What::Breach(breach) = what { Some(breach.invariant) } else { None };
     let all: Vec<&Replica> = replicas(&sim).collect();
     let shown = |replica: &Replica| -> Vec<(u64, Value)> {
@@ -177,19 +180,21 @@ fn types(record: &Algorithm) -> Vec<(&'static str, Kind)> {
 
 #[test]
 fn whatever_breaks_replicas_agree_in_the_end_and_show_what_updates_say() {
+    let seeds = seeds(8, 25);
+    let runs = seeds.count;
     for record in RECORDS {
         for (id, kind) in types(record).into_iter().filter(|(_, kind)| !kind.is_plain()) {
             for (by, _) in WAYS {
                 let mut updates = 0;
-                for seed in 0..25 {
+                for seed in seeds {
                     let storm = storm(record, seed, &[("type", id), ("by", by)]);
                     assert!(storm.equal, "{kind:?} by {by}, seed {seed}: {storm:?}");
                     let only_late = storm.broken.iter().all(|broken| *broken == "latest_seen");
                     assert!(only_late, "{kind:?} by {by}, seed {seed}: {storm:?}");
                     updates += storm.updates;
                 }
-                println!("{kind:?} by {by}: 25 storms, {updates} updates");
-                assert!(updates > 25 * 50, "{kind:?} by {by}: {updates} updates");
+                println!("{kind:?} by {by}: {runs} storms, {updates} updates");
+                assert!(updates > seeds.scale(25 * 50), "{kind:?} by {by}: {updates} updates");
             }
         }
     }
@@ -227,7 +232,7 @@ fn plain_data_keeps_what_is_promised_of_it_and_breaks_the_rest() {
 }
 
 fn replica(record: &Algorithm, me: u32, chosen: &[Choice]) -> Replica {
-    let settings = setup(record, 3, chosen, Workload::default()).settings;
+    let settings = baseline(record).nodes(3).choices(chosen).build().settings;
     Replica::new(Config::of(&settings), Rules::of(&settings), settings.bool("check"), NodeId(me), 3)
 }
 

@@ -1,41 +1,36 @@
-//! The paper's example of versions, what requests cost, how each way of repair works alone, joins and leaves, and random schedules.
+//! Unit tests: the paper's versioning example, costs of requests, each repair mechanism, membership changes,
+//! and random schedules.
 
 use std::slice::from_ref;
 
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::fault::FaultKind;
+use netsplit_sim::history::{Function, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::engine::Summary;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, quick_or_soak, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const SYNC: Nanos = 2 * MILLISECOND;
 const NODES: u32 = 5;
 
-type Said<'a> = (&'a str, Value);
+type ParamValue<'a> = (&'a str, Value);
 
-fn setup(nodes: u32, said: &[Said<'_>], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let always = [("service", Value::Duration(0)), ("sync", Value::Law(Distribution::Constant(SYNC)))];
-    for (id, value) in always.iter().chain(said) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    Setup {
-        seed: 1,
-        nodes,
-        spares: DYNAMO.spares,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(5 * MILLISECOND), Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
+/// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&DYNAMO)
+        .no_service_time()
+        .sync_time(SYNC)
+        .constant_latency(5 * MILLISECOND)
+        .spares(DYNAMO.spares)
 }
 
 fn calm(read_share: f64) -> Workload {
@@ -46,13 +41,6 @@ fn calm(read_share: f64) -> Workload {
 /// Nobody asks but by hand.
 fn silent(clients: u32) -> Workload {
     Workload { clients, start: 3600 * SECOND, timeout: 5 * SECOND, ..calm(0.0) }
-}
-
-fn begin(setup: &Setup) -> Cluster<Hosted<Server>> {
-    let mut sim = cluster(setup);
-    sim.listen(true);
-    sim.watch(true);
-    sim
 }
 
 fn server(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
@@ -70,53 +58,11 @@ fn held(sim: &Cluster<Hosted<Server>>, node: u32) -> Vec<u64> {
     union(&server(sim, node).store.versions(0))
 }
 
-fn apart(at: Nanos, lasts: Nanos, nodes: &[u32]) -> Fault {
-    let group = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    Fault {
-        at,
-        duration: Some(lasts),
-        kind: FaultKind::Partition(vec![group]),
-        from: Vec::new(),
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    }
-}
-
 /// What a client asks of k0 by hand, at this node if one is named.
 fn asks(client: u32, function: Function, value: u64, whom: Option<u32>) -> Action {
     let whom = whom.map_or(0, |node| u64::from(node) + 1);
     let node = Some(NodeId(NODES + DYNAMO.spares + client));
     Action { id: "operation".to_owned(), node, args: vec![function as u64, 0, value, 0, whom] }
-}
-
-/// What came of each operation and how long it took, what was told, and what broke.
-#[derive(Debug, Default)]
-struct Seen {
-    done: Vec<(Function, Outcome, Nanos)>,
-    notes: Vec<&'static str>,
-    breaches: Vec<&'static str>,
-}
-
-fn seen(sim: &mut Cluster<Hosted<Server>>) -> Seen {
-    let (mut all, mut open, mut seen) = (Vec::new(), Vec::new(), Seen::default());
-    sim.drain(&mut all);
-    for Observation { time, node, what, .. } in all {
-        match what {
-            What::Invoke(operation, _) => open.push((node, operation, time)),
-            What::Complete(number, outcome, _) => {
-                let of = |(client, operation, _): &&(NodeId, netsplit_sim::history::Operation, Nanos)| {
-                    (*client, operation.number) == (node, number)
-                };
-                let (_, operation, began) = open.iter().find(of).expect("it began");
-                seen.done.push((operation.function, outcome, time - began));
-            }
-            What::Note(text, _) => seen.notes.push(text.id),
-            What::Breach(breach) => seen.breaches.push(breach.invariant),
-            _ => {}
-        }
-    }
-    seen
 }
 
 /// A version made by this node with this context.
@@ -175,8 +121,8 @@ fn the_oldest_pair_of_a_clock_goes_first() {
 
 #[test]
 fn each_node_has_as_many_tokens_whoever_joins_and_leaves() {
-    let setup = setup(6, &[], silent(1));
-    let sim = begin(&setup);
+    let setup = baseline().nodes(6).workload(silent(1)).build();
+    let sim = engine::monitored(cluster(&setup));
     let plan = &server(&sim, 0).plan;
     let mut history = Vec::new();
     for (time, node, joins) in [(5, 6, true), (6, 7, true), (7, 2, false), (8, 6, false), (9, 2, true)] {
@@ -221,14 +167,18 @@ fn requests_take_as_long_as_the_answers_that_they_need() {
             [("client", 1), ("client", 2), ("client", 3), ("server", 1), ("server", 2), ("server", 3)]
         {
             for share in [0.0, 1.0] {
-                let said = [
+                let params = [
                     ("coordination", Value::Choice(coordination)),
                     ("affinity", Value::Bool(true)),
                     ("read", Value::Int(needs)),
                     ("write", Value::Int(needs)),
                     ("anti_entropy", Value::Bool(false)),
                 ];
-                let mut setup = setup(NODES, &said, Workload { stop: 18 * SECOND, ..calm(share) });
+                let mut setup = baseline()
+                    .nodes(NODES)
+                    .params(&params)
+                    .workload(Workload { stop: 18 * SECOND, ..calm(share) })
+                    .build();
                 setup.seed = seed;
                 for from in 0..=client {
                     for to in 0..=client {
@@ -237,7 +187,7 @@ fn requests_take_as_long_as_the_answers_that_they_need() {
                         setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
                     }
                 }
-                let mut sim = begin(&setup);
+                let mut sim = engine::monitored(cluster(&setup));
                 sim.run(19 * SECOND + SECOND / 2, u64::MAX);
                 let homes = homes(&sim);
                 // The balancer takes the first client to n1, which sends on what it does not have.
@@ -256,7 +206,7 @@ fn requests_take_as_long_as_the_answers_that_they_need() {
                 let put =
                     if own { both(client, writer) } else { way } + SYNC + nth(written, needs as usize - 1);
                 let took = if share > 0.5 { get } else { get + put };
-                let all = seen(&mut sim).done;
+                let all = Summary::drain(&mut sim).completed;
                 assert!(all.len() > 12, "{all:?}");
                 let exact = |(_, outcome, time): &(Function, Outcome, Nanos)| {
                     matches!(outcome, Outcome::Ok(_)) && *time == took
@@ -281,10 +231,11 @@ fn requests_take_as_long_as_the_answers_that_they_need() {
 }
 
 /// Items 7 and 8 are added, and the last home of the cart misses the second one, as it is cut off from 2 s to 6 s.
-fn missed(said: &[Said<'_>]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
-    let mut sim = begin(&setup(NODES, said, silent(1)));
+fn missed(params: &[ParamValue<'_>]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
+    let mut sim =
+        engine::monitored(cluster(&baseline().nodes(NODES).params(params).workload(silent(1)).build()));
     let homes: [u32; 3] = homes(&sim).try_into().expect("three");
-    sim.schedule_fault(apart(2 * SECOND, 4 * SECOND, &homes[2..]));
+    sim.schedule_fault(faults::isolate(2 * SECOND, 4 * SECOND, &homes[2..]));
     sim.schedule_action(SECOND, asks(0, Function::Add, 7, Some(homes[0])));
     sim.schedule_action(3 * SECOND, asks(0, Function::Add, 8, Some(homes[0])));
     sim.run(5 * SECOND, u64::MAX);
@@ -296,9 +247,9 @@ fn missed(said: &[Said<'_>]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
 fn each_way_of_repair_mends_alone_what_was_missed() {
     const WAYS: [&str; 3] = ["hinted_handoff", "read_repair", "anti_entropy"];
     for way in [None, Some("hinted_handoff"), Some("read_repair"), Some("anti_entropy")] {
-        let mut said = vec![("interval", Value::Duration(SECOND))];
-        said.extend(WAYS.map(|it| (it, Value::Bool(Some(it) == way))));
-        let (mut sim, homes) = missed(&said);
+        let mut params = vec![("interval", Value::Duration(SECOND))];
+        params.extend(WAYS.map(|it| (it, Value::Bool(Some(it) == way))));
+        let (mut sim, homes) = missed(&params);
         let hints = |sim: &Cluster<Hosted<Server>>| -> usize {
             (0..NODES).map(|node| server(sim, node).store.hints.len()).sum()
         };
@@ -311,8 +262,8 @@ fn each_way_of_repair_mends_alone_what_was_missed() {
         assert_eq!(held(&sim, homes[2]) == [7, 8], mended, "{way:?}");
         // Only a read needs a read.
         assert_eq!(before == [7, 8], mended && way != Some("read_repair"), "{way:?}");
-        let seen = seen(&mut sim);
-        assert!(seen.breaches.is_empty() && hints(&sim) == 0, "{way:?}: {seen:?}");
+        let seen = Summary::drain(&mut sim);
+        assert!(seen.violations.is_empty() && hints(&sim) == 0, "{way:?}: {seen:?}");
         assert_eq!(seen.notes.contains(&"dynamo-hands-over"), way == Some("hinted_handoff"));
         let tree = (0..NODES).map(|node| &server(&sim, node).trees.branch).find(|tree| !tree.is_empty());
         let depth = tree.and_then(|tree| tree.last()).map(|leaf| (leaf.depth, leaf.label.clone()));
@@ -323,14 +274,15 @@ fn each_way_of_repair_mends_alone_what_was_missed() {
 #[test]
 fn an_added_item_stays_and_a_deleted_one_returns() {
     for (versioning, remembers) in [("dots", false), ("dots", true), ("last_write", false)] {
-        let said = [("versioning", Value::Choice(versioning)), ("deletions", Value::Bool(remembers))];
-        let mut sim = begin(&setup(NODES, &said, silent(3)));
+        let params = [("versioning", Value::Choice(versioning)), ("deletions", Value::Bool(remembers))];
+        let mut sim =
+            engine::monitored(cluster(&baseline().nodes(NODES).params(&params).workload(silent(3)).build()));
         let homes = homes(&sim);
         let others: Vec<u32> = (0..NODES).filter(|node| !homes[..2].contains(node)).collect();
         sim.schedule_action(SECOND, asks(0, Function::Add, 7, Some(homes[0])));
         sim.schedule_action(SECOND + SECOND / 2, asks(0, Function::Add, 8, Some(homes[0])));
         let clients = NODES + DYNAMO.spares;
-        sim.schedule_fault(apart(2 * SECOND, 4 * SECOND, &[homes[0], homes[1], clients]));
+        sim.schedule_fault(faults::isolate(2 * SECOND, 4 * SECOND, &[homes[0], homes[1], clients]));
         // On one side an item is deleted, on the other one another is added.
         sim.schedule_action(3 * SECOND, asks(0, Function::Remove, 8, Some(homes[0])));
         sim.schedule_action(4 * SECOND, asks(1, Function::Add, 9, Some(others[0])));
@@ -340,63 +292,65 @@ fn an_added_item_stays_and_a_deleted_one_returns() {
         // The later cart had item 8, and knows nothing of its deletion.
         let ends = if remembers { vec![7, 9] } else { vec![7, 8, 9] };
         assert!(got.iter().all(|got| *got == ends), "{versioning} {remembers}: {got:?}");
-        let seen = seen(&mut sim);
-        println!("{versioning}: {got:?}, {:?}", seen.done);
-        assert!(seen.done.iter().all(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))), "{:?}", seen.done);
+        let seen = Summary::drain(&mut sim);
+        println!("{versioning}: {got:?}, {:?}", seen.completed);
+        assert!(
+            seen.completed.iter().all(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))),
+            "{:?}",
+            seen.completed
+        );
         assert_eq!(seen.notes.contains(&"dynamo-merges"), versioning == "dots");
-        assert!(seen.breaches.is_empty(), "{:?}", seen.breaches);
+        assert!(seen.violations.is_empty(), "{:?}", seen.violations);
     }
 }
 
 /// What became of a run under chaos: which invariants broke, answers, and whether copies differ in the end.
-fn storm(seed: u64, said: &[Said<'_>], kinds: &[&str], rate: f64) -> (Vec<&'static str>, usize, usize) {
+fn storm(
+    seed: u64,
+    params: &[ParamValue<'_>],
+    kinds: &[&str],
+    rate: f64,
+) -> (Vec<&'static str>, usize, usize) {
     let workload =
         Workload { clients: 4, rate, keys: 3, stop: 6 * SECOND, timeout: 2 * SECOND, ..Workload::default() };
     let mut all =
         vec![("interval", Value::Duration(SECOND / 2)), ("patience", Value::Duration(100 * MILLISECOND))];
-    all.extend(said.iter().cloned());
+    all.extend(params.iter().cloned());
     let count = if seed < 1_000 { 3 + seed % 4 } else { 1 + seed % 2 };
-    let mut setup = setup(count as u32, &all, workload);
+    let mut setup = baseline().nodes(count as u32).params(&all).workload(workload).build();
     setup.seed = seed;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 30 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
-    let mut sim = begin(&setup);
-    let all = kinds.iter().map(|kind| (*kind).to_owned()).collect();
-    let chaos =
-        Chaos { kinds: all, rate: 2.0, max_at_once: 2, from: SECOND / 2, until: 6 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    for fault in chaos::expand(seed, &chaos, &nodes) {
+    let mut sim = engine::monitored(cluster(&setup));
+    let chaos = RandomFaults { kinds, rate: 2.0, max_at_once: 2, period: SECOND / 2..6 * SECOND };
+    for fault in chaos.generate(seed, 0..setup.nodes) {
         sim.schedule_fault(fault);
     }
     if kinds.contains(&"disk_lost") {
-        let from = vec![Selector::Node(NodeId((seed % count) as u32))];
-        sim.schedule_fault(Fault {
-            kind: FaultKind::LoseDisk,
-            from,
-            duration: None,
-            ..apart(3 * SECOND, 0, &[])
-        });
+        sim.schedule_fault(faults::on_nodes(3 * SECOND, None, FaultKind::LoseDisk, &[(seed % count) as u32]));
     }
     sim.run(20 * SECOND, u64::MAX);
-    let seen = seen(&mut sim);
-    let answers = seen.done.iter().filter(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))).count();
+    let seen = Summary::drain(&mut sim);
+    let answers = seen.completed.iter().filter(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))).count();
     let data = sim.data();
     let differ = data.replicas.iter().filter(|replica| **replica != data.replicas[0]).count();
-    (seen.breaches, answers, differ)
+    (seen.violations, answers, differ)
 }
 
 #[test]
 fn dynamo_keeps_what_it_promises_and_weaker_settings_do_not() {
+    let seeds = seeds(28, 100);
+    let runs = seeds.count;
     let mut answers = 0;
-    for seed in 0..100 {
+    for seed in seeds {
         let (breaches, answered, differ) = storm(seed, &[], chaos::KINDS, 100.0);
         assert!(breaches.is_empty() && differ == 0, "seed {seed}: {breaches:?}, {differ} differ");
         answers += answered;
     }
-    println!("100 schedules, {answers} answers, and all copies agree after each");
-    assert!(answers > 100 * 200, "{answers}");
+    println!("{runs} schedules, {answers} answers, and all copies agree after each");
+    assert!(answers > seeds.scale(100 * 200), "{answers}");
     // Also where there are fewer nodes than copies, and where a disk is lost: one is fewer than W.
-    for seed in (1_000..1_020).chain(0..40) {
+    for seed in (1_000..quick_or_soak(1_006, 1_020)).chain(0..quick_or_soak(12, 40)) {
         let kinds = if seed < 1_000 { &["disk_lost"][..] } else { chaos::KINDS };
         let (mut breaches, _, differ) = storm(seed, &[], kinds, 100.0);
         // Of W nodes that had a version, and of R that are asked, one may be the one that lost its disk.
@@ -405,7 +359,7 @@ fn dynamo_keeps_what_it_promises_and_weaker_settings_do_not() {
     }
     let one = || vec![("read", Value::Int(1)), ("write", Value::Int(1))];
     let choice = |id, value| vec![(id, Value::Choice(value))];
-    let weaker: [(&str, Vec<Said<'_>>, &[&str], &str); 7] = [
+    let weaker: [(&str, Vec<ParamValue<'_>>, &[&str], &str); 7] = [
         ("plain clocks", choice("versioning", "clocks"), &["latency"], "items_stay"),
         ("timestamps", choice("versioning", "last_write"), &["partition"], "items_stay"),
         ("R = W = 1", one(), &["latency"], "gets_meet_puts"),
@@ -414,8 +368,8 @@ fn dynamo_keeps_what_it_promises_and_weaker_settings_do_not() {
         ("one of several versions", choice("broken", "one_sibling"), &["partition"], "items_stay"),
         ("hints deleted early", choice("broken", "hint_gone"), &["crash"], "hints_arrive"),
     ];
-    for (name, said, kinds, breaks) in weaker {
-        let first = (0..200).find(|seed| storm(*seed, &said, kinds, 100.0).0.contains(&breaks));
+    for (name, params, kinds, breaks) in weaker {
+        let first = (0..200).find(|seed| storm(*seed, &params, kinds, 100.0).0.contains(&breaks));
         println!("{name}: {breaks} broken by seed {first:?}");
         assert!(first.is_some(), "{name}");
     }
@@ -435,18 +389,20 @@ fn nodes_join_and_leave_while_clients_go_on() {
         timeout: 2 * SECOND,
         ..Workload::default()
     };
-    let mut sim = begin(&setup(NODES, &[("interval", Value::Duration(SECOND))], workload));
+    let mut sim = engine::monitored(cluster(
+        &baseline().nodes(NODES).params(&[("interval", Value::Duration(SECOND))]).workload(workload).build(),
+    ));
     let act = |id: &str, node| Action { id: id.to_owned(), node, args: Vec::new() };
     sim.schedule_action(5 * SECOND, act("add_node", None));
     sim.schedule_action(10 * SECOND, act("decommission", Some(NodeId(1))));
     sim.run(30 * SECOND, u64::MAX);
-    let seen = seen(&mut sim);
-    let failed = seen.done.iter().filter(|(_, outcome, _)| !matches!(outcome, Outcome::Ok(_))).count();
+    let seen = Summary::drain(&mut sim);
+    let failed = seen.completed.iter().filter(|(_, outcome, _)| !matches!(outcome, Outcome::Ok(_))).count();
     let ring = &server(&sim, 0).ring;
     assert_eq!(ring.members, [0, 2, 3, 4, 5]);
     let carts: Vec<usize> = (0..=NODES).map(|node| server(&sim, node).store.objects.len()).collect();
-    println!("{} done, {failed} failed; carts {carts:?}", seen.done.len());
-    assert!(seen.breaches.is_empty() && failed == 0, "{failed} failed, {:?}", seen.breaches);
+    println!("{} done, {failed} failed; carts {carts:?}", seen.completed.len());
+    assert!(seen.violations.is_empty() && failed == 0, "{failed} failed, {:?}", seen.violations);
     let data = sim.data();
     assert!(data.replicas.iter().all(|replica| *replica == data.replicas[0]));
     // Who has left has given up everything, and the others have each cart three times.

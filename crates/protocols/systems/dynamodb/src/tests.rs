@@ -1,44 +1,39 @@
-//! What requests cost, step by step; failovers and repairs; limits; random schedules.
+//! Unit tests: costs of requests, failover and repair, throughput limits, and random schedules.
 
 use std::collections::BTreeMap;
 use std::slice::from_ref;
 
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::declare::Settings;
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Observation, Operation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const MS: Nanos = MILLISECOND;
 /// One way of a message, and a write to disk.
 const HOP: Nanos = 10 * MS;
 const SYNC: Nanos = 3 * MS;
 
-/// Constant delays, no load but by hand.
-fn quiet(chosen: &[(&'static str, Value)]) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let mut set = |id, value| settings.set(id, value).expect("declared");
-    set("service", Value::Duration(0));
-    set("sync", Value::Law(Distribution::Constant(SYNC)));
-    set("partitions", Value::Int(1));
-    chosen.iter().for_each(|(id, value)| set(id, value.clone()));
-    Setup {
-        seed: 1,
-        nodes: 3,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(HOP), Transport::Stream)),
-        zones: Vec::new(),
-        workload: Workload { clients: 1, stop: 0, arrivals: Arrivals::Closed, ..Workload::default() },
-    }
+/// One partition on three nodes, with constant delays. The client sends only what the test schedules.
+fn quiet(params: &[(&'static str, Value)]) -> Setup {
+    let idle = Workload { clients: 1, stop: 0, arrivals: Arrivals::Closed, ..Workload::default() };
+    SetupBuilder::new(&DYNAMODB)
+        .no_service_time()
+        .sync_time(SYNC)
+        .constant_latency(HOP)
+        .nodes(3)
+        .param("partitions", Value::Int(1))
+        .params(params)
+        .workload(idle)
+        .build()
 }
 
 fn strong() -> (&'static str, Value) {
@@ -68,8 +63,7 @@ fn cost(setup: &Setup, function: Function, warm: bool) -> (Nanos, String) {
     sim.run(3 * SECOND - 1, u64::MAX);
     let before = sim.core().trace.iter().count();
     sim.run(4 * SECOND - 1, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let done = seen.iter().rfind(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
@@ -118,25 +112,11 @@ fn serves(sim: &Cluster<Hosted<Member>>) -> Option<usize> {
     (0..3).find(serves)
 }
 
-fn fault(at: Nanos, lasts: Nanos, kind: FaultKind, from: u32, to: Option<u32>) -> Fault {
-    let node = |node| vec![Selector::Node(NodeId(node))];
-    Fault {
-        at,
-        duration: (lasts > 0).then_some(lasts),
-        kind,
-        from: node(from),
-        to: to.map_or_else(Vec::new, node),
-        message: None,
-        directed: false,
-    }
-}
-
 const DEAD: FaultKind = FaultKind::Crash { host: true };
 
 /// What was noted, and when.
 fn notes(sim: &mut Cluster<Hosted<Member>>) -> Vec<(&'static str, Nanos)> {
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(sim);
     let note = |seen: Observation| match seen.what {
         What::Note(text, _) => Some((text.id, seen.time)),
         What::Breach(breach) => panic!("{breach:?}"),
@@ -152,10 +132,8 @@ fn first(notes: &[(&'static str, Nanos)], id: &str, after: Nanos) -> Nanos {
 
 #[test]
 fn a_new_leader_waits_for_the_earlier_lease() {
-    let mut sim = cluster(&quiet(&[strong()]));
-    sim.listen(true);
-    sim.watch(true);
-    sim.schedule_fault(fault(5 * SECOND, 0, DEAD, 0, None));
+    let mut sim = engine::monitored(cluster(&quiet(&[strong()])));
+    sim.schedule_fault(faults::on_nodes(5 * SECOND, None, DEAD, &[0]));
     sim.run(9 * SECOND, u64::MAX);
     assert_eq!(serves(&sim), Some(1));
     let notes = notes(&mut sim);
@@ -172,7 +150,7 @@ fn a_new_leader_waits_for_the_earlier_lease() {
 fn a_follower_that_alone_hears_no_leader_begins_no_election() {
     let mut sim = cluster(&quiet(&[]));
     sim.listen(true);
-    sim.schedule_fault(fault(3 * SECOND, 10 * SECOND, FaultKind::Cut, 0, Some(1)));
+    sim.schedule_fault(faults::on_link(3 * SECOND, 10 * SECOND, FaultKind::Cut, 0, 1));
     sim.run(12 * SECOND, u64::MAX);
     let notes = notes(&mut sim);
     let drops = notes.iter().filter(|(id, _)| *id == "dynamodb-drops").count();
@@ -184,16 +162,13 @@ fn a_follower_that_alone_hears_no_leader_begins_no_election() {
 #[test]
 fn a_log_replica_keeps_the_quorum_whole_until_a_full_copy_is_back() {
     for (logs, writes) in [(1, true), (0, false)] {
-        let mut sim = cluster(&quiet(&[("log_nodes", Value::Int(logs))]));
-        sim.listen(true);
-        sim.watch(true);
+        let mut sim = engine::monitored(cluster(&quiet(&[("log_nodes", Value::Int(logs))])));
         // n3 dies, later n2 as well.
-        sim.schedule_fault(fault(3 * SECOND, 17 * SECOND, DEAD, 2, None));
-        sim.schedule_fault(fault(12 * SECOND, 4 * SECOND, DEAD, 1, None));
+        sim.schedule_fault(faults::on_nodes(3 * SECOND, 17 * SECOND, DEAD, &[2]));
+        sim.schedule_fault(faults::on_nodes(12 * SECOND, 4 * SECOND, DEAD, &[1]));
         sim.schedule_action(14 * SECOND, operation(&sim, Function::Write));
         sim.run(15 * SECOND, u64::MAX);
-        let mut seen = Vec::new();
-        sim.drain(&mut seen);
+        let seen = engine::observations(&mut sim);
         let done = seen.iter().any(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
         assert_eq!(done, writes, "{logs} log nodes");
         let joined = seen
@@ -214,11 +189,9 @@ fn a_log_replica_keeps_the_quorum_whole_until_a_full_copy_is_back() {
 fn another_node_of_the_zone_takes_the_place_of_one_that_stays_away() {
     let mut setup = quiet(&[("full_copy", Value::Duration(5 * SECOND))]);
     setup.nodes = 6;
-    let mut sim = cluster(&setup);
-    sim.listen(true);
-    sim.watch(true);
+    let mut sim = engine::monitored(cluster(&setup));
     sim.schedule_action(2 * SECOND, operation(&sim, Function::Write));
-    sim.schedule_fault(fault(3 * SECOND, 0, DEAD, 2, None));
+    sim.schedule_fault(faults::on_nodes(3 * SECOND, None, DEAD, &[2]));
     sim.run(12 * SECOND, u64::MAX);
     let notes = notes(&mut sim);
     println!("{notes:?}");
@@ -234,7 +207,7 @@ fn who_has_lost_its_disk_votes_again_after_a_full_copy() {
         cluster(&quiet(&[("full_copy", Value::Duration(5 * SECOND)), ("log_nodes", Value::Int(0))]));
     sim.listen(true);
     sim.schedule_action(2 * SECOND, operation(&sim, Function::Write));
-    sim.schedule_fault(fault(3 * SECOND, 0, FaultKind::LoseDisk, 2, None));
+    sim.schedule_fault(faults::on_nodes(3 * SECOND, None, FaultKind::LoseDisk, &[2]));
     sim.run(7 * SECOND, u64::MAX);
     assert_eq!(storage(&sim, 2).replica(0).expect("a replica").standing, Standing::Copies);
     sim.run(10 * SECOND, u64::MAX);
@@ -340,8 +313,7 @@ fn weaker_settings_break_stronger_promises() {
             let mut sim = cluster(&setup);
             sim.listen(true);
             sim.run(8 * SECOND, u64::MAX);
-            let mut seen = Vec::new();
-            sim.drain(&mut seen);
+            let seen = engine::observations(&mut sim);
             stale(&told(&seen)) > 0
         });
         println!("{chosen:?}: a stale read with seed {found:?}");
@@ -366,26 +338,14 @@ fn promises_survive_storms() {
         setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
         setup.workload =
             Workload { clients: 4, rate: 30.0, keys: 6, stop: 20 * SECOND, ..Workload::default() };
-        let mut sim = cluster(&setup);
-        sim.listen(true);
-        sim.watch(true);
-        let storm = Chaos {
-            kinds: chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
-            rate: 1.2,
-            max_at_once: 2,
-            from: SECOND,
-            until: 12 * SECOND,
-            place: 0,
-        };
-        let nodes: Vec<NodeId> = (0..setup.nodes + 4).map(NodeId).collect();
-        for mut fault in chaos::expand(seed, &storm, &nodes) {
-            let longest = 12 * SECOND - fault.at;
-            fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+        let mut sim = engine::monitored(cluster(&setup));
+        let storm =
+            RandomFaults { kinds: chaos::KINDS, rate: 1.2, max_at_once: 2, period: SECOND..12 * SECOND };
+        for fault in storm.generate_bounded(seed, 0..setup.nodes + 4) {
             sim.schedule_fault(fault);
         }
         sim.run(30 * SECOND, u64::MAX);
-        let mut seen = Vec::new();
-        sim.drain(&mut seen);
+        let seen = engine::observations(&mut sim);
         for Observation { time, what, .. } in seen {
             match what {
                 What::Breach(breach) if breach.invariant == "no_write_dropped" => dropped += 1,

@@ -1,18 +1,18 @@
-//! The paper's tables, and one site on the bench. The figures of tables 2 and 3 are quoted from memory: check them against the
-//! paper before you rely on them.
+//! Unit tests: the paper's tables, and a single site. The figures of tables 2 and 3 are quoted from memory,
+//! so check them against the paper before you rely on them.
 
+use netsplit_parts::host::Envelope;
+use netsplit_parts::workload::Workload;
 use netsplit_sim::Bench;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::history::Function;
-use netsplit_sim::network::{Network, Profile};
 use netsplit_sim::node::Action;
+use netsplit_testkit::SetupBuilder;
 
 use super::message::{Heard, Rumor};
 use super::near::Near;
 use super::site::Timer;
 use super::*;
-use netsplit_parts::host::Envelope;
-use netsplit_parts::workload::Workload;
 
 const SITES: u32 = 1000;
 const CLIENT: NodeId = NodeId(SITES);
@@ -40,17 +40,15 @@ struct Spread {
 fn epidemic(chosen: &[(&str, Value)], runs: u64, cycles: u64) -> Spread {
     let mut sum = Spread::default();
     for seed in 0..runs {
-        let latency = Distribution::Constant(10 * MILLISECOND);
-        let mut sim = cluster(&Setup {
-            seed,
-            nodes: SITES,
-            spares: 0,
-            settings: settings(chosen),
-            overrides: Vec::new(),
-            network: Network::uniform(Profile::new(latency, Transport::Datagram)),
-            zones: Vec::new(),
-            workload: Workload { clients: 1, start: Nanos::MAX, ..Workload::default() },
-        });
+        let setup = SetupBuilder::new(&EPIDEMICS)
+            .seed(seed)
+            .nodes(SITES)
+            .settings(settings(chosen))
+            .constant_latency(10 * MILLISECOND)
+            .datagrams()
+            .workload(Workload { clients: 1, start: Nanos::MAX, ..Workload::default() })
+            .build();
+        let mut sim = cluster(&setup);
         // In the middle of the first cycle: it spreads from the second one on.
         let write = Action {
             id: "operation".to_owned(),

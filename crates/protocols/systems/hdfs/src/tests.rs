@@ -1,46 +1,36 @@
-//! What a write costs, what becomes of pipelines, power cuts and an old NameNode, and random schedules.
+//! Unit tests: the cost of a write, pipeline recovery, power failures, NameNode fencing, and random
+//! schedules.
 
-use netsplit_sim::chaos::{self, Chaos};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Function, Observation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const TRIP: Nanos = 10 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
 
-/// DataNodes in two racks, n1, n3 … and n2, n4 …
-fn setup(nodes: u32, said: &[(&str, Value)], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let always = [("service", Value::Duration(0)), ("sync", Value::Law(Distribution::Constant(SYNC)))];
-    for (id, value) in always.iter().chain(said) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
-        zones: (0..nodes).map(|at| (format!("n{}", at + 1), 1 + (at % 2) as u16)).collect(),
-        workload,
-    }
+/// DataNodes with constant delays in two racks: the odd-numbered ones in one, and the even-numbered in the other.
+fn two_racks(nodes: u32) -> SetupBuilder {
+    let racks = (0..nodes).map(|index| (format!("n{}", index + 1), 1 + (index % 2) as u16));
+    SetupBuilder::new(&HDFS)
+        .no_service_time()
+        .sync_time(SYNC)
+        .constant_latency(TRIP)
+        .nodes(nodes)
+        .zones(racks)
 }
 
 fn calm(read_share: f64) -> Workload {
     let think = Distribution::Constant(SECOND);
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 2, ..Workload::default() }
-}
-
-fn fault(at: Nanos, duration: Option<Nanos>, kind: FaultKind, nodes: &[u32]) -> Fault {
-    let from = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    Fault { at, duration, kind, from, to: Vec::new(), message: None, directed: false }
 }
 
 /// How long operations took, and whether each was answered with success; notes that deserve a stop; and invariants that broke.
@@ -63,22 +53,15 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static 
     (took, notes, breaches)
 }
 
-fn run(setup: &Setup, faults: &[Fault], until: Nanos) -> Cluster<Hosted<Member>> {
-    let mut sim = cluster(setup);
-    sim.listen(true);
-    sim.watch(true);
-    for fault in faults {
-        sim.schedule_fault(fault.clone());
-    }
-    sim.run(until, u64::MAX);
-    sim
-}
-
 #[test]
 fn a_write_takes_four_edits_and_three_ways_down_the_pipeline() {
     // With hsync the last DataNode writes down the data, and each of them, one after the other, that the replica is whole.
     for (hsync, more) in [(false, 0), (true, 4 * SYNC)] {
-        let mut sim = run(&setup(6, &[("hsync", Value::Bool(hsync))], calm(0.0)), &[], 9 * SECOND);
+        let mut sim = engine::run_with_faults(
+            cluster(&two_racks(6).params(&[("hsync", Value::Bool(hsync))]).workload(calm(0.0)).build()),
+            &[],
+            9 * SECOND,
+        );
         // Each edit goes to the NameNode, to its journal and back; the pipeline has three DataNodes.
         let write = 4 * (4 * TRIP + SYNC) + 3 * 6 * TRIP + more;
         let (took, _, breaches) = seen(&mut sim);
@@ -95,15 +78,23 @@ fn a_write_takes_four_edits_and_three_ways_down_the_pipeline() {
         let each = 2 + 4 * (2 + 6) + 6 * (1 + 4 + 1) + 6;
         assert_eq!(arrived.count(), took.len() * each + 3 * 6);
     }
-    let (took, ..) = seen(&mut run(&setup(6, &[], calm(1.0)), &[], 9 * SECOND));
+    let (took, ..) = seen(&mut engine::run_with_faults(
+        cluster(&two_racks(6).workload(calm(1.0)).build()),
+        &[],
+        9 * SECOND,
+    ));
     assert!(took.len() > 5 && took.iter().all(|took| *took == (2 * TRIP, true)), "{took:?}");
-    let (took, ..) = seen(&mut run(&setup(6, &[], calm(0.5)), &[], 30 * SECOND));
+    let (took, ..) = seen(&mut engine::run_with_faults(
+        cluster(&two_racks(6).workload(calm(0.5)).build()),
+        &[],
+        30 * SECOND,
+    ));
     assert!(took.contains(&(4 * TRIP, true)), "where there is a file, its block is read");
 }
 
 #[test]
 fn replicas_are_in_two_racks_and_the_first_is_the_writers() {
-    let sim = run(&setup(6, &[], calm(0.0)), &[], 30 * SECOND);
+    let sim = engine::run_with_faults(cluster(&two_racks(6).workload(calm(0.0)).build()), &[], 30 * SECOND);
     let nodes = sim.nodes();
     let namenode = nodes.iter().find_map(|node| node.server()?.namenode()).expect("there");
     assert!(namenode.is_active() && namenode.space.files.len() == 2);
@@ -122,11 +113,11 @@ fn a_pipeline_goes_on_without_a_datanode_that_fails() {
     for at in 0..40 {
         // The first write begins at 1 s, and takes a third of a second.
         let crash = FaultKind::Crash { host: false };
-        let mut setup = setup(6, &[("scale", Value::Int(100))], calm(0.0));
+        let mut setup = two_racks(6).params(&[("scale", Value::Int(100))]).workload(calm(0.0)).build();
         setup.seed = at;
         let at = SECOND + at * 10 * MILLISECOND;
-        let faults = [fault(at, None, crash, &[1, 3])];
-        let mut sim = run(&setup, &faults, 20 * SECOND);
+        let faults = [faults::on_nodes(at, None, crash, &[1, 3])];
+        let mut sim = engine::run_with_faults(cluster(&setup), &faults, 20 * SECOND);
         let (took, notes, breaches) = seen(&mut sim);
         assert!(
             took.len() > 10 && took.iter().all(|(_, ok)| *ok) && breaches.is_empty(),
@@ -147,10 +138,13 @@ fn a_pipeline_goes_on_without_a_datanode_that_fails() {
 /// Power goes everywhere just after an answer: how many acknowledged files are gone, of how many.
 fn power_cut(hsync: bool) -> (usize, usize) {
     let workload = Workload { clients: 4, rate: 20.0, keys: 50, read_share: 0.0, ..Workload::default() };
-    let faults = [fault(5 * SECOND, None, FaultKind::LoseUnsynced, &[0, 1, 2, 3, 4, 5])];
-    let mut sim = run(&setup(6, &[("hsync", Value::Bool(hsync))], workload), &faults, 7 * SECOND);
-    let mut all = Vec::new();
-    sim.drain(&mut all);
+    let faults = [faults::on_nodes(5 * SECOND, None, FaultKind::LoseUnsynced, &[0, 1, 2, 3, 4, 5])];
+    let mut sim = engine::run_with_faults(
+        cluster(&two_racks(6).params(&[("hsync", Value::Bool(hsync))]).workload(workload).build()),
+        &faults,
+        7 * SECOND,
+    );
+    let all = engine::observations(&mut sim);
     let (mut open, mut done) = (Vec::new(), Vec::new());
     for Observation { node, what, .. } in all {
         match what {
@@ -183,11 +177,9 @@ fn an_old_namenode_is_fenced_by_the_journal() {
     // nn1 cannot hear that it is to be a standby, and goes on until the JournalNodes refuse its next edit.
     let (nn1, nn2) = (NodeId(6), NodeId(7));
     let workload = Workload { clients: 4, rate: 20.0, ..Workload::default() };
-    let setup = setup(6, &[], workload);
-    let mut sim = cluster(&setup);
-    sim.listen(true);
-    sim.watch(true);
-    let mut cut = fault(3 * SECOND, Some(20 * SECOND), FaultKind::Cut, &[nn1.0]);
+    let setup = two_racks(6).workload(workload).build();
+    let mut sim = engine::monitored(cluster(&setup));
+    let mut cut = faults::on_nodes(3 * SECOND, 20 * SECOND, FaultKind::Cut, &[nn1.0]);
     cut.to = vec![Selector::Node(nn2)];
     sim.schedule_fault(cut);
     sim.schedule_action(4 * SECOND, Action { id: "failover".to_owned(), node: Some(nn2), args: Vec::new() });
@@ -209,7 +201,7 @@ fn an_old_namenode_is_fenced_by_the_journal() {
 fn a_failover_waits_until_the_old_namenode_stands_by() {
     let nn2 = NodeId(7);
     let workload = Workload { clients: 4, rate: 20.0, ..Workload::default() };
-    let mut sim = cluster(&setup(6, &[], workload));
+    let mut sim = cluster(&two_racks(6).workload(workload).build());
     sim.listen(true);
     sim.schedule_action(4 * SECOND, Action { id: "failover".to_owned(), node: Some(nn2), args: Vec::new() });
     sim.run(10 * SECOND, u64::MAX);
@@ -230,11 +222,11 @@ fn a_failover_waits_until_the_old_namenode_stands_by() {
 #[test]
 fn a_namenode_without_its_journal_ends() {
     let workload = Workload { clients: 2, rate: 5.0, ..Workload::default() };
-    let setup = setup(6, &[], workload);
+    let setup = two_racks(6).workload(workload).build();
     let side = [8, 9, 10].map(|node| Selector::Node(NodeId(node))).to_vec();
-    let mut cut = fault(3 * SECOND, None, FaultKind::Partition(vec![side]), &[]);
+    let mut cut = faults::on_nodes(3 * SECOND, None, FaultKind::Partition(vec![side]), &[]);
     cut.from = Vec::new();
-    let mut sim = run(&setup, &[cut], 26 * SECOND);
+    let mut sim = engine::run_with_faults(cluster(&setup), &[cut], 26 * SECOND);
     let (_, notes, _) = seen(&mut sim);
     assert_eq!(notes, ["hdfs-active", "hdfs-no-quorum"]);
 }
@@ -248,19 +240,14 @@ fn storm(seed: u64, broken: &'static str) -> Result<usize, String> {
         ("hsync", Value::Bool(seed.is_multiple_of(2))),
         ("broken", Value::Choice(broken)),
     ];
-    let mut setup = setup(4 + (seed % 5) as u32, &said, workload);
+    let mut setup = two_racks(4 + (seed % 5) as u32).params(&said).workload(workload).build();
     setup.seed = seed;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 15 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
-    let kinds = chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect();
-    let storm = Chaos { kinds, rate: 1.5, max_at_once: 2, from: SECOND, until: 10 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    let mut faults = chaos::expand(seed, &storm, &nodes);
-    for fault in &mut faults {
-        let longest = 10 * SECOND - fault.at;
-        fault.duration = fault.duration.map(|lasts| lasts.min(longest));
-    }
-    let mut sim = run(&setup, &faults, 20 * SECOND);
+    let kinds = chaos::KINDS;
+    let storm = RandomFaults { kinds, rate: 1.5, max_at_once: 2, period: SECOND..10 * SECOND };
+    let faults = storm.generate_bounded(seed, 0..setup.nodes);
+    let mut sim = engine::run_with_faults(cluster(&setup), &faults, 20 * SECOND);
     let (took, notes, breaches) = seen(&mut sim);
     if let Some(breach) = breaches.first() {
         return Err(format!("seed {seed}: {breach}, after {notes:?}"));
@@ -275,12 +262,14 @@ fn storm(seed: u64, broken: &'static str) -> Result<usize, String> {
 
 #[test]
 fn blocks_get_their_replicas_back_after_a_storm() {
-    let runs: Vec<Result<usize, String>> = (0..24).map(|seed| storm(seed, "none")).collect();
+    let seeds = seeds(10, 24);
+    let count = seeds.count;
+    let runs: Vec<Result<usize, String>> = seeds.range().map(|seed| storm(seed, "none")).collect();
     let wrong: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
     let answered: usize = runs.iter().flatten().sum();
-    println!("24 storms: {answered} answers");
-    assert!(wrong.is_empty(), "{} of 24, first {:?}", wrong.len(), &wrong[..wrong.len().min(3)]);
-    assert!(answered > 24 * 200, "{answered}");
+    println!("{count} storms: {answered} answers");
+    assert!(wrong.is_empty(), "{} of {count}, first {:?}", wrong.len(), &wrong[..wrong.len().min(3)]);
+    assert!(answered > seeds.scale(24 * 200), "{answered}");
     let first = (0..200).find(|seed| storm(*seed, "early").is_err_and(|why| why.contains("pipeline_full")));
     println!("acknowledged too early: found with seed {first:?}");
     assert!(first.is_some());

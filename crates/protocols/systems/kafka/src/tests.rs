@@ -1,36 +1,25 @@
-//! What a write costs, what becomes of leaders, followers and the ISR, and random schedules.
+//! Unit tests: the cost of a write, leader changes and the ISR, consumer groups, and random schedules.
 
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::declare::{Settings, Value};
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::declare::Value;
+use netsplit_sim::fault::{Fault, FaultKind};
 use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::network::{Profile, Transport};
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 mod settings;
 mod transactions;
 
 const TRIP: Nanos = 10 * MILLISECOND;
 
-fn setup(nodes: u32, said: &[(&str, Value)], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    for (id, value) in [("service", Value::Duration(0))].iter().chain(said) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
+/// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&KAFKA).no_service_time().constant_latency(TRIP)
 }
 
 fn calm() -> Workload {
@@ -42,11 +31,6 @@ fn calm() -> Workload {
 /// So many records a second.
 fn steady(rate: f64) -> Workload {
     Workload { clients: 2, arrivals: Arrivals::Open, rate, timeout: 5 * SECOND, ..Workload::default() }
-}
-
-fn fault(at: Nanos, duration: Option<Nanos>, kind: FaultKind, nodes: &[u32]) -> Fault {
-    let from = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    Fault { at, duration, kind, from, to: Vec::new(), message: None, directed: false }
 }
 
 /// How long records took, and whether each was acknowledged; notes that deserve a stop; and invariants that broke.
@@ -71,27 +55,16 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static 
     (took, notes, breaches)
 }
 
-fn run(setup: &Setup, faults: &[Fault], until: Nanos) -> Cluster<Hosted<Member>> {
-    let mut sim = cluster(setup);
-    sim.listen(true);
-    sim.watch(true);
-    for fault in faults {
-        sim.schedule_fault(fault.clone());
-    }
-    sim.run(until, u64::MAX);
-    sim
-}
-
-fn value(sim: &Cluster<Hosted<Member>>, series: &str) -> f64 {
-    sim.overview().values.iter().find(|(id, _)| *id == series).map_or(f64::NAN, |(_, value)| *value)
-}
-
 #[test]
 fn a_write_costs_the_clients_hop_and_the_way_to_the_slowest_in_sync_replica() {
     let linger = 5 * MILLISECOND;
     for (acks, trips, messages) in [("all", 4, 2 + 2 * 2), ("1", 2, 2 + 2 * 2), ("0", 0, 1 + 2 * 2)] {
-        let setup = setup(3, &[("acks", Value::Choice(acks)), ("consumers", Value::Int(0))], calm());
-        let mut sim = run(&setup, &[], 9 * SECOND);
+        let setup = baseline()
+            .nodes(3)
+            .params(&[("acks", Value::Choice(acks)), ("consumers", Value::Int(0))])
+            .workload(calm())
+            .build();
+        let mut sim = engine::run_with_faults(cluster(&setup), &[], 9 * SECOND);
         let (took, _, breaches) = seen(&mut sim);
         println!("acks={acks}: {took:?}");
         assert!(took.len() > 5 && took.iter().all(|took| *took == (linger + trips * TRIP, true)), "{took:?}");
@@ -107,7 +80,11 @@ fn a_write_costs_the_clients_hop_and_the_way_to_the_slowest_in_sync_replica() {
         assert_eq!(of(&counted), took.len() * (messages - 4), "acks={acks}");
     }
     // A follower that is 200 ms further away holds up every write, and stays in sync.
-    let mut setup = setup(3, &[("consumers", Value::Int(0)), ("partitions", Value::Int(1))], calm());
+    let mut setup = baseline()
+        .nodes(3)
+        .params(&[("consumers", Value::Int(0)), ("partitions", Value::Int(1))])
+        .workload(calm())
+        .build();
     setup
         .network
         .profiles
@@ -115,26 +92,27 @@ fn a_write_costs_the_clients_hop_and_the_way_to_the_slowest_in_sync_replica() {
     for way in [(0, 2), (2, 0)] {
         setup.network.by_link.insert(way, 1);
     }
-    let mut sim = run(&setup, &[], 60 * SECOND);
+    let mut sim = engine::run_with_faults(cluster(&setup), &[], 60 * SECOND);
     let (took, ..) = seen(&mut sim);
     let slow = linger + 4 * TRIP + 200 * MILLISECOND;
     // The first record comes before its first fetch.
     assert!(took.len() > 40 && took[1..].iter().all(|took| *took == (slow, true)), "{took:?}");
-    assert!((value(&sim, "smallest_isr") - 3.0).abs() < 0.1);
+    assert!((engine::metric(&sim, "smallest_isr") - 3.0).abs() < 0.1);
 }
 
 #[test]
 fn another_leader_stands_within_the_session_and_nothing_acknowledged_is_lost() {
-    for seed in 0..20 {
-        let mut setup = setup(3, &[("min_insync", Value::Int(2))], steady(50.0));
+    for seed in seeds(6, 20) {
+        let mut setup =
+            baseline().nodes(3).params(&[("min_insync", Value::Int(2))]).workload(steady(50.0)).build();
         setup.seed = seed;
-        let crash = fault(
+        let crash = faults::on_nodes(
             5 * SECOND + seed * 37 * MILLISECOND,
-            Some(20 * SECOND),
+            20 * SECOND,
             FaultKind::Crash { host: false },
             &[0],
         );
-        let mut sim = run(&setup, &[crash], 40 * SECOND);
+        let mut sim = engine::run_with_faults(cluster(&setup), &[crash], 40 * SECOND);
         let (took, notes, breaches) = seen(&mut sim);
         let longest = took.iter().map(|took| took.0).max().unwrap_or(0);
         let count = |id: &str| notes.iter().filter(|note| **note == id).count();
@@ -146,19 +124,20 @@ fn another_leader_stands_within_the_session_and_nothing_acknowledged_is_lost() {
             count("kafka-fences") == 1 && count("kafka-unfences") == 1 && count("kafka-leads") >= 1,
             "{notes:?}"
         );
-        assert!((value(&sim, "smallest_isr") - 3.0).abs() < 0.1, "{seed}");
-        assert!(value(&sim, "offline").abs() < 0.1 && value(&sim, "uncommitted") < 5.0);
+        assert!((engine::metric(&sim, "smallest_isr") - 3.0).abs() < 0.1, "{seed}");
+        assert!(engine::metric(&sim, "offline").abs() < 0.1 && engine::metric(&sim, "uncommitted") < 5.0);
     }
 }
 
 /// A group of three consumers on four partitions, which a fourth one joins at 10 s while the second one works on a record.
 fn busy(sharing: &'static str) -> Setup {
-    let said =
+    let params =
         [("sharing", Value::Choice(sharing)), ("partitions", Value::Int(4)), ("consumers", Value::Int(4))];
-    let mut setup = setup(3, &said, Workload { keys: 100, ..steady(100.0) });
-    let own = |said: &[(&str, Value)]| {
+    let mut setup =
+        baseline().nodes(3).params(&params).workload(Workload { keys: 100, ..steady(100.0) }).build();
+    let own = |params: &[(&str, Value)]| {
         let mut own = setup.settings.clone();
-        said.iter().for_each(|(id, value)| own.set(id, value.clone()).expect("declared"));
+        params.iter().for_each(|(id, value)| own.set(id, value.clone()).expect("declared"));
         own
     };
     let works = own(&[("processing", Value::Duration(40 * SECOND)), ("max_poll", Value::Int(1))]);
@@ -172,12 +151,12 @@ fn one_busy_member_stops_an_eager_group_and_no_other() {
     for (sharing, least, most) in
         [("eager", 0.0, 0.0), ("cooperative", 1_000.0, 2_100.0), ("consumer", 1_000.0, 2_100.0)]
     {
-        let mut sim = run(&busy(sharing), &[], 15 * SECOND);
-        let before = value(&sim, "processed");
+        let mut sim = engine::run_with_faults(cluster(&busy(sharing)), &[], 15 * SECOND);
+        let before = engine::metric(&sim, "processed");
         sim.run(40 * SECOND, u64::MAX);
-        let between = value(&sim, "processed") - before;
+        let between = engine::metric(&sim, "processed") - before;
         sim.run(60 * SECOND, u64::MAX);
-        let after = value(&sim, "processed") - before - between;
+        let after = engine::metric(&sim, "processed") - before - between;
         let (.., breaches) = seen(&mut sim);
         println!("{sharing}: {before} processed by 15 s, {between} by 40 s, {after} by 60 s");
         assert!(breaches.is_empty() && before > 100.0, "{sharing}: {breaches:?}");
@@ -187,53 +166,44 @@ fn one_busy_member_stops_an_eager_group_and_no_other() {
 
 #[test]
 fn groups_stay_consistent_whatever_becomes_of_their_members() {
-    for seed in 0..60 {
+    for seed in seeds(18, 60) {
         let sharing = ["eager", "cooperative", "consumer"][seed as usize % 3];
-        let said = [
+        let params = [
             ("sharing", Value::Choice(sharing)),
             ("partitions", Value::Int(6)),
             ("consumers", Value::Int(4)),
             ("member_session", Value::Duration(2 * SECOND)),
             ("commits", Value::Choice("after")),
         ];
-        let mut setup = setup(3, &said, Workload { keys: 100, ..steady(60.0) });
+        let mut setup =
+            baseline().nodes(3).params(&params).workload(Workload { keys: 100, ..steady(60.0) }).build();
         setup.seed = seed;
-        let kinds = ["crash", "pause", "cut", "latency"].map(str::to_owned).to_vec();
-        let chaos =
-            Chaos { kinds, rate: 0.7, max_at_once: 2, from: 4 * SECOND, until: 25 * SECOND, place: 0 };
+        let kinds = &["crash", "pause", "cut", "latency"];
+        let chaos = RandomFaults { kinds, rate: 0.7, max_at_once: 2, period: 4 * SECOND..25 * SECOND };
         // Of all but the controllers.
-        let nodes: Vec<NodeId> = (0..3).chain(6..10).map(NodeId).collect();
-        let faults = chaos::expand(seed, &chaos, &nodes);
-        let mut sim = run(&setup, &faults, 30 * SECOND);
-        let before = value(&sim, "processed");
+        let faults = chaos.generate(seed, (0..3).chain(6..10));
+        let mut sim = engine::run_with_faults(cluster(&setup), &faults, 30 * SECOND);
+        let before = engine::metric(&sim, "processed");
         sim.run(50 * SECOND, u64::MAX);
         let (.., breaches) = seen(&mut sim);
         let loses_power = faults.iter().any(|fault| fault.kind == FaultKind::Crash { host: true });
         let is_excused = |breach: &&str| loses_power && ["reads_stay", "offsets_rise"].contains(breach);
         assert!(breaches.iter().all(is_excused), "{sharing}, {seed}: {breaches:?}");
-        let after = value(&sim, "processed") - before;
+        let after = engine::metric(&sim, "processed") - before;
         assert!(after > 500.0, "{sharing}, {seed}: {after} processed after the storm");
     }
 }
 
 /// What random faults lead to: records acknowledged, and invariants that broke.
-fn storm(seed: u64, said: &[(&str, Value)]) -> (usize, Vec<&'static str>) {
+fn storm(seed: u64, params: &[(&str, Value)]) -> (usize, Vec<&'static str>) {
     let all = [("lag", Value::Duration(2 * SECOND)), ("session", Value::Duration(2 * SECOND))];
-    let said: Vec<(&str, Value)> = all.into_iter().chain(said.iter().cloned()).collect();
-    let mut setup = setup(3 + (seed % 3) as u32, &said, steady(60.0));
+    let params: Vec<(&str, Value)> = all.into_iter().chain(params.iter().cloned()).collect();
+    let mut setup = baseline().nodes(3 + (seed % 3) as u32).params(&params).workload(steady(60.0)).build();
     setup.seed = seed;
     let kinds = ["crash", "pause", "partition", "cut", "one_way", "latency", "slow", "unsynced_lost"];
-    let chaos = Chaos {
-        kinds: kinds.map(str::to_owned).to_vec(),
-        rate: 1.0,
-        max_at_once: 2,
-        from: SECOND,
-        until: 25 * SECOND,
-        place: 0,
-    };
-    let nodes: Vec<NodeId> = (0..setup.nodes + 3).map(NodeId).collect();
-    let faults = chaos::expand(seed, &chaos, &nodes);
-    let mut sim = run(&setup, &faults, 40 * SECOND);
+    let chaos = RandomFaults { kinds: &kinds, rate: 1.0, max_at_once: 2, period: SECOND..25 * SECOND };
+    let faults = chaos.generate(seed, 0..setup.nodes + 3);
+    let mut sim = engine::run_with_faults(cluster(&setup), &faults, 40 * SECOND);
     let (took, _, breaches) = seen(&mut sim);
     // The watch compares sequence numbers, so it would miss a record that is sent again in a new producer epoch.
     for (key, mut values) in sim.data().versions.unwrap_or_default() {
@@ -245,13 +215,14 @@ fn storm(seed: u64, said: &[(&str, Value)]) -> (usize, Vec<&'static str>) {
 
 #[test]
 fn random_schedules_keep_what_is_promised() {
+    let seeds = seeds(36, 150);
     let mut answered = 0;
-    for seed in 0..150 {
+    for seed in seeds {
         let (count, breaches) = storm(seed, &[("write_back", Value::Duration(SECOND))]);
         let wrong = breaches.iter().any(|breach| *breach != "reads_stay");
         assert!(!wrong, "{seed}: {breaches:?}");
         answered += count;
     }
     println!("{answered} records acknowledged");
-    assert!(answered > 150 * 600);
+    assert!(answered > seeds.scale(150 * 600));
 }

@@ -1,46 +1,17 @@
-//! SWIM's published figures, and one member on the bench.
+//! Unit tests: SWIM's published detection times, and a single member.
 
 use netsplit_sim::Bench;
-use netsplit_sim::declare::Settings;
-use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::math;
-use netsplit_sim::network::{Network, Profile};
 use netsplit_sim::node::NodeId;
+use netsplit_testkit::{SetupBuilder, faults};
 
 use super::member::Timer;
 use super::*;
-use netsplit_parts::workload::Workload;
 
-fn setup(seed: u64, nodes: u32, chosen: &[(&str, Value)]) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    for (id, value) in [("service", Value::Duration(0))].iter().chain(chosen) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    let latency = Distribution::Constant(10 * MILLISECOND);
-    Setup {
-        seed,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(latency, Transport::Datagram)),
-        zones: Vec::new(),
-        workload: Workload::default(),
-    }
-}
-
-fn crash(node: u32, at: Nanos) -> Fault {
-    let kind = FaultKind::Crash { host: true };
-    Fault {
-        at,
-        duration: None,
-        kind,
-        from: vec![Selector::Node(NodeId(node))],
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    }
+/// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&MEMBERSHIP).no_service_time().constant_latency(10 * MILLISECOND).datagrams()
 }
 
 /// 1 / (1 - (1 - 1/(n-1))^(n-1)) periods from a crash until somebody knows, and two messages a member and period before.
@@ -55,11 +26,11 @@ fn failures_are_detected_as_soon_as_published() {
     ];
     let (mut periods, mut messages) = (0, 0);
     for seed in 0..RUNS {
-        let mut sim = cluster(&setup(seed, MEMBERS, &random));
+        let mut sim = cluster(&baseline().seed(seed).nodes(MEMBERS).params(&random).build());
         // A period is over when the next one begins; the crash falls between two.
         sim.run(3 * SECOND - 1, u64::MAX);
         messages += sim.nodes().iter().map(Member::sent).sum::<u64>();
-        sim.schedule_fault(crash(7, 3 * SECOND - 1));
+        sim.schedule_fault(faults::on_nodes(3 * SECOND - 1, None, FaultKind::Crash { host: true }, &[7]));
         let knows = |member: &Member| member.opinions()[7].state != State::Alive;
         while !sim.nodes().iter().enumerate().any(|(at, member)| at != 7 && knows(member)) {
             periods += 1;
@@ -83,7 +54,7 @@ fn periods_of(sim: &Cluster<Member>) -> u64 {
 }
 
 fn bench(chosen: &[(&str, Value)]) -> Bench<Member> {
-    let config = Arc::new(Config::of(&setup(1, 4, chosen).settings));
+    let config = Arc::new(Config::of(&baseline().nodes(4).params(chosen).build().settings));
     Bench::new(&Member::new(config, 0, 4), NodeId(0), 4).0
 }
 

@@ -1,45 +1,33 @@
-//! What writes and reads cost without faults, two sets in one cluster, and members of all kinds. `tests/all/mongodb.rs` has the schedules of faults.
+//! Unit tests: costs of reads and writes, two replica sets in one cluster, and special members. Random
+//! schedules are in `tests/mongodb`.
 
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::history::{Observation, Outcome, What};
-use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::{SetupBuilder, faults};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 mod members;
 
 /// How long a message takes.
 const TRIP: Nanos = 7 * MILLISECOND;
 
-fn setup(nodes: u32, sync: Nanos, concerns: [&'static str; 2], read_share: f64) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let mut set = |id, value| settings.set(id, value).expect("declared");
-    set("write_concern", Value::Choice(concerns[0]));
-    set("read_concern", Value::Choice(concerns[1]));
-    set("service", Value::Duration(0));
-    set("sync", Value::Law(Distribution::Constant(sync)));
+/// A replica set with constant delays, and one client that waits a second between operations.
+fn baseline([write_concern, read_concern]: [&'static str; 2], read_share: f64) -> SetupBuilder {
     let think = Distribution::Constant(SECOND);
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
-        zones: Vec::new(),
-        workload: Workload {
-            clients: 1,
-            arrivals: Arrivals::Closed,
-            think,
-            read_share,
-            ..Workload::default()
-        },
-    }
+    let workload =
+        Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, ..Workload::default() };
+    SetupBuilder::new(&MONGODB)
+        .no_service_time()
+        .constant_latency(TRIP)
+        .choice("write_concern", write_concern)
+        .choice("read_concern", read_concern)
+        .workload(workload)
 }
 
 /// How long each operation took, and how many messages arrived for it: all but heartbeats and their answers.
@@ -76,7 +64,7 @@ fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
 
 #[test]
 fn a_majority_costs_two_round_trips_more_than_one_member() {
-    for cost in costs(&setup(3, 2 * MILLISECOND, ["1", "local"], 0.0)) {
+    for cost in costs(&baseline(["1", "local"], 0.0).nodes(3).sync_time(2 * MILLISECOND).build()) {
         assert_eq!(cost.0, 2 * TRIP);
     }
     for nodes in [3, 5, 7] {
@@ -85,7 +73,7 @@ fn a_majority_costs_two_round_trips_more_than_one_member() {
             let way = 4 * TRIP + sync.max(2 * TRIP);
             // For each secondary the entry, two positions with their answers, and how far a majority is.
             let messages = 2 + 6 * (nodes as usize - 1);
-            for cost in costs(&setup(nodes, sync, ["majority", "local"], 0.0)) {
+            for cost in costs(&baseline(["majority", "local"], 0.0).nodes(nodes).sync_time(sync).build()) {
                 assert_eq!(cost, (way, messages), "{nodes} members, sync {sync} ns");
             }
         }
@@ -96,10 +84,10 @@ fn a_majority_costs_two_round_trips_more_than_one_member() {
 fn a_linearizable_read_costs_as_much_as_a_write() {
     // Between reads that need no other member, idle cursors are heard of now and then.
     for concern in ["local", "majority"] {
-        let costs = costs(&setup(3, MILLISECOND, ["majority", concern], 1.0));
+        let costs = costs(&baseline(["majority", concern], 1.0).nodes(3).sync_time(MILLISECOND).build());
         assert!(costs.iter().all(|cost| cost.0 == 2 * TRIP), "{concern}: {costs:?}");
     }
-    for cost in costs(&setup(3, MILLISECOND, ["majority", "linearizable"], 1.0)) {
+    for cost in costs(&baseline(["majority", "linearizable"], 1.0).nodes(3).sync_time(MILLISECOND).build()) {
         assert_eq!(cost, (6 * TRIP, 14));
     }
 }
@@ -107,7 +95,7 @@ fn a_linearizable_read_costs_as_much_as_a_write() {
 /// Shards are replica sets of their own: what happens in one does not concern the other.
 #[test]
 fn two_sets_live_in_one_cluster() {
-    let mut setup = setup(6, MILLISECOND, ["majority", "local"], 0.0);
+    let mut setup = baseline(["majority", "local"], 0.0).nodes(6).sync_time(MILLISECOND).build();
     setup.workload.think = Distribution::Constant(50 * MILLISECOND);
     let config = Arc::new(Config::of(&setup.settings));
     let mut servers = Vec::new();
@@ -125,15 +113,7 @@ fn two_sets_live_in_one_cluster() {
     let mut sim = hosted_cluster(&setup, servers, clients, 1);
     let (kind, from) = (FaultKind::Crash { host: false }, vec![Selector::Node(NodeId(0))]);
     let duration = Some(60 * SECOND);
-    sim.schedule_fault(Fault {
-        at: SECOND,
-        duration,
-        kind,
-        from,
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    });
+    sim.schedule_fault(faults::on(SECOND, duration, kind, from));
     sim.run(30 * SECOND, u64::MAX);
     let servers: Vec<&Server> = sim.nodes().iter().filter_map(Hosted::server).collect();
     let terms: Vec<u64> = servers.iter().skip(1).map(|server| server.term).collect();

@@ -1,34 +1,21 @@
-//! What a write costs in each topology, and that sites agree in the end, whatever broke.
+//! Unit tests: the cost of a write in each topology, and convergence after random faults.
 
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::declare::Value;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const TRIP: Nanos = 7 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
 
-fn setup(nodes: u32, chosen: &[(&'static str, &'static str)], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let mut set = |id, value| settings.set(id, value).expect("declared");
-    set("service", Value::Duration(0));
-    set("sync", Value::Law(Distribution::Constant(SYNC)));
-    chosen.iter().for_each(|(id, option)| set(id, Value::Choice(option)));
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
+/// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&MULTI_LEADER).no_service_time().sync_time(SYNC).constant_latency(TRIP)
 }
 
 #[test]
@@ -51,7 +38,9 @@ fn a_write_costs_what_its_way_costs() {
                 read_share: 0.0,
                 ..Workload::default()
             };
-            let mut sim = cluster(&setup(sites, &[("topology", topology)], workload));
+            let mut sim = cluster(
+                &baseline().nodes(sites).choices(&[("topology", topology)]).workload(workload).build(),
+            );
             sim.listen(true);
             sim.run(SECOND + 1, u64::MAX);
             let there = |sim: &Cluster<Hosted<Site>>| {
@@ -70,8 +59,7 @@ fn a_write_costs_what_its_way_costs() {
             sim.run(2 * SECOND - 1, u64::MAX);
             let arrived = sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive).count();
             assert_eq!(arrived, 2 + changes + 2 * connections, "{sites} sites, {topology}");
-            let mut seen = Vec::new();
-            sim.drain(&mut seen);
+            let seen = engine::observations(&mut sim);
             let done = seen.iter().find(|o| matches!(o.what, What::Complete(..))).expect("answered");
             assert_eq!(done.time, SECOND + 2 * TRIP + SYNC);
         }
@@ -82,23 +70,18 @@ fn a_write_costs_what_its_way_costs() {
 fn storm(seed: u64, topology: &'static str, conflicts: &'static str) -> (u64, bool) {
     let workload = Workload { rate: 60.0, keys: 4, stop: 10 * SECOND, ..Workload::default() };
     let chosen = [("topology", topology), ("conflicts", conflicts)];
-    let mut setup = setup(2 + (seed % 4) as u32, &chosen, workload);
+    let mut setup = baseline().nodes(2 + (seed % 4) as u32).choices(&chosen).workload(workload).build();
     setup.seed = seed;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 90 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
-    let mut sim = cluster(&setup);
-    sim.listen(true);
-    sim.watch(true);
-    let kinds = ["crash", "pause", "unsynced_lost", "partition", "one_way", "cut", "latency"];
-    let kinds = kinds.map(str::to_owned).to_vec();
-    let storm = Chaos { kinds, rate: 1.5, max_at_once: 3, from: SECOND, until: 9 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    for fault in chaos::expand(seed, &storm, &nodes) {
+    let mut sim = engine::monitored(cluster(&setup));
+    let kinds = &["crash", "pause", "unsynced_lost", "partition", "one_way", "cut", "latency"];
+    let storm = RandomFaults { kinds, rate: 1.5, max_at_once: 3, period: SECOND..9 * SECOND };
+    for fault in storm.generate(seed, 0..setup.nodes) {
         sim.schedule_fault(fault);
     }
     sim.run(30 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     for Observation { what, .. } in seen {
         if let What::Breach(breach) = what {
             assert!(
@@ -120,13 +103,13 @@ fn sites_agree_in_the_end_and_keep_both_writes_where_they_promise_it() {
     for conflicts in ["last_writer", "precedence", "merge"] {
         let mut lost = 0;
         for topology in ["all_to_all", "ring", "star"] {
-            for seed in 0..40 {
+            for seed in seeds(12, 40) {
                 let (dropped, agree) = storm(seed, topology, conflicts);
                 assert!(agree, "seed {seed}: {topology}, {conflicts}");
                 lost += dropped;
             }
         }
-        println!("{conflicts}: {lost} acknowledged writes dropped in 120 schedules");
+        println!("{conflicts}: {lost} acknowledged writes dropped");
         assert_eq!(lost == 0, conflicts == "merge");
     }
 }
@@ -135,10 +118,10 @@ fn sites_agree_in_the_end_and_keep_both_writes_where_they_promise_it() {
 fn a_fast_clock_keeps_sites_apart_unless_versions_decide() {
     for (conflicts, agree) in [("last_writer", false), ("merge", true)] {
         let workload = Workload { rate: 20.0, keys: 2, stop: 5 * SECOND, ..Workload::default() };
-        let mut sim = cluster(&setup(3, &[("conflicts", conflicts)], workload));
+        let mut sim =
+            cluster(&baseline().nodes(3).choices(&[("conflicts", conflicts)]).workload(workload).build());
         let (from, kind) = (vec![Selector::Node(NodeId(1))], FaultKind::ClockOffset(10 * SECOND as i64));
-        let fault =
-            Fault { at: 0, duration: None, kind, from, to: Vec::new(), message: None, directed: false };
+        let fault = faults::on(0, None, kind, from);
         sim.schedule_fault(fault);
         sim.run(20 * SECOND, u64::MAX);
         let differ =

@@ -1,36 +1,25 @@
-//! What reads and writes cost, how stale drawn quorums are, one server on the bench, and random schedules.
+//! Unit tests: costs of reads and writes, staleness of random quorums, a single server, and random schedules.
 
-use netsplit_sim::Bench;
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::declare::Value;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::history::{Function, Observation, Outcome, What};
-use netsplit_sim::network::{Network, Own, Profile};
-use netsplit_sim::trace::Kind;
-
-use super::*;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Bench;
+use netsplit_sim::chaos;
+use netsplit_sim::declare::Value;
+use netsplit_sim::fault::{FaultKind, Selector};
+use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::network::{Own, Profile};
+use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
-fn settings(said: &[(&str, Value)]) -> Settings {
+use super::*;
+
+fn settings(params: &[(&str, Value)]) -> Settings {
     let mut settings = Settings::defaults(Config::TABLE);
-    for (id, value) in said {
+    for (id, value) in params {
         settings.set(id, value.clone()).expect("declared");
     }
     settings
-}
-
-fn setup(nodes: u32, said: &[(&str, Value)], latency: Distribution, workload: Workload) -> Setup {
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings: settings(said),
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(latency, Transport::Datagram)),
-        zones: Vec::new(),
-        workload,
-    }
 }
 
 /// One client after the other, a second between two operations of each.
@@ -108,7 +97,7 @@ fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
     let disk = 2 * MILLISECOND;
     for copies in 1..=7 {
         for (r, w) in [(1, 1), (1, copies), (copies, 1), (copies / 2 + 1, copies / 2 + 1)] {
-            let said = |write_back: bool, tags: &'static str| {
+            let params = |write_back: bool, tags: &'static str| {
                 [
                     ("copies", Value::Int(i64::from(copies))),
                     ("r", Value::Int(i64::from(r))),
@@ -119,23 +108,31 @@ fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
                 ]
             };
             let (read, write) = (nth(copies, [0, 1], r, 0), nth(copies, [2, 3], w, disk));
-            let cost = |said: &[(&str, Value)], share| {
-                costs(&mut setup(copies, said, Distribution::Constant(0), calm(share)))
+            let cost = |params: &[(&str, Value)], share| {
+                costs(
+                    &mut SetupBuilder::new(&QUORUM_REGISTERS)
+                        .nodes(copies)
+                        .params(params)
+                        .latency(Distribution::Constant(0))
+                        .datagrams()
+                        .workload(calm(share))
+                        .build(),
+                )
             };
             // A request and its answer stay within the client.
             let each = f64::from(copies) * 2.0;
-            for (said, share, took, messages) in [
-                (said(false, "clock"), 0.0, write, 2.0 + each),
-                (said(true, "query"), 0.0, read + write, 2.0 + 2.0 * each),
-                (said(false, "query"), 1.0, read, 2.0 + each),
+            for (params, share, took, messages) in [
+                (params(false, "clock"), 0.0, write, 2.0 + each),
+                (params(true, "query"), 0.0, read + write, 2.0 + 2.0 * each),
+                (params(false, "query"), 1.0, read, 2.0 + each),
             ] {
-                let (all, count) = cost(&said, share);
+                let (all, count) = cost(&params, share);
                 assert!(all.iter().all(|one| *one == took), "N {copies}, R {r}, W {w}: {all:?}, not {took}");
                 assert!((count - messages).abs() < 1e-9, "N {copies}, R {r}, W {w}: {count} messages");
             }
             // Who writes back takes both steps, once there is something to write back; what is on a disk needs no sync.
             let back = read + nth(copies, [2, 3], w, 0);
-            let (all, _) = cost(&said(true, "query"), 0.5);
+            let (all, _) = cost(&params(true, "query"), 0.5);
             let known = |one: &Nanos| [read, read + write, back].contains(one);
             assert!(all.iter().all(known), "{all:?}");
             assert!(all.contains(&back), "{all:?}");
@@ -149,7 +146,7 @@ fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
 fn drawn_quorums_miss_versions_as_often_as_the_formula_says() {
     for (copies, r, w, misses) in [(3, 1, 1, 2.0 / 3.0), (3, 2, 1, 1.0 / 3.0), (5, 2, 2, 0.3), (3, 2, 2, 0.0)]
     {
-        let said = [
+        let params = [
             ("copies", Value::Int(copies)),
             ("r", Value::Int(r)),
             ("w", Value::Int(w)),
@@ -159,11 +156,18 @@ fn drawn_quorums_miss_versions_as_often_as_the_formula_says() {
         ];
         let think = Distribution::Constant(MILLISECOND);
         let workload = Workload { think, ..calm(0.5) };
-        let mut sim = cluster(&setup(copies as u32, &said, Distribution::Constant(MILLISECOND), workload));
+        let mut sim = cluster(
+            &SetupBuilder::new(&QUORUM_REGISTERS)
+                .nodes(copies as u32)
+                .params(&params)
+                .latency(Distribution::Constant(MILLISECOND))
+                .datagrams()
+                .workload(workload)
+                .build(),
+        );
         sim.listen(true);
         sim.run(150 * SECOND, u64::MAX);
-        let mut seen = Vec::new();
-        sim.drain(&mut seen);
+        let seen = engine::observations(&mut sim);
         let (mut written, mut reads, mut missed) = (Vec::new(), 0_u32, [0_u32; 4]);
         for Observation { what, .. } in seen {
             match what {
@@ -215,32 +219,26 @@ fn a_server_acknowledges_what_is_on_its_disk_and_keeps_the_newest() {
 }
 
 /// What became of a run: whether tags fell, how many acknowledged writes are on no disk, and how many operations were answered.
-fn storm(seed: u64, said: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, usize) {
+fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, usize) {
     let workload = Workload { clients: 4, rate: 120.0, keys: 2, stop: 5 * SECOND, ..Workload::default() };
     let latency = Distribution::Uniform { min: MILLISECOND, max: 40 * MILLISECOND };
-    let mut setup = setup(3 + 2 * (seed % 2) as u32, said, latency, workload);
+    let mut setup = SetupBuilder::new(&QUORUM_REGISTERS)
+        .nodes(3 + 2 * (seed % 2) as u32)
+        .params(params)
+        .latency(latency)
+        .datagrams()
+        .workload(workload)
+        .build();
     setup.seed = seed;
-    let mut sim = cluster(&setup);
-    sim.listen(true);
-    sim.watch(true);
-    let kinds: Vec<String> = kinds.iter().map(|kind| (*kind).to_owned()).collect();
-    let chaos = Chaos { kinds, rate: 3.0, max_at_once: 3, from: SECOND / 2, until: 5 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..setup.nodes + 4).map(NodeId).collect();
-    for fault in chaos::expand(seed, &chaos, &nodes) {
+    let mut sim = engine::monitored(cluster(&setup));
+    let chaos = RandomFaults { kinds, rate: 3.0, max_at_once: 3, period: SECOND / 2..5 * SECOND };
+    for fault in chaos.generate(seed, 0..setup.nodes + 4) {
         sim.schedule_fault(fault);
     }
     // One disk is lost in the end, when nothing is under way.
     let kind = FaultKind::LoseDisk;
     let from = vec![Selector::Node(NodeId((seed % 3) as u32))];
-    sim.schedule_fault(Fault {
-        at: 20 * SECOND,
-        duration: None,
-        kind,
-        from,
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    });
+    sim.schedule_fault(faults::on(20 * SECOND, None, kind, from));
     sim.run(21 * SECOND, u64::MAX);
     let (mut seen, mut open, mut falls, mut answered, mut done) =
         (Vec::new(), Vec::new(), false, 0, Vec::new());
@@ -271,21 +269,23 @@ fn storm(seed: u64, said: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, usi
 /// ABD keeps its order whatever fails; each weaker setting loses it within 200 seeds, or a write with one disk.
 #[test]
 fn what_is_promised_holds_and_what_is_not_breaks() {
+    let seeds = seeds(40, 150);
+    let runs = seeds.count;
     let (all, choice) = (chaos::KINDS, Value::Choice);
     let mut answers = 0;
-    for seed in 0..150 {
+    for seed in seeds {
         for coordinator in ["client", "asked"] {
-            let said = [
+            let params = [
                 ("coordinator", choice(coordinator)),
                 ("sync", Value::Law(Distribution::Constant(MILLISECOND))),
             ];
-            let (falls, gone, answered) = storm(seed, &said, all);
+            let (falls, gone, answered) = storm(seed, &params, all);
             assert!(!falls && gone == 0, "seed {seed}, {coordinator}: {gone} lost");
             answers += answered;
         }
     }
-    println!("ABD: 300 schedules, {answers} answers");
-    assert!(answers > 300 * 150, "{answers}");
+    println!("ABD: {runs} seeds, {answers} answers");
+    assert!(answers > seeds.scale(300 * 150), "{answers}");
     let one = [("r", Value::Int(1)), ("w", Value::Int(1))];
     let weaker: [(&str, &[(&str, Value)], &[&str]); 6] = [
         ("no write-back", &[("write_back", Value::Bool(false))], &["latency"]),
@@ -295,8 +295,8 @@ fn what_is_promised_holds_and_what_is_not_breaks() {
         ("sloppy", &[("sloppy", Value::Bool(true))], &["partition", "cut"]),
         ("no tag query", &[("broken", choice("no_query"))], &["latency"]),
     ];
-    for (name, said, kinds) in weaker {
-        let first = (0..200).find(|seed| storm(*seed, said, kinds).0);
+    for (name, params, kinds) in weaker {
+        let first = (0..200).find(|seed| storm(*seed, params, kinds).0);
         println!("{name}: broken by seed {first:?}");
         assert!(first.is_some(), "{name}");
     }

@@ -1,16 +1,18 @@
-//! What a confirm and a delivery cost, what consumers do to each other, and random schedules.
+//! Unit tests: costs of confirms and deliveries, competing consumers, and random schedules.
 
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::declare::{Settings, Value};
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
+use netsplit_sim::declare::Value;
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, Operation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MICROSECOND, MILLISECOND};
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
-mod room;
+mod flow_control;
 
 const TRIP: Nanos = 10 * MILLISECOND;
 
@@ -23,37 +25,9 @@ fn steady(rate: f64) -> Workload {
     Workload { clients: 3, arrivals: Arrivals::Open, rate, timeout: 5 * SECOND, ..Workload::default() }
 }
 
-fn setup(nodes: u32, said: &[(&str, Value)], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let free = [("service", Value::Duration(0)), ("sync", Value::Law(Distribution::Constant(0)))];
-    for (id, value) in free.iter().chain(said) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
-}
-
-fn run(setup: &Setup, faults: &[Fault], until: Nanos) -> Cluster<Hosted<Member>> {
-    let mut sim = cluster(setup);
-    sim.listen(true);
-    sim.watch(true);
-    for fault in faults {
-        sim.schedule_fault(fault.clone());
-    }
-    sim.run(until, u64::MAX);
-    sim
-}
-
-fn value(sim: &Cluster<Hosted<Member>>, series: &str) -> f64 {
-    sim.overview().values.iter().find(|(id, _)| *id == series).map_or(f64::NAN, |(_, value)| *value)
+/// A cluster in which only the network takes time.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&RABBITMQ).no_service_time().sync_time(0).constant_latency(TRIP)
 }
 
 /// How long confirms took, and which invariants broke.
@@ -82,25 +56,25 @@ fn grave(breaches: &[&'static str]) -> Vec<&'static str> {
 
 /// Messages that are processed in ten seconds.
 fn processed(setup: &Setup) -> f64 {
-    let mut sim = run(setup, &[], 2 * SECOND);
-    let before = value(&sim, "done");
+    let mut sim = engine::run_with_faults(cluster(setup), &[], 2 * SECOND);
+    let before = engine::metric(&sim, "done");
     sim.run(12 * SECOND, u64::MAX);
     assert_eq!(seen(&mut sim).1, [""; 0]);
-    value(&sim, "done") - before
+    engine::metric(&sim, "done") - before
 }
 
 #[test]
 fn a_consumers_throughput_follows_prefetch() {
     let work = 5 * MILLISECOND;
     for (prefetch, rate) in [(1, 20.0), (2, 40.0), (10, 200.0), (1_000, 200.0)] {
-        let said = [
+        let params = [
             ("prefetch", Value::Int(prefetch)),
             ("processing", Value::Duration(work)),
             ("waiting", Value::Int(5_000)),
             ("consumers", Value::Int(1)),
         ];
         // One broker without followers: a round trip is that of the consumer's connection.
-        let mut setup = setup(1, &said, quiet());
+        let mut setup = baseline().nodes(1).params(&params).workload(quiet()).build();
         let trip = Distribution::Constant(22_500 * MICROSECOND);
         setup.network = Network::uniform(Profile::new(trip, Transport::Stream));
         let done = processed(&setup);
@@ -111,17 +85,21 @@ fn a_consumers_throughput_follows_prefetch() {
 
 #[test]
 fn an_acknowledgement_goes_through_the_log_before_the_next_delivery() {
-    let said = [
+    let params = [
         ("prefetch", Value::Int(1)),
         ("processing", Value::Duration(5 * MILLISECOND)),
         ("waiting", Value::Int(5_000)),
         ("consumers", Value::Int(1)),
     ];
-    let mut one = setup(3, &said, quiet());
+    let mut one = baseline().nodes(3).params(&params).workload(quiet()).build();
     // To the leader, to its followers, back, and to the consumer.
     assert!((processed(&one) - 10_000.0 / 45.0).abs() < 1.0);
     // A follower's consumer waits for two more: its broker asks the leader, and hears from it.
-    let home = setup(3, &[("consumers", Value::Int(2)), ("join", Value::Duration(3_000 * SECOND))], quiet());
+    let home = baseline()
+        .nodes(3)
+        .params(&[("consumers", Value::Int(2)), ("join", Value::Duration(3_000 * SECOND))])
+        .workload(quiet())
+        .build();
     one.settings.set("consumers", Value::Int(2)).expect("declared");
     let mut late = one.settings.clone();
     late.set("join", home.settings.get("join").expect("declared").clone()).expect("declared");
@@ -134,7 +112,11 @@ fn a_confirm_costs_the_clients_way_and_that_to_a_majority() {
     let think = Distribution::Constant(700 * MILLISECOND);
     let calm = Workload { clients: 1, arrivals: Arrivals::Closed, think, ..Workload::default() };
     let sync = Value::Law(Distribution::Constant(3 * MILLISECOND));
-    let mut sim = run(&setup(3, &[("sync", sync)], calm), &[], 20 * SECOND);
+    let mut sim = engine::run_with_faults(
+        cluster(&baseline().nodes(3).params(&[("sync", sync)]).workload(calm).build()),
+        &[],
+        20 * SECOND,
+    );
     let (took, breaches) = seen(&mut sim);
     assert!(took.len() > 20 && took.iter().all(|took| *took == 4 * TRIP + 3 * MILLISECOND), "{took:?}");
     assert_eq!(breaches, [""; 0]);
@@ -143,8 +125,8 @@ fn a_confirm_costs_the_clients_way_and_that_to_a_majority() {
 #[test]
 fn a_greedy_consumer_leaves_nothing_for_the_others() {
     for (prefetch, least, most) in [(0, 99.0, 102.0), (10, 9.0, 12.0)] {
-        let said = [("waiting", Value::Int(1_000)), ("prefetch", Value::Int(prefetch))];
-        let mut setup = setup(3, &said, quiet());
+        let params = [("waiting", Value::Int(1_000)), ("prefetch", Value::Int(prefetch))];
+        let mut setup = baseline().nodes(3).params(&params).workload(quiet()).build();
         let own = |processing: Nanos, join: Nanos| {
             let mut own = setup.settings.clone();
             own.set("processing", Value::Duration(processing)).expect("declared");
@@ -153,8 +135,8 @@ fn a_greedy_consumer_leaves_nothing_for_the_others() {
         };
         let both = [own(100 * MILLISECOND, 0), own(TRIP, SECOND)];
         setup.overrides = ["k1", "k2"].map(str::to_owned).into_iter().zip(both).collect();
-        let (mut sim, mut at) = (run(&setup, &[], 0), 0);
-        while value(&sim, "done") < 1_000.0 && at < 200 * SECOND {
+        let (mut sim, mut at) = (engine::run_with_faults(cluster(&setup), &[], 0), 0);
+        while engine::metric(&sim, "done") < 1_000.0 && at < 200 * SECOND {
             at += 100 * MILLISECOND;
             sim.run(at, u64::MAX);
         }
@@ -167,31 +149,42 @@ fn a_greedy_consumer_leaves_nothing_for_the_others() {
 #[test]
 fn a_poison_message_takes_all_with_it_that_its_consumer_has() {
     for (prefetch, dropped) in [(100, 100.0), (1, 1.0)] {
-        let said = [
+        let params = [
             ("waiting", Value::Int(150)),
             ("prefetch", Value::Int(prefetch)),
             ("poison", Value::Int(1)),
             ("consumers", Value::Int(1)),
             ("recovery", Value::Duration(SECOND)),
         ];
-        let mut sim = run(&setup(3, &said, quiet()), &[], 20 * SECOND);
-        assert!(value(&sim, "dropped") < 0.1);
+        let mut sim = engine::run_with_faults(
+            cluster(&baseline().nodes(3).params(&params).workload(quiet()).build()),
+            &[],
+            20 * SECOND,
+        );
+        assert!(engine::metric(&sim, "dropped") < 0.1);
         sim.run(40 * SECOND, u64::MAX);
         let (_, breaches) = seen(&mut sim);
-        assert_eq!((value(&sim, "dropped"), value(&sim, "done")), (dropped, 150.0 - dropped));
+        assert_eq!(
+            (engine::metric(&sim, "dropped"), engine::metric(&sim, "done")),
+            (dropped, 150.0 - dropped)
+        );
         assert!(grave(&breaches).is_empty() && breaches.contains(&"handled"), "{breaches:?}");
     }
     // With a queue for dead letters it is not lost; who says that it is poison needs no second look.
     for letters in ["at_most_once", "at_least_once"] {
-        let said = [
+        let params = [
             ("waiting", Value::Int(50)),
             ("letters", Value::Choice(letters)),
             ("poison", Value::Int(7)),
             ("trouble", Value::Choice("rejects")),
         ];
-        let mut sim = run(&setup(3, &said, quiet()), &[], 20 * SECOND);
+        let mut sim = engine::run_with_faults(
+            cluster(&baseline().nodes(3).params(&params).workload(quiet()).build()),
+            &[],
+            20 * SECOND,
+        );
         let (_, breaches) = seen(&mut sim);
-        assert_eq!((value(&sim, "dead"), value(&sim, "done")), (1.0, 49.0), "{letters}");
+        assert_eq!((engine::metric(&sim, "dead"), engine::metric(&sim, "done")), (1.0, 49.0), "{letters}");
         assert_eq!(breaches, [""; 0]);
     }
 }
@@ -199,21 +192,14 @@ fn a_poison_message_takes_all_with_it_that_its_consumer_has() {
 #[test]
 fn another_leader_stands_within_seconds_and_nothing_confirmed_is_lost() {
     let (mut gaps, host) = (Vec::new(), |silent| FaultKind::Crash { host: silent });
-    for seed in 0..20 {
-        let mut setup = setup(3, &[], Workload { timeout: 15 * SECOND, ..steady(50.0) });
+    for seed in seeds(8, 20) {
+        let mut setup =
+            baseline().nodes(3).workload(Workload { timeout: 15 * SECOND, ..steady(50.0) }).build();
         setup.seed = seed;
         let at = 5 * SECOND + seed * 37 * MILLISECOND;
         let (kind, from) = (host(seed % 2 == 1), vec![Selector::Node(NodeId(0))]);
-        let crash = Fault {
-            at,
-            duration: Some(10 * SECOND),
-            kind,
-            from,
-            to: Vec::new(),
-            message: None,
-            directed: false,
-        };
-        let mut sim = run(&setup, &[crash], 30 * SECOND);
+        let crash = faults::on(at, 10 * SECOND, kind, from);
+        let mut sim = engine::run_with_faults(cluster(&setup), &[crash], 30 * SECOND);
         let (took, breaches) = seen(&mut sim);
         // Of about 1,500 messages, only those fail that one publisher sends to the dead broker in 10 s.
         assert!(grave(&breaches).is_empty() && took.len() > 1_100, "{seed}: {breaches:?}, {}", took.len());
@@ -225,29 +211,26 @@ fn another_leader_stands_within_seconds_and_nothing_confirmed_is_lost() {
 }
 
 /// What random faults lead to: messages confirmed, and those that are processed once the storm is over.
-fn storm(seed: u64, said: &[(&str, Value)]) -> (usize, f64) {
+fn storm(seed: u64, params: &[(&str, Value)]) -> (usize, f64) {
     let all = [
         ("away_timeout", Value::Duration(5 * SECOND)),
         ("recovery", Value::Duration(SECOND)),
         ("consumers", Value::Int(4)),
         ("prefetch", Value::Int(1 + seed as i64 % 20)),
     ];
-    let said: Vec<(&str, Value)> = all.into_iter().chain(said.iter().cloned()).collect();
-    let mut setup = setup(3 + seed as u32 % 3, &said, Workload { retries: 2, ..steady(40.0) });
+    let params: Vec<(&str, Value)> = all.into_iter().chain(params.iter().cloned()).collect();
+    let mut setup = baseline()
+        .nodes(3 + seed as u32 % 3)
+        .params(&params)
+        .workload(Workload { retries: 2, ..steady(40.0) })
+        .build();
     (setup.seed, setup.workload.stop) = (seed, 35 * SECOND);
-    let chaos = Chaos {
-        kinds: chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
-        rate: 1.0,
-        max_at_once: 2,
-        from: SECOND,
-        until: 25 * SECOND,
-        place: 0,
-    };
-    let nodes: Vec<NodeId> = (0..setup.nodes + 4).map(NodeId).collect();
-    let mut sim = run(&setup, &chaos::expand(seed, &chaos, &nodes), 90 * SECOND);
+    let chaos = RandomFaults { kinds: chaos::KINDS, rate: 1.0, max_at_once: 2, period: SECOND..25 * SECOND };
+    let mut sim =
+        engine::run_with_faults(cluster(&setup), &chaos.generate(seed, 0..setup.nodes + 4), 90 * SECOND);
     let (took, breaches) = seen(&mut sim);
     assert_eq!(grave(&breaches), [""; 0], "{seed}");
-    let left = value(&sim, "ready") + value(&sim, "unacknowledged");
+    let left = engine::metric(&sim, "ready") + engine::metric(&sim, "unacknowledged");
     // Who believes that it is subscribed is.
     let queue = &sim.nodes()[0].server().and_then(Member::broker).expect("a broker").queues[0];
     for consumer in sim.nodes().iter().filter_map(|node| node.server()?.consumer()) {
@@ -259,32 +242,33 @@ fn storm(seed: u64, said: &[(&str, Value)]) -> (usize, f64) {
 
 #[test]
 fn random_schedules_keep_what_is_promised_and_leave_nothing_behind() {
+    let seeds = seeds(24, 100);
     let mut confirmed = 0;
-    for seed in 0..100 {
+    for seed in seeds {
         let letters = ["dropped", "at_most_once", "at_least_once"][seed as usize % 3];
         let trouble = ["crashes", "rejects"][seed as usize % 2];
-        let said = [
+        let params = [
             ("letters", Value::Choice(letters)),
             ("trouble", Value::Choice(trouble)),
             ("poison", Value::Int(50)),
             ("delivery_limit", Value::Int(3)),
         ];
-        let (count, left) = storm(seed, &said);
+        let (count, left) = storm(seed, &params);
         assert!(left < 0.1, "{seed}: {left} messages are left");
         confirmed += count;
     }
     println!("{confirmed} messages confirmed");
-    assert!(confirmed > 100 * 700);
+    assert!(confirmed > seeds.scale(100 * 700));
 }
 
 /// A run in which messages come faster than the consumer works, and one broker's memory has room for 100.
 fn crowded(answers: &'static str) -> Setup {
-    let said = [
+    let params = [
         ("consumers", Value::Int(1)),
         ("processing", Value::Duration(20 * MILLISECOND)),
         ("answers", Value::Choice(answers)),
     ];
-    let mut setup = setup(3, &said, steady(80.0));
+    let mut setup = baseline().nodes(3).params(&params).workload(steady(80.0)).build();
     let mut small = setup.settings.clone();
     small.set("memory", Value::Int(100)).expect("declared");
     setup.overrides = vec![("n2".to_owned(), small)];
@@ -296,11 +280,11 @@ fn an_alarm_clears_unless_acknowledgements_wait_with_what_is_published() {
     for (answers, least, most) in
         [("shared", 0.0, 1.0), ("own", 1_400.0, 1_510.0), ("never", 1_400.0, 1_510.0)]
     {
-        let mut sim = run(&crowded(answers), &[], 10 * SECOND);
-        let before = value(&sim, "done");
+        let mut sim = engine::run_with_faults(cluster(&crowded(answers)), &[], 10 * SECOND);
+        let before = engine::metric(&sim, "done");
         sim.run(40 * SECOND, u64::MAX);
-        let (done, breaches) = (value(&sim, "done") - before, seen(&mut sim).1);
-        println!("{answers}: {done} processed from 10 s to 40 s, {} wait", value(&sim, "ready"));
+        let (done, breaches) = (engine::metric(&sim, "done") - before, seen(&mut sim).1);
+        println!("{answers}: {done} processed from 10 s to 40 s, {} wait", engine::metric(&sim, "ready"));
         assert!((least..most).contains(&done) && breaches.is_empty(), "{answers}: {done}, {breaches:?}");
     }
 }
@@ -308,11 +292,15 @@ fn an_alarm_clears_unless_acknowledgements_wait_with_what_is_published() {
 #[test]
 fn a_publisher_has_32_messages_on_their_way_at_most() {
     let many = Workload { clients: 1, arrivals: Arrivals::Open, rate: 4_000.0, ..steady(0.0) };
-    let mut sim = run(&setup(3, &[("consumers", Value::Int(0))], many), &[], 2 * SECOND);
-    let before = value(&sim, "entered");
+    let mut sim = engine::run_with_faults(
+        cluster(&baseline().nodes(3).params(&[("consumers", Value::Int(0))]).workload(many).build()),
+        &[],
+        2 * SECOND,
+    );
+    let before = engine::metric(&sim, "entered");
     sim.run(4 * SECOND, u64::MAX);
     // From one broker to a majority and back takes 20 ms.
-    let rate = (value(&sim, "entered") - before) / 2.0;
+    let rate = (engine::metric(&sim, "entered") - before) / 2.0;
     println!("{rate} a second");
     assert!((rate - 32.0 / 0.02).abs() < 20.0, "{rate}");
     assert_eq!(seen(&mut sim).1, [""; 0]);
@@ -321,24 +309,18 @@ fn a_publisher_has_32_messages_on_their_way_at_most() {
 /// A partition of 75 s on a classic queue: publishers that are answered in the ten seconds before it, in its midst, after it, and
 /// after the queue's broker has started again.
 fn parted(partitions: &'static str) -> [usize; 4] {
-    let said = [("kind", Value::Choice("classic")), ("partitions", Value::Choice(partitions))];
+    let params = [("kind", Value::Choice("classic")), ("partitions", Value::Choice(partitions))];
     let think = Distribution::Constant(500 * MILLISECOND);
     let calm = Workload { arrivals: Arrivals::Closed, think, clients: 3, ..steady(1.0) };
-    let nodes = |nodes: &[u32]| nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect::<Vec<_>>();
-    let fault = |at: Nanos, lasts: Nanos, kind, from| Fault {
-        at: at * SECOND,
-        duration: Some(lasts * SECOND),
-        kind,
-        from,
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    };
     // n1 with k1 and c1, the others with theirs.
-    let sides = vec![nodes(&[0, 3, 5]), nodes(&[1, 2, 4, 6, 7])];
-    let cut = fault(10, 75, FaultKind::Partition(sides), Vec::new());
-    let crash = fault(130, 1, FaultKind::Crash { host: false }, nodes(&[0]));
-    let mut sim = run(&setup(3, &said, calm), &[cut, crash], 160 * SECOND);
+    let sides = vec![faults::select([0, 3, 5]), faults::select([1, 2, 4, 6, 7])];
+    let cut = faults::on_nodes(10 * SECOND, 75 * SECOND, FaultKind::Partition(sides), &[]);
+    let crash = faults::on_nodes(130 * SECOND, SECOND, FaultKind::Crash { host: false }, &[0]);
+    let mut sim = engine::run_with_faults(
+        cluster(&baseline().nodes(3).params(&params).workload(calm).build()),
+        &[cut, crash],
+        160 * SECOND,
+    );
     let (mut all, mut answered) = (Vec::new(), [0; 4]);
     sim.drain(&mut all);
     let mut served = [(); 4].map(|()| Vec::new());

@@ -1,44 +1,31 @@
-//! What a command, a move of slots and a failover consist of, what an isolated master loses, and random schedules.
+//! Unit tests: commands, slot migration, failover, the writes that an isolated master loses, and random
+//! schedules.
 
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{Fault, FaultKind};
 use netsplit_sim::history::{Function, Observation, Outcome, What};
-use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const TRIP: Nanos = 10 * MILLISECOND;
 
-fn setup(seed: u64, said: &[(&str, Value)], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    for (id, value) in [("service", Value::Duration(0))].iter().chain(said) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    let network = Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream));
-    Setup { seed, nodes: 6, spares: 2, settings, overrides: Vec::new(), network, zones: Vec::new(), workload }
+/// Six servers and two spares, with constant latency and no service time.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&REDIS_CLUSTER).no_service_time().constant_latency(TRIP).nodes(6).spares(2)
 }
 
 fn calm(keys: u64) -> Workload {
     let think = Distribution::Constant(100 * MILLISECOND);
     Workload { clients: 1, arrivals: Arrivals::Closed, think, keys, ..Workload::default() }
-}
-
-fn fault(at: Nanos, lasts: Option<Nanos>, kind: FaultKind, nodes: &[u32]) -> Fault {
-    let from = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    Fault { at, duration: lasts, kind, from, to: Vec::new(), message: None, directed: false }
-}
-
-/// These and all other nodes are cut off from each other.
-fn cut(at: Nanos, lasts: Nanos, nodes: &[u32]) -> Fault {
-    let side = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    fault(at, Some(lasts), FaultKind::Partition(vec![side]), &[])
 }
 
 fn act(id: &str, node: u32) -> Action {
@@ -51,9 +38,7 @@ fn run(
     actions: &[(Nanos, Action)],
     until: Nanos,
 ) -> (Cluster<Hosted<Server>>, Vec<Observation>) {
-    let mut sim = cluster(setup);
-    sim.listen(true);
-    sim.watch(true);
+    let mut sim = engine::monitored(cluster(setup));
     for fault in faults {
         sim.schedule_fault(fault.clone());
     }
@@ -61,8 +46,7 @@ fn run(
         sim.schedule_action(*at, action.clone());
     }
     sim.run(until, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     (sim, seen)
 }
 
@@ -96,7 +80,7 @@ fn acknowledged(seen: &[Observation]) -> Vec<(u64, u64, Nanos)> {
 
 #[test]
 fn a_command_takes_one_round_trip_once_the_client_knows_the_slot() {
-    let (sim, seen) = run(&setup(1, &[], calm(3)), &[], &[], 20 * SECOND);
+    let (sim, seen) = run(&baseline().workload(calm(3)).build(), &[], &[], 20 * SECOND);
     let mut began = 0;
     let mut took = Vec::new();
     for o in &seen {
@@ -128,7 +112,11 @@ fn a_command_takes_one_round_trip_once_the_client_knows_the_slot() {
 fn slots_move_in_the_order_of_redis_cli() {
     let said = [("slots_at_once", Value::Int(16_384)), ("tags", Value::Bool(true))];
     let actions = [(5 * SECOND, act("drain", 0))];
-    let mut setup = setup(2, &said, Workload { clients: 3, rate: 60.0, keys: 60, ..Workload::default() });
+    let mut setup = baseline()
+        .seed(2)
+        .params(&said)
+        .workload(Workload { clients: 3, rate: 60.0, keys: 60, ..Workload::default() })
+        .build();
     setup.settings.set("replicas", Value::Int(0)).expect("declared");
     setup.nodes = 3;
     let (sim, seen) = run(&setup, &[], &actions, 20 * SECOND);
@@ -171,7 +159,7 @@ fn a_new_server_gets_its_share() {
     // redis-cli stops at a master that has not heard of the new one yet.
     let actions = [(2 * SECOND, act("add_node", 6)), (20 * SECOND, act("reshard", 6))];
     let said = [("slots_at_once", Value::Int(512))];
-    let (sim, _) = run(&setup(1, &said, calm(50)), &[], &actions, 40 * SECOND);
+    let (sim, _) = run(&baseline().params(&said).workload(calm(50)).build(), &[], &actions, 40 * SECOND);
     for node in 0..7 {
         let counts = [0, 1, 2, 6].map(|master| redis(&sim, node).slots.count(master));
         assert!(counts.iter().all(|count| (4096..=4100).contains(count)), "n{}: {counts:?}", node + 1);
@@ -183,8 +171,8 @@ fn a_replica_takes_over_within_the_timeout_and_a_few_seconds() {
     let mut all = Vec::new();
     for seed in 0..30 {
         let at = 20 * SECOND + seed * 370 * MILLISECOND;
-        let crash = fault(at, None, FaultKind::Crash { host: true }, &[0]);
-        let (sim, seen) = run(&setup(seed, &[], calm(5)), &[crash], &[], 60 * SECOND);
+        let crash = faults::on_nodes(at, None, FaultKind::Crash { host: true }, &[0]);
+        let (sim, seen) = run(&baseline().seed(seed).workload(calm(5)).build(), &[crash], &[], 60 * SECOND);
         let first = |id: &str| noted(&seen, id).first().copied().unwrap_or_else(|| panic!("{seed}: no {id}"));
         let steps = [
             "redis-suspects",
@@ -213,8 +201,8 @@ fn a_replica_takes_over_within_the_timeout_and_a_few_seconds() {
 /// Acknowledged writes that are gone, and how many there were, when n1 and a client are cut off for 40 s.
 fn isolated(seed: u64, wait: i64) -> (usize, usize) {
     let workload = Workload { clients: 2, rate: 30.0, read_share: 0.3, keys: 20, ..Workload::default() };
-    let setup = setup(seed, &[("wait", Value::Int(wait))], workload);
-    let (sim, seen) = run(&setup, &[cut(5 * SECOND, 40 * SECOND, &[0, 8])], &[], 70 * SECOND);
+    let setup = baseline().seed(seed).params(&[("wait", Value::Int(wait))]).workload(workload).build();
+    let (sim, seen) = run(&setup, &[faults::isolate(5 * SECOND, 40 * SECOND, &[0, 8])], &[], 70 * SECOND);
     assert!(!redis(&sim, 0).leads() && redis(&sim, 3).leads(), "{seed}");
     let done = acknowledged(&seen);
     let gone = done.iter().filter(|(key, value, _)| {
@@ -243,9 +231,10 @@ fn an_isolated_master_loses_what_it_acknowledges_unless_clients_wait() {
 #[test]
 fn without_an_owner_for_a_slot_everybody_is_refused_unless_told_otherwise() {
     for (full, some) in [(true, false), (false, true)] {
-        let crash = |at, node| fault(at, None, FaultKind::Crash { host: false }, &[node]);
+        let crash = |at, node| faults::on_nodes(at, None, FaultKind::Crash { host: false }, &[node]);
         let workload = Workload { clients: 3, rate: 30.0, keys: 30, ..Workload::default() };
-        let setup = setup(4, &[("full_coverage", Value::Bool(full))], workload);
+        let setup =
+            baseline().seed(4).params(&[("full_coverage", Value::Bool(full))]).workload(workload).build();
         let (_, seen) = run(&setup, &[crash(2 * SECOND, 3), crash(4 * SECOND, 0)], &[], 60 * SECOND);
         let late = acknowledged(&seen).iter().filter(|(.., at)| *at > 40 * SECOND).count();
         assert_eq!(late > 50, some, "{late}");
@@ -257,27 +246,25 @@ fn without_an_owner_for_a_slot_everybody_is_refused_unless_told_otherwise() {
 /// over everybody agrees, and clients are served.
 #[test]
 fn one_owner_an_epoch_and_all_agree_in_the_end() {
+    let seeds = seeds(32, 80);
+    let runs = seeds.count;
     let (mut failovers, mut answered) = (0, 0);
-    for seed in 0..80u64 {
+    for seed in seeds {
         let word = |what: u64| draw::word(draw::mix(seed), what);
         let said = [
             ("timeout", Value::Duration(300 * MILLISECOND)),
             ("replicas", Value::Int((word(0) % 3) as i64)),
             ("appendonly", Value::Choice(["no", "everysec", "always"][(word(1) % 3) as usize])),
         ];
-        let mut setup =
-            setup(seed, &said, Workload { clients: 3, rate: 20.0, keys: 30, ..Workload::default() });
+        let mut setup = baseline()
+            .seed(seed)
+            .params(&said)
+            .workload(Workload { clients: 3, rate: 20.0, keys: 30, ..Workload::default() })
+            .build();
         setup.nodes = 3 + (word(2) % 7) as u32;
-        let kinds = chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect();
-        let storm = Chaos { kinds, rate: 0.7, max_at_once: 2, from: SECOND, until: 25 * SECOND, place: 0 };
-        let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-        let faults: Vec<Fault> = chaos::expand(seed, &storm, &nodes)
-            .into_iter()
-            .map(|fault| {
-                let longest = (25 * SECOND).saturating_sub(fault.at).max(1);
-                Fault { duration: fault.duration.map(|lasts| lasts.min(longest)), ..fault }
-            })
-            .collect();
+        let kinds = chaos::KINDS;
+        let storm = RandomFaults { kinds, rate: 0.7, max_at_once: 2, period: SECOND..25 * SECOND };
+        let faults = storm.generate_bounded(seed, 0..setup.nodes);
         let (sim, seen) = run(&setup, &faults, &[], 50 * SECOND);
         if let Some(breach) = seen.iter().find(|o| matches!(o.what, What::Breach(_))) {
             panic!("seed {seed}: {breach:?}");
@@ -293,6 +280,6 @@ fn one_owner_an_epoch_and_all_agree_in_the_end() {
             assert_eq!(server.leads(), first.count(node) > 0, "seed {seed}: n{}", node + 1);
         }
     }
-    println!("{failovers} failovers in 80 runs, {answered} writes acknowledged after the storm");
-    assert!(failovers > 10 && answered > 80 * 40);
+    println!("{failovers} failovers in {runs} runs, {answered} writes acknowledged after the storm");
+    assert!(failovers > seeds.scale(10) && answered > seeds.scale(80 * 40));
 }

@@ -1,28 +1,25 @@
-//! What a search costs, the numbers of the papers, and that answers are right whatever happens.
+//! Unit tests: the cost of a search, published tail latencies, and correct results under random faults.
 
-use netsplit_sim::chaos::{self, Chaos};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::history::{Cause, Observation, Outcome, What};
-use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::small::Map;
 use netsplit_sim::trace::Kind;
 use netsplit_sim::watch::Breach;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const TRIP: Nanos = 2 * MILLISECOND;
 
-fn setup(seed: u64, nodes: u32, rate: f64, said: &[(&str, Value)]) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    for (id, value) in said {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    let network = Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream));
-    let workload = Workload { clients: 2, rate, timeout: 5 * SECOND, ..Workload::default() };
-    Setup { seed, nodes, spares: 0, settings, overrides: Vec::new(), network, zones: Vec::new(), workload }
+/// A cluster with constant latency, and two clients with a long timeout.
+fn baseline() -> SetupBuilder {
+    let workload = Workload { clients: 2, timeout: 5 * SECOND, ..Workload::default() };
+    SetupBuilder::new(&SEARCH).constant_latency(TRIP).workload(workload)
 }
 
 /// One answer in so many takes a second, the others 10 ms.
@@ -34,7 +31,7 @@ fn slow(one_in: f64) -> Value {
 fn crash(leaves: &[u32], host: bool) -> Fault {
     let from = leaves.iter().map(|leaf| Selector::Node(Plan::node(*leaf))).collect();
     let kind = FaultKind::Crash { host };
-    Fault { at: SECOND, duration: None, kind, from, to: Vec::new(), message: None, directed: false }
+    faults::on(SECOND, None, kind, from)
 }
 
 /// What came of all searches: how long each took (ns), and how it ended.
@@ -60,8 +57,7 @@ fn run(setup: &Setup, faults: Vec<Fault>, until: Nanos) -> (Cluster<Hosted<Membe
         sim.schedule_fault(fault);
     }
     sim.run(until, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     (sim, seen)
 }
 
@@ -72,7 +68,7 @@ fn root(sim: &Cluster<Hosted<Member>>) -> &Root {
 #[test]
 fn a_search_takes_four_ways_and_the_slowest_shard_and_two_messages_a_shard() {
     let work = Value::Law(Distribution::Constant(7 * MILLISECOND));
-    let mut setup = setup(1, 8, 0.0, &[("service", work)]);
+    let mut setup = baseline().nodes(8).rate(0.0).params(&[("service", work)]).build();
     let think = Distribution::Constant(100 * MILLISECOND);
     setup.workload = Workload { clients: 1, arrivals: Arrivals::Closed, think, ..setup.workload };
     let (sim, seen) = run(&setup, Vec::new(), 10 * SECOND + 50 * MILLISECOND);
@@ -89,8 +85,12 @@ fn the_table_of_the_tail_at_scale() {
     for (one_in, shards, seconds, published) in
         [(100.0, 1, 100, 0.01), (100.0, 10, 100, 0.096), (100.0, 100, 60, 0.634), (10_000.0, 2000, 12, 0.181)]
     {
-        let said = [("replicas", Value::Int(1)), ("service", slow(one_in)), ("workers", Value::Int(1000))];
-        let (_, seen) = run(&setup(7, shards, 50.0, &said), Vec::new(), seconds * SECOND);
+        let params = [("replicas", Value::Int(1)), ("service", slow(one_in)), ("workers", Value::Int(1000))];
+        let (_, seen) = run(
+            &baseline().seed(7).nodes(shards).rate(50.0).params(&params).build(),
+            Vec::new(),
+            seconds * SECOND,
+        );
         let ends = ends(seen);
         let late = ends.iter().filter(|(took, _)| *took >= SECOND).count() as f64;
         let (share, count) = (late / ends.len() as f64, ends.len() as f64);
@@ -103,12 +103,13 @@ fn the_table_of_the_tail_at_scale() {
 #[test]
 fn a_second_copy_costs_what_the_quantile_leaves() {
     for quantile in [0.9, 0.95, 0.99] {
-        let said = [
+        let params = [
             ("hedge", Value::Choice("hedged")),
             ("quantile", Value::Real(quantile)),
             ("workers", Value::Int(100)),
         ];
-        let (sim, seen) = run(&setup(3, 20, 200.0, &said), Vec::new(), 60 * SECOND);
+        let (sim, seen) =
+            run(&baseline().seed(3).nodes(20).rate(200.0).params(&params).build(), Vec::new(), 60 * SECOND);
         let Root { counts, .. } = root(&sim);
         let more = counts.copies as f64 / (counts.asked - counts.copies) as f64;
         println!("{quantile}: {more:.4} more questions for {} searches", ends(seen).len());
@@ -126,8 +127,10 @@ fn p99(seen: Vec<Observation>) -> Nanos {
 #[test]
 fn hedged_and_tied_requests_cut_the_tail() {
     let tail = |hedge, service, workers| {
-        let said = [("hedge", Value::Choice(hedge)), ("service", service), ("workers", Value::Int(workers))];
-        let (sim, seen) = run(&setup(5, 20, 40.0, &said), Vec::new(), 40 * SECOND);
+        let params =
+            [("hedge", Value::Choice(hedge)), ("service", service), ("workers", Value::Int(workers))];
+        let (sim, seen) =
+            run(&baseline().seed(5).nodes(20).rate(40.0).params(&params).build(), Vec::new(), 40 * SECOND);
         let served: u64 = sim.nodes().iter().filter_map(|node| Some(node.server()?.leaf()?.served)).sum();
         let searches = root(&sim).counts.whole;
         println!(
@@ -150,8 +153,8 @@ fn hedged_and_tied_requests_cut_the_tail() {
 
 #[test]
 fn a_leaf_that_refuses_is_replaced_and_one_that_is_silent_makes_answers_late_partial_or_an_error() {
-    let outcome = |said: &[(&str, Value)], leaves: &[u32], host| {
-        let mut setup = setup(2, 8, 20.0, said);
+    let outcome = |params: &[(&str, Value)], leaves: &[u32], host| {
+        let mut setup = baseline().seed(2).nodes(8).rate(20.0).params(params).build();
         setup.workload.timeout = SECOND;
         let (_, seen) = run(&setup, vec![crash(leaves, host)], 10 * SECOND);
         let lacks = seen.iter().filter(|o| matches!(&o.what, What::Breach(it) if it.invariant == "all_hits"));
@@ -182,10 +185,11 @@ fn a_leaf_that_refuses_is_replaced_and_one_that_is_silent_makes_answers_late_par
 #[test]
 fn nobody_waits_for_a_leaf_on_probation_and_few_for_one_that_ranks_low() {
     let late = |choice| {
-        let said = [("choice", Value::Choice(choice)), ("workers", Value::Int(100))];
+        let params = [("choice", Value::Choice(choice)), ("workers", Value::Int(100))];
         let mut fault = crash(&[4], false);
         (fault.kind, fault.duration) = (FaultKind::Slow(20.0), Some(30 * SECOND));
-        let (sim, seen) = run(&setup(4, 16, 40.0, &said), vec![fault], 60 * SECOND);
+        let (sim, seen) =
+            run(&baseline().seed(4).nodes(16).rate(40.0).params(&params).build(), vec![fault], 60 * SECOND);
         assert!(root(&sim).choice.known.iter().all(|known| !known.out), "it is well again");
         let ends = ends(seen);
         ends.iter().filter(|(took, _)| *took > 100 * MILLISECOND).count() as f64 / (ends.len() as f64 / 2.0)
@@ -201,7 +205,7 @@ fn nobody_waits_for_a_leaf_on_probation_and_few_for_one_that_ranks_low() {
 fn storm(seed: u64, broken: &'static str) -> (usize, Option<Breach>) {
     let word = |what: u64| draw::word(draw::mix(seed), what);
     let one_of = |ids: &[&'static str], what| Value::Choice(ids[(word(what) % ids.len() as u64) as usize]);
-    let said = [
+    let params = [
         ("replicas", Value::Int(1 + (word(0) % 3) as i64)),
         ("choice", one_of(&["turn", "adaptive", "probation"], 1)),
         ("hedge", one_of(&["off", "hedged", "tied"], 2)),
@@ -212,21 +216,10 @@ fn storm(seed: u64, broken: &'static str) -> (usize, Option<Breach>) {
         ("workers", Value::Int(1 + (word(5) % 4) as i64)),
         ("broken", Value::Choice(broken)),
     ];
-    let mut setup = setup(seed, 2 + (word(6) % 9) as u32, 30.0, &said);
+    let mut setup = baseline().seed(seed).nodes(2 + (word(6) % 9) as u32).rate(30.0).params(&params).build();
     setup.workload.timeout = SECOND;
-    let storm = Chaos {
-        kinds: chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
-        rate: 1.0,
-        max_at_once: 2,
-        from: SECOND,
-        until: 8 * SECOND,
-        place: 0,
-    };
-    let mut faults = chaos::expand(seed, &storm, &(0..=setup.nodes).map(NodeId).collect::<Vec<_>>());
-    for fault in &mut faults {
-        let longest = (8 * SECOND).saturating_sub(fault.at).max(1);
-        fault.duration = fault.duration.map(|lasts| lasts.min(longest));
-    }
+    let storm = RandomFaults { kinds: chaos::KINDS, rate: 1.0, max_at_once: 2, period: SECOND..8 * SECOND };
+    let faults = storm.generate_bounded(seed, 0..=setup.nodes);
     let (_, mut seen) = run(&setup, faults, 12 * SECOND);
     let may_lack = Config::of(&setup.settings).enough < 100;
     let breach = seen.iter().find_map(|o| match &o.what {
@@ -239,14 +232,15 @@ fn storm(seed: u64, broken: &'static str) -> (usize, Option<Breach>) {
 
 #[test]
 fn answers_are_right_whatever_happens_unless_the_root_counts_answers() {
+    let seeds = seeds(30, 100);
     let mut answered = 0;
-    for seed in 0..100 {
+    for seed in seeds {
         let (ok, breach) = storm(seed, "none");
         assert_eq!(breach, None, "seed {seed}");
         answered += ok;
     }
     println!("{answered} searches answered");
-    assert!(answered > 100 * 100);
+    assert!(answered > seeds.scale(100 * 100));
     let found = (0..200).find(|seed| storm(*seed, "counts_answers").1.is_some());
     println!("answers are counted: found with seed {found:?}");
     assert!(found.is_some());

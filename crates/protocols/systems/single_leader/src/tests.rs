@@ -1,21 +1,23 @@
-//! What a write costs without faults, schedules of crashes under which nothing is lost, and what each weaker setting loses.
+//! Unit tests: the cost of a write, durability under random crashes, and the writes that weaker settings
+//! lose.
 
 use std::slice::from_ref;
 
+use netsplit_parts::client::{Answer, ClientMessage, Request};
+use netsplit_parts::host::Envelope;
+use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
-use netsplit_sim::chaos::{self, Chaos};
 use netsplit_sim::declare::Value;
 use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::small::Set;
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, seeds};
 
 use super::message::Place;
 use super::*;
-use netsplit_parts::client::{Answer, ClientMessage, Request};
-use netsplit_parts::host::Envelope;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const TRIP: Nanos = 7 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
@@ -27,22 +29,9 @@ fn choice(option: &'static str) -> Value {
     Value::Choice(option)
 }
 
-fn setup(nodes: u32, chosen: Chosen<'_>, workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let mut set = |id, value| settings.set(id, value).expect("declared");
-    set("service", Value::Duration(0));
-    set("sync", Value::Law(Distribution::Constant(SYNC)));
-    chosen.iter().for_each(|(id, value)| set(id, value.clone()));
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
+/// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&SINGLE_LEADER).no_service_time().sync_time(SYNC).constant_latency(TRIP)
 }
 
 /// How long each write takes, and how many messages there are for it.
@@ -83,7 +72,7 @@ fn a_write_takes_as_long_as_what_it_waits_for() {
     for nodes in 2..=6 {
         let messages = 2 + 2 * (nodes as usize - 1);
         let law = |chosen: Chosen<'_>, takes: Nanos| {
-            for cost in costs(setup(nodes, chosen, Workload::default())) {
+            for cost in costs(baseline().nodes(nodes).params(chosen).build()) {
                 assert_eq!(cost, (takes, messages), "{nodes} servers, {chosen:?}");
             }
         };
@@ -101,7 +90,7 @@ fn followers_tell_as_often_as_the_products_do() {
     let waits = ("replication", choice("synchronous"));
     let (steps, asked) = (("tells", choice("each_step")), ("tells", choice("asked")));
     let told = |chosen: Chosen<'_>| {
-        let all = costs(setup(3, chosen, Workload::default()));
+        let all = costs(baseline().nodes(3).params(chosen).build());
         assert!(all.iter().all(|cost| cost == &all[0]), "{chosen:?}: {all:?}");
         // Beside the request and its reply, and the entry for each of two followers.
         (all[0].1 - 4) / 2
@@ -120,7 +109,7 @@ fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
             ("confirmations", Value::Int(count)),
             ("standbys", choice(standbys)),
         ];
-        let mut setup = setup(4, &chosen, Workload::default());
+        let mut setup = baseline().nodes(4).params(&chosen).build();
         let far = Profile::new(Distribution::Constant(5 * TRIP), Transport::Stream);
         setup.network.profiles.push(far);
         for link in [(0, 1), (1, 0)] {
@@ -151,22 +140,18 @@ fn storm(seed: u64, kinds: &[&str], chosen: Chosen<'_>) -> Came {
     // Quick failovers, so that there are many.
     let quick =
         [("patience", Value::Duration(600 * MILLISECOND)), ("heartbeat", Value::Duration(100 * MILLISECOND))];
-    let mut setup = setup(2 + (seed % 4) as u32, &[&quick, chosen].concat(), workload);
+    let mut setup =
+        baseline().nodes(2 + (seed % 4) as u32).params(&[&quick, chosen].concat()).workload(workload).build();
     setup.seed = seed;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 20 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
-    let mut sim = cluster(&setup);
-    sim.listen(true);
-    sim.watch(true);
-    let kinds = kinds.iter().map(|kind| (*kind).to_owned()).collect();
-    let storm = Chaos { kinds, rate: 0.8, max_at_once: 2, from: SECOND, until: 20 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    for fault in chaos::expand(seed, &storm, &nodes) {
+    let mut sim = engine::monitored(cluster(&setup));
+    let storm = RandomFaults { kinds, rate: 0.8, max_at_once: 2, period: SECOND..20 * SECOND };
+    for fault in storm.generate(seed, 0..setup.nodes) {
         sim.schedule_fault(fault);
     }
     sim.run(40 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let (mut came, mut open, mut done) = (Came::default(), Set::new(), Vec::new());
     let mut writes: Vec<((u32, u64), u64)> = Vec::new();
     let mut last = None;
@@ -204,19 +189,21 @@ const SAFE: [(&str, Value); 1] = [("replication", Value::Choice("synchronous"))]
 
 #[test]
 fn crashes_take_nothing_that_was_confirmed_and_each_weaker_setting_loses_some() {
+    let seeds = seeds(40, 120);
+    let runs = seeds.count;
     let mut sum = Came::default();
     // Every other time with disks that take long.
     let slow = ("sync", Value::Law(Distribution::Constant(200 * MILLISECOND)));
     let slowly = [SAFE[0].clone(), slow.clone()];
-    for seed in 0..120 {
+    for seed in seeds {
         let came = storm(seed, &["crash"], if seed & 1 == 0 { &SAFE } else { &slowly });
         assert_eq!((came.lost, came.vanished), (0, 0), "seed {seed}: {came:?}");
         assert!(came.answered > 50 && came.breaches.is_empty(), "seed {seed}: {came:?}");
         sum.failovers += came.failovers - 1;
         sum.answered += came.answered;
     }
-    println!("120 schedules of crashes: {} failovers, {} answers afterwards", sum.failovers, sum.answered);
-    assert!(sum.failovers > 100);
+    println!("{runs} schedules of crashes: {} failovers, {} answers afterwards", sum.failovers, sum.answered);
+    assert!(sum.failovers > seeds.scale(100));
     let weaker: [(&str, Vec<(&'static str, Value)>); 5] = [
         ("asynchronous", vec![]),
         (
@@ -241,7 +228,7 @@ fn what_is_read_before_it_is_copied_may_vanish() {
         |chosen: Chosen<'_>, seeds| (0..seeds).find(|seed| storm(*seed, &["partition"], chosen).vanished > 0);
     let first = vanishes(&early, 200);
     println!("seed {first:?} takes back what was read");
-    assert!(first.is_some() && vanishes(&SAFE, 60).is_none());
+    assert!(first.is_some() && vanishes(&SAFE, seeds(20, 60).count).is_none());
 }
 
 /// What a client reads right after its own write, at a follower that applies one write in 50 ms.
@@ -250,7 +237,7 @@ fn a_client_reads_its_own_write_at_a_follower_if_that_waits_for_it() {
     for (reads, expected) in [("leader", Some(5)), ("followers", None), ("position", Some(5))] {
         let chosen = [("reads", choice(reads)), ("apply", Value::Duration(50 * MILLISECOND))];
         let workload = Workload { clients: 1, start: 60 * SECOND, ..Workload::default() };
-        let mut sim = cluster(&setup(3, &chosen, workload));
+        let mut sim = cluster(&baseline().nodes(3).params(&chosen).workload(workload).build());
         let ask = |function: Function, value| {
             let place = Function::ALL.iter().position(|known| *known == function).expect("known");
             Action { id: "operation".to_owned(), node: Some(NodeId(3)), args: vec![place as u64, 1, value] }
@@ -258,8 +245,7 @@ fn a_client_reads_its_own_write_at_a_follower_if_that_waits_for_it() {
         sim.schedule_action(SECOND, ask(Function::Write, 5));
         sim.schedule_action(SECOND + 2 * TRIP + SYNC + 1, ask(Function::Read, 0));
         sim.run(2 * SECOND, u64::MAX);
-        let mut seen = Vec::new();
-        sim.drain(&mut seen);
+        let seen = engine::observations(&mut sim);
         let answers = seen.iter().filter_map(|o| match &o.what {
             What::Complete(_, Outcome::Ok(value), _) => Some(*value),
             _ => None,
@@ -272,7 +258,8 @@ fn a_client_reads_its_own_write_at_a_follower_if_that_waits_for_it() {
 fn an_operator_promotes_a_follower_and_nothing_is_lost() {
     for seed in 0..30 {
         let workload = Workload { rate: 200.0, read_share: 0.0, ..Workload::default() };
-        let mut setup = setup(3, &[("failover", choice("by_hand"))], workload);
+        let mut setup =
+            baseline().nodes(3).params(&[("failover", choice("by_hand"))]).workload(workload).build();
         setup.seed = seed;
         let mut sim = cluster(&setup);
         sim.schedule_action(
@@ -307,7 +294,7 @@ fn answers(sent: &[(NodeId, Envelope<Copy>)]) -> Vec<u64> {
 
 /// Server n1 of three, n4 is the only client.
 fn leader(chosen: Chosen<'_>) -> Bench<Server> {
-    let setup = setup(3, chosen, Workload::default());
+    let setup = baseline().nodes(3).params(chosen).build();
     let server = Server::new(Rules::new(&Config::of(&setup.settings)), NodeId(0), 3);
     Bench::new(&server, NodeId(0), 4).0
 }
@@ -331,7 +318,7 @@ fn a_leader_falls_back_and_waits_again_once_a_follower_has_the_last_write() {
     assert!(bench.receive(NodeId(1), ack(1, 1)).notes.is_empty(), "it lacks the last one");
     assert_eq!(bench.receive(NodeId(1), ack(1, 2)).notes[0].id, "sl-waits-again");
     bench.receive(CLIENT, write(3));
-    assert_eq!(answers(&bench.sync().expect("one").sent), []);
+    assert!(answers(&bench.sync().expect("one").sent).is_empty());
     assert_eq!(answers(&bench.receive(NodeId(2), ack(1, 3)).sent), [3]);
 }
 

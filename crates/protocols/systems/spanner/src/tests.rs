@@ -1,36 +1,33 @@
-//! What transactions cost, single steps, and random schedules.
+//! Unit tests: costs of transactions, leases and locks, and random schedules.
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::chaos::{self, Chaos};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, Observation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const MS: Nanos = MILLISECOND;
 
-/// Constant delays of 10 ms each way, syncs of 1 ms, no load but by hand, and clocks that may be wrong by so much.
+/// A cluster with a latency of 10 ms and this clock uncertainty. The client sends only what the test schedules.
 fn quiet(uncertainty: Nanos, nodes: u32) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    settings.set("service", Value::Duration(0)).expect("declared");
-    settings.set("drift", Value::Int(0)).expect("declared");
-    settings.set("master", Value::Duration(uncertainty)).expect("declared");
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(10 * MS), Transport::Stream)),
-        zones: Vec::new(),
-        workload: Workload { clients: 1, stop: 0, arrivals: Arrivals::Closed, ..Workload::default() },
-    }
+    let idle = Workload { clients: 1, stop: 0, arrivals: Arrivals::Closed, ..Workload::default() };
+    SetupBuilder::new(&SPANNER)
+        .no_service_time()
+        .constant_latency(10 * MS)
+        .nodes(nodes)
+        .param("drift", Value::Int(0))
+        .duration("master", uncertainty)
+        .workload(idle)
+        .build()
 }
 
 /// A transaction by hand: (key, element), with 0 to read.
@@ -47,8 +44,7 @@ fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, u
     sim.run(2 * SECOND - 1, u64::MAX);
     let before = sim.core().trace.iter().count();
     sim.run(2 * SECOND + 900 * MS, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let done = seen.iter().find(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
     let took = done.expect("answered").time - 2 * SECOND;
     let mut messages = BTreeMap::new();
@@ -121,8 +117,7 @@ fn an_idle_group_is_safe_up_to_eight_seconds_ago_where_nobody_asks() {
     let mut sim = cluster(&setup);
     sim.schedule_action(9 * SECOND, transaction(3, &[(0, 0), (1, 0)]));
     sim.run(30 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let done = seen.iter().find(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
     let took = done.expect("answered").time - 9 * SECOND;
     println!("it waited for {took} ns");
@@ -139,11 +134,6 @@ fn leader(sim: &Cluster<Hosted<Member>>, group: usize) -> Option<usize> {
     sim.nodes().iter().position(leads)
 }
 
-fn fault(at: Nanos, lasts: Nanos, kind: FaultKind, from: &[u32]) -> Fault {
-    let from = from.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    Fault { at, duration: Some(lasts), kind, from, to: Vec::new(), message: None, directed: false }
-}
-
 #[test]
 fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
     let mut setup = quiet(MS, 3);
@@ -151,7 +141,7 @@ fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
     let mut sim = cluster(&setup);
     // The last write before the cut extends the lease: it ends 10 s after that.
     sim.schedule_action(5 * SECOND, transaction(3, &[(0, 5)]));
-    sim.schedule_fault(fault(5 * SECOND + 100 * MS, 30 * SECOND, FaultKind::Cut, &[0]));
+    sim.schedule_fault(faults::on_nodes(5 * SECOND + 100 * MS, 30 * SECOND, FaultKind::Cut, &[0]));
     sim.schedule_action(6 * SECOND, transaction(3, &[(0, 6)]));
     let mut gap = None;
     let mut at = 5 * SECOND;
@@ -171,8 +161,7 @@ fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
         "{gap} {at}"
     );
     sim.run(at + 2 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let done = seen.iter().filter(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
     assert_eq!(done.count(), 2, "the client is cut off from n1 alone, and is answered by n2");
 }
@@ -212,7 +201,7 @@ fn who_gives_up_keeps_nobody_waiting() {
     let mut sim = cluster(&setup);
     sim.listen(true);
     // n2 coordinates, and never hears of n1.
-    sim.schedule_fault(fault(2 * SECOND, 30 * SECOND, FaultKind::Cut, &[0]));
+    sim.schedule_fault(faults::on_nodes(2 * SECOND, 30 * SECOND, FaultKind::Cut, &[0]));
     sim.schedule_action(3 * SECOND, transaction(3, &[(1, 5), (0, 5)]));
     sim.schedule_action(5 * SECOND, transaction(3, &[(1, 6)]));
     sim.run(6 * SECOND, u64::MAX);
@@ -223,8 +212,10 @@ fn who_gives_up_keeps_nobody_waiting() {
 /// Whatever happens but to clocks, nothing is broken, and once it is over nobody is in doubt and clients are answered.
 #[test]
 fn transactions_survive_storms() {
+    let seeds = seeds(18, 60);
+    let runs = seeds.count;
     let (mut answered, mut late, mut reigns) = (0, 0, 0);
-    for seed in 0..60 {
+    for seed in seeds {
         let mut setup = quiet(MS, 3 + (seed % 3) as u32);
         setup.seed = seed;
         setup.settings = Settings::defaults(Config::TABLE);
@@ -233,27 +224,15 @@ fn transactions_survive_storms() {
         setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
         setup.workload =
             Workload { clients: 4, rate: 15.0, keys: 9, stop: 18 * SECOND, ..Workload::default() };
-        let mut sim = cluster(&setup);
-        sim.listen(true);
-        sim.watch(true);
-        let kinds = chaos::KINDS.iter().filter(|kind| !kind.starts_with("clock"));
-        let storm = Chaos {
-            kinds: kinds.map(|kind| (*kind).to_owned()).collect(),
-            rate: 1.5,
-            max_at_once: 2,
-            from: SECOND,
-            until: 12 * SECOND,
-            place: 0,
-        };
-        let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-        for mut fault in chaos::expand(seed, &storm, &nodes) {
-            let longest = 12 * SECOND - fault.at;
-            fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+        let mut sim = engine::monitored(cluster(&setup));
+        let kinds: Vec<&str> =
+            chaos::KINDS.iter().copied().filter(|kind| !kind.starts_with("clock")).collect();
+        let storm = RandomFaults { kinds: &kinds, rate: 1.5, max_at_once: 2, period: SECOND..12 * SECOND };
+        for fault in storm.generate_bounded(seed, 0..setup.nodes) {
             sim.schedule_fault(fault);
         }
         sim.run(28 * SECOND, u64::MAX);
-        let mut seen = Vec::new();
-        sim.drain(&mut seen);
+        let seen = engine::observations(&mut sim);
         for Observation { time, what, .. } in seen {
             match what {
                 What::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
@@ -278,6 +257,9 @@ fn transactions_survive_storms() {
             );
         }
     }
-    println!("{answered} answers in 60 storms, {late} of them afterwards; {reigns} reigns");
-    assert!(answered > 60 * 120 && late > 60 * 20 && reigns > 60 * 4, "{answered} {late} {reigns}");
+    println!("{answered} answers in {runs} storms, {late} of them afterwards; {reigns} reigns");
+    assert!(
+        answered > seeds.scale(60 * 120) && late > seeds.scale(60 * 20) && reigns > seeds.scale(60 * 4),
+        "{answered} {late} {reigns}"
+    );
 }

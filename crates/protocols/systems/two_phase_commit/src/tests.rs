@@ -1,18 +1,19 @@
-//! Single nodes on the bench, what a transaction costs, and random schedules.
+//! Unit tests: single nodes, the cost of a transaction, and random schedules.
 
+use netsplit_parts::client::{Answer, ClientMessage, Request};
+use netsplit_parts::host::Envelope;
+use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
-use netsplit_sim::chaos::{self, Chaos};
+use netsplit_sim::chaos;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
-use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::trace::Kind;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, seeds};
 
 use super::message::Refusal;
 use super::server::Timer;
 use super::*;
-use netsplit_parts::client::{Answer, ClientMessage, Request};
-use netsplit_parts::host::Envelope;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const CLIENT: NodeId = NodeId(3);
 const N2: NodeId = NodeId(1);
@@ -124,17 +125,9 @@ fn the_decision_is_on_disk_before_anybody_hears_it() {
     assert_eq!(said(told.sent), [(N2, TwoPhase::Abort(txn(2)))]);
 }
 
-fn setup(seed: u64, latency: Distribution, workload: Workload) -> Setup {
-    Setup {
-        seed,
-        nodes: 3,
-        spares: 0,
-        settings: settings(false),
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(latency, Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
+/// A coordinator and two participants, without cooperative termination.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&TWO_PHASE_COMMIT).nodes(3).settings(settings(false))
 }
 
 /// Answers' latencies (ns), then how many messages, writes and syncs there were, of one client that only reads or only
@@ -150,10 +143,10 @@ fn cost(read_share: f64) -> (Vec<Nanos>, usize, u64, usize) {
         stop: 5 * SECOND,
         ..Workload::default()
     };
-    let mut cluster = cluster(&setup(1, Distribution::Constant(10 * MILLISECOND), workload));
+    let mut cluster =
+        cluster(&baseline().latency(Distribution::Constant(10 * MILLISECOND)).workload(workload).build());
     cluster.run(10 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    cluster.drain(&mut seen);
+    let seen = engine::observations(&mut cluster);
     let times = |wanted: fn(&What) -> bool| {
         seen.iter().filter(move |seen: &&Observation| wanted(&seen.what)).map(|seen| seen.time)
     };
@@ -191,34 +184,27 @@ fn reading_all_balances_takes_four_trips_and_one_sync() {
 /// Whatever happens, no commit is torn, and once it is over nobody is in doubt and all money is there.
 #[test]
 fn no_money_is_lost_in_a_storm() {
+    let seeds = seeds(24, 60);
+    let runs = seeds.count;
     let mut answered = 0;
-    for seed in 0..60 {
+    for seed in seeds {
         let workload =
             Workload { rate: 40.0, keys: 6, read_share: 0.2, stop: 12 * SECOND, ..Workload::default() };
-        let mut setup =
-            setup(seed, Distribution::Uniform { min: MILLISECOND, max: 20 * MILLISECOND }, workload);
+        let mut setup = baseline()
+            .seed(seed)
+            .latency(Distribution::Uniform { min: MILLISECOND, max: 20 * MILLISECOND })
+            .workload(workload)
+            .build();
         setup.nodes = 3 + (seed % 3) as u32;
         setup.settings = settings(seed % 2 == 0);
-        let mut cluster = cluster(&setup);
-        cluster.listen(true);
-        cluster.watch(true);
-        let storm = Chaos {
-            kinds: chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
-            rate: 2.0,
-            max_at_once: 3,
-            from: SECOND,
-            until: 10 * SECOND,
-            place: 0,
-        };
-        let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-        for mut fault in chaos::expand(seed, &storm, &nodes) {
-            let longest = 10 * SECOND - fault.at;
-            fault.duration = fault.duration.map(|lasts| lasts.min(longest));
+        let mut cluster = engine::monitored(cluster(&setup));
+        let storm =
+            RandomFaults { kinds: chaos::KINDS, rate: 2.0, max_at_once: 3, period: SECOND..10 * SECOND };
+        for fault in storm.generate_bounded(seed, 0..setup.nodes) {
             cluster.schedule_fault(fault);
         }
         cluster.run(20 * SECOND, u64::MAX);
-        let mut seen = Vec::new();
-        cluster.drain(&mut seen);
+        let seen = engine::observations(&mut cluster);
         for Observation { time, what, .. } in seen {
             match what {
                 What::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
@@ -237,6 +223,6 @@ fn no_money_is_lost_in_a_storm() {
         let promises: usize = cluster.nodes().iter().map(promised).sum();
         assert_eq!(promises, 0, "seed {seed}: somebody is still in doubt");
     }
-    println!("{answered} answers in 60 storms");
-    assert!(answered > 60 * 100, "{answered}");
+    println!("{answered} answers in {runs} storms");
+    assert!(answered > seeds.scale(60 * 100), "{answered}");
 }

@@ -1,19 +1,19 @@
-//! The bully algorithm under its own assumptions, its exact numbers of messages, and planted mistakes.
+//! The bully algorithm under random crashes, its exact message counts, and its planted bug.
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::bully::{self, BULLY, Server, Watch};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::record::Setup;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::watch::Watch as _;
 use netsplit_sim::{NodeId, Simulation};
-
-use crate::crashes::{Observer, broken, setup, storm};
+use netsplit_system_bully::{self as bully, BULLY, Server, Watch};
+use netsplit_testkit::schedules::crashes::{self, Observer, Schedule};
+use netsplit_testkit::{engine, faults, requested_seed, seeds};
 
 /// In so long after the last crash or restart all agree: the silence is noticed, an election that meets a crash is
 /// held again, and the coordinator's next check finds whoever heard otherwise.
@@ -27,7 +27,7 @@ struct Run {
 }
 
 impl Observer<Hosted<Server>> for Run {
-    fn after(&mut self, nodes: &[Hosted<Server>], who: NodeId, up: &[bool]) -> Result<(), String> {
+    fn after_event(&mut self, nodes: &[Hosted<Server>], who: NodeId, up: &[bool]) -> Result<(), String> {
         self.watch.after(nodes, who, up).map_or(Ok(()), |breach| Err(format!("{breach:?}")))
     }
     fn settled(&mut self, nodes: &[Hosted<Server>], up: &[bool]) -> Result<(), String> {
@@ -50,43 +50,46 @@ impl Observer<Hosted<Server>> for Run {
     }
 }
 
-fn one(seed: u64, how: &'static str) -> Result<Run, String> {
+fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     let nodes = 2 + (seed % 6) as u32;
-    let mut sim = bully::cluster(&broken(setup(&BULLY, seed, nodes, 4.0), how));
+    let mut sim =
+        bully::cluster(&crashes::baseline(&BULLY).seed(seed).nodes(nodes).rate(4.0).planted_bug(bug).build());
     let mut run = Run::default();
     let aim = |nodes: &[Hosted<Server>]| {
         nodes.iter().position(|node| node.server().is_some_and(Server::coordinates))
     };
-    storm(&mut sim, seed, nodes, 30 * SECOND, SETTLE, aim, &mut run)?;
-    let mut seen: Vec<Observation> = Vec::new();
-    sim.drain(&mut seen);
+    let schedule = Schedule { seed, servers: nodes, duration: 30 * SECOND, settle_time: SETTLE };
+    schedule.run(&mut sim, aim, &mut run)?;
+    let seen = engine::observations(&mut sim);
     run.jobs = seen.iter().filter(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _))).count() as u64;
     Ok(run)
 }
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all bully::one_schedule"
-    )
+    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-bully one_schedule")
 }
 
 #[test]
-fn the_highest_coordinates_under_a_thousand_schedules_of_crashes() {
+fn the_highest_coordinates_under_schedules_of_crashes() {
+    let seeds = seeds(250, 1000);
     let (mut announced, mut settled, mut jobs) = (0, 0, 0);
-    for seed in 0..1000 {
-        let run = one(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
+    for seed in seeds {
+        let run = run_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
         announced += run.watch.announced;
         settled += run.settled;
         jobs += run.jobs;
     }
     println!("bully: {announced} coordinators, all agreed {settled} times, {jobs} jobs done");
-    assert!(announced > 10_000 && settled > 4_000 && jobs > 40_000, "{announced} {settled} {jobs}");
+    assert!(
+        announced > seeds.scale(10_000) && settled > seeds.scale(4_000) && jobs > seeds.scale(40_000),
+        "{announced} {settled} {jobs}"
+    );
 }
 
 #[test]
 fn one_schedule() {
-    if let Some(seed) = std::env::var("NETSPLIT_SEED").ok().and_then(|seed| seed.parse::<u64>().ok())
-        && let Err(why) = one(seed, "none")
+    if let Some(seed) = requested_seed()
+        && let Err(why) = run_schedule(seed, "none")
     {
         panic!("{why}");
     }
@@ -94,8 +97,9 @@ fn one_schedule() {
 
 #[test]
 fn a_planted_mistake_is_caught() {
-    let caught: Vec<String> = (0..200).filter_map(|seed| one(seed, "no_wait").err()).collect();
-    println!("bully, no_wait: caught in {} of 200 schedules, first: {:?}", caught.len(), caught.first());
+    let caught: Vec<String> =
+        (0..200).filter_map(|seed| run_schedule(seed, "no_wait").err()).take(20).collect();
+    println!("bully, no_wait: stopped after {} hits, first: {:?}", caught.len(), caught.first());
     assert!(caught.len() >= 20, "{}", caught.len());
 }
 
@@ -103,10 +107,10 @@ fn a_planted_mistake_is_caught() {
 #[test]
 fn all_agree_after_many_crashes_at_once() {
     let mut agreed = 0;
-    for seed in 0..300 {
+    for seed in seeds(72, 300) {
         let word = |what: u64, k: u64| draw::word(draw::join(draw::mix(seed), what), k);
         let nodes = 2 + (seed % 9) as u32;
-        let mut setup = setup(&BULLY, seed, nodes, 0.5);
+        let mut setup = crashes::baseline(&BULLY).seed(seed).nodes(nodes).rate(0.5).build();
         let latency = Distribution::Uniform { min: MILLISECOND, max: 97 * MILLISECOND };
         setup.network = Network::uniform(Profile::new(latency, Transport::Datagram));
         let mut sim = bully::cluster(&setup);
@@ -117,15 +121,7 @@ fn all_agree_after_many_crashes_at_once() {
                 let from = vec![Selector::Node(NodeId(draw::below(word(20 + crash, k), nodes)))];
                 let kind = FaultKind::Crash { host: word(40 + crash, k) & 1 == 0 };
                 let duration = Some(1 + word(60 + crash, k) % (900 * MILLISECOND));
-                sim.schedule_fault(Fault {
-                    at,
-                    duration,
-                    kind,
-                    from,
-                    to: Vec::new(),
-                    message: None,
-                    directed: false,
-                });
+                sim.schedule_fault(faults::on(at, duration, kind, from));
             }
             sim.run(sim.now() + 8 * SECOND, u64::MAX);
             let live: Vec<(usize, &Server)> =
@@ -134,8 +130,7 @@ fn all_agree_after_many_crashes_at_once() {
             assert!(live.iter().all(|(_, server)| server.coordinator == highest), "seed {seed}, {k}");
             agreed += live.len();
         }
-        let mut seen: Vec<Observation> = Vec::new();
-        sim.drain(&mut seen);
+        let seen = engine::observations(&mut sim);
         let breach = seen.iter().find(|o| matches!(o.what, What::Breach(_)));
         assert!(breach.is_none(), "seed {seed}: {breach:?}");
     }
@@ -145,11 +140,10 @@ fn all_agree_after_many_crashes_at_once() {
 /// A node is made to follow another one: no mistake on purpose does this, so it is done by hand. It is told once.
 #[test]
 fn who_follows_another_one_is_told_once() {
-    let mut sim = bully::cluster(&setup(&BULLY, 5, 5, 4.0));
+    let mut sim = bully::cluster(&crashes::baseline(&BULLY).seed(5).nodes(5).rate(4.0).build());
     sim.watch(true);
     let told = |sim: &mut netsplit_sim::Cluster<Hosted<Server>>| -> Vec<&'static str> {
-        let mut seen: Vec<Observation> = Vec::new();
-        sim.drain(&mut seen);
+        let seen = engine::observations(sim);
         let breach =
             |o: Observation| if let What::Breach(breach) = o.what { Some(breach.invariant) } else { None };
         seen.into_iter().filter_map(breach).collect()
@@ -164,7 +158,7 @@ fn who_follows_another_one_is_told_once() {
 
 /// n nodes with constant, unequal delays; node k misses the coordinator first, at once all the others much later.
 fn counted(count: u32, first: u32) -> [u64; 3] {
-    let mut setup: Setup = setup(&BULLY, 2, count, 0.01);
+    let mut setup: Setup = crashes::baseline(&BULLY).seed(2).nodes(count).rate(0.01).build();
     setup.workload.clients = 1;
     setup.network = Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), Transport::Datagram));
     for from in 0..count {
@@ -192,15 +186,7 @@ fn counted(count: u32, first: u32) -> [u64; 3] {
     let elections: Vec<u64> = sim.nodes().iter().filter_map(Hosted::server).map(|s| s.elections).collect();
     let from = vec![Selector::Node(NodeId(count - 1))];
     let kind = FaultKind::Crash { host: true };
-    sim.schedule_fault(Fault {
-        at: sim.now() + 1,
-        duration: None,
-        kind,
-        from,
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    });
+    sim.schedule_fault(faults::on(sim.now() + 1, None, kind, from));
     sim.run(15 * SECOND, u64::MAX);
     for (server, before) in
         sim.nodes().iter().filter_map(Hosted::server).take(count as usize - 1).zip(elections)

@@ -1,10 +1,10 @@
-//! Cases for `cassandra`.
+//! Scenario documents that test Cassandra under specific faults and settings.
 
 use netsplit_checker::Outcome;
 use netsplit_lab::Experiment;
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
-
-use crate::kit::{self, SECOND};
 
 /// The sentence about the last operation that was given by hand.
 fn last_answer(x: &Experiment) -> String {
@@ -15,10 +15,6 @@ fn last_answer(x: &Experiment) -> String {
 fn nodes_that_logged(x: &Experiment, text: &str) -> Vec<String> {
     let entries = x.log(0, usize::MAX).into_iter().filter(|entry| entry.sentence.contains(text));
     entries.map(|entry| entry.node).collect()
-}
-
-fn successes(x: &Experiment, from_s: u64, to_s: u64) -> usize {
-    kit::completed(x, from_s * SECOND..to_s * SECOND).iter().filter(|operation| operation.is_ok()).count()
 }
 
 /// Three nodes under 30 writes a second, each to a row of its own.
@@ -34,8 +30,8 @@ fn writing(params: &Value, faults: &Value) -> Value {
 
 #[test]
 fn levels_count_the_replicas_of_all_datacenters() {
-    let mut document = kit::document("cassandra-two-datacenters");
-    let overlap = kit::verdict(&kit::run(&document), "overlap");
+    let mut document = documents::load("cassandra", "cassandra-two-datacenters");
+    let overlap = results::verdict(&documents::run(&document), "overlap");
     assert!(!overlap.promised && overlap.speaks_against(), "{overlap:?}");
     for (strategy, write, read, promised) in [
         ("network_topology", "quorum", "quorum", true),
@@ -48,7 +44,7 @@ fn levels_count_the_replicas_of_all_datacenters() {
     ] {
         let params = &mut document["system"]["params"];
         (params["strategy"], params["write"], params["read"]) = (json!(strategy), json!(write), json!(read));
-        let overlap = kit::verdict(&kit::run(&document), "overlap");
+        let overlap = results::verdict(&documents::run(&document), "overlap");
         assert_eq!(overlap.promised, promised, "{strategy} {write} {read}");
         assert_ne!(overlap.verdict, "broken", "{strategy} {write} {read}");
     }
@@ -56,25 +52,28 @@ fn levels_count_the_replicas_of_all_datacenters() {
 
 #[test]
 fn one_replica_per_datacenter_is_no_majority() {
-    let mut document = kit::document("cassandra-two-datacenters");
+    let mut document = documents::load("cassandra", "cassandra-two-datacenters");
     document["system"]["params"] = json!({"zones": "datacenters", "replication": 1});
-    let x = kit::run(&document);
+    let x = documents::run(&document);
     for promise in ["overlap", "no_way_back", "durable"] {
-        assert!(!kit::verdict(&x, promise).promised, "{promise}");
+        assert!(!results::verdict(&x, promise).promised, "{promise}");
     }
 }
 
 #[test]
 fn the_clock_that_stamps_a_write_decides_which_write_wins() {
-    assert_eq!(last_answer(&kit::run(&kit::document("cassandra-client-clock"))), "c2 read x = A");
+    assert_eq!(
+        last_answer(&documents::run(&documents::load("cassandra", "cassandra-client-clock"))),
+        "c2 read x = A"
+    );
     for (timestamps, fast_clock, winner) in
         [("client", "n1", "B"), ("coordinator", "c1", "B"), ("coordinator", "n1", "A")]
     {
-        let mut document = kit::document("cassandra-client-clock");
+        let mut document = documents::load("cassandra", "cassandra-client-clock");
         document["system"]["params"]["timestamps"] = json!(timestamps);
         document["faults"][0]["node"] = json!(fast_clock);
         assert_eq!(
-            last_answer(&kit::run(&document)),
+            last_answer(&documents::run(&document)),
             format!("c2 read x = {winner}"),
             "{timestamps} {fast_clock}"
         );
@@ -83,27 +82,27 @@ fn the_clock_that_stamps_a_write_decides_which_write_wins() {
 
 #[test]
 fn a_clients_timestamps_increase_when_its_clock_jumps_back() {
-    let mut document = kit::document("cassandra-client-clock");
+    let mut document = documents::load("cassandra", "cassandra-client-clock");
     document["faults"][0]["for"] = json!("2s");
     document["operations"][1]["client"] = json!("c1");
-    assert_eq!(last_answer(&kit::run(&document)), "c2 read x = B");
+    assert_eq!(last_answer(&documents::run(&document)), "c2 read x = B");
 }
 
 #[test]
 fn a_second_join_is_refused_until_the_operator_retries() {
     // n4 announces its tokens at 31 s, and has joined at 61 s.
     for second_start in ["10s", "45s"] {
-        let mut document = kit::document("cassandra-two-joins");
+        let mut document = documents::load("cassandra", "cassandra-two-joins");
         document["actions"][1]["at"] = json!(second_start);
         document["duration"] = json!("190s");
-        let mut x = kit::open(&kit::read(&document));
-        kit::advance(&mut x, 55 * SECOND);
+        let mut x = documents::open(&document);
+        documents::advance(&mut x, 55 * SECOND);
         assert_eq!(x.remedy(), None, "n4 is still joining");
-        kit::advance(&mut x, 120 * SECOND);
+        documents::advance(&mut x, 120 * SECOND);
         assert_eq!(nodes_that_logged(&x, "refuses to join"), ["n5"]);
         assert_eq!(nodes_that_logged(&x, "is a member of the ring"), ["n4"]);
         x.act(x.remedy().expect("a restart of n5").to_action()).expect("a valid action");
-        kit::advance(&mut x, u64::MAX);
+        documents::advance(&mut x, u64::MAX);
         assert_eq!(nodes_that_logged(&x, "is a member of the ring"), ["n4", "n5"]);
         assert_eq!(x.remedy(), None);
     }
@@ -111,15 +110,15 @@ fn a_second_join_is_refused_until_the_operator_retries() {
 
 #[test]
 fn a_join_is_refused_while_a_node_leaves() {
-    let mut document = kit::document("cassandra-two-joins");
+    let mut document = documents::load("cassandra", "cassandra-two-joins");
     document["system"]["nodes"] = json!(4);
     document["actions"][0] = json!({"at": "1s", "kind": "decommission", "node": "n4"});
-    assert_eq!(nodes_that_logged(&kit::run(&document), "refuses to join"), ["n5"]);
+    assert_eq!(nodes_that_logged(&documents::run(&document), "refuses to join"), ["n5"]);
 }
 
 #[test]
 fn restarted_nodes_remember_who_has_joined() {
-    let mut document = kit::document("cassandra-two-joins");
+    let mut document = documents::load("cassandra", "cassandra-two-joins");
     document["system"]["params"] = json!({"scale": 10, "replication": 1});
     document["duration"] = json!("20s");
     document["actions"] = json!([{"at": "1s", "kind": "add_node", "node": "n4"}]);
@@ -127,15 +126,15 @@ fn restarted_nodes_remember_who_has_joined() {
         {"at": "12s", "kind": "crash", "node": "n4"},
         {"at": "12s", "for": "1s", "kind": "crash", "host": true, "nodes": ["n1", "n2", "n3"]},
     ]);
-    let mut x = kit::open(&kit::read(&document));
+    let mut x = documents::open(&document);
     let owners = |x: &Experiment| -> Vec<_> {
         (0..40).map(|key| x.find(&format!("k{key}")).expect("a key").owner).collect()
     };
     let before_join = owners(&x);
-    kit::advance(&mut x, 11 * SECOND);
+    documents::advance(&mut x, 11 * SECOND);
     let after_join = owners(&x);
     assert_ne!(after_join, before_join);
-    kit::advance(&mut x, u64::MAX);
+    documents::advance(&mut x, u64::MAX);
     assert_eq!(owners(&x), after_join);
 }
 
@@ -146,9 +145,9 @@ fn a_kill_loses_at_most_100_ms_and_a_power_failure_seconds() {
             json!([{"at": "9s", "for": "1s", "kind": "crash", "nodes": ["n1", "n2", "n3"], "host": host}]);
         let mut document = writing(&json!({"commitlog_sync": commitlog_sync}), &crash);
         document["duration"] = json!("11s");
-        let x = kit::run_seed(&document, seed);
-        let last_100_ms = kit::completed(&x, 9 * SECOND - SECOND / 10..9 * SECOND + SECOND / 100);
-        (kit::verdict(&x, "durable").number, last_100_ms.len() as u64)
+        let x = documents::run_seed(&document, seed);
+        let last_100_ms = results::completed(&x, 9 * SECOND - SECOND / 10..9 * SECOND + SECOND / 100);
+        (results::verdict(&x, "durable").number, last_100_ms.len() as u64)
     };
     for seed in 0..3 {
         let (killed, in_100_ms) = lost("periodic", false, seed);
@@ -161,36 +160,36 @@ fn a_kill_loses_at_most_100_ms_and_a_power_failure_seconds() {
 #[test]
 fn a_full_disk_stops_a_node_until_it_is_restarted() {
     let full = json!([{"at": "2s", "for": "4s", "kind": "disk_full", "nodes": ["n1", "n2", "n3"]}]);
-    let mut x = kit::open(&kit::read(&writing(&json!({}), &full)));
-    kit::advance(&mut x, 5 * SECOND);
+    let mut x = documents::open(&writing(&json!({}), &full));
+    documents::advance(&mut x, 5 * SECOND);
     assert_eq!(x.remedy(), None, "a restart would not help yet");
-    kit::advance(&mut x, 12 * SECOND);
-    assert_eq!(successes(&x, 3, 12), 0);
+    documents::advance(&mut x, 12 * SECOND);
+    assert_eq!(results::successes(&x, 3..12), 0);
     for second in 13..16 {
         x.act(x.remedy().expect("a restart").to_action()).expect("a valid action");
-        kit::advance(&mut x, second * SECOND);
+        documents::advance(&mut x, second * SECOND);
     }
-    kit::advance(&mut x, 28 * SECOND);
-    assert!(successes(&x, 26, 28) > 40);
-    assert_eq!((x.remedy(), kit::verdict(&x, "durable").number), (None, 0));
+    documents::advance(&mut x, 28 * SECOND);
+    assert!(results::successes(&x, 26..28) > 40);
+    assert_eq!((x.remedy(), results::verdict(&x, "durable").number), (None, 0));
 }
 
 #[test]
 fn a_hung_disk_blocks_writes_once_the_sync_lags_by_15_s() {
     let hung = json!([{"at": "0s", "for": "25s", "kind": "disk_stalled", "nodes": ["n1", "n2", "n3"]}]);
-    let mut x = kit::open(&kit::read(&writing(&json!({}), &hung)));
-    kit::advance(&mut x, 29 * SECOND);
-    assert!(successes(&x, 12, 14) > 40 && successes(&x, 27, 29) > 40);
-    let blocked = kit::completed(&x, 18 * SECOND..25 * SECOND);
+    let mut x = documents::open(&writing(&json!({}), &hung));
+    documents::advance(&mut x, 29 * SECOND);
+    assert!(results::successes(&x, 12..14) > 40 && results::successes(&x, 27..29) > 40);
+    let blocked = results::completed(&x, 18 * SECOND..25 * SECOND);
     assert!(blocked.len() > 150 && blocked.iter().all(|write| matches!(write.outcome, Outcome::Unknown(_))));
 }
 
 #[test]
 fn more_replicas_than_nodes_get_a_warning() {
     let warnings = |replication: u32| {
-        let mut document = kit::document("cassandra-two-datacenters");
+        let mut document = documents::load("cassandra", "cassandra-two-datacenters");
         document["system"]["params"]["replication"] = json!(replication);
-        kit::open(&kit::read(&document)).setting_warnings().len()
+        documents::open(&document).setting_warnings().len()
     };
     assert_eq!((warnings(2), warnings(3)), (0, 1));
 }

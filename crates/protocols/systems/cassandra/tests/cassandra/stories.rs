@@ -1,18 +1,10 @@
-//! What the stories of Cassandra come to, and what their cures do.
+//! Checks that the stories about Cassandra turn out as their notes say.
 
 use netsplit_lab::judges::{self, BUDGET};
-use netsplit_lab::scenario::{self, Scenario};
+use netsplit_lab::scenario::{self};
 use netsplit_lab::{Grade, catalogue};
-
-use crate::common::{other, run_until, story};
-
-/// What clients asked by hand and were answered, in order.
-fn told(scenario: &Scenario) -> String {
-    let x = run_until(scenario, 60);
-    let rows = x.log_around(Some("answer"), 100, 0).rows;
-    let said: Vec<String> = rows.into_iter().map(|row| row.sentence).collect();
-    said.join("; ")
-}
+use netsplit_testkit::results;
+use netsplit_testkit::stories::{alternative, run_until, story};
 
 #[test]
 fn a_row_is_lost_or_rises_and_the_cure_prevents_it() {
@@ -21,7 +13,10 @@ fn a_row_is_lost_or_rises_and_the_cure_prevents_it() {
         ("cassandra-dead-rise", "c2 read x = 1", "c2 read x = nothing"),
         ("cassandra-lock-stays", "c3 read lock = c1", "c3 read lock = c2"),
     ] {
-        let (bad, good) = (told(&story(id)), told(&other(id)));
+        let (bad, good) = (
+            results::scripted_answers(&run_until(&story(id), 60)),
+            results::scripted_answers(&run_until(&alternative(id), 60)),
+        );
         println!("{id}: {bad}\n  cured: {good}");
         assert!(bad.ends_with(broken), "{id}: {bad}");
         assert!(good.ends_with(cured), "{id}: {good}");

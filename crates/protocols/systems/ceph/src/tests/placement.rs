@@ -1,8 +1,8 @@
-//! Objects lie where Ceph's own tools say.
+//! Compares object placement with the output of Ceph's own tools.
 
 use super::super::crush::ONE;
 use super::super::*;
-use super::{calm, setup};
+use super::{baseline, calm};
 
 /// Twelve disks, two on each host and four in each rack, as `crushtool --build` has them.
 fn twelve(weight: impl Fn(u32) -> u32) -> Crush {
@@ -108,7 +108,7 @@ fn crush_places_as_cephs_own_tool() {
 #[test]
 fn names_fall_into_groups_as_in_ceph() {
     // `osdmaptool --test-map-object` of Ceph 16.2.15, with 32 groups and the tree above.
-    let even = setup(1, &[], calm(0.0));
+    let even = baseline().workload(calm(0.0)).build();
     let plan = Plan::new(&even);
     let named: [(&str, u32, [u32; 3]); 8] = [
         ("k0", 0x19, [3, 9, 6]),

@@ -1,16 +1,9 @@
-//! Cases for `ceph`.
+//! Scenario documents that test Ceph under specific faults and settings.
 
 use netsplit_lab::Experiment;
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
-
-use crate::kit::{self, SECOND};
-
-/// How many operations succeeded within a period, and how many did not.
-fn outcomes(x: &Experiment, from_s: u64, to_s: u64) -> (usize, usize) {
-    let operations = kit::completed(x, from_s * SECOND..to_s * SECOND);
-    let succeeded = operations.iter().filter(|operation| operation.is_ok()).count();
-    (succeeded, operations.len() - succeeded)
-}
 
 /// How often the log has a sentence with this text.
 fn logged(x: &Experiment, text: &str) -> usize {
@@ -19,7 +12,7 @@ fn logged(x: &Experiment, text: &str) -> usize {
 
 /// Twelve OSDs with a tenth of the usual timeouts.
 fn cluster(faults: &Value) -> Value {
-    let mut document = kit::document("ceph-size-two");
+    let mut document = documents::load("ceph", "ceph-size-two");
     (document["system"]["params"], document["faults"]) = (json!({"scale": 10}), faults.clone());
     document["duration"] = json!("16s");
     document
@@ -27,11 +20,11 @@ fn cluster(faults: &Value) -> Value {
 
 #[test]
 fn min_size_follows_the_size() {
-    let mut document = kit::document("ceph-size-two");
-    let (succeeded, failed) = outcomes(&kit::run(&document), 15, 30);
+    let mut document = documents::load("ceph", "ceph-size-two");
+    let (succeeded, failed) = results::successes_and_failures(&documents::run(&document), 15..30);
     assert!(succeeded > 200 && failed == 0, "{succeeded} {failed}");
     document["system"]["params"]["min_size"] = json!(2);
-    assert!(outcomes(&kit::run(&document), 15, 30).1 > 0);
+    assert!(results::successes_and_failures(&documents::run(&document), 15..30).1 > 0);
 }
 
 #[test]
@@ -41,7 +34,7 @@ fn five_copies_need_three_and_one_copy_needs_one() {
         let mut document = cluster(&(1..=crashed).map(crash).collect());
         document["system"]["nodes"] = json!(size.max(3));
         document["system"]["params"]["size"] = json!(size);
-        let (succeeded, failed) = outcomes(&kit::run(&document), 10, 16);
+        let (succeeded, failed) = results::successes_and_failures(&documents::run(&document), 10..16);
         assert_eq!((succeeded > 0, failed == 0), (serves, serves), "size {size}, {crashed} crashed");
     }
 }
@@ -50,36 +43,37 @@ fn five_copies_need_three_and_one_copy_needs_one() {
 fn a_min_size_that_crush_cannot_meet_gets_a_warning_and_serves_nothing() {
     let mut document = cluster(&json!([]));
     document["system"]["params"] = json!({"size": 5, "min_size": 4, "apart": "rack"});
-    let x = kit::run(&document);
-    assert_eq!((x.setting_warnings().len(), outcomes(&x, 0, 16).0), (1, 0));
+    let x = documents::run(&document);
+    assert_eq!((x.setting_warnings().len(), results::successes_and_failures(&x, 0..16).0), (1, 0));
 }
 
 #[test]
 fn osds_without_a_beacon_are_marked_down_after_900_s() {
     // The survivors share a host, so their reports don't count. All times are a twentieth.
-    let mut x = kit::open(&kit::read(&kit::document("ceph-no-beacon")));
-    kit::advance(&mut x, 44 * SECOND);
-    assert_eq!((logged(&x, "no beacon"), outcomes(&x, 10, 44).0), (0, 0));
-    kit::advance(&mut x, u64::MAX);
-    let (succeeded, failed) = outcomes(&x, 60, 120);
+    let mut x = documents::open(&documents::load("ceph", "ceph-no-beacon"));
+    documents::advance(&mut x, 44 * SECOND);
+    assert_eq!((logged(&x, "no beacon"), results::successes_and_failures(&x, 10..44).0), (0, 0));
+    documents::advance(&mut x, u64::MAX);
+    let (succeeded, failed) = results::successes_and_failures(&x, 60..120);
     assert_eq!((logged(&x, "no beacon"), failed), (4, 0));
     assert!(succeeded > 50, "{succeeded}");
 }
 
 #[test]
 fn failure_reports_are_repeated_after_the_monitors_restart() {
-    let x = kit::run(&cluster(&json!([
+    let x = documents::run(&cluster(&json!([
         {"at": "1s", "for": "6s", "kind": "crash", "node": "mon1"},
         {"at": "2s", "kind": "crash", "node": "n1", "host": true},
     ])));
-    assert_eq!((logged(&x, "marks n1 down"), outcomes(&x, 12, 16).1), (1, 0));
+    assert_eq!((logged(&x, "marks n1 down"), results::successes_and_failures(&x, 12..16).1), (1, 0));
 }
 
 #[test]
 fn an_osd_with_a_hung_disk_is_marked_down_until_the_disk_recovers() {
-    let x = kit::run(&cluster(&json!([{"at": "1s", "for": "12s", "kind": "disk_stalled", "node": "n1"}])));
-    assert!(outcomes(&x, 1, 6).1 > 0);
-    assert_eq!(outcomes(&x, 9, 13).1, 0);
+    let x =
+        documents::run(&cluster(&json!([{"at": "1s", "for": "12s", "kind": "disk_stalled", "node": "n1"}])));
+    assert!(results::successes_and_failures(&x, 1..6).1 > 0);
+    assert_eq!(results::successes_and_failures(&x, 9..13).1, 0);
     assert_eq!((logged(&x, "marks n1 down"), logged(&x, "marks n1 up")), (1, 1));
 }
 
@@ -87,7 +81,7 @@ fn an_osd_with_a_hung_disk_is_marked_down_until_the_disk_recovers() {
 fn osds_that_were_wrongly_marked_down_boot_as_soon_as_their_peers_answer() {
     let mut document = cluster(&json!([{"at": "6s", "for": "25s", "kind": "one_way", "role": "osd"}]));
     (document["system"]["params"], document["duration"]) = (json!({}), json!("41s"));
-    let x = kit::run(&document);
+    let x = documents::run(&document);
     let marked_down = logged(&x, "down: for 20 s");
     assert!(marked_down > 0);
     assert_eq!(
@@ -98,22 +92,26 @@ fn osds_that_were_wrongly_marked_down_boot_as_soon_as_their_peers_answer() {
 
 #[test]
 fn a_power_failure_of_all_osds_loses_nothing() {
-    let x =
-        kit::run(&cluster(&json!([{"at": "3s", "for": "1s", "kind": "crash", "role": "osd", "host": true}])));
-    assert_eq!((kit::verdict(&x, "durable").verdict.as_str(), outcomes(&x, 10, 16).1), ("kept", 0));
+    let x = documents::run(&cluster(
+        &json!([{"at": "3s", "for": "1s", "kind": "crash", "role": "osd", "host": true}]),
+    ));
+    assert_eq!(
+        (results::verdict(&x, "durable").verdict.as_str(), results::successes_and_failures(&x, 10..16).1),
+        ("kept", 0)
+    );
 }
 
 #[test]
 fn an_operator_rebuilds_a_lost_monitor_store_from_the_osds() {
-    let mut x = kit::open(&kit::read(&cluster(&json!([
+    let mut x = documents::open(&cluster(&json!([
         {"at": "1s", "for": "1s", "kind": "crash", "node": "n2"},
         {"at": "4s", "kind": "disk_lost", "node": "mon1"},
         {"at": "5s", "kind": "crash", "node": "n1"},
-    ]))));
-    kit::advance(&mut x, 9 * SECOND);
-    assert!(outcomes(&x, 6, 9).1 > 0);
+    ])));
+    documents::advance(&mut x, 9 * SECOND);
+    assert!(results::successes_and_failures(&x, 6..9).1 > 0);
     x.act(x.remedy().expect("a rebuild").to_action()).expect("a valid action");
-    kit::advance(&mut x, u64::MAX);
-    assert_eq!((x.remedy(), outcomes(&x, 13, 16).1), (None, 0));
-    assert_eq!(kit::verdict(&x, "linearizable").verdict, "kept");
+    documents::advance(&mut x, u64::MAX);
+    assert_eq!((x.remedy(), results::successes_and_failures(&x, 13..16).1), (None, 0));
+    assert_eq!(results::verdict(&x, "linearizable").verdict, "kept");
 }

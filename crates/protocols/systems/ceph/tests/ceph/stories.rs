@@ -1,20 +1,14 @@
-//! What the stories of Ceph come to, and what their cures do.
+//! Checks that the stories about Ceph turn out as their notes say.
 
-use netsplit_lab::scenario::Scenario;
-
-use crate::common::{other, run_until, story};
-
-/// What clients asked by hand and were answered, in order.
-fn told(scenario: &Scenario) -> String {
-    let x = run_until(scenario, 90);
-    let rows = x.log_around(Some("answer"), 100, 0).rows;
-    let said: Vec<String> = rows.into_iter().map(|row| row.sentence).collect();
-    said.join("; ")
-}
+use netsplit_testkit::results;
+use netsplit_testkit::stories::{alternative, run_until, story};
 
 #[test]
 fn a_rack_takes_two_copies_unless_they_are_kept_apart() {
-    let (host, rack) = (told(&story("ceph-rack")), told(&other("ceph-rack")));
+    let (host, rack) = (
+        results::scripted_answers(&run_until(&story("ceph-rack"), 90)),
+        results::scripted_answers(&run_until(&alternative("ceph-rack"), 90)),
+    );
     println!("by host: {host}\nby rack: {rack}");
     let wrote = "c1 wrote x = 1, acknowledged; ";
     assert!(
@@ -26,13 +20,13 @@ fn a_rack_takes_two_copies_unless_they_are_kept_apart() {
 
 #[test]
 fn two_copies_go_on_after_the_silence() {
-    let said = told(&story("ceph-silent"));
+    let said = results::scripted_answers(&run_until(&story("ceph-silent"), 90));
     assert_eq!(said, "c1 wrote k0 = 1, acknowledged; c1 wrote k0 = 2, acknowledged; c2 read k0 = 2");
 }
 
 #[test]
 fn one_disk_is_full_long_before_all_are() {
-    let (full, even) = (run_until(&story("ceph-full"), 40), run_until(&other("ceph-full"), 40));
+    let (full, even) = (run_until(&story("ceph-full"), 40), run_until(&alternative("ceph-full"), 40));
     let split = full.frame().split.expect("objects are split over disks");
     let objects: Vec<u64> = split.shares.iter().map(|share| share.keys).collect();
     let mean = objects.iter().sum::<u64>() as f64 / objects.len() as f64;

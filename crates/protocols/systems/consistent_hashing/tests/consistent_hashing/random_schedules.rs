@@ -1,11 +1,10 @@
-//! Servers join and leave a hash ring under traffic and random faults: one owner a key, and nothing acknowledged is lost.
+//! Servers join and leave the ring under random faults. Each key must end with one owner, and no acknowledged
+//! write may be lost.
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::parts::words;
-use netsplit_protocols::registry::find;
-use netsplit_protocols::systems::consistent_hashing::{self, Shard};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::words;
 use netsplit_sim::declare::Value;
 use netsplit_sim::draw;
 use netsplit_sim::fault::FaultKind;
@@ -14,8 +13,9 @@ use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, Item};
 use netsplit_sim::{Cluster, Node, NodeId, Simulation};
-
-use crate::weather::{Clients, Observer, fill, setup, storm, with};
+use netsplit_system_consistent_hashing::{self as consistent_hashing, Shard};
+use netsplit_testkit::schedules::mixed::{self, Observer, Schedule};
+use netsplit_testkit::{ClientHistory, engine, faults, requested_seed, seeds, with_param};
 
 const KEYS: u64 = 60;
 
@@ -29,7 +29,7 @@ struct Written {
 
 #[derive(Default)]
 struct Run {
-    clients: Clients,
+    clients: ClientHistory,
     writes: BTreeMap<(u32, u64), Written>,
     /// How many servers said that they left.
     left: usize,
@@ -38,11 +38,11 @@ struct Run {
 }
 
 impl Observer<Hosted<Shard>> for Run {
-    fn after(&mut self, _: &Cluster<Hosted<Shard>>, _: NodeId, _: &[bool]) -> Result<(), String> {
+    fn after_event(&mut self, _: &Cluster<Hosted<Shard>>, _: NodeId, _: &[bool]) -> Result<(), String> {
         Ok(())
     }
-    fn hear(&mut self, seen: &[Observation]) -> Result<(), String> {
-        self.clients.hear(seen);
+    fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
+        self.clients.record(seen);
         for o in seen {
             match &o.what {
                 What::Breach(breach) => return Err(format!("{breach:?}")),
@@ -81,14 +81,15 @@ fn says(sim: &Cluster<Hosted<Shard>>, node: u32, what: &str) -> bool {
 }
 
 /// A join at some time in two of three runs, and some servers that leave, one after the other or at once.
-fn one(seed: u64, crashes: bool) -> Result<Run, String> {
+fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
     let word = |what: u64| draw::word(draw::mix(seed), 1000 + what);
     let nodes = 2 + (word(0) % 5) as u32;
-    let algorithm = find("sharding", "consistent_hashing").expect("registered");
-    let mut setup = with(setup(algorithm, seed, nodes, 40.0), "stock", Value::Int(300));
-    setup = with(setup, "virtual_nodes", Value::Int(1 + (word(1) % 8) as i64));
+    let algorithm = &consistent_hashing::CONSISTENT_HASHING;
+    let mut setup =
+        mixed::baseline(algorithm).seed(seed).nodes(nodes).rate(40.0).param("stock", Value::Int(300)).build();
+    setup = with_param(setup, "virtual_nodes", Value::Int(1 + (word(1) % 8) as i64));
     // Small copies take long, so that moves meet.
-    setup = with(setup, "batch", Value::Int(1 + (word(5) % 12) as i64));
+    setup = with_param(setup, "batch", Value::Int(1 + (word(5) % 12) as i64));
     setup.spares = 1;
     // Nobody asks twice: a write that comes again later would count as a new one.
     (setup.workload.retries, setup.workload.keys, setup.workload.clients) = (0, KEYS, 3);
@@ -109,7 +110,7 @@ fn one(seed: u64, crashes: bool) -> Result<Run, String> {
         sim.schedule_action(SECOND + word(20 + leave) % (9 * SECOND), act("decommission", Some(who)));
     }
     if word(7).is_multiple_of(4) {
-        fill(&mut sim, word(8) % (9 * SECOND), SECOND, 0..=nodes);
+        sim.schedule_fault(faults::full_disks(word(8) % (9 * SECOND), SECOND, 0..=nodes));
     }
     let may = |kind: &FaultKind| match kind {
         FaultKind::Crash { .. } | FaultKind::LoseUnsynced => crashes,
@@ -117,12 +118,12 @@ fn one(seed: u64, crashes: bool) -> Result<Run, String> {
         _ => true,
     };
     let mut run = Run::default();
-    storm(&mut sim, seed, nodes, (12 * SECOND, 600 * MILLISECOND), may, |_| None, &mut run)?;
+    let schedule = Schedule { seed, servers: nodes, duration: 12 * SECOND, max_gap: 600 * MILLISECOND };
+    schedule.run(&mut sim, may, |_| None, &mut run)?;
     // All faults are over by then but for what they delayed.
     sim.run(35 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
-    run.hear(&seen)?;
+    let seen = engine::observations(&mut sim);
+    run.observe(&seen)?;
     let servers = || (0..=nodes).filter(|node| sim.core().nodes[*node as usize].up);
     let stay = servers().any(|node| !says(&sim, node, "ring-is-leaving") && !says(&sim, node, "ring-is-out"));
     if let Some(node) = servers().find(|node| stay && says(&sim, *node, "ring-is-leaving")) {
@@ -140,7 +141,7 @@ fn one(seed: u64, crashes: bool) -> Result<Run, String> {
         }
     }
     if !crashes {
-        run.clients.linearizable()?;
+        run.clients.check_linearizable()?;
     }
     Ok(run)
 }
@@ -148,14 +149,14 @@ fn one(seed: u64, crashes: bool) -> Result<Run, String> {
 fn many(crashes: bool, seeds: u64) {
     let (mut left, mut handed, mut acknowledged) = (0, 0, 0);
     for seed in 0..seeds {
-        let run = one(seed, crashes).unwrap_or_else(|why| {
+        let run = run_schedule(seed, crashes).unwrap_or_else(|why| {
             panic!(
-                "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all shards::one_schedule"
+                "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-consistent-hashing one_schedule"
             )
         });
         left += run.left;
         handed += run.handed;
-        acknowledged += run.clients.acknowledged.len();
+        acknowledged += run.clients.acked_writes.len();
     }
     println!("{left} servers left in {seeds} runs, {handed} hand-overs, {acknowledged} writes acknowledged");
     assert!(left as u64 > seeds && acknowledged as u64 > 60 * seeds, "{left} {acknowledged}");
@@ -163,19 +164,19 @@ fn many(crashes: bool, seeds: u64) {
 
 #[test]
 fn who_leaves_takes_nothing_along() {
-    many(false, 300);
+    many(false, seeds(100, 300).count);
 }
 
 #[test]
 fn who_leaves_takes_nothing_along_though_servers_crash() {
-    many(true, 300);
+    many(true, seeds(100, 300).count);
 }
 
 #[test]
 fn one_schedule() {
-    if let Some(seed) = std::env::var("NETSPLIT_SEED").ok().and_then(|seed| seed.parse::<u64>().ok()) {
+    if let Some(seed) = requested_seed() {
         for crashes in [false, true] {
-            if let Err(why) = one(seed, crashes) {
+            if let Err(why) = run_schedule(seed, crashes) {
                 panic!("with crashes {crashes}: {why}");
             }
         }

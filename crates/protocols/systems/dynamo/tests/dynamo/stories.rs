@@ -1,8 +1,7 @@
-//! What the stories of Dynamo come to, and what their cures do.
+//! Checks that the stories about Dynamo turn out as their notes say.
 
 use netsplit_lab::scenario::Scenario;
-
-use crate::common::{other, run_until, story};
+use netsplit_testkit::stories::{alternative, run_until, story};
 
 /// What clients were answered last, and how many copies differ in the end.
 fn ends(scenario: &Scenario) -> (String, f64) {
@@ -19,7 +18,7 @@ fn carts_lose_or_regain_items_and_the_cure_prevents_it() {
         ("dynamo-fast-clock", "[pen book]", "[ink pen book]"),
         ("dynamo-two-at-once", "[ink book]", "[ink pen book]"),
     ] {
-        let (bad, good) = (ends(&story(id)), ends(&other(id)));
+        let (bad, good) = (ends(&story(id)), ends(&alternative(id)));
         println!("{id}: {bad:?}, cured: {good:?}");
         assert_eq!(bad, (format!("c3 read {broken} in cart"), 0.0), "{id}");
         assert_eq!(good, (format!("c3 read {cured} in cart"), 0.0), "{id}");
@@ -29,7 +28,7 @@ fn carts_lose_or_regain_items_and_the_cure_prevents_it() {
 #[test]
 fn hints_and_trees_mend_what_stays_behind_without_them() {
     for id in ["dynamo-hint", "dynamo-trees"] {
-        let (with, without) = (ends(&story(id)).1, ends(&other(id)).1);
+        let (with, without) = (ends(&story(id)).1, ends(&alternative(id)).1);
         assert_eq!([with, without].map(|differ| differ > 0.5), [false, true], "{id}");
     }
 }

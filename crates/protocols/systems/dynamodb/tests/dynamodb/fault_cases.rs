@@ -1,9 +1,8 @@
 //! DynamoDB: throttling, retries, restarts and disks.
 
 use netsplit_lab::Experiment;
+use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
-
-use crate::kit::{self, SECOND};
 
 fn table(params: &Value, faults: &Value) -> Value {
     let system = json!({"pattern": "eventual_consistency", "algorithm": "dynamodb", "params": params});
@@ -12,30 +11,29 @@ fn table(params: &Value, faults: &Value) -> Value {
 
 /// Successful operations per second between two instants (s).
 fn throughput(x: &Experiment, from: u64, to: u64) -> f64 {
-    let operations = kit::completed(x, from * SECOND..to * SECOND);
-    operations.iter().filter(|operation| operation.is_ok()).count() as f64 / (to - from) as f64
+    results::successes(x, from..to) as f64 / (to - from) as f64
 }
 
 #[test]
 fn throttled_requests_use_none_of_the_tables_capacity() {
     // The hot partition serves 10 writes a second, and the other three get 6 between them.
-    let writes = kit::document("dynamodb-hot-partition");
+    let writes = documents::load("dynamodb", "dynamodb-hot-partition");
     // A strong read of 400 KB takes 100 units, so the hot partition serves 30 a second.
     let mut reads = writes.clone();
     reads["system"]["params"] = json!({"item": 400, "reads": "strong", "read_units": 6000});
     reads["workload"]["read_share"] = json!(1);
     for (document, expected) in [(writes, 16.0), (reads, 36.0)] {
-        let served = throughput(&kit::run(&document), 10, 30);
+        let served = throughput(&documents::run(&document), 10, 30);
         assert!((served - expected).abs() < 1.5, "{served} a second");
     }
 }
 
 #[test]
 fn the_tables_limit_still_throttles_evenly_spread_writes() {
-    let mut document = kit::document("dynamodb-hot-partition");
+    let mut document = documents::load("dynamodb", "dynamodb-hot-partition");
     document["faults"] = json!([]);
     document["system"]["params"]["write_units"] = json!(2000);
-    let served = throughput(&kit::run(&document), 10, 30);
+    let served = throughput(&documents::run(&document), 10, 30);
     assert!((18.0..22.0).contains(&served), "{served} a second");
 }
 
@@ -45,11 +43,12 @@ fn clients_wait_through_a_failover() {
         let fault = json!([{"at": "5s", "for": "8s", "kind": "crash", "node": node}]);
         let mut document = table(&json!({"partitions": 1, "reads": "strong"}), &fault);
         document["workload"] = json!({"timeout": "10s"});
-        let x = kit::run(&document);
+        let x = documents::run(&document);
         // Only a write that ran into the broken connection fails, because it may have been applied.
-        let errors = kit::completed(&x, 0..u64::MAX).iter().filter(|operation| !operation.is_ok()).count();
+        let errors =
+            results::completed(&x, 0..u64::MAX).iter().filter(|operation| !operation.is_ok()).count();
         assert!(errors <= 4, "{node}: {errors} errors");
-        assert_eq!(kit::verdict(&x, "linearizable").verdict, "kept");
+        assert_eq!(results::verdict(&x, "linearizable").verdict, "kept");
     }
 }
 
@@ -64,7 +63,7 @@ fn a_restarted_router_ignores_replies_to_its_earlier_requests() {
     let mut document = table(&json!({"partitions": 1, "routers": 1, "reads": "strong"}), &faults);
     document["workload"] = json!({"mode": "open", "rate": 20});
     for seed in 1..=3 {
-        assert_eq!(kit::verdict(&kit::run_seed(&document, seed), "linearizable").verdict, "kept");
+        assert_eq!(results::verdict(&documents::run_seed(&document, seed), "linearizable").verdict, "kept");
     }
 }
 
@@ -77,9 +76,9 @@ fn writes_stop_while_every_disk_is_full_or_hung() {
         ]);
         let mut document = table(&json!({}), &faults);
         document["workload"] = json!({"read_share": 0});
-        let x = kit::run(&document);
+        let x = documents::run(&document);
         assert!(throughput(&x, 0, 6) < 0.1, "{kind}");
         assert!(throughput(&x, 17, 20) > 10.0, "{kind}");
-        assert_eq!(kit::verdict(&x, "durable").verdict, "kept");
+        assert_eq!(results::verdict(&x, "durable").verdict, "kept");
     }
 }

@@ -1,16 +1,9 @@
-//! What the stories of DynamoDB come to.
+//! Checks that the stories about DynamoDB turn out as their notes say.
 
 use netsplit_lab::judges::{self, BUDGET};
 use netsplit_lab::{Experiment, Grade};
-
-use crate::common::{other, run_until, story};
-
-/// What clients asked by hand and were answered, in order.
-fn told(x: &Experiment) -> String {
-    let said: Vec<String> =
-        x.log_around(Some("answer"), 100, 0).rows.into_iter().map(|row| row.sentence).collect();
-    said.join("; ")
-}
+use netsplit_testkit::results;
+use netsplit_testkit::stories::{alternative, run_until, story};
 
 #[test]
 fn a_read_fails_or_is_old_by_how_it_was_asked() {
@@ -19,7 +12,7 @@ fn a_read_fails_or_is_old_by_how_it_was_asked() {
         ("dynamodb-index-late", "c1 read x = new; c2 read x = old; c2 read x = new"),
         ("dynamodb-two-regions", "c1 read x = A; c1 read x = B; c2 read x = B"),
     ] {
-        let said = told(&run_until(&story(id), 60));
+        let said = results::scripted_answers(&run_until(&story(id), 60));
         println!("{id}: {said}");
         assert!(said.ends_with(expected), "{id}: {said}");
     }
@@ -40,7 +33,7 @@ fn a_log_replica_makes_the_difference() {
         let operations = x.report().metrics.operations;
         operations.failed + operations.timed_out
     };
-    let (with, without) = (story("dynamodb-log-replica"), other("dynamodb-log-replica"));
+    let (with, without) = (story("dynamodb-log-replica"), alternative("dynamodb-log-replica"));
     let (with, without) = (lost(run_until(&with, 60)), lost(run_until(&without, 60)));
     println!("{with} requests without an answer, and {without} without log nodes");
     assert!(with == 0 && without > 10);

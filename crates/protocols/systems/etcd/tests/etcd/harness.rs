@@ -1,46 +1,33 @@
-//! One random schedule of faults against etcd: the watch's invariants while it runs, what the checker says of the clients'
-//! history, and what must be true once the faults are over.
+//! Runs one random fault schedule against etcd. It checks invariants during the run, linearizability of the
+//! clients' history, and recovery after the faults.
 
 use std::collections::BTreeMap;
 
 use netsplit_checker::live::Live;
 use netsplit_checker::{self as checker, Call, History};
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::etcd::{self, ETCD, Member, Server, Session, locks};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::fault::{FaultKind, Selector};
+use netsplit_sim::history::{Function, Operation, Outcome, What};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
+use netsplit_system_etcd::{self as etcd, ETCD, Member, Server, Session, locks};
+use netsplit_testkit::{SetupBuilder, engine, faults};
 
 pub type Etcd = Cluster<Hosted<Member>>;
 
-/// Faults and traffic end here.
-const LENGTH: Nanos = 8 * SECOND;
-/// So long after the last fault all members agree and all watches have everything.
-const CALM: Nanos = 12 * SECOND;
+/// The time at which new faults and client traffic stop.
+const RUN_TIME: Nanos = 8 * SECOND;
+/// The time after the last fault within which members must agree and watches must catch up.
+const MAX_RECOVERY: Nanos = 12 * SECOND;
 const STEP: Nanos = 20 * MILLISECOND;
 
-/// Short timeouts, so that seconds hold many elections.
-pub fn setup(seed: u64, nodes: u32) -> Setup {
-    let latency = Distribution::Uniform { min: MILLISECOND, max: 6 * MILLISECOND };
-    let mut settings = Settings::defaults(ETCD.params);
-    for (id, span) in [
-        ("heartbeat", 20 * MILLISECOND),
-        ("election", 150 * MILLISECOND),
-        ("ttl", SECOND),
-        ("hold", 150 * MILLISECOND),
-    ] {
-        settings.set(id, Value::Duration(span)).unwrap();
-    }
-    let mut network = Network::uniform(Profile::new(latency, Transport::Stream));
-    network.give_up = SECOND;
+/// A cluster with short timeouts, so that a few seconds contain many elections.
+pub fn baseline() -> SetupBuilder {
     let workload = Workload {
         clients: 3,
         arrivals: Arrivals::Closed,
@@ -48,10 +35,17 @@ pub fn setup(seed: u64, nodes: u32) -> Setup {
         keys: 3,
         timeout: 400 * MILLISECOND,
         retries: 2,
-        stop: LENGTH,
+        stop: RUN_TIME,
         ..Workload::default()
     };
-    Setup { seed, nodes, spares: 0, settings, overrides: Vec::new(), network, zones: Vec::new(), workload }
+    SetupBuilder::new(&ETCD)
+        .duration("heartbeat", 20 * MILLISECOND)
+        .duration("election", 150 * MILLISECOND)
+        .duration("ttl", SECOND)
+        .duration("hold", 150 * MILLISECOND)
+        .latency(Distribution::Uniform { min: MILLISECOND, max: 6 * MILLISECOND })
+        .stream_timeout(SECOND)
+        .workload(workload)
 }
 
 pub fn servers(sim: &Etcd) -> Vec<&Server> {
@@ -62,14 +56,14 @@ pub fn sessions(sim: &Etcd) -> Vec<&Session> {
     sim.nodes().iter().filter_map(Hosted::server).filter_map(Member::session).collect()
 }
 
-/// What came of a schedule.
+/// Counts of what happened in a run, to show that the run was not trivial.
 #[derive(Clone, Debug, Default)]
-pub struct Outcomes {
+pub struct Stats {
     pub writes: u64,
     pub reads: u64,
-    pub compared: u64,
-    pub held_equal: u64,
-    pub in_doubt: u64,
+    pub completed_cas: u64,
+    pub successful_cas: u64,
+    pub unknown_outcomes: u64,
     pub terms: u64,
     pub truncated: u64,
     pub snapshots: u64,
@@ -78,19 +72,19 @@ pub struct Outcomes {
     pub held: u64,
     pub lost: u64,
     pub compactions: u64,
-    /// How long after the last fault everything agreed (the longest, in ns).
+    /// The longest time from the last fault until the cluster agreed.
     pub recovery: Nanos,
-    /// What the watch found.
-    pub breaches: Vec<&'static str>,
+    /// The invariants that the system's own watch reported as violated.
+    pub violations: Vec<&'static str>,
 }
 
-impl Outcomes {
+impl Stats {
     pub fn add(&mut self, other: &Self) {
         self.writes += other.writes;
         self.reads += other.reads;
-        self.compared += other.compared;
-        self.held_equal += other.held_equal;
-        self.in_doubt += other.in_doubt;
+        self.completed_cas += other.completed_cas;
+        self.successful_cas += other.successful_cas;
+        self.unknown_outcomes += other.unknown_outcomes;
         self.terms += other.terms;
         self.truncated += other.truncated;
         self.snapshots += other.snapshots;
@@ -103,24 +97,23 @@ impl Outcomes {
     }
 }
 
-/// What clients saw, for the checker.
+/// Records the clients' history for the linearizability checker.
 #[derive(Default)]
-struct Ledger {
+struct Recorder {
     history: History,
     open: BTreeMap<(u32, u64), (usize, Function, u64)>,
-    /// The last value that a read of each key gave.
-    known: BTreeMap<u64, u64>,
+    /// The value that the last read of each key returned.
+    last_read: BTreeMap<u64, u64>,
     processes: u64,
-    outcomes: Outcomes,
+    stats: Stats,
 }
 
-impl Ledger {
-    fn hear(&mut self, sim: &mut Etcd) {
-        let mut seen: Vec<Observation> = Vec::new();
-        sim.drain(&mut seen);
-        for o in seen {
-            match o.what {
-                // The lock is judged by the lab.
+impl Recorder {
+    fn record(&mut self, sim: &mut Etcd) {
+        let observations = engine::observations(sim);
+        for observation in observations {
+            match observation.what {
+                // Lock operations are checked by the lab.
                 What::Invoke(op, _) if op.number >= Operation::ASIDE => {}
                 What::Invoke(op, _) => {
                     let call = match op.function {
@@ -132,38 +125,40 @@ impl Ledger {
                         _ => Call::Read { key: op.key },
                     };
                     self.processes += 1;
-                    let record = self.history.invoke(self.processes, call, o.time, o.event);
-                    self.open.insert((o.node.0, op.number), (record, op.function, op.key));
+                    let record =
+                        self.history.invoke(self.processes, call, observation.time, observation.event);
+                    self.open.insert((observation.node.0, op.number), (record, op.function, op.key));
                 }
                 What::Complete(number, outcome, _) => {
-                    let Some((record, function, key)) = self.open.remove(&(o.node.0, number)) else {
+                    let Some((record, function, key)) = self.open.remove(&(observation.node.0, number))
+                    else {
                         continue;
                     };
-                    let outcomes = &mut self.outcomes;
+                    let stats = &mut self.stats;
                     let outcome = match outcome {
                         Outcome::Ok(answer) => {
                             match function {
-                                Function::Write => outcomes.writes += 1,
+                                Function::Write => stats.writes += 1,
                                 Function::Cas => {
-                                    outcomes.compared += 1;
-                                    outcomes.held_equal += answer.unwrap_or(0);
+                                    stats.completed_cas += 1;
+                                    stats.successful_cas += answer.unwrap_or(0);
                                 }
                                 _ => {
-                                    outcomes.reads += 1;
-                                    self.known.extend(answer.map(|value| (key, value)));
+                                    stats.reads += 1;
+                                    self.last_read.extend(answer.map(|value| (key, value)));
                                 }
                             }
                             checker::Outcome::Ok(answer)
                         }
                         Outcome::Fail(_) => checker::Outcome::Fail(checker::Cause::Timeout),
                         Outcome::Unknown(_) => {
-                            outcomes.in_doubt += 1;
+                            stats.unknown_outcomes += 1;
                             checker::Outcome::Unknown(checker::Cause::Timeout)
                         }
                     };
-                    self.history.complete(record, outcome, o.time, o.event);
+                    self.history.complete(record, outcome, observation.time, observation.event);
                 }
-                What::Breach(breach) => self.outcomes.breaches.push(breach.invariant),
+                What::Breach(breach) => self.stats.violations.push(breach.invariant),
                 _ => {}
             }
         }
@@ -183,7 +178,7 @@ impl Ledger {
     }
 }
 
-/// Whether all members have the same state, and all watches all of it.
+/// Whether all members have the same state, and every watch has received all of it.
 fn agree(sim: &Etcd) -> bool {
     let all = servers(sim);
     let same = all.iter().all(|server| server.store == all[0].store && server.applied == all[0].applied);
@@ -194,138 +189,139 @@ fn agree(sim: &Etcd) -> bool {
 
 fn fault(sim: &mut Etcd, kind: FaultKind, from: Vec<Selector>, to: Vec<Selector>, span: Nanos) {
     let duration = (!kind.is_instant()).then_some(span);
-    sim.schedule_fault(Fault { at: sim.now() + 1, duration, kind, from, to, message: None, directed: false });
+    sim.schedule_fault(faults::between(sim.now() + 1, duration, kind, from, to));
 }
 
-/// One random schedule. It may aim at the leader, and nothing in it is written for one bug.
-pub fn storm(seed: u64, broken: &'static str) -> Result<Outcomes, String> {
-    let outcomes = schedule(seed, broken, true)?;
-    if outcomes.breaches.is_empty() { Ok(outcomes) } else { Err(format!("watched: {:?}", outcomes.breaches)) }
+/// Runs one random schedule with a planted bug or with `"none"`, and applies every check. Half of the faults
+/// hit the leader, but none is tailored to a bug.
+pub fn run_and_check_schedule(seed: u64, bug: &'static str) -> Result<Stats, String> {
+    let stats = schedule(seed, bug, true)?;
+    if stats.violations.is_empty() { Ok(stats) } else { Err(format!("watched: {:?}", stats.violations)) }
 }
 
-/// The same, seen only by the watch that is part of the algorithm: what it found.
-pub fn watched(seed: u64, broken: &'static str) -> Vec<&'static str> {
-    schedule(seed, broken, false).map_or_else(|_| Vec::new(), |outcomes| outcomes.breaches)
+/// Runs the same schedule, and returns only the violations that the system's own watch reports.
+pub fn watched_violations(seed: u64, bug: &'static str) -> Vec<&'static str> {
+    schedule(seed, bug, false).map_or_else(|_| Vec::new(), |stats| stats.violations)
 }
 
-fn schedule(seed: u64, broken: &'static str, judge: bool) -> Result<Outcomes, String> {
-    let word = |what: u64, k: u64| draw::word(draw::join(draw::mix(seed ^ 0xe7cd), what), k);
+fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, String> {
+    let bits = |purpose: u64, step: u64| draw::word(draw::join(draw::mix(seed ^ 0xe7cd), purpose), step);
     let nodes = 3 + 2 * (seed % 2) as u32;
-    let mut setup = setup(seed, nodes);
+    let mut setup = baseline().seed(seed).nodes(nodes).build();
     let mut set = |id: &str, value: Value| setup.settings.set(id, value).expect("declared");
-    set("broken", Value::Choice(broken));
-    let linearizable = word(20, 0) % 4 > 0;
+    set("broken", Value::Choice(bug));
+    let linearizable = bits(20, 0) % 4 > 0;
     set("reads", Value::Choice(if linearizable { "linearizable" } else { "serializable" }));
-    set("snapshot_count", Value::Int(if word(21, 0) & 1 == 0 { 20 } else { 10_000 }));
-    set("retention", Value::Duration((word(22, 0) % 3) * 600 * MILLISECOND));
+    set("snapshot_count", Value::Int(if bits(21, 0) & 1 == 0 { 20 } else { 10_000 }));
+    set("retention", Value::Duration((bits(22, 0) % 3) * 600 * MILLISECOND));
     set("watchers", Value::Int(2));
-    set("contenders", Value::Int((word(23, 0) % 4) as i64));
-    set("pre_vote", Value::Bool(word(24, 0) & 1 == 0));
-    let sync = Distribution::Constant(if word(25, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
+    set("contenders", Value::Int((bits(23, 0) % 4) as i64));
+    set("pre_vote", Value::Bool(bits(24, 0) & 1 == 0));
+    let sync = Distribution::Constant(if bits(25, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
     set("sync", Value::Law(sync));
-    let mut sim = etcd::cluster(&setup);
-    sim.listen(true);
-    sim.watch(true);
+    let mut sim = engine::monitored(etcd::cluster(&setup));
     let members = sim.nodes().len() as u32;
     let first = members - setup.workload.clients;
-    let mut ledger = Ledger::default();
+    let mut recorder = Recorder::default();
     let (mut next, mut compare, mut count) = (600 * MILLISECOND, SECOND, 0);
-    let mut lives: BTreeMap<u32, [u64; 2]> = BTreeMap::new();
-    while sim.now() < LENGTH {
+    let mut previous_counts: BTreeMap<u32, [u64; 2]> = BTreeMap::new();
+    while sim.now() < RUN_TIME {
         count += 1;
         if sim.now() >= compare {
-            compare = sim.now() + word(30, count) % (200 * MILLISECOND);
-            let key = word(31, count) % 3;
-            let client = first + draw::below(word(32, count), setup.workload.clients);
-            let expected = ledger.known.get(&key).copied().unwrap_or(0);
+            compare = sim.now() + bits(30, count) % (200 * MILLISECOND);
+            let key = bits(31, count) % 3;
+            let client = first + draw::below(bits(32, count), setup.workload.clients);
+            let expected = recorder.last_read.get(&key).copied().unwrap_or(0);
             let args = vec![2, key, 0, expected, 0];
             let ask = Action { id: "operation".to_owned(), node: Some(NodeId(client)), args };
             sim.schedule_action(sim.now() + 1, ask);
         }
         if sim.now() >= next {
-            next = sim.now() + word(1, count) % (700 * MILLISECOND);
-            let any = NodeId(draw::below(word(2, count), nodes));
+            next = sim.now() + bits(1, count) % (700 * MILLISECOND);
+            let any = NodeId(draw::below(bits(2, count), nodes));
             let leader = servers(&sim).iter().position(|server| server.replica.settled());
-            let aim = leader.filter(|_| word(3, count) & 1 == 0).map_or(any, |at| NodeId(at as u32));
+            let victim = leader.filter(|_| bits(3, count) & 1 == 0).map_or(any, |at| NodeId(at as u32));
             let mut span = MILLISECOND
-                + word(4, count)
-                    % if word(5, count) & 3 == 0 { 2500 * MILLISECOND } else { 300 * MILLISECOND };
-            let (mut from, mut to) = (vec![Selector::Node(aim)], Vec::new());
-            let share = draw::unit(word(6, count)) * 0.5;
-            let kind = match word(7, count) % 15 {
-                0..=2 => FaultKind::Crash { host: word(8, count) & 1 == 0 },
+                + bits(4, count)
+                    % if bits(5, count) & 3 == 0 { 2500 * MILLISECOND } else { 300 * MILLISECOND };
+            let (mut from, mut to) = (vec![Selector::Node(victim)], Vec::new());
+            let share = draw::unit(bits(6, count)) * 0.5;
+            let kind = match bits(7, count) % 15 {
+                0..=2 => FaultKind::Crash { host: bits(8, count) & 1 == 0 },
                 3 | 4 => {
-                    // Now and then for longer than leases last.
-                    if word(18, count) & 1 == 0 {
-                        span = 1200 * MILLISECOND + word(19, count) % (1300 * MILLISECOND);
+                    // Half of the pauses outlast a lease.
+                    if bits(18, count) & 1 == 0 {
+                        span = 1200 * MILLISECOND + bits(19, count) % (1300 * MILLISECOND);
                     }
                     FaultKind::Pause
                 }
                 5..=7 => {
-                    // The target with some of the others, clients too, cut off from the rest.
+                    // Partition the victim and some other nodes, including clients, from the rest.
                     let side =
-                        (0..members).filter(|n| *n == aim.0 || word(9 + count, u64::from(*n)) & 3 == 0);
+                        (0..members).filter(|n| *n == victim.0 || bits(9 + count, u64::from(*n)) & 3 == 0);
                     FaultKind::Partition(vec![side.map(|n| Selector::Node(NodeId(n))).collect()])
                 }
                 8 => {
-                    to = vec![Selector::Node(NodeId(draw::below(word(10, count), nodes)))];
-                    if word(11, count) & 1 == 0 {
+                    to = vec![Selector::Node(NodeId(draw::below(bits(10, count), nodes)))];
+                    if bits(11, count) & 1 == 0 {
                         std::mem::swap(&mut from, &mut to);
                     }
                     FaultKind::OneWay
                 }
                 9 => FaultKind::Loss(share),
                 10 => FaultKind::LoseUnsynced,
-                11 => FaultKind::ClockDrift(draw::unit(word(12, count)) * 100_000.0 - 50_000.0),
+                11 => FaultKind::ClockDrift(draw::unit(bits(12, count)) * 100_000.0 - 50_000.0),
                 12 => FaultKind::Slow(1.0 + 200.0 * share),
                 13 => FaultKind::FillDisk,
                 _ => FaultKind::StallDisk,
             };
             fault(&mut sim, kind, from, to, span);
-            // Now and then a lock's client goes, or an operator asks for something.
-            if first > nodes && word(13, count) & 3 == 0 {
-                let client = NodeId(nodes + draw::below(word(14, count), first - nodes));
+            // Sometimes also stop a lock client, or request an operator action.
+            if first > nodes && bits(13, count) & 3 == 0 {
+                let client = NodeId(nodes + draw::below(bits(14, count), first - nodes));
                 let kind =
-                    if word(15, count) & 1 == 0 { FaultKind::Pause } else { FaultKind::Crash { host: true } };
+                    if bits(15, count) & 1 == 0 { FaultKind::Pause } else { FaultKind::Crash { host: true } };
                 fault(&mut sim, kind, vec![Selector::Node(client)], Vec::new(), span);
             }
-            if word(16, count) & 7 == 0 {
-                let id = if word(17, count) & 1 == 0 { "compact" } else { "transfer_leadership" };
+            if bits(16, count) & 7 == 0 {
+                let id = if bits(17, count) & 1 == 0 { "compact" } else { "transfer_leadership" };
                 sim.schedule_action(
                     sim.now() + 1,
                     Action { id: id.to_owned(), node: None, args: Vec::new() },
                 );
             }
         }
-        sim.run((sim.now() + STEP).min(LENGTH), 64);
+        sim.run((sim.now() + STEP).min(RUN_TIME), 64);
         for server in servers(&sim) {
             let (replica, at) = (&server.replica, server.replica.me().0);
-            let before = lives.insert(at, [replica.truncated, replica.installed]).unwrap_or_default();
-            ledger.outcomes.truncated += replica.truncated.saturating_sub(before[0]);
-            ledger.outcomes.snapshots += replica.installed.saturating_sub(before[1]);
+            let before =
+                previous_counts.insert(at, [replica.truncated, replica.installed]).unwrap_or_default();
+            recorder.stats.truncated += replica.truncated.saturating_sub(before[0]);
+            recorder.stats.snapshots += replica.installed.saturating_sub(before[1]);
         }
-        ledger.hear(&mut sim);
+        recorder.record(&mut sim);
     }
     let all = sessions(&sim);
-    ledger.outcomes.events = all.iter().map(|session| session.events).sum();
-    ledger.outcomes.gone = all.iter().map(|session| session.compacted).sum();
-    ledger.outcomes.held = all.iter().map(|session| session.held).sum();
-    ledger.outcomes.lost = all.iter().map(|session| session.lost).sum();
+    recorder.stats.events = all.iter().map(|session| session.events).sum();
+    recorder.stats.gone = all.iter().map(|session| session.compacted).sum();
+    recorder.stats.held = all.iter().map(|session| session.held).sum();
+    recorder.stats.lost = all.iter().map(|session| session.lost).sum();
     let most = |value: fn(&Server) -> u64| servers(&sim).into_iter().map(value).max().unwrap_or(0);
-    ledger.outcomes.terms = most(|server| server.replica.term);
-    ledger.outcomes.compactions = u64::from(most(|server| server.store.compacted) > 0);
-    if !judge {
-        return Ok(ledger.outcomes);
+    recorder.stats.terms = most(|server| server.replica.term);
+    recorder.stats.compactions = u64::from(most(|server| server.store.compacted) > 0);
+    if !check_history {
+        return Ok(recorder.stats);
     }
-    afterwards(&mut sim, &mut ledger)?;
+    check_recovery(&mut sim, &mut recorder)?;
     if linearizable {
-        ledger.linearizable()?;
+        recorder.linearizable()?;
     }
-    Ok(ledger.outcomes)
+    Ok(recorder.stats)
 }
 
-/// Faults end, and whoever holds the lock goes for good: all members agree, watches have everything, leases are gone.
-fn afterwards(sim: &mut Etcd, ledger: &mut Ledger) -> Result<(), String> {
+/// Lets the faults heal and crashes all lock clients for good. Then members must agree, watches must catch
+/// up, and all leases must expire.
+fn check_recovery(sim: &mut Etcd, recorder: &mut Recorder) -> Result<(), String> {
     let contends = |node: &Hosted<Member>| {
         node.server().and_then(Member::session).is_some_and(|session| session.key.is_some())
     };
@@ -340,15 +336,15 @@ fn afterwards(sim: &mut Etcd, ledger: &mut Ledger) -> Result<(), String> {
     fault(sim, FaultKind::Crash { host: true }, contenders, Vec::new(), 3600 * SECOND);
     while !agree(sim) || servers(sim).iter().any(|server| !server.store.leases.is_empty()) {
         let waited = sim.now() - calm;
-        ledger.outcomes.recovery = waited;
-        if waited > CALM {
+        recorder.stats.recovery = waited;
+        if waited > MAX_RECOVERY {
             return Err(
                 "liveness: members, watches or leases are not settled long after the faults".to_owned()
             );
         }
         sim.run(sim.now() + STEP, u64::MAX);
     }
-    ledger.hear(sim);
+    recorder.record(sim);
     match servers(sim).iter().any(|server| server.store.keys.keys().any(|key| locks(*key))) {
         true => Err("the lock's key outlived all leases".to_owned()),
         false => Ok(()),

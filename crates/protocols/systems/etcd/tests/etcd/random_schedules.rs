@@ -1,45 +1,59 @@
-//! etcd under random faults: what it guarantees, and planted mistakes.
+//! Checks etcd's guarantees under random faults, and that the same checks catch its planted bugs.
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::systems::etcd::{self, Member, locks};
+use netsplit_parts::host::Hosted;
 use netsplit_sim::declare::Value;
 use netsplit_sim::history::{Observation, What};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_etcd::{self as etcd, Member, locks};
+use netsplit_testkit::{engine, requested_seed, seeds, soak_seeds};
 
-use crate::etcd_world::{Etcd, Outcomes, setup, storm, watched};
+use crate::harness::{Etcd, Stats, baseline, run_and_check_schedule, watched_violations};
 
-const BROKEN: [&str; 5] =
+const PLANTED_BUGS: [&str; 5] =
     ["no_read_index", "watch_forgets", "local_expiry", "cas_unchecked", "revokes_forwarded"];
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all etcd::one_schedule"
-    )
+    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-etcd one_schedule")
 }
 
 #[test]
-fn revisions_watches_and_leases_under_a_thousand_random_schedules() {
-    let mut total = Outcomes::default();
-    let asked = std::env::var("NETSPLIT_SCHEDULES").ok().and_then(|count| count.parse().ok());
-    for seed in 0..asked.unwrap_or(1000) {
-        total.add(&storm(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why))));
+fn revisions_watches_and_leases_under_random_schedules() {
+    let seeds = seeds(250, 1000);
+    let mut total = Stats::default();
+    let requested = std::env::var("NETSPLIT_SCHEDULES").ok().and_then(|count| count.parse().ok());
+    for seed in 0..requested.unwrap_or(seeds.count) {
+        total.add(
+            &run_and_check_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why))),
+        );
     }
     // A protocol that does nothing is safe as well: it must also have done its work.
     println!("{total:?}");
-    assert!(total.writes > 50_000 && total.reads > 50_000 && total.in_doubt > 10_000);
-    assert!(total.compared > 20_000 && total.held_equal > 5_000);
-    assert!(total.terms > 8_000 && total.truncated > 1_500 && total.snapshots > 500);
-    assert!(total.events > 100_000 && total.gone > 150 && total.compactions > 500);
-    assert!(total.held > 2_500 && total.lost > 700);
+    assert!(
+        total.writes > seeds.scale(50_000)
+            && total.reads > seeds.scale(50_000)
+            && total.unknown_outcomes > seeds.scale(10_000)
+    );
+    assert!(total.completed_cas > seeds.scale(20_000) && total.successful_cas > seeds.scale(5_000));
+    assert!(
+        total.terms > seeds.scale(8_000)
+            && total.truncated > seeds.scale(1_500)
+            && total.snapshots > seeds.scale(500)
+    );
+    assert!(
+        total.events > seeds.scale(100_000)
+            && total.gone > seeds.scale(150)
+            && total.compactions > seeds.scale(500)
+    );
+    assert!(total.held > seeds.scale(2_500) && total.lost > seeds.scale(700));
 }
 
 #[test]
 fn one_schedule() {
-    if let Some(seed) = std::env::var("NETSPLIT_SEED").ok().and_then(|seed| seed.parse::<u64>().ok()) {
-        let broken = std::env::var("NETSPLIT_BROKEN").unwrap_or_default();
-        let broken = BROKEN.into_iter().find(|known| *known == broken).unwrap_or("none");
-        println!("{:?}", storm(seed, broken).unwrap_or_else(|why| panic!("{why}")));
+    if let Some(seed) = requested_seed() {
+        let bug = std::env::var("NETSPLIT_BROKEN").unwrap_or_default();
+        let bug = PLANTED_BUGS.into_iter().find(|known| *known == bug).unwrap_or("none");
+        println!("{:?}", run_and_check_schedule(seed, bug).unwrap_or_else(|why| panic!("{why}")));
     }
 }
 
@@ -47,13 +61,13 @@ fn one_schedule() {
 /// refusal says of the old life's rounds must not count as an answer to the new one's.
 #[test]
 fn a_leader_that_started_again_is_not_confirmed_by_what_it_sent_before() {
-    storm(1_023_666, "none").unwrap_or_else(|why| panic!("{why}"));
+    run_and_check_schedule(1_023_666, "none").unwrap_or_else(|why| panic!("{why}"));
 }
 
 /// A member loses a lease and keeps its key: no mistake on purpose does this, so it is done by hand.
 #[test]
 fn a_key_whose_lease_is_gone_is_told() {
-    let mut setup = setup(1, 3);
+    let mut setup = baseline().nodes(3).build();
     setup.settings.set("contenders", Value::Int(2)).expect("declared");
     let mut sim = etcd::cluster(&setup);
     sim.watch(true);
@@ -65,11 +79,11 @@ fn a_key_whose_lease_is_gone_is_told() {
         sim.run(5 * SECOND, 1);
     }
     let told = |sim: &mut Etcd| -> Vec<&'static str> {
-        let mut seen = Vec::new();
-        sim.drain(&mut seen);
-        let breach =
-            |o: Observation| if let What::Breach(breach) = o.what { Some(breach.invariant) } else { None };
-        seen.into_iter().filter_map(breach).collect()
+        let observations = engine::observations(sim);
+        let breach = |observation: Observation| {
+            if let What::Breach(breach) = observation.what { Some(breach.invariant) } else { None }
+        };
+        observations.into_iter().filter_map(breach).collect()
     };
     assert!(told(&mut sim).is_empty());
     let lease = held(&sim).expect("it is held");
@@ -82,10 +96,24 @@ fn a_key_whose_lease_is_gone_is_told() {
 /// By the watch alone, and by all that is checked. The correct variant passes a thousand of the same schedules above.
 #[test]
 fn each_mistake_is_caught_within_two_hundred_schedules() {
-    for broken in BROKEN {
-        let watch: Vec<&str> = (0..200).filter_map(|seed| watched(seed, broken).first().copied()).collect();
-        let all = (0..200).find_map(|seed| Some((seed, storm(seed, broken).err()?)));
-        println!("{broken}: {} of 200 watched ({:?}), found {all:?}", watch.len(), watch.first());
-        assert!(watch.len() >= 10 && all.is_some(), "{broken}");
+    for bug in PLANTED_BUGS {
+        let watch: Vec<&str> =
+            (0..200).filter_map(|seed| watched_violations(seed, bug).first().copied()).take(10).collect();
+        let all = (0..200).find_map(|seed| Some((seed, run_and_check_schedule(seed, bug).err()?)));
+        println!("{bug}: stopped after {} watched ({:?}), found {all:?}", watch.len(), watch.first());
+        assert!(watch.len() >= 10 && all.is_some(), "{bug}");
     }
+}
+
+/// Tries seeds that the other tests do not use, for as long as `NETSPLIT_SOAK_SECONDS` says.
+#[test]
+fn etcd_stays_safe_in_a_soak() {
+    let mut schedules = 0;
+    for seed in soak_seeds(1_000_000, 4) {
+        if let Err(error) = run_and_check_schedule(seed, "none") {
+            panic!("{}", reproduce(seed, &error));
+        }
+        schedules += 1;
+    }
+    println!("etcd: {schedules} schedules");
 }

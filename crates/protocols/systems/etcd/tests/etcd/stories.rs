@@ -1,22 +1,12 @@
-//! The gallery's stories about etcd come out as their notes say.
+//! Checks that the stories about etcd turn out as their notes say.
 
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{Experiment, Grade};
-
-use crate::common::{other, run_until, story};
-
-fn run(scenario: &Scenario, seconds: u64) -> Experiment {
-    let mut x = run_until(scenario, seconds);
-    while !x.judge(1000) {}
-    x
-}
+use netsplit_testkit::results;
+use netsplit_testkit::stories::{alternative, run_and_check, story};
 
 fn ok(x: &Experiment) -> u64 {
     x.report().metrics.operations.ok
-}
-
-fn own(x: &Experiment, series: &str) -> u64 {
-    x.report().metrics.own[series] as u64
 }
 
 /// When a node whose name begins so first said something like this after an instant (s).
@@ -36,20 +26,22 @@ fn answers(x: &Experiment, what: &str) -> Vec<String> {
 
 #[test]
 fn without_a_quorum_only_serializable_reads_are_answered() {
-    let counts = |scenario: &Scenario| [8, 15, 26].map(|at| ok(&run(scenario, at)));
-    let (linearizable, serializable) = (counts(&story("etcd-no-quorum")), counts(&other("etcd-no-quorum")));
+    let counts = |scenario: &Scenario| [8, 15, 26].map(|at| ok(&run_and_check(scenario, at)));
+    let (linearizable, serializable) =
+        (counts(&story("etcd-no-quorum")), counts(&alternative("etcd-no-quorum")));
     println!("linearizable {linearizable:?}, serializable {serializable:?}");
     assert_eq!(linearizable[0], linearizable[1], "nothing is answered");
     assert!(linearizable[2] > linearizable[1] + 100, "until a quorum is back");
     assert!(serializable[1] > serializable[0] + 3 && serializable[2] > serializable[1] + 100);
-    let revisions = [8, 15].map(|at| own(&run(&other("etcd-no-quorum"), at), "revision"));
+    let revisions =
+        [8, 15].map(|at| results::counter(&run_and_check(&alternative("etcd-no-quorum"), at), "revision"));
     assert_eq!(revisions[0], revisions[1], "nothing is written");
 }
 
 #[test]
 fn a_lease_that_nobody_could_renew_is_kept_by_the_next_leader() {
-    for (scenario, due) in [(story("etcd-no-quorum"), 28.0), (other("etcd-no-quorum"), 27.5)] {
-        let x = run(&scenario, 100);
+    for (scenario, due) in [(story("etcd-no-quorum"), 28.0), (alternative("etcd-no-quorum"), 27.5)] {
+        let x = run_and_check(&scenario, 100);
         let (lost, revoked) = (said(&x, "p", "lease", 0.0), said(&x, "n", "revoked lease", due - 0.1));
         let next = said(&x, "p", "holds the lock", 14.0);
         println!("lost at {lost:?}, revoked at {revoked:?}, held again at {next:?}");
@@ -57,27 +49,30 @@ fn a_lease_that_nobody_could_renew_is_kept_by_the_next_leader() {
         assert!(revoked.is_some_and(|at| (due - 0.1..due + 0.1).contains(&at)));
         assert!(next.zip(revoked).is_some_and(|(next, revoked)| next > revoked && next < revoked + 0.5));
         // Those that nobody heard of were revoked as well.
-        assert_eq!((own(&x, "leases"), own(&x, "holders")), (2, 1));
+        assert_eq!((results::counter(&x, "leases"), results::counter(&x, "holders")), (2, 1));
     }
 }
 
 #[test]
 fn a_watch_is_told_that_history_is_gone_or_goes_on() {
-    let (gone, kept) = (run(&story("etcd-watch-compaction"), 100), run(&other("etcd-watch-compaction"), 100));
-    assert_eq!((own(&gone, "watch_gone"), own(&kept, "watch_gone")), (1, 0));
+    let (gone, kept) = (
+        run_and_check(&story("etcd-watch-compaction"), 100),
+        run_and_check(&alternative("etcd-watch-compaction"), 100),
+    );
+    assert_eq!((results::counter(&gone, "watch_gone"), results::counter(&kept, "watch_gone")), (1, 0));
     assert!(gone.breaches().is_empty() && kept.breaches().is_empty());
-    assert!(own(&kept, "watch_events") > own(&gone, "watch_events"));
+    assert!(results::counter(&kept, "watch_events") > results::counter(&gone, "watch_events"));
 }
 
 #[test]
 fn a_lock_goes_with_its_lease() {
     for (id, believers) in [("etcd-lock", 1), ("etcd-lock-pause", 2)] {
-        let x = run(&story(id), 100);
+        let x = run_and_check(&story(id), 100);
         let (expired, next) = (said(&x, "n", "revoked lease", 6.0), said(&x, "p2", "holds the lock", 6.0));
         println!("{id}: expired at {expired:?}, p2 holds from {next:?}");
         let (expired, next) = (expired.expect("it expires"), next.expect("p2 holds the lock"));
         assert!((8.5..12.0).contains(&expired) && next >= expired && next < expired + 0.5, "{id}");
-        assert_eq!(own(&run(&story(id), 13), "holders"), believers, "{id}");
+        assert_eq!(results::counter(&run_and_check(&story(id), 13), "holders"), believers, "{id}");
         assert!(x.breaches().is_empty(), "{id}");
         // The history alone shows it, and nobody had promised that it cannot be.
         let found = (0..x.violations().len()).filter_map(|index| x.finding(index)).collect::<Vec<_>>();
@@ -89,7 +84,7 @@ fn a_lock_goes_with_its_lease() {
 
 #[test]
 fn a_leader_whose_disk_hangs_does_not_know_that_it_was_replaced() {
-    let x = run(&story("etcd-stalled-disk"), 100);
+    let x = run_and_check(&story("etcd-stalled-disk"), 100);
     let bands: Vec<_> = x.bands().into_iter().filter(|band| band.lane == "leaders").collect();
     let leads =
         |at: usize| (bands[at].label.as_str(), bands[at].from as f64 / 1e9, bands[at].to as f64 / 1e9);
@@ -98,7 +93,7 @@ fn a_leader_whose_disk_hangs_does_not_know_that_it_was_replaced() {
     assert!(bands.len() == 2 && old.0.starts_with("n2") && (18.0..18.2).contains(&old.2));
     assert!(new.0.starts_with("n3") && (7.3..7.5).contains(&new.1));
     // Clients go on with the new one.
-    let answered = [7, 10, 17].map(|at| ok(&run(&story("etcd-stalled-disk"), at)));
+    let answered = [7, 10, 17].map(|at| ok(&run_and_check(&story("etcd-stalled-disk"), at)));
     assert!(answered[1] > answered[0] + 20 && answered[2] > answered[1] + 80, "{answered:?}");
     assert!(x.breaches().is_empty());
     assert_eq!(x.consistency().map(|found| found.grade), Some(Grade::Kept));
@@ -106,12 +101,12 @@ fn a_leader_whose_disk_hangs_does_not_know_that_it_was_replaced() {
 
 #[test]
 fn a_serializable_read_is_old_and_a_linearizable_one_waits() {
-    let old = run(&story("etcd-stale-read"), 100);
+    let old = run_and_check(&story("etcd-stale-read"), 100);
     println!("{:#?}", answers(&old, "c"));
     let found = old.consistency().expect("etcd speaks of it");
     assert_eq!(found.grade, Grade::NeverPromised, "{}", found.sentence);
     assert!(found.sentence.contains("c1 read x = 1 after x = 2"), "{}", found.sentence);
-    let waits = run(&other("etcd-stale-read"), 100);
+    let waits = run_and_check(&alternative("etcd-stale-read"), 100);
     assert_eq!(waits.consistency().map(|found| found.grade), Some(Grade::Kept));
     assert_eq!((ok(&old), ok(&waits)), (8, 8));
 }
@@ -125,13 +120,13 @@ fn mistakes_show_and_without_them_nothing_does() {
         ("broken-etcd-compare", "same_revision"),
         ("broken-etcd-revokes", "lease_kept"),
     ] {
-        let x = run(&story(id), 100);
+        let x = run_and_check(&story(id), 100);
         let breaches: Vec<_> = x.breaches().iter().map(|breach| breach.invariant).collect();
         assert!(breaches.contains(&invariant), "{id}: {breaches:?}");
-        let published = run(&other(id), 100);
+        let published = run_and_check(&alternative(id), 100);
         assert!(published.breaches().is_empty(), "{id}: {:?}", published.breaches());
         assert_eq!(published.consistency().map(|found| found.grade), Some(Grade::Kept), "{id}");
     }
-    let seen = run(&story("broken-etcd-read-index"), 100).consistency().map(|found| found.grade);
+    let seen = run_and_check(&story("broken-etcd-read-index"), 100).consistency().map(|found| found.grade);
     assert_eq!(seen, Some(Grade::Broken), "clients see it too");
 }

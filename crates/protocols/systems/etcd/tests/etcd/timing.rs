@@ -1,18 +1,19 @@
-//! etcd's laws without faults, to the nanosecond and to the message.
+//! Exact latencies, message counts and timeouts of etcd.
 
-use netsplit_protocols::parts::raft::Role;
-use netsplit_protocols::systems::etcd::{self, ETCD, LOCK, Step};
+use netsplit_parts::raft::Role;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_etcd::{self as etcd, ETCD, LOCK, Step};
+use netsplit_testkit::{engine, faults};
 
-use crate::etcd_world::{Etcd, servers, sessions, setup};
+use crate::harness::{Etcd, baseline, servers, sessions};
 
 /// Members, 5 ms from everybody, with disks that take 2 ms; n1 leads from about 150 ms on. One client, who does nothing of
 /// its own.
@@ -22,7 +23,7 @@ fn lab(nodes: u32, reads: &'static str, more: &[(&str, Value)]) -> Etcd {
 
 /// The same with another election timeout of the followers.
 fn lab_of(nodes: u32, reads: &'static str, more: &[(&str, Value)], election: Nanos) -> Etcd {
-    let mut setup = setup(1, nodes);
+    let mut setup = baseline().nodes(nodes).build();
     setup.workload.clients = 1;
     setup.workload.timeout = 10 * SECOND;
     setup.workload.start = 3600 * SECOND;
@@ -67,8 +68,7 @@ fn ask(sim: &mut Etcd, member: u64, function: u64, value: u64, expected: u64) ->
     };
     let count = |sim: &dyn Simulation| sim.core().trace.iter().filter(between).count();
     let messages = count(sim) - count(quiet.as_ref());
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(sim);
     let found = seen.iter().find_map(|o| match o.what {
         What::Complete(_, Outcome::Ok(answer), _) if o.time >= start => Some((o.time - start, answer)),
         _ => None,
@@ -137,15 +137,7 @@ fn a_lease_lasts_as_long_as_it_was_granted_and_a_new_leader_grants_it_anew() {
         let fault = |sim: &mut Etcd, node: u32| {
             let (at, kind) = (sim.now() + 1, FaultKind::Crash { host: true });
             let from = vec![Selector::Node(NodeId(node))];
-            sim.schedule_fault(Fault {
-                at,
-                duration: None,
-                kind,
-                from,
-                to: Vec::new(),
-                message: None,
-                directed: false,
-            });
+            sim.schedule_fault(faults::on(at, None, kind, from));
         };
         let last = servers(&sim)[0].lessor.expiry.values().copied().max().expect("a lease");
         fault(&mut sim, 3);
@@ -181,13 +173,6 @@ fn a_watch_is_told_each_change_once() {
     }
 }
 
-/// Between two nodes; from the next nanosecond on.
-fn link(sim: &mut Etcd, from: u32, to: u32, kind: FaultKind, span: Nanos) {
-    let node = |node| vec![Selector::Node(NodeId(node))];
-    let (at, from, to) = (sim.now() + 1, node(from), node(to));
-    sim.schedule_fault(Fault { at, duration: Some(span), kind, from, to, message: None, directed: false });
-}
-
 /// A lease of 100 ms is granted for a second: a client that is cut off for less than that has it still.
 #[test]
 fn a_client_counts_the_time_that_was_granted() {
@@ -203,7 +188,7 @@ fn a_client_counts_the_time_that_was_granted() {
     let counted =
         sessions(&sim)[0].deadline - servers(&sim)[0].lessor.expiry.values().copied().max().unwrap();
     assert_eq!(counted, 5 * MILLISECOND);
-    link(&mut sim, 3, 0, FaultKind::Cut, 500 * MILLISECOND);
+    sim.schedule_fault(faults::on_link(sim.now() + 1, 500 * MILLISECOND, FaultKind::Cut, 3, 0));
     sim.run(12 * SECOND, u64::MAX);
     let session = sessions(&sim)[0];
     assert!(session.holds && (session.held, session.lost) == (1, 0), "{} lost", session.lost);
@@ -230,7 +215,13 @@ fn a_key_without_a_lease_is_waited_for() {
 fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
     let mut sim = lab(3, "linearizable", &[("contenders", Value::Int(2)), ("hold", Value::Duration(SECOND))]);
     for member in 0..3 {
-        link(&mut sim, member, 3, FaultKind::Latency(300 * MILLISECOND), 3600 * SECOND);
+        sim.schedule_fault(faults::on_link(
+            sim.now() + 1,
+            3600 * SECOND,
+            FaultKind::Latency(300 * MILLISECOND),
+            member,
+            3,
+        ));
     }
     while sim.now() < 40 * SECOND {
         sim.run(sim.now() + MILLISECOND, u64::MAX);
@@ -250,23 +241,14 @@ fn without_a_majority_only_serializable_reads_are_answered() {
             let mut sim = lab_of(nodes, reads, &[], 300 * MILLISECOND);
             let from = (0..nodes).filter(|n| up & (1 << n) == 0).map(|n| Selector::Node(NodeId(n))).collect();
             let (at, kind) = (sim.now() + 1, FaultKind::Crash { host: true });
-            sim.schedule_fault(Fault {
-                at,
-                duration: None,
-                kind,
-                from,
-                to: Vec::new(),
-                message: None,
-                directed: false,
-            });
+            sim.schedule_fault(faults::on(at, None, kind, from));
             let client = NodeId(nodes);
             let asked = up.trailing_zeros().min(nodes - 1);
             let args = vec![function, 3, 9, 0, u64::from(asked) + 1];
             let at = sim.now() + 3 * SECOND;
             sim.schedule_action(at, Action { id: "operation".to_owned(), node: Some(client), args });
             sim.run(at + 5 * SECOND, u64::MAX);
-            let mut seen = Vec::new();
-            sim.drain(&mut seen);
+            let seen = engine::observations(&mut sim);
             let answered = seen.iter().any(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)));
             let expected = if reads == "serializable" { up > 0 } else { up.count_ones() * 2 > nodes };
             assert_eq!(answered, expected, "{reads}, function {function}, up {up:b} of {nodes}");
@@ -290,15 +272,7 @@ fn a_change_of_leader_shortens_no_lease() {
         sim.run(next + 2 * MILLISECOND, u64::MAX);
         let fault = |sim: &mut Etcd, node: u32, kind: FaultKind, span: Nanos| {
             let (at, from) = (sim.now() + 1, vec![Selector::Node(NodeId(node))]);
-            sim.schedule_fault(Fault {
-                at,
-                duration: Some(span),
-                kind,
-                from,
-                to: Vec::new(),
-                message: None,
-                directed: false,
-            });
+            sim.schedule_fault(faults::on(at, span, kind, from));
         };
         fault(&mut sim, 0, FaultKind::Pause, pause);
         sim.run(sim.now() + pause + 20 * MILLISECOND, u64::MAX);
@@ -312,14 +286,6 @@ fn a_change_of_leader_shortens_no_lease() {
             "paused for {pause}: the client was told that it has the lease until {until}, from {before}"
         );
     }
-}
-
-/// At one node; from the next nanosecond on.
-fn at(sim: &mut Etcd, node: u32, kind: FaultKind, span: Nanos) {
-    let (at, from) = (sim.now() + 1, vec![Selector::Node(NodeId(node))]);
-    let fault =
-        Fault { at, duration: Some(span), kind, from, to: Vec::new(), message: None, directed: false };
-    sim.schedule_fault(fault);
 }
 
 /// A client puts something by a member.
@@ -338,7 +304,7 @@ fn leaders(sim: &Etcd) -> Vec<usize> {
 #[test]
 fn a_leader_whose_disk_hangs_is_replaced_and_does_not_know() {
     let mut sim = lab_of(3, "linearizable", &[], 500 * MILLISECOND);
-    at(&mut sim, 0, FaultKind::StallDisk, 10 * SECOND);
+    sim.schedule_fault(faults::on_nodes(sim.now() + 1, 10 * SECOND, FaultKind::StallDisk, &[0]));
     // As long as there is nothing to save it leads.
     sim.run(sim.now() + 3 * SECOND, u64::MAX);
     assert_eq!(leaders(&sim), [0]);
@@ -357,7 +323,7 @@ fn a_leader_whose_disk_hangs_is_replaced_and_does_not_know() {
 #[test]
 fn a_transfer_waits_for_the_disk() {
     let mut sim = lab(3, "linearizable", &[]);
-    at(&mut sim, 0, FaultKind::StallDisk, 300 * MILLISECOND);
+    sim.schedule_fault(faults::on_nodes(sim.now() + 1, 300 * MILLISECOND, FaultKind::StallDisk, &[0]));
     put(&mut sim, 0, 1);
     sim.run(sim.now() + 100 * MILLISECOND, u64::MAX);
     assert!(servers(&sim)[0].replica.saving());
@@ -374,7 +340,7 @@ fn a_short_stall_or_one_of_a_follower_changes_no_leader() {
     for (node, span) in [(0, 300 * MILLISECOND), (1, 10 * SECOND)] {
         let mut sim = lab_of(3, "linearizable", &[], 500 * MILLISECOND);
         let term = servers(&sim)[0].replica.term;
-        at(&mut sim, node, FaultKind::StallDisk, span);
+        sim.schedule_fault(faults::on_nodes(sim.now() + 1, span, FaultKind::StallDisk, &[node]));
         put(&mut sim, 0, 9);
         sim.run(sim.now() + 15 * SECOND, u64::MAX);
         assert_eq!((leaders(&sim), servers(&sim)[0].replica.term), (vec![0], term));
@@ -385,7 +351,7 @@ fn a_short_stall_or_one_of_a_follower_changes_no_leader() {
 /// As 3.6 does it: every 100 entries, and 5,000 are kept.
 #[test]
 fn the_log_is_cut_every_hundred_entries_and_keeps_five_thousand() {
-    let mut setup = setup(1, 3);
+    let mut setup = baseline().nodes(3).build();
     setup.workload.clients = 60;
     setup.workload.read_share = 0.0;
     setup.workload.think = Distribution::Constant(0);
@@ -444,7 +410,7 @@ fn a_keep_alive_is_repeated_until_it_is_answered() {
     sim.run(since + 1_900 * MILLISECOND, u64::MAX);
     assert!(asked(&sim, since).is_empty(), "it was answered, and has a third of its time");
     // n2 cannot reach the leader any more, and does not know it yet.
-    link(&mut sim, 1, 0, FaultKind::Cut, 20 * SECOND);
+    sim.schedule_fault(faults::on_link(sim.now() + 1, 20 * SECOND, FaultKind::Cut, 1, 0));
     sim.run(since + 3_900 * MILLISECOND, u64::MAX);
     let times = asked(&sim, since);
     assert!(times.len() >= 3, "{times:?}");
@@ -456,7 +422,7 @@ fn a_keep_alive_is_repeated_until_it_is_answered() {
 fn members_close_a_silent_connection_after_five_seconds() {
     let mut sim = lab(3, "linearizable", &[]);
     let start = sim.now();
-    link(&mut sim, 0, 2, FaultKind::Cut, 60 * SECOND);
+    sim.schedule_fault(faults::on_link(sim.now() + 1, 60 * SECOND, FaultKind::Cut, 0, 2));
     sim.run(start + 20 * SECOND, u64::MAX);
     let broken = sim.core().trace.iter().find(|r| r.kind == Kind::Broken && r.time > start).map(|r| r.time);
     assert!(broken.is_some_and(|at| (5 * SECOND..6 * SECOND).contains(&(at - start))), "{broken:?}");

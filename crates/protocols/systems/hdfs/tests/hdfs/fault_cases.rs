@@ -1,11 +1,10 @@
 //! HDFS after restarts, on full and hung disks, and when a pipeline loses a DataNode.
 
-use std::ops::Range;
-
 use netsplit_lab::Experiment;
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::results::Completed;
+use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
-
-use crate::kit::{self, Completed, SECOND};
 
 /// Two clients that only write, under these faults.
 fn writers(params: &Value, faults: &Value) -> Value {
@@ -18,58 +17,39 @@ fn writers(params: &Value, faults: &Value) -> Value {
     })
 }
 
-fn run_until(document: &Value, seconds: u64) -> Experiment {
-    let mut x = kit::open(&kit::read(document));
-    kit::advance(&mut x, seconds * SECOND);
-    x
-}
-
-fn successes(x: &Experiment, seconds: Range<u64>) -> usize {
-    kit::completed(x, seconds.start * SECOND..seconds.end * SECOND)
-        .iter()
-        .filter(|operation| operation.is_ok())
-        .count()
-}
-
 /// Takes the step that the cluster asks for, which must be this one, and continues the run for `seconds`.
 fn take_remedy(x: &mut Experiment, action: &str, node: &str, seconds: u64) {
     let remedy = x.remedy().expect("a remedy");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), (action, Some(node)));
     x.act(remedy.to_action()).expect("the action is valid");
     let until = x.now() + seconds * SECOND;
-    kit::advance(x, until);
-}
-
-fn assert_nothing_broken(x: &Experiment) {
-    for verdict in x.report().verdicts {
-        assert_ne!(verdict.verdict, "broken", "{}: {:?}", verdict.promise, verdict.found);
-    }
+    documents::advance(x, until);
 }
 
 #[test]
 fn a_restarted_namenode_waits_for_a_failover() {
-    let document = kit::document("namenode-restart");
+    let document = documents::load("hdfs", "namenode-restart");
     for seed in 38..44 {
-        let x = kit::run_seed(&document, seed);
-        assert_eq!(successes(&x, 8..45), 0);
+        let x = documents::run_seed(&document, seed);
+        assert_eq!(results::successes(&x, 8..45), 0);
         assert_eq!(x.remedy().map(|remedy| remedy.action).as_deref(), Some("failover"));
-        assert_nothing_broken(&x);
+        results::assert_no_broken_promise(&x);
     }
-    assert!(run_until(&document, 5).remedy().is_none());
-    let mut x = run_until(&document, 30);
+    assert!(documents::run_until(&document, 5 * SECOND).remedy().is_none());
+    let mut x = documents::run_until(&document, 30 * SECOND);
     take_remedy(&mut x, "failover", "nn2", 10);
-    assert!(x.remedy().is_none() && successes(&x, 32..40) > 10);
-    assert_nothing_broken(&x);
+    assert!(x.remedy().is_none() && results::successes(&x, 32..40) > 10);
+    results::assert_no_broken_promise(&x);
 }
 
 #[test]
 fn clients_leave_a_namenode_that_has_lost_power() {
-    let mut x = run_until(
+    let mut x = documents::run_until(
         &writers(&json!({}), &json!([{"at": "5s", "kind": "crash", "node": "nn1", "host": true}])),
-        6,
+        6 * SECOND,
     );
     take_remedy(&mut x, "failover", "nn2", 30);
-    assert!(successes(&x, 6..24) == 0 && successes(&x, 28..36) > 10);
+    assert!(results::successes(&x, 6..24) == 0 && results::successes(&x, 28..36) > 10);
 }
 
 #[test]
@@ -77,42 +57,54 @@ fn a_lone_namenode_recovers_on_its_own_after_safe_mode() {
     let faults = json!([{"at": "5s", "for": "2s", "kind": "crash", "node": "nn1"}]);
     let mut document = writers(&json!({"namenodes": 1}), &faults);
     document["workload"] = json!({"clients": 2, "mode": "open", "rate": 5, "read_share": 0});
-    let x = run_until(&document, 60);
-    assert!(x.remedy().is_none() && successes(&x, 6..36) == 0 && successes(&x, 50..60) > 10);
-    assert_nothing_broken(&x);
+    let x = documents::run_until(&document, 60 * SECOND);
+    assert!(
+        x.remedy().is_none() && results::successes(&x, 6..36) == 0 && results::successes(&x, 50..60) > 10
+    );
+    results::assert_no_broken_promise(&x);
 }
 
 #[test]
 fn full_datanodes_take_no_blocks() {
     for hsync in [false, true] {
-        let mut document = kit::document("hdfs-disks-full");
+        let mut document = documents::load("hdfs", "hdfs-disks-full");
         document["system"]["params"] = json!({"hsync": hsync});
         document["duration"] = json!("30s");
-        let x = kit::run(&document);
-        assert!(successes(&x, 2..20) == 0 && successes(&x, 24..30) > 10, "hsync: {hsync}");
-        assert_nothing_broken(&x);
+        let x = documents::run(&document);
+        assert!(results::successes(&x, 2..20) == 0 && results::successes(&x, 24..30) > 10, "hsync: {hsync}");
+        results::assert_no_broken_promise(&x);
     }
 }
 
 #[test]
 fn writes_avoid_one_full_datanode() {
-    let x = run_until(&writers(&json!({}), &json!([{"at": "2s", "kind": "disk_full", "node": "n1"}])), 20);
-    let operations = kit::completed(&x, 0..u64::MAX);
+    let x = documents::run_until(
+        &writers(&json!({}), &json!([{"at": "2s", "kind": "disk_full", "node": "n1"}])),
+        20 * SECOND,
+    );
+    let operations = results::completed(&x, 0..u64::MAX);
     assert!(operations.len() > 40 && operations.iter().all(Completed::is_ok));
 }
 
 #[test]
 fn hung_datanode_disks_stop_only_writers_that_sync() {
     let faults = json!([{"at": "2s", "kind": "disk_stalled", "role": "datanode"}]);
-    let written = |hsync: bool| successes(&run_until(&writers(&json!({"hsync": hsync}), &faults), 10), 3..10);
+    let written = |hsync: bool| {
+        results::successes(
+            &documents::run_until(&writers(&json!({"hsync": hsync}), &faults), 10 * SECOND),
+            3..10,
+        )
+    };
     assert!(written(false) > 10 && written(true) == 0);
 }
 
 #[test]
 fn a_hung_namenode_disk_blocks_writes_until_it_recovers() {
     let faults = json!([{"at": "2s", "for": "25s", "kind": "disk_stalled", "node": "nn1"}]);
-    let x = run_until(&writers(&json!({}), &faults), 40);
-    assert!(x.remedy().is_none() && successes(&x, 3..27) == 0 && successes(&x, 30..40) > 10);
+    let x = documents::run_until(&writers(&json!({}), &faults), 40 * SECOND);
+    assert!(
+        x.remedy().is_none() && results::successes(&x, 3..27) == 0 && results::successes(&x, 30..40) > 10
+    );
 }
 
 #[test]
@@ -120,27 +112,27 @@ fn a_full_namenode_stays_in_safe_mode_until_an_operator_ends_it() {
     let document =
         writers(&json!({}), &json!([{"at": "2s", "for": "10s", "kind": "disk_full", "node": "nn1"}]));
     assert!(
-        run_until(&document, 11).remedy().is_none(),
+        documents::run_until(&document, 11 * SECOND).remedy().is_none(),
         "leaving safe mode does not help while the disk is full"
     );
-    let mut x = run_until(&document, 50);
-    assert_eq!(successes(&x, 6..50), 0);
+    let mut x = documents::run_until(&document, 50 * SECOND);
+    assert_eq!(results::successes(&x, 6..50), 0);
     take_remedy(&mut x, "leave_safe_mode", "nn1", 10);
-    assert!(successes(&x, 50..60) > 10);
-    assert_nothing_broken(&x);
+    assert!(results::successes(&x, 50..60) > 10);
+    results::assert_no_broken_promise(&x);
 }
 
 #[test]
 fn full_journalnodes_end_the_namenode_only_as_a_majority() {
     let full = |nodes: &[&str]| {
         let faults = json!([{"at": "2s", "for": "3s", "kind": "disk_full", "nodes": nodes}]);
-        run_until(&writers(&json!({"namenodes": 1}), &faults), 8)
+        documents::run_until(&writers(&json!({"namenodes": 1}), &faults), 8 * SECOND)
     };
-    assert!(kit::completed(&full(&["jn1"]), 0..u64::MAX).iter().all(Completed::is_ok));
+    assert!(results::completed(&full(&["jn1"]), 0..u64::MAX).iter().all(Completed::is_ok));
     let mut x = full(&["jn1", "jn2"]);
-    assert_eq!(successes(&x, 3..8), 0);
+    assert_eq!(results::successes(&x, 3..8), 0);
     take_remedy(&mut x, "start_namenode", "nn1", 52);
-    assert!(successes(&x, 50..60) > 10);
+    assert!(results::successes(&x, 50..60) > 10);
 }
 
 #[test]
@@ -149,21 +141,21 @@ fn missing_blocks_keep_a_restarted_namenode_in_safe_mode() {
         {"at": "10s", "for": "1s", "kind": "crash", "role": "datanode", "host": true},
         {"at": "10s", "for": "1s", "kind": "crash", "node": "nn1", "host": true},
     ]);
-    let mut x = run_until(&writers(&json!({"namenodes": 1}), &faults), 60);
-    assert_eq!(successes(&x, 11..60), 0);
+    let mut x = documents::run_until(&writers(&json!({"namenodes": 1}), &faults), 60 * SECOND);
+    assert_eq!(results::successes(&x, 11..60), 0);
     take_remedy(&mut x, "leave_safe_mode", "nn1", 10);
-    assert!(successes(&x, 60..70) > 10);
+    assert!(results::successes(&x, 60..70) > 10);
 }
 
 /// Whether each operation of a document succeeded.
 fn outcomes(document: &Value) -> Vec<bool> {
-    kit::completed(&kit::run(document), 0..u64::MAX).iter().map(Completed::is_ok).collect()
+    results::completed(&documents::run(document), 0..u64::MAX).iter().map(Completed::is_ok).collect()
 }
 
 #[test]
 fn a_flushed_stream_needs_a_replacement_datanode() {
     let write_succeeds = |nodes: u32, hsync: bool| {
-        let mut document = kit::document("hdfs-hsync-three");
+        let mut document = documents::load("hdfs", "hdfs-hsync-three");
         document["system"]["nodes"] = json!(nodes);
         document["system"]["params"]["hsync"] = json!(hsync);
         outcomes(&document)[0]
@@ -175,7 +167,7 @@ fn a_flushed_stream_needs_a_replacement_datanode() {
 #[test]
 fn unsynced_blocks_survive_killed_datanodes_but_not_a_power_failure() {
     let read_succeeds = |hsync: bool, faults: Value| {
-        let mut document = kit::document("hdfs-hsync-three");
+        let mut document = documents::load("hdfs", "hdfs-hsync-three");
         document["system"]["params"]["hsync"] = json!(hsync);
         document["faults"] = faults;
         outcomes(&document)[1]

@@ -1,6 +1,7 @@
 //! Each weaker setting breaks a promise that the stronger one keeps, under the same faults.
 
 use netsplit_sim::view::Data;
+use netsplit_testkit::{engine, faults, seeds};
 
 use super::*;
 
@@ -9,16 +10,16 @@ use super::*;
 fn faults(seed: u64) -> Vec<Fault> {
     let [x, y, z] = [0, 1, 2].map(|at| ((seed / 2 + at) % 3) as u32);
     let later = |at: Nanos| at * SECOND + seed * 37 * MILLISECOND;
-    let pause = |at: Nanos, nodes: &[u32]| fault(later(at), Some(12 * SECOND), FaultKind::Pause, nodes);
+    let pause = |at: Nanos, nodes: &[u32]| faults::on_nodes(later(at), 12 * SECOND, FaultKind::Pause, nodes);
     if seed.is_multiple_of(2) {
-        vec![pause(3, &[x, y]), fault(later(10), None, FaultKind::LoseDisk, &[z])]
+        vec![pause(3, &[x, y]), faults::on_nodes(later(10), None, FaultKind::LoseDisk, &[z])]
     } else {
         vec![pause(3, &[x]), pause(11, &[y, z])]
     }
 }
 
 /// Records that were acknowledged, and how many of them are in no partition any more.
-fn lost(seed: u64, said: &[(&'static str, Value)]) -> (usize, usize) {
+fn lost(seed: u64, params: &[(&'static str, Value)]) -> (usize, usize) {
     let strong = [
         ("partitions", Value::Int(1)),
         ("consumers", Value::Int(0)),
@@ -27,12 +28,11 @@ fn lost(seed: u64, said: &[(&'static str, Value)]) -> (usize, usize) {
         ("lag", Value::Duration(2 * SECOND)),
         ("write_back", Value::Duration(100 * MILLISECOND)),
     ];
-    let said: Vec<_> = strong.into_iter().chain(said.iter().cloned()).collect();
-    let mut setup = setup(3, &said, steady(50.0));
+    let params: Vec<_> = strong.into_iter().chain(params.iter().cloned()).collect();
+    let mut setup = baseline().nodes(3).params(&params).workload(steady(50.0)).build();
     setup.seed = seed;
-    let mut sim = run(&setup, &faults(seed), 45 * SECOND);
-    let mut all = Vec::new();
-    sim.drain(&mut all);
+    let mut sim = engine::run_with_faults(cluster(&setup), &faults(seed), 45 * SECOND);
+    let all = engine::observations(&mut sim);
     let (mut begun, mut kept) = (Vec::new(), Vec::new());
     for Observation { node, what, .. } in all {
         match what {
@@ -56,14 +56,15 @@ fn lost(seed: u64, said: &[(&'static str, Value)]) -> (usize, usize) {
 
 #[test]
 fn what_is_acknowledged_stays_unless_a_setting_is_weaker() {
+    let seeds = seeds(12, 40);
     let mut acknowledged = 0;
-    for seed in 0..40 {
+    for seed in seeds {
         let (count, gone) = lost(seed, &[]);
         assert_eq!(gone, 0, "{seed}: of {count}");
         acknowledged += count;
     }
     println!("{acknowledged} acknowledged, none lost");
-    assert!(acknowledged > 40 * 500);
+    assert!(acknowledged > seeds.scale(40 * 500));
     let weaker =
         [("acks", Value::Choice("1")), ("min_insync", Value::Int(1)), ("unclean", Value::Bool(true))];
     for weaker in weaker {

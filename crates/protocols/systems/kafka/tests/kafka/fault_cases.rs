@@ -1,44 +1,32 @@
-//! Cases for `kafka`.
+//! Scenario documents that test Kafka under specific faults and settings.
 
 use std::ops::Range;
 
 use netsplit_lab::{Experiment, gallery};
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::results::Completed;
+use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
-
-use crate::kit::{self, SECOND};
 
 /// A case with other faults, and with these settings on top of its own.
 fn variation(name: &str, params: &Value, faults: Value) -> Value {
-    let mut document = kit::document(name);
-    for (id, value) in params.as_object().expect("an object") {
-        document["system"]["params"][id] = value.clone();
-    }
+    let mut document = documents::with_params(documents::load("kafka", name), params);
     document["faults"] = faults;
     document
 }
 
 /// Three brokers with one partition and min.insync.replicas 2, for 45 s.
 fn run_with_faults(faults: Value) -> Experiment {
-    kit::run(&variation("kafka-kill-processes", &json!({}), faults))
+    documents::run(&variation("kafka-kill-processes", &json!({}), faults))
 }
 
-fn story(id: &str) -> Value {
+fn story_document(id: &str) -> Value {
     let entry = gallery().iter().find(|entry| entry.id == id).expect("a story");
     serde_json::from_str(entry.json).expect("JSON")
 }
 
 fn lost_writes(x: &Experiment) -> u64 {
-    kit::verdict(x, "durable").number
-}
-
-fn metric(x: &Experiment, id: &str) -> u64 {
-    x.report().metrics.own[id] as u64
-}
-
-/// The number of writes acknowledged within a period, given in seconds.
-fn acknowledged(x: &Experiment, seconds: Range<u64>) -> usize {
-    let period = seconds.start * SECOND..seconds.end * SECOND;
-    kit::completed(x, period).iter().filter(|operation| operation.is_ok()).count()
+    results::verdict(x, "durable").number
 }
 
 /// The second and the node of each note that contains these words.
@@ -49,24 +37,24 @@ fn notes(x: &Experiment, words: &str) -> Vec<(u64, String)> {
 
 /// How much a metric grows within a period, given in seconds.
 fn growth(document: &Value, id: &str, seconds: Range<u64>) -> u64 {
-    let mut x = kit::open(&kit::read(document));
-    kit::advance(&mut x, seconds.start * SECOND);
-    let before = metric(&x, id);
-    kit::advance(&mut x, seconds.end * SECOND);
-    metric(&x, id) - before
+    let mut x = documents::open(document);
+    documents::advance(&mut x, seconds.start * SECOND);
+    let before = results::counter(&x, id);
+    documents::advance(&mut x, seconds.end * SECOND);
+    results::counter(&x, id) - before
 }
 
 #[test]
 fn killing_all_brokers_loses_nothing_but_a_power_failure_does() {
-    let mut document = kit::document("kafka-kill-processes");
+    let mut document = documents::load("kafka", "kafka-kill-processes");
     for seed in 1..4 {
-        let x = kit::run_seed(&document, seed);
-        assert_eq!((kit::verdict(&x, "durable").verdict.as_str(), lost_writes(&x)), ("kept", 0));
-        assert!(acknowledged(&x, 35..45) > 400);
+        let x = documents::run_seed(&document, seed);
+        assert_eq!((results::verdict(&x, "durable").verdict.as_str(), lost_writes(&x)), ("kept", 0));
+        assert!(results::successes(&x, 35..45) > 400);
     }
     document["faults"][0]["host"] = json!(true);
-    let x = kit::run(&document);
-    assert_eq!(kit::verdict(&x, "durable").verdict, "assumption_broken");
+    let x = documents::run(&document);
+    assert_eq!(results::verdict(&x, "durable").verdict, "assumption_broken");
     assert!((900..1_100).contains(&lost_writes(&x)), "{}", lost_writes(&x));
 }
 
@@ -76,19 +64,19 @@ fn neither_a_restart_nor_an_election_flushes_the_page_cache() {
         {"at": "10s", "for": "1s", "kind": "crash", "role": "broker"},
         {"at": "27s", "for": "1s", "kind": "crash", "role": "broker", "host": true},
     ]));
-    assert!(acknowledged(&x, 21..27) > 200);
-    assert_eq!(lost_writes(&x) as usize, acknowledged(&x, 0..28));
+    assert!(results::successes(&x, 21..27) > 200);
+    assert_eq!(lost_writes(&x) as usize, results::successes(&x, 0..28));
 }
 
 #[test]
 fn a_restarted_broker_is_refused_until_its_session_expires() {
     // The last heartbeat is at 4 s.
-    let x = kit::run(&kit::document("kafka-quick-restart"));
+    let x = documents::run(&documents::load("kafka", "kafka-quick-restart"));
     let refusals: Vec<u64> = notes(&x, "refuses to register b1").iter().map(|note| note.0).collect();
     assert_eq!((refusals.first(), refusals.last()), (Some(&6), Some(&12)));
     assert_eq!(notes(&x, "leads p0 from"), [(13, "b2".to_owned())]);
-    assert_eq!(acknowledged(&x, 6..13), 0);
-    assert_eq!((metric(&x, "smallest_isr"), lost_writes(&x)), (3, 0));
+    assert_eq!(results::successes(&x, 6..13), 0);
+    assert_eq!((results::counter(&x, "smallest_isr"), lost_writes(&x)), (3, 0));
 
     let late = run_with_faults(json!([{"at": "5s", "for": "10s", "kind": "crash", "node": "b1"}]));
     assert_eq!(notes(&late, "refuses to register"), []);
@@ -96,7 +84,7 @@ fn a_restarted_broker_is_refused_until_its_session_expires() {
 
 #[test]
 fn transactions_need_two_in_sync_replicas_of_their_log() {
-    let mut document = kit::document("kafka-txn-one-broker");
+    let mut document = documents::load("kafka", "kafka-txn-one-broker");
     assert_eq!(growth(&document, "results", 11..40), 0);
     assert!(growth(&document, "acknowledged", 25..40) > 600, "plain writes need only one replica");
     document["system"]["params"]["transaction_min_insync"] = json!(1);
@@ -112,14 +100,18 @@ fn transactions_need_two_in_sync_replicas_of_their_log() {
 
 #[test]
 fn a_new_coordinator_keeps_the_members_of_its_group() {
-    let kill = kit::document("kafka-coordinator-moves")["faults"].clone();
+    let kill = documents::load("kafka", "kafka-coordinator-moves")["faults"].clone();
     let restart = json!([{"at": "14s", "for": "1s", "kind": "crash", "role": "broker"}]);
     for sharing in ["eager", "cooperative", "consumer"] {
         for (faults, commits) in [(&kill, "auto"), (&restart, "after")] {
             let params = json!({"sharing": sharing, "commits": commits});
-            let x = kit::run(&variation("kafka-coordinator-moves", &params, faults.clone()));
-            assert_eq!(metric(&x, "again"), 0, "{sharing}, {faults}");
-            assert!(metric(&x, "processed") > 3_800, "{sharing}, {faults}: {}", metric(&x, "processed"));
+            let x = documents::run(&variation("kafka-coordinator-moves", &params, faults.clone()));
+            assert_eq!(results::counter(&x, "again"), 0, "{sharing}, {faults}");
+            assert!(
+                results::counter(&x, "processed") > 3_800,
+                "{sharing}, {faults}: {}",
+                results::counter(&x, "processed")
+            );
         }
     }
 }
@@ -151,7 +143,7 @@ fn a_restarted_producer_ignores_responses_to_its_previous_process() {
         {"at": "1s", "for": "600ms", "kind": "crash", "node": "c1"},
     ]);
     let x = run_with_faults(faults);
-    let first = kit::completed(&x, 0..45 * SECOND).into_iter().find(kit::Completed::is_ok).expect("a write");
+    let first = results::completed(&x, 0..45 * SECOND).into_iter().find(Completed::is_ok).expect("a write");
     assert!(first.ended > 7 * SECOND, "{}", first.ended);
 }
 
@@ -162,9 +154,9 @@ fn a_follower_that_restarts_behind_a_cut_link_stays_in_sync() {
         {"at": "2s", "for": "3s", "kind": "cut", "link": "b1<>b3"},
         {"at": "3s", "for": "1s", "kind": "crash", "node": "b3"},
     ]);
-    let x = kit::run(&variation("kafka-kill-processes", &json!({"lag": "4s"}), faults));
-    assert_eq!(metric(&x, "smallest_isr"), 3);
-    assert!(acknowledged(&x, 30..45) > 700);
+    let x = documents::run(&variation("kafka-kill-processes", &json!({"lag": "4s"}), faults));
+    assert_eq!(results::counter(&x, "smallest_isr"), 3);
+    assert!(results::successes(&x, 30..45) > 700);
 }
 
 #[test]
@@ -183,9 +175,13 @@ fn followers_and_consumers_catch_up_after_random_faults() {
     // With seed 62, a partition's new state reaches its leader before the refusal of an outdated ISR change.
     for (seed, min_insync) in [(2, 1), (62, 2)] {
         document["system"]["params"]["min_insync"] = json!(min_insync);
-        let x = kit::run_seed(&document, seed);
-        assert_eq!((metric(&x, "smallest_isr"), metric(&x, "results_again")), (3, 0), "seed {seed}");
-        assert!(metric(&x, "lag") < 30, "seed {seed}");
+        let x = documents::run_seed(&document, seed);
+        assert_eq!(
+            (results::counter(&x, "smallest_isr"), results::counter(&x, "results_again")),
+            (3, 0),
+            "seed {seed}"
+        );
+        assert!(results::counter(&x, "lag") < 30, "seed {seed}");
     }
 }
 
@@ -194,13 +190,13 @@ fn a_broker_exits_when_its_disk_is_full() {
     let x = run_with_faults(json!([{"at": "5s", "for": "20s", "kind": "disk_full", "node": "b1"}]));
     assert_eq!(notes(&x, "disk is full")[0], (5, "b1".to_owned()));
     assert_eq!(notes(&x, "leads p0 from"), [(13, "b2".to_owned())]);
-    assert_eq!((metric(&x, "smallest_isr"), lost_writes(&x)), (3, 0));
+    assert_eq!((results::counter(&x, "smallest_isr"), lost_writes(&x)), (3, 0));
 
     for acks in ["all", "1"] {
         let faults = json!([{"at": "5s", "for": "20s", "kind": "disk_full", "role": "broker"}]);
-        let x = kit::run(&variation("kafka-kill-processes", &json!({"acks": acks}), faults));
-        assert_eq!(acknowledged(&x, 6..25), 0, "acks={acks}");
-        assert!(acknowledged(&x, 35..45) > 400, "acks={acks}");
+        let x = documents::run(&variation("kafka-kill-processes", &json!({"acks": acks}), faults));
+        assert_eq!(results::successes(&x, 6..25), 0, "acks={acks}");
+        assert!(results::successes(&x, 35..45) > 400, "acks={acks}");
     }
 }
 
@@ -208,13 +204,13 @@ fn a_broker_exits_when_its_disk_is_full() {
 fn a_hung_disk_stops_a_broker_only_at_a_new_epoch_or_a_restart() {
     let hung = |node: &str| json!({"at": "2s", "for": "28s", "kind": "disk_stalled", "node": node});
     let x = run_with_faults(json!([hung("b1")]));
-    assert!(acknowledged(&x, 5..25) > 900);
+    assert!(results::successes(&x, 5..25) > 900);
 
     // Neither the next leader nor its only follower gets past the leader epoch checkpoint.
     for node in ["b2", "b3"] {
         let x = run_with_faults(json!([hung(node), {"at": "5s", "kind": "crash", "node": "b1"}]));
-        assert_eq!(acknowledged(&x, 6..30), 0, "{node}");
-        assert!(acknowledged(&x, 35..45) > 400, "{node}");
+        assert_eq!(results::successes(&x, 6..30), 0, "{node}");
+        assert!(results::successes(&x, 35..45) > 400, "{node}");
     }
 
     let x = run_with_faults(json!([hung("b3"), {"at": "5s", "for": "10s", "kind": "crash", "node": "b3"}]));
@@ -227,14 +223,14 @@ fn the_active_controller_is_replaced_when_its_disk_is_full_or_hangs() {
         let x = run_with_faults(json!([{"at": "5s", "for": "20s", "kind": kind, "node": "q1"}]));
         let elections = notes(&x, "is the active controller now");
         assert!(matches!(&elections[..], [_, (6..=11, node)] if node != "q1"), "{kind}: {elections:?}");
-        assert!(acknowledged(&x, 5..25) > 900, "{kind}");
+        assert!(results::successes(&x, 5..25) > 900, "{kind}");
 
         let x = run_with_faults(json!([
             {"at": "2s", "for": "23s", "kind": kind, "role": "controller"},
             {"at": "5s", "kind": "crash", "node": "b1"},
         ]));
-        assert_eq!(acknowledged(&x, 6..25), 0, "{kind}: no failover without a quorum");
-        assert!(acknowledged(&x, 42..45) > 100, "{kind}");
+        assert_eq!(results::successes(&x, 6..25), 0, "{kind}: no failover without a quorum");
+        assert!(results::successes(&x, 42..45) > 100, "{kind}");
     }
 }
 
@@ -246,32 +242,32 @@ fn a_consumer_with_a_full_disk_skips_no_record() {
     ]);
     let document = variation("kafka-kill-processes", &json!({}), faults);
     assert_eq!(growth(&document, "processed", 6..15), 0);
-    assert_eq!(metric(&kit::run(&document), "skipped"), 0);
+    assert_eq!(results::counter(&documents::run(&document), "skipped"), 0);
 }
 
 #[test]
 fn after_a_power_failure_the_broker_that_was_fenced_last_leads() {
-    let x = kit::run(&story("kafka-no-disk"));
+    let x = documents::run(&story_document("kafka-no-disk"));
     assert_eq!(notes(&x, "leads p0 from"), [(24, "b3".to_owned())]);
     assert!((450..550).contains(&lost_writes(&x)), "{}", lost_writes(&x));
 }
 
 #[test]
 fn the_last_known_leader_is_elected_even_with_an_empty_disk() {
-    let mut document = story("kafka-three-copies");
-    let x = kit::run(&document);
+    let mut document = story_document("kafka-three-copies");
+    let x = documents::run(&document);
     assert_eq!(notes(&x, "leads p0 from offset 0 "), [(38, "b1".to_owned())]);
-    assert_eq!(lost_writes(&x) as usize, acknowledged(&x, 0..31));
+    assert_eq!(lost_writes(&x) as usize, results::successes(&x, 0..31));
     document["system"]["params"]["min_insync"] = json!(2);
-    let x = kit::run(&document);
+    let x = documents::run(&document);
     assert_eq!(lost_writes(&x), 0);
-    assert!(acknowledged(&x, 44..48) > 300);
+    assert!(results::successes(&x, 44..48) > 300);
 }
 
 #[test]
 fn a_minimum_above_the_replication_factor_gets_a_warning() {
     let warnings = |params: Value| {
-        kit::open(&kit::read(&variation("kafka-kill-processes", &params, json!([])))).setting_warnings().len()
+        documents::open(&variation("kafka-kill-processes", &params, json!([]))).setting_warnings().len()
     };
     assert_eq!((warnings(json!({"replication": 1})), warnings(json!({"replication": 2}))), (1, 0));
 }

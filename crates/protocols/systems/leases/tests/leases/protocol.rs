@@ -1,12 +1,11 @@
-//! Leases and fencing: the invariants under random faults, clocks among them; the story of the client who woke up
-//! late, in its three variants; what else defeats a check; planted mistakes.
+//! Leases and fencing: invariants under random faults, a lease holder that pauses for too long, other ways to
+//! defeat a lease check, and planted bugs.
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::leases::{self, LEASES, Node, Watch};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::record::Setup;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
@@ -14,13 +13,14 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::watch::Watch as _;
 use netsplit_sim::{Cluster, NodeId, Simulation};
-
-use crate::weather::{Clients, Observer, fill, setup, storm, with};
+use netsplit_system_leases::{self as leases, LEASES, Node, Watch};
+use netsplit_testkit::schedules::mixed::{self, Observer, Schedule};
+use netsplit_testkit::{ClientHistory, faults, requested_seed, seeds, with_param};
 
 #[derive(Default)]
 struct Run {
     watch: Watch,
-    clients: Clients,
+    clients: ClientHistory,
     fenced: u64,
     /// How often two came to believe that they hold the lease.
     doubled: u64,
@@ -28,7 +28,7 @@ struct Run {
 }
 
 impl Observer<Hosted<Node>> for Run {
-    fn after(&mut self, sim: &Cluster<Hosted<Node>>, who: NodeId, up: &[bool]) -> Result<(), String> {
+    fn after_event(&mut self, sim: &Cluster<Hosted<Node>>, who: NodeId, up: &[bool]) -> Result<(), String> {
         if let Some(store) = sim.nodes().get(who.index()).and_then(Hosted::server).and_then(Node::store) {
             self.fenced += store.fenced.saturating_sub(self.seen);
             self.seen = store.fenced;
@@ -40,31 +40,36 @@ impl Observer<Hosted<Node>> for Run {
         }
         Ok(())
     }
-    fn hear(&mut self, seen: &[Observation]) -> Result<(), String> {
-        self.clients.hear(seen);
+    fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
+        self.clients.record(seen);
         Ok(())
     }
 }
 
-fn one(seed: u64, guard: &'static str, how: &'static str) -> Result<Run, String> {
-    schedule(seed, guard, how, |_| true)
+fn run_schedule(seed: u64, guard: &'static str, bug: &'static str) -> Result<Run, String> {
+    schedule(seed, guard, bug, |_| true)
 }
 
 fn schedule(
     seed: u64,
     guard: &'static str,
-    how: &'static str,
+    bug: &'static str,
     may: impl Fn(&FaultKind) -> bool,
 ) -> Result<Run, String> {
     let workers = 2 + (seed % 2) as u32;
     // Little traffic leaves gaps for what comes late, much traffic and long work fill pauses with what is to be written.
     let rate = [8.0, 16.0, 40.0][seed as usize % 3];
-    let mut setup = with(setup(&LEASES, seed, workers, rate), "ttl", Value::Duration(250 * MILLISECOND));
-    setup = with(setup, "gap", Value::Duration([0, 50, 200, 600][seed as usize / 3 % 4] * MILLISECOND));
-    setup = with(setup, "poll", Value::Duration(50 * MILLISECOND));
-    setup = with(setup, "guard", Value::Choice(guard));
-    setup = with(setup, "broken", Value::Choice(how));
-    setup = with(setup, "clock", Value::Choice(if seed % 4 < 2 { "wall" } else { "monotonic" }));
+    let mut setup = mixed::baseline(&LEASES)
+        .seed(seed)
+        .nodes(workers)
+        .rate(rate)
+        .duration("ttl", 250 * MILLISECOND)
+        .build();
+    setup = with_param(setup, "gap", Value::Duration([0, 50, 200, 600][seed as usize / 3 % 4] * MILLISECOND));
+    setup = with_param(setup, "poll", Value::Duration(50 * MILLISECOND));
+    setup = with_param(setup, "guard", Value::Choice(guard));
+    setup = with_param(setup, "broken", Value::Choice(bug));
+    setup = with_param(setup, "clock", Value::Choice(if seed % 4 < 2 { "wall" } else { "monotonic" }));
     let mut sim = leases::cluster(&setup);
     let mut run = Run::default();
     // At the holder; while two believe that they are it, at the store, which has to tell them apart.
@@ -75,22 +80,23 @@ fn schedule(
         let store = |node: &Hosted<Node>| node.server().and_then(Node::store).is_some();
         nodes.iter().position(|node| if believers > 1 { store(node) } else { holds(node) })
     };
-    storm(&mut sim, seed, workers + 4, (20 * SECOND, 500 * MILLISECOND), may, aim, &mut run)?;
-    run.clients.linearizable()?;
+    let schedule = Schedule { seed, servers: workers + 4, duration: 20 * SECOND, max_gap: 500 * MILLISECOND };
+    schedule.run(&mut sim, may, aim, &mut run)?;
+    run.clients.check_linearizable()?;
     Ok(run)
 }
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all leases::one_schedule"
-    )
+    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-leases one_schedule")
 }
 
 #[test]
-fn fencing_is_safe_under_a_thousand_random_schedules() {
+fn fencing_is_safe_under_random_schedules() {
+    let seeds = seeds(240, 1000);
     let (mut tokens, mut accepted, mut fenced, mut reads, mut two, mut leaders) = (0, 0, 0, 0, 0, 0);
-    for seed in 0..1000 {
-        let run = one(seed, "fencing", "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
+    for seed in seeds {
+        let run =
+            run_schedule(seed, "fencing", "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
         tokens += run.watch.granted.len();
         accepted += run.watch.accepted;
         fenced += run.fenced;
@@ -102,8 +108,14 @@ fn fencing_is_safe_under_a_thousand_random_schedules() {
     println!(
         "leases: {tokens} tokens, {accepted} writes accepted, {fenced} orders refused, {reads} reads, {leaders} leaders of the lock service, two believers in {two} schedules"
     );
-    assert!(tokens > 10_000 && accepted > 60_000 && reads > 60_000, "{tokens} {accepted} {reads}");
-    assert!(fenced > 5_000 && two > 800 && leaders > 3_000, "{fenced} {two} {leaders}");
+    assert!(
+        tokens > seeds.scale(10_000) && accepted > seeds.scale(60_000) && reads > seeds.scale(60_000),
+        "{tokens} {accepted} {reads}"
+    );
+    assert!(
+        fenced > seeds.scale(5_000) && two > seeds.scale(800) && leaders > seeds.scale(3_000),
+        "{fenced} {two} {leaders}"
+    );
 }
 
 /// The promise that needs no store: nobody pauses, clocks run at one rate, and nobody sets the one that measures the
@@ -111,7 +123,7 @@ fn fencing_is_safe_under_a_thousand_random_schedules() {
 #[test]
 fn while_clocks_agree_and_nobody_pauses_one_holds_the_lease() {
     let (mut tokens, mut schedules) = (0, 0);
-    for seed in 0..400 {
+    for seed in seeds(96, 400) {
         // Of four seeds two measure by the monotonic clock, which nobody sets.
         let wall = seed % 4 < 2;
         let mild = |kind: &FaultKind| match kind {
@@ -130,8 +142,8 @@ fn while_clocks_agree_and_nobody_pauses_one_holds_the_lease() {
 
 #[test]
 fn one_schedule() {
-    if let Some(seed) = std::env::var("NETSPLIT_SEED").ok().and_then(|seed| seed.parse::<u64>().ok())
-        && let Err(why) = one(seed, "fencing", "none")
+    if let Some(seed) = requested_seed()
+        && let Err(why) = run_schedule(seed, "fencing", "none")
     {
         panic!("{why}");
     }
@@ -140,20 +152,30 @@ fn one_schedule() {
 /// The store's disk, or those of all lock servers, have no room for 200 ms: afterwards all goes on as before.
 #[test]
 fn a_full_disk_holds_things_up_only_while_it_is_full() {
+    let seeds = seeds(32, 100);
     let (mut full, mut after) = (0, 0);
-    for seed in 0..100 {
-        let setup = with(setup(&LEASES, seed, 2, 16.0), "ttl", Value::Duration(250 * MILLISECOND));
-        let setup = with(setup, "poll", Value::Duration(50 * MILLISECOND));
+    for seed in seeds {
+        let setup = mixed::baseline(&LEASES)
+            .seed(seed)
+            .nodes(2)
+            .rate(16.0)
+            .duration("ttl", 250 * MILLISECOND)
+            .build();
+        let setup = with_param(setup, "poll", Value::Duration(50 * MILLISECOND));
         let mut sim = leases::cluster(&setup);
         let at = 3 * SECOND + seed * 37 % 500 * MILLISECOND;
-        fill(&mut sim, at, 200 * MILLISECOND, if seed % 2 == 0 { 5..6 } else { 2..5 });
-        let mut clients = Clients::default();
+        sim.schedule_fault(faults::full_disks(
+            at,
+            200 * MILLISECOND,
+            if seed % 2 == 0 { 5..6 } else { 2..5 },
+        ));
+        let mut clients = ClientHistory::default();
         let mut writes = |until| {
             sim.run(until, u64::MAX);
-            let (mut seen, before) = (Vec::new(), clients.acknowledged.len());
+            let (mut seen, before) = (Vec::new(), clients.acked_writes.len());
             sim.drain(&mut seen);
-            clients.hear(&seen);
-            clients.acknowledged.len() - before
+            clients.record(&seen);
+            clients.acked_writes.len() - before
         };
         // What is under way then may come to its end.
         writes(at + 50 * MILLISECOND);
@@ -163,21 +185,20 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
         let then = writes(at + 3_200 * MILLISECOND);
         assert!(then >= 5, "seed {seed}: {then}");
         after += then;
-        clients.linearizable().unwrap_or_else(|why| panic!("seed {seed}: {why}"));
+        clients.check_linearizable().unwrap_or_else(|why| panic!("seed {seed}: {why}"));
     }
     println!(
         "leases: {full} writes while the lock servers' disks were full, {after} in three seconds after it"
     );
-    assert!(after > 2_000, "{after}");
+    assert!(after > seeds.scale(2_000), "{after}");
 }
 
 /// Neither of the two is a promise: here is what each of them costs.
 #[test]
 fn without_fencing_holders_of_old_overwrite() {
     for guard in ["none", "check"] {
-        let caught: Vec<String> = (0..200).filter_map(|seed| one(seed, guard, "none").err()).collect();
-        let tokens = caught.iter().filter(|why| why.contains("lease_fenced")).count();
-        println!("leases, {guard}: {} of 200 schedules, {tokens} by a token", caught.len());
+        let errors = (0..200).filter_map(|seed| run_schedule(seed, guard, "none").err());
+        let tokens = errors.filter(|error| error.contains("lease_fenced")).take(6).count();
         assert!(tokens > 5, "{guard}: {tokens}");
     }
 }
@@ -185,9 +206,10 @@ fn without_fencing_holders_of_old_overwrite() {
 #[test]
 fn planted_mistakes_are_caught() {
     let mut numbers = Vec::new();
-    for how in ["store_forgets", "tokens_reused"] {
-        let caught: Vec<String> = (0..200).filter_map(|seed| one(seed, "fencing", how).err()).collect();
-        println!("leases, {how}: caught in {} of 200 schedules, first: {:?}", caught.len(), caught.first());
+    for bug in ["store_forgets", "tokens_reused"] {
+        let caught: Vec<String> =
+            (0..200).filter_map(|seed| run_schedule(seed, "fencing", bug).err()).take(20).collect();
+        println!("leases, {bug}: stopped after {} hits, first: {:?}", caught.len(), caught.first());
         numbers.push(caught.len());
     }
     assert!(numbers.iter().all(|caught| *caught >= 20), "{numbers:?}");
@@ -197,40 +219,35 @@ fn planted_mistakes_are_caught() {
 #[test]
 fn what_is_sent_again_late_is_done_once() {
     for seed in 0..6 {
-        let mut setup = with(setup(&LEASES, seed, 3, 500.0), "gap", Value::Duration(0));
+        let mut setup = mixed::baseline(&LEASES).seed(seed).nodes(3).rate(500.0).duration("gap", 0).build();
         (setup.workload.timeout, setup.workload.retries) = (400 * MILLISECOND, 5);
         let mut sim = leases::cluster(&setup);
         for kind in [FaultKind::Loss(0.1), FaultKind::Duplicate(0.2), FaultKind::Reorder(0.2, SECOND)] {
             let (at, duration, from) = (2 * SECOND, Some(2 * SECOND), vec![Selector::All]);
-            sim.schedule_fault(Fault {
-                at,
-                duration,
-                kind,
-                from,
-                to: Vec::new(),
-                message: None,
-                directed: false,
-            });
+            sim.schedule_fault(faults::on(at, duration, kind, from));
         }
-        let (mut clients, mut seen) = (Clients::default(), Vec::new());
+        let (mut clients, mut seen) = (ClientHistory::default(), Vec::new());
         sim.run(6 * SECOND, u64::MAX);
         sim.drain(&mut seen);
-        clients.hear(&seen);
-        assert!(clients.acknowledged.len() > 500, "{}", clients.acknowledged.len());
-        clients.linearizable().unwrap_or_else(|why| panic!("seed {seed}: {why}"));
+        clients.record(&seen);
+        assert!(clients.acked_writes.len() > 500, "{}", clients.acked_writes.len());
+        clients.check_linearizable().unwrap_or_else(|why| panic!("seed {seed}: {why}"));
     }
 }
 
 /// Two workers, constant delays of 5 ms, a lease of ten seconds, nothing but what is asked by hand: n1 asks for the
 /// lease from 1 s on, n2 from 2.5 s on, and the next token is 33.
 fn quiet(guard: &'static str, gap: Nanos) -> Setup {
-    let mut setup = with(setup(&LEASES, 7, 2, 0.001), "ttl", Value::Duration(10 * SECOND));
-    setup = with(setup, "guard", Value::Choice(guard));
-    setup = with(setup, "gap", Value::Duration(gap));
-    setup = with(setup, "first_token", Value::Int(33));
+    let mut setup =
+        mixed::baseline(&LEASES).seed(7).nodes(2).rate(0.001).duration("ttl", 10 * SECOND).build();
+    setup = with_param(setup, "guard", Value::Choice(guard));
+    setup = with_param(setup, "gap", Value::Duration(gap));
+    setup = with_param(setup, "first_token", Value::Int(33));
     (setup.workload.retries, setup.workload.start) = (0, 3000 * SECOND);
     setup.overrides = [("n1", SECOND), ("n2", 2_500 * MILLISECOND)]
-        .map(|(name, join)| (name.to_owned(), with(setup.clone(), "join", Value::Duration(join)).settings))
+        .map(|(name, join)| {
+            (name.to_owned(), with_param(setup.clone(), "join", Value::Duration(join)).settings)
+        })
         .into();
     setup.network =
         Network::uniform(Profile::new(Distribution::Constant(5 * MILLISECOND), Transport::Stream));
@@ -245,7 +262,7 @@ const Y: u64 = 2;
 
 struct Told {
     sim: Cluster<Hosted<Node>>,
-    clients: Clients,
+    clients: ClientHistory,
     notes: Vec<(Nanos, NodeId, Text)>,
 }
 
@@ -253,7 +270,7 @@ impl Told {
     fn new(setup: &Setup) -> Self {
         let mut sim = leases::cluster(setup);
         sim.listen(true);
-        Self { sim, clients: Clients::default(), notes: Vec::new() }
+        Self { sim, clients: ClientHistory::default(), notes: Vec::new() }
     }
     /// A client's operation by hand: client 1 or 2, read (0) or write (1), at this worker.
     fn ask(&mut self, at: Nanos, client: u32, function: u64, key: u64, value: u64, worker: NodeId) {
@@ -270,13 +287,13 @@ impl Told {
         to: Option<NodeId>,
     ) {
         let (from, to) = (vec![Selector::Node(from)], to.map(Selector::Node).into_iter().collect());
-        self.sim.schedule_fault(Fault { at, duration, kind, from, to, message: None, directed: false });
+        self.sim.schedule_fault(faults::between(at, duration, kind, from, to));
     }
     fn run(&mut self, until: Nanos) {
         self.sim.run(until, u64::MAX);
         let mut seen = Vec::new();
         self.sim.drain(&mut seen);
-        self.clients.hear(&seen);
+        self.clients.record(&seen);
         self.notes.extend(seen.into_iter().filter_map(|o| match o.what {
             What::Note(text, _) => Some((o.time, o.node, text)),
             _ => None,
@@ -325,16 +342,16 @@ fn the_client_who_woke_up_late() {
         assert_eq!(text.args, args);
     }
     assert_eq!(told.store().0, 0);
-    told.clients.linearizable().expect("n1's writes changed nothing");
+    told.clients.check_linearizable().expect("n1's writes changed nothing");
 
     // The check passed before the pause; what was asked for meanwhile is turned down.
     let mut told = woke_up_late("check");
     assert_eq!((told.notes("lease-overwrites").len(), told.store()), (1, (1, 0)));
-    assert!(told.clients.linearizable().is_err(), "x is 1 again");
+    assert!(told.clients.check_linearizable().is_err(), "x is 1 again");
 
     let mut told = woke_up_late("none");
     assert_eq!((told.notes("lease-overwrites").len(), told.store()), (2, (2, 0)));
-    assert!(told.clients.linearizable().is_err(), "x is 1 again");
+    assert!(told.clients.check_linearizable().is_err(), "x is 1 again");
 }
 
 /// Nobody pauses and nothing lies between check and write: one slow message is enough.
@@ -351,7 +368,7 @@ fn a_slow_message_defeats_the_check() {
         told.ask(20 * SECOND, 2, 0, X, 0, N2);
         told.run(25 * SECOND);
         assert_eq!(told.store(), expected, "{guard}");
-        assert_eq!(told.clients.linearizable().is_ok(), guard == "fencing", "{guard}");
+        assert_eq!(told.clients.check_linearizable().is_ok(), guard == "fencing", "{guard}");
     }
 }
 
@@ -375,7 +392,7 @@ fn an_old_token_before_any_newer_one_is_accepted() {
     assert_eq!(told.clients.reads, 2);
     let store = told.sim.nodes()[STORE.index()].server().and_then(Node::store).expect("the store");
     assert_eq!((store.kept.document.values.get(&Y), store.kept.token), (Some(&7), 34));
-    told.clients.linearizable().expect("it is");
+    told.clients.check_linearizable().expect("it is");
 }
 
 /// What clocks do to the check, by the clock that measures the lease. n1 is cut off from the lock service alone.
@@ -397,7 +414,7 @@ fn clocks_and_the_check() {
         told.ask(14 * SECOND, 1, 1, Y, 1, N1);
         told.ask(15 * SECOND, 2, 0, X, 0, N2);
         told.run(20 * SECOND);
-        let linearizable = told.clients.linearizable().is_ok();
+        let linearizable = told.clients.check_linearizable().is_ok();
         (told.store().0, linearizable)
     };
     let second = SECOND as i64;

@@ -1,59 +1,31 @@
-//! Balancers, backends and clients: determinism, equal traffic under every rule, nothing lost or answered twice,
-//! and the two stories that this pattern tells.
+//! Basic properties of balancers, backends and clients: runs are deterministic, all algorithms see the same
+//! traffic, and no request is lost or answered twice. Also covers two classic outages.
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::{Algorithm, Setup};
-use netsplit_protocols::systems::load_balancing::rule::Make;
-use netsplit_protocols::systems::load_balancing::{
-    RECORDS, cluster, least_connections, round_robin, two_choices,
-};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{Fault, FaultKind};
 use netsplit_sim::history::{Cause, Function, Observation, Operation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Detail, Item};
 use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_load_balancing::rule::Make;
+use netsplit_system_load_balancing::{RECORDS, cluster, least_connections, round_robin, two_choices};
+use netsplit_testkit::{SetupBuilder, engine, faults};
 
-fn algorithm(id: &str) -> &'static Algorithm {
-    RECORDS.iter().find(|a| a.id == id).expect("known")
-}
-
-fn setup(id: &str, nodes: u32, workload: Workload, values: &[(&str, Value)]) -> Setup {
-    let mut settings = Settings::defaults(algorithm(id).params);
-    for (name, value) in values {
-        settings.set(name, value.clone()).expect("declared");
-    }
-    Setup {
-        seed: 7,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
-}
+use crate::algorithm;
 
 fn load(rate: f64) -> Workload {
     Workload { rate, ..Workload::default() }
 }
 
-fn fault(kind: FaultKind, node: NodeId, at: Nanos, duration: Nanos) -> Fault {
-    let from = vec![Selector::Node(node)];
-    Fault { at, duration: Some(duration), kind, from, to: Vec::new(), message: None, directed: false }
-}
-
 fn run(sim: &mut dyn Simulation, until: Nanos) -> Vec<Observation> {
     sim.run(until, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
-    seen
+    engine::observations(sim)
 }
 
 fn begun(seen: &[Observation]) -> Vec<(NodeId, Operation, Nanos)> {
@@ -95,8 +67,15 @@ impl Ends {
 fn same_seed_same_run() {
     for algorithm in RECORDS {
         let once = |seed| {
-            let mut sim = (algorithm.build)(&Setup { seed, ..setup(algorithm.id, 5, load(45.0), &[]) });
-            sim.schedule_fault(fault(FaultKind::Crash { host: false }, NodeId(2), 3 * SECOND, 2 * SECOND));
+            let mut sim = (algorithm.build)(
+                &SetupBuilder::new(algorithm).seed(seed).nodes(5).workload(load(45.0)).build(),
+            );
+            sim.schedule_fault(faults::on_nodes(
+                3 * SECOND,
+                2 * SECOND,
+                FaultKind::Crash { host: false },
+                &[2],
+            ));
             sim.run(10 * SECOND, u64::MAX);
             (sim.trace_hash(), sim.events())
         };
@@ -107,8 +86,15 @@ fn same_seed_same_run() {
 
 #[test]
 fn arrivals_do_not_depend_on_the_system() {
-    let plain =
-        |rule: Make| begun(&run(&mut cluster(&setup("two_choices", 4, load(60.0), &[]), rule), 20 * SECOND));
+    let plain = |rule: Make| {
+        begun(&run(
+            &mut cluster(
+                &SetupBuilder::new(algorithm("two_choices")).seed(7).nodes(4).workload(load(60.0)).build(),
+                rule,
+            ),
+            20 * SECOND,
+        ))
+    };
     let expected = plain(round_robin::make);
     assert!(expected.len() > 1000);
     assert_eq!(plain(least_connections::make), expected);
@@ -116,15 +102,21 @@ fn arrivals_do_not_depend_on_the_system() {
     for kind in [FaultKind::Crash { host: true }, FaultKind::Slow(8.0), FaultKind::Pause] {
         // Of the balancer as well as of a backend.
         for node in [NodeId(0), NodeId(2)] {
-            let mut sim = cluster(&setup("two_choices", 4, load(60.0), &[]), two_choices::make);
-            sim.schedule_fault(fault(kind.clone(), node, 5 * SECOND, 5 * SECOND));
+            let mut sim = cluster(
+                &SetupBuilder::new(algorithm("two_choices")).seed(7).nodes(4).workload(load(60.0)).build(),
+                two_choices::make,
+            );
+            sim.schedule_fault(faults::on_nodes(5 * SECOND, 5 * SECOND, kind.clone(), &[node.0]));
             assert_eq!(begun(&run(&mut sim, 20 * SECOND)), expected, "{kind:?} of {node:?}");
         }
     }
     // A spike adds operations and leaves the others as they are.
-    let mut sim = cluster(&setup("two_choices", 4, load(60.0), &[]), two_choices::make);
+    let mut sim = cluster(
+        &SetupBuilder::new(algorithm("two_choices")).seed(7).nodes(4).workload(load(60.0)).build(),
+        two_choices::make,
+    );
     let spike = FaultKind::TrafficSpike(3.0);
-    sim.schedule_fault(Fault { from: Vec::new(), ..fault(spike, NodeId(0), 5 * SECOND, 5 * SECOND) });
+    sim.schedule_fault(Fault { from: Vec::new(), ..faults::on_nodes(5 * SECOND, 5 * SECOND, spike, &[0]) });
     let with_spike = begun(&run(&mut sim, 20 * SECOND));
     let (base, extra): (Vec<_>, Vec<_>) = with_spike.into_iter().partition(|(_, o, _)| o.number < 1 << 30);
     assert_eq!(base, expected);
@@ -146,15 +138,16 @@ fn every_operation_ends_once_or_is_open() {
             ("max_fails", Value::Int(3)),
             ("panic_threshold", Value::Int(50)),
         ];
-        let mut setup = setup(id, 4, retrying, &values);
+        let mut setup =
+            SetupBuilder::new(algorithm(id)).seed(7).nodes(4).workload(retrying).params(&values).build();
         let mut profile = Profile::new(Distribution::Uniform { min: 0, max: 20 * MILLISECOND }, transport);
         (profile.loss, profile.duplicate, profile.reorder) = (0.05, 0.05, 0.05);
         setup.network = Network::uniform(profile);
         let mut sim = (algorithm(id).build)(&setup);
-        sim.schedule_fault(fault(FaultKind::Crash { host: false }, NodeId(1), 2 * SECOND, 2 * SECOND));
-        sim.schedule_fault(fault(FaultKind::Crash { host: true }, NodeId(2), 5 * SECOND, 2 * SECOND));
-        sim.schedule_fault(fault(FaultKind::Crash { host: false }, NodeId(0), 8 * SECOND, SECOND));
-        sim.schedule_fault(fault(FaultKind::Pause, NodeId(5), 11 * SECOND, SECOND));
+        sim.schedule_fault(faults::on_nodes(2 * SECOND, 2 * SECOND, FaultKind::Crash { host: false }, &[1]));
+        sim.schedule_fault(faults::on_nodes(5 * SECOND, 2 * SECOND, FaultKind::Crash { host: true }, &[2]));
+        sim.schedule_fault(faults::on_nodes(8 * SECOND, SECOND, FaultKind::Crash { host: false }, &[0]));
+        sim.schedule_fault(faults::on_nodes(11 * SECOND, SECOND, FaultKind::Pause, &[5]));
         let seen = run(&mut *sim, 20 * SECOND);
         let mut open: BTreeMap<(u32, u64), Nanos> = BTreeMap::new();
         let mut names: BTreeMap<(u32, u64), u32> = BTreeMap::new();
@@ -186,7 +179,10 @@ fn every_operation_ends_once_or_is_open() {
 #[test]
 fn closed_loop_asks_one_at_a_time() {
     let closed = Workload { arrivals: Arrivals::Closed, clients: 5, ..Workload::default() };
-    let mut sim = cluster(&setup("round_robin", 4, closed, &[]), round_robin::make);
+    let mut sim = cluster(
+        &SetupBuilder::new(algorithm("round_robin")).seed(7).nodes(4).workload(closed).build(),
+        round_robin::make,
+    );
     let mut open: BTreeMap<u32, u64> = BTreeMap::new();
     let mut ended = 0;
     for o in run(&mut sim, 20 * SECOND) {
@@ -204,7 +200,10 @@ fn closed_loop_asks_one_at_a_time() {
 
 #[test]
 fn round_robin_takes_turns() {
-    let mut sim = cluster(&setup("round_robin", 5, load(30.0), &[]), round_robin::make);
+    let mut sim = cluster(
+        &SetupBuilder::new(algorithm("round_robin")).seed(7).nodes(5).workload(load(30.0)).build(),
+        round_robin::make,
+    );
     let line = |sim: &dyn Simulation| sim.overview().line.map(|line| (line.id, line.args[0].1.clone()));
     let mut turns = Vec::new();
     while turns.len() < 20 {
@@ -222,7 +221,10 @@ fn round_robin_takes_turns() {
 
 #[test]
 fn the_line_says_what_was_compared() {
-    let mut sim = cluster(&setup("two_choices", 5, load(40.0), &[]), two_choices::make);
+    let mut sim = cluster(
+        &SetupBuilder::new(algorithm("two_choices")).seed(7).nodes(5).workload(load(40.0)).build(),
+        two_choices::make,
+    );
     sim.run(5 * SECOND, u64::MAX);
     let line = sim.overview().line.expect("a choice was made");
     assert_eq!(line.id, "lb-choice-two");
@@ -239,7 +241,7 @@ fn the_line_says_what_was_compared() {
 
 #[test]
 fn a_spare_joins_and_a_backend_drains() {
-    let mut setup = setup("round_robin", 2, load(10.0), &[]);
+    let mut setup = SetupBuilder::new(algorithm("round_robin")).seed(7).nodes(2).workload(load(10.0)).build();
     setup.spares = 1;
     let mut sim = cluster(&setup, round_robin::make);
     let act = |id: &str, node| Action { id: id.to_owned(), node, args: Vec::new() };
@@ -273,9 +275,17 @@ fn outage(budget_permille: u32) -> Vec<Observation> {
         ("service", Value::Law(Distribution::Exponential { mean: 10 * MILLISECOND })),
         ("queue_limit", Value::Int(400)),
     ];
-    let mut sim = cluster(&setup("round_robin", 4, workload, &values), round_robin::make);
+    let mut sim = cluster(
+        &SetupBuilder::new(algorithm("round_robin"))
+            .seed(7)
+            .nodes(4)
+            .workload(workload)
+            .params(&values)
+            .build(),
+        round_robin::make,
+    );
     for backend in 1..=4 {
-        sim.schedule_fault(fault(FaultKind::Slow(2.0), NodeId(backend), 20 * SECOND, 10 * SECOND));
+        sim.schedule_fault(faults::on_nodes(20 * SECOND, 10 * SECOND, FaultKind::Slow(2.0), &[backend]));
     }
     run(&mut sim, 70 * SECOND)
 }
@@ -304,7 +314,12 @@ fn black_hole(id: &str, rule: Make, outlier_errors: i64) -> (f64, f64) {
         ("outlier_errors", Value::Int(outlier_errors)),
         ("outlier_max_percent", Value::Int(50)),
     ];
-    let mut setup = setup(id, 5, Workload { clients: 10, ..load(200.0) }, &values);
+    let mut setup = SetupBuilder::new(algorithm(id))
+        .seed(7)
+        .nodes(5)
+        .workload(Workload { clients: 10, ..load(200.0) })
+        .params(&values)
+        .build();
     setup.network =
         Network::uniform(Profile::new(Distribution::Constant(MILLISECOND / 10), Transport::Stream));
     let mut broken = setup.settings.clone();
@@ -341,8 +356,18 @@ fn ejections_cascade_without_a_panic_threshold() {
             ("panic_threshold", Value::Int(panic)),
         ];
         // A tenth above the capacity.
-        let seen =
-            run(&mut cluster(&setup("round_robin", 4, load(44.0), &values), round_robin::make), 60 * SECOND);
+        let seen = run(
+            &mut cluster(
+                &SetupBuilder::new(algorithm("round_robin"))
+                    .seed(7)
+                    .nodes(4)
+                    .workload(load(44.0))
+                    .params(&values)
+                    .build(),
+                round_robin::make,
+            ),
+            60 * SECOND,
+        );
         Ends::of(&seen, 0, 60 * SECOND).error_share()
     };
     let (cascade, panic) = (share(0), share(100));

@@ -1,37 +1,27 @@
-//! What the literature and the vendors say of single rules and features, exactly or within the stated tolerance.
+//! Compares individual balancing algorithms and features with results from papers and vendors.
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::parts::workload::Workload;
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::load_balancing::rule::Make;
-use netsplit_protocols::systems::load_balancing::{
-    Balancer, Ledger, RECORDS, Tier, bounded_hash, cluster, least_connections, round_robin, smooth_weighted,
-    two_choices,
-};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::record::Setup;
+use netsplit_parts::workload::Workload;
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Outcome, What};
 use netsplit_sim::math;
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
+use netsplit_system_load_balancing::rule::Make;
+use netsplit_system_load_balancing::{
+    Ledger, Tier, bounded_hash, cluster, least_connections, round_robin, smooth_weighted, two_choices,
+};
+use netsplit_testkit::{SetupBuilder, faults};
 
-fn setup(id: &str, nodes: u32, workload: Workload, values: &[(&str, Value)]) -> Setup {
-    let table = RECORDS.iter().find(|a| a.id == id).expect("known").params;
-    let mut settings = Settings::defaults(table);
-    for (name, value) in values {
-        settings.set(name, value.clone()).expect("declared");
-    }
-    Setup {
-        seed: 3,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(0), Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
+use crate::{algorithm, balancer};
+
+/// A balancing algorithm on a network without latency.
+fn baseline(id: &str) -> SetupBuilder {
+    SetupBuilder::new(algorithm(id)).seed(3).constant_latency(0)
 }
 
 fn weighted(mut setup: Setup, weights: &[i64]) -> Setup {
@@ -45,13 +35,6 @@ fn weighted(mut setup: Setup, weights: &[i64]) -> Setup {
 
 fn load(rate: f64) -> Workload {
     Workload { clients: 1, rate, timeout: 3600 * SECOND, ..Workload::default() }
-}
-
-fn balancer(world: &Cluster<Hosted<Tier>>) -> &Balancer {
-    match world.nodes()[0].server() {
-        Some(Tier::Balancer(balancer)) => balancer,
-        _ => panic!("the first node is a balancer"),
-    }
 }
 
 /// Backends of the first requests, in order.
@@ -73,13 +56,13 @@ fn sequence(setup: &Setup, make: Make, count: usize) -> String {
 #[test]
 fn smooth_weighted_round_robin_as_nginx_documents_it() {
     // The example of NGINX's change: weights 5, 1, 1.
-    let setup = weighted(setup("smooth_weighted", 3, load(10.0), &[]), &[5, 1, 1]);
+    let setup = weighted(baseline("smooth_weighted").nodes(3).workload(load(10.0)).build(), &[5, 1, 1]);
     assert_eq!(sequence(&setup, smooth_weighted::make, 21), "aabacaa".repeat(3));
 }
 
 #[test]
 fn smooth_weighted_shares_are_the_weights() {
-    let setup = weighted(setup("smooth_weighted", 4, load(10.0), &[]), &[7, 3, 2, 1]);
+    let setup = weighted(baseline("smooth_weighted").nodes(4).workload(load(10.0)).build(), &[7, 3, 2, 1]);
     let letters = sequence(&setup, smooth_weighted::make, 130);
     for (letter, weight) in ['a', 'b', 'c', 'd'].into_iter().zip([7, 3, 2, 1]) {
         assert_eq!(letters.matches(letter).count(), weight * 10);
@@ -96,7 +79,8 @@ fn no_backend_gets_more_than_its_bound() {
             ("queue_limit", Value::Int(0)),
             ("service", Value::Law(Distribution::Exponential { mean: 50 * MILLISECOND })),
         ];
-        let setup = weighted(setup("bounded_hash", 10, workload, &values), &weights);
+        let setup =
+            weighted(baseline("bounded_hash").nodes(10).workload(workload).params(&values).build(), &weights);
         let mut world = cluster(&setup, bounded_hash::make);
         let mut at_bound = 0;
         let total: u32 = balancer(&world).peers().iter().map(|peer| peer.weight).sum();
@@ -135,7 +119,7 @@ fn hedging_after_a_quantile_adds_the_rest() {
             ("workers", Value::Int(1000)),
             ("service", Value::Law(Distribution::Exponential { mean: 10 * MILLISECOND })),
         ];
-        let setup = setup("two_choices", 10, load(500.0), &values);
+        let setup = baseline("two_choices").nodes(10).workload(load(500.0)).params(&values).build();
         let ledger = ledger_after(&mut cluster(&setup, two_choices::make), 200);
         let share = ledger.hedges as f64 / ledger.requests as f64;
         println!("hedged after {quantile}: {share:.4} more requests");
@@ -175,7 +159,7 @@ fn the_tail_at_scale() {
     // Dean and Barroso 2013: 1 - 0.99^n of the requests with n parts meet a slow one.
     for parts in [1, 10, 100] {
         let values = slow_tail(&[("fan_out", Value::Int(parts))]);
-        let setup = setup("round_robin", 100, load(50.0), &values);
+        let setup = baseline("round_robin").nodes(100).workload(load(50.0)).params(&values).build();
         let spans = latencies(&mut cluster(&setup, round_robin::make), 200);
         let slow = spans.iter().filter(|span| **span >= SECOND).count() as f64 / spans.len() as f64;
         let published = 1.0 - math::pow(0.99, parts as f64);
@@ -189,7 +173,7 @@ fn the_tail_at_scale() {
         ("hedge", Value::Choice("hedged")),
         ("hedge_after", Value::Duration(10 * MILLISECOND)),
     ]);
-    let setup = setup("round_robin", 100, load(50.0), &values);
+    let setup = baseline("round_robin").nodes(100).workload(load(50.0)).params(&values).build();
     let mut world = cluster(&setup, round_robin::make);
     let spans = latencies(&mut world, 200);
     let slow = spans.iter().filter(|span| **span >= SECOND).count() as f64 / spans.len() as f64;
@@ -207,10 +191,10 @@ fn tied_requests_shorten_the_wait_in_queues() {
             ("hedge_after", Value::Duration(MILLISECOND)),
             ("service", Value::Law(Distribution::Exponential { mean: 10 * MILLISECOND })),
         ];
-        let mut setup = setup("random", 10, load(500.0), &values);
+        let mut setup = baseline("random").nodes(10).workload(load(500.0)).params(&values).build();
         setup.network =
             Network::uniform(Profile::new(Distribution::Constant(MILLISECOND / 4), Transport::Stream));
-        let mut world = cluster(&setup, netsplit_protocols::systems::load_balancing::random::make);
+        let mut world = cluster(&setup, netsplit_system_load_balancing::random::make);
         let spans = latencies(&mut world, 100);
         spans.iter().sum::<u64>() as f64 / spans.len() as f64 / MILLISECOND as f64
     };
@@ -229,7 +213,7 @@ fn a_request_that_is_sent_is_not_repeated_if_it_must_not_be() {
             ("non_idempotent", Value::Int(percent)),
             ("error_from", Value::Duration(MILLISECOND)),
         ];
-        let setup = setup("round_robin", 4, load(100.0), &values);
+        let setup = baseline("round_robin").nodes(4).workload(load(100.0)).params(&values).build();
         let ledger = ledger_after(&mut cluster(&setup, round_robin::make), 50);
         ledger.retries as f64 / ledger.requests as f64
     };
@@ -249,7 +233,7 @@ fn a_budget_holds_retries_down() {
         ("retry_budget", Value::Int(20)),
         ("retry_open", Value::Int(3)),
     ];
-    let setup = setup("round_robin", 4, load(2000.0), &values);
+    let setup = baseline("round_robin").nodes(4).workload(load(2000.0)).params(&values).build();
     let ledger = ledger_after(&mut cluster(&setup, round_robin::make), 50);
     let share = ledger.retries as f64 / ledger.requests as f64;
     println!("retries per request under a budget of 20 %: {share:.3}, without 3");
@@ -264,7 +248,7 @@ fn connections_beyond_the_limit_wait_in_the_balancer() {
         ("service", Value::Law(Distribution::Constant(10 * MILLISECOND))),
         ("workers", Value::Int(2)),
     ];
-    let setup = setup("least_connections", 2, load(380.0), &values);
+    let setup = baseline("least_connections").nodes(2).workload(load(380.0)).params(&values).build();
     let mut world = cluster(&setup, least_connections::make);
     let mut most_waiting = 0;
     for _ in 0..40_000 {
@@ -289,7 +273,7 @@ fn several_balancers_do_worse_and_sharing_views_helps() {
             ("service", Value::Law(Distribution::Exponential { mean: 10 * MILLISECOND })),
         ];
         let workload = Workload { clients: 40, ..load(1800.0) };
-        let mut setup = setup("least_connections", 20, workload, &values);
+        let mut setup = baseline("least_connections").nodes(20).workload(workload).params(&values).build();
         setup.network = Network::uniform(Profile::new(Distribution::Constant(1000), Transport::Stream));
         let spans = latencies(&mut cluster(&setup, least_connections::make), 60);
         spans.iter().sum::<u64>() as f64 / spans.len() as f64 / (10.0 * MILLISECOND as f64)
@@ -309,16 +293,11 @@ fn moved(spread: &'static str) -> u32 {
         ("service", Value::Law(Distribution::Constant(MILLISECOND))),
     ];
     let workload = Workload { clients: 400, ..load(2000.0) };
-    let mut world = cluster(&setup("round_robin", 4, workload, &values), round_robin::make);
-    world.schedule_fault(netsplit_sim::fault::Fault {
-        at: 5 * SECOND,
-        duration: None,
-        kind: netsplit_sim::fault::FaultKind::Crash { host: true },
-        from: vec![netsplit_sim::fault::Selector::Node(NodeId(3))],
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    });
+    let mut world = cluster(
+        &baseline("round_robin").nodes(4).workload(workload).params(&values).build(),
+        round_robin::make,
+    );
+    world.schedule_fault(faults::on_nodes(5 * SECOND, None, FaultKind::Crash { host: true }, &[3]));
     world.run(15 * SECOND, u64::MAX);
     let router = NodeId(10 + 4);
     let view = world.observe(router, netsplit_sim::view::Detail::Full);

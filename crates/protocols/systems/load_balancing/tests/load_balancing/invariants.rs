@@ -1,26 +1,29 @@
-//! What must hold in every run of load balancing, whatever the settings and the faults: each request ends in
-//! exactly one way, each try is counted once, and nobody who is left out is chosen. And the planted bugs, which
-//! these checks must catch.
+//! Invariants of load balancing under random settings and faults: each request ends exactly once, each
+//! attempt is counted once, and an ejected backend is never chosen. The same checks must catch the planted
+//! bugs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::{Algorithm, Setup};
-use netsplit_protocols::systems::load_balancing::rule::Make;
-use netsplit_protocols::systems::load_balancing::{
-    Balancer, RECORDS, Tier, bounded_hash, cluster, cluster_with, join_idle_queue, least_connections,
-    least_response_time, maglev, peak_ewma, random, round_robin, smooth_weighted, source_hash, two_choices,
-    weighted_random,
-};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::record::Setup;
+use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::declare::{Kind, Param, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{Fault, FaultKind};
 use netsplit_sim::history::{Cause, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
+use netsplit_system_load_balancing::rule::Make;
+use netsplit_system_load_balancing::{
+    Balancer, Tier, bounded_hash, cluster, cluster_with, join_idle_queue, least_connections,
+    least_response_time, maglev, peak_ewma, random, round_robin, smooth_weighted, source_hash, two_choices,
+    weighted_random,
+};
+use netsplit_testkit::{SetupBuilder, faults, seeds};
+
+use crate::algorithm;
 
 const RULES: [(&str, Make); 12] = [
     ("round_robin", round_robin::make),
@@ -55,10 +58,6 @@ impl Dice {
     fn often(&mut self, percent: u32) -> bool {
         self.below(100) < percent
     }
-}
-
-fn algorithm(id: &str) -> &'static Algorithm {
-    RECORDS.iter().find(|a| a.id == id).expect("known")
 }
 
 /// A value of a parameter within reach of a run of some seconds.
@@ -149,15 +148,12 @@ fn random_setup(seed: u64) -> (Setup, Make, &'static str, Vec<Fault>) {
             4 => FaultKind::Cut,
             _ => FaultKind::TrafficSpike(3.0),
         };
-        Fault {
-            at: u64::from(dice.below(2500)) * MILLISECOND,
-            duration: Some(u64::from(100 + dice.below(1500)) * MILLISECOND),
+        faults::on_nodes(
+            u64::from(dice.below(2500)) * MILLISECOND,
+            u64::from(100 + dice.below(1500)) * MILLISECOND,
             kind,
-            from: vec![Selector::Node(NodeId(dice.below(servers)))],
-            to: Vec::new(),
-            message: None,
-            directed: false,
-        }
+            &[dice.below(servers)],
+        )
     });
     let faults: Vec<Fault> = faults.collect();
     (setup, make, id, faults)
@@ -247,9 +243,10 @@ fn check(seed: u64) -> Result<[u64; 4], String> {
 }
 
 #[test]
-fn every_request_ends_once_in_thousands_of_settings() {
+fn every_request_ends_once_under_random_settings() {
+    let seeds = seeds(750, 3000);
     let mut sums = [0u64; 4];
-    for seed in 0..3000 {
+    for seed in seeds {
         match check(seed) {
             Ok(ends) => ends.iter().zip(&mut sums).for_each(|(end, sum)| *sum += end),
             Err(why) => panic!("seed {seed}: {why}"),
@@ -257,7 +254,7 @@ fn every_request_ends_once_in_thousands_of_settings() {
     }
     println!("answered, timed out, shed, failed otherwise: {sums:?}");
     // The settings must not be such that nothing happens.
-    assert!(sums.iter().all(|sum| *sum > 10_000), "{sums:?}");
+    assert!(sums.iter().all(|sum| *sum > seeds.scale(10_000)), "{sums:?}");
 }
 
 /// The same settings with a mistake.
@@ -265,22 +262,15 @@ fn with<'a>(values: &[(&'a str, Value)], mistake: &'static str) -> Vec<(&'a str,
     values.iter().cloned().chain([("broken", Value::Choice(mistake))]).collect()
 }
 
+/// Two random choices over backends with exponential service times, under a constant open-loop load.
 fn steady(values: &[(&str, Value)], nodes: u32, rate: f64, timeout: Nanos) -> Setup {
-    let mut settings = Settings::defaults(algorithm("two_choices").params);
-    settings.set("service", Value::Law(Distribution::Exponential { mean: 20 * MILLISECOND })).unwrap();
-    for (name, value) in values {
-        settings.set(name, value.clone()).expect("declared");
-    }
-    Setup {
-        seed: 11,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), Transport::Stream)),
-        zones: Vec::new(),
-        workload: Workload { rate, timeout, ..Workload::default() },
-    }
+    SetupBuilder::new(algorithm("two_choices"))
+        .seed(11)
+        .nodes(nodes)
+        .param("service", Value::Law(Distribution::Exponential { mean: 20 * MILLISECOND }))
+        .params(values)
+        .workload(Workload { rate, timeout, ..Workload::default() })
+        .build()
 }
 
 /// The first breach of conservation within 200 seeds.

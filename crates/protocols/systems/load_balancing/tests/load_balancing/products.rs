@@ -1,65 +1,38 @@
-//! What NGINX, HAProxy and Envoy do by their sources, under their presets: whom they try again and when, which failures
-//! they count, and how they rank backends of unequal weight.
+//! Compares the NGINX, HAProxy and Envoy presets with those products' source code: retries, failure counting,
+//! and the ranking of weighted backends.
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::load_balancing::rule::Make;
-use netsplit_protocols::systems::load_balancing::{
-    Balancer, RECORDS, Tier, cluster, least_connections, round_robin, two_choices,
-};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, NodeId, Simulation};
+use netsplit_sim::{Cluster, Simulation};
+use netsplit_system_load_balancing::rule::Make;
+use netsplit_system_load_balancing::{Tier, cluster, least_connections, round_robin, two_choices};
+use netsplit_testkit::{SetupBuilder, faults, with_node_param};
+
+use crate::{algorithm, balancer};
 
 type World = Cluster<Hosted<Tier>>;
 
-/// One balancer under a product's preset, changed by `values`; one client that asks once a second, after its last answer,
-/// and is patient; messages take 1 ms, work 10 ms.
-fn setup(product: &str, nodes: u32, values: &[(&str, Value)]) -> Setup {
-    let algorithm = RECORDS.iter().find(|a| a.id == "least_connections").expect("known");
-    let mut settings = Settings::defaults(algorithm.params);
-    settings.set("service", Value::Law(Distribution::Constant(10 * MILLISECOND))).unwrap();
-    let preset = algorithm.presets.iter().find(|preset| preset.id == product).expect("known");
-    for value in preset.values {
-        settings.set(value.param, value.value.clone()).expect("declared");
-    }
-    for (name, value) in values {
-        settings.set(name, value.clone()).expect("declared");
-    }
-    let arrivals = Arrivals::Paced;
-    Setup {
-        seed: 3,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), Transport::Stream)),
-        zones: Vec::new(),
-        workload: Workload { clients: 1, arrivals, rate: 1.0, timeout: 3600 * SECOND, ..Workload::default() },
-    }
-}
-
-fn own(mut setup: Setup, backend: usize, name: &str, value: Value) -> Setup {
-    let mut own = setup.settings.clone();
-    own.set(name, value).unwrap();
-    setup.overrides.push((format!("b{backend}"), own));
-    setup
-}
-
-fn balancer(world: &World) -> &Balancer {
-    match world.nodes()[0].server() {
-        Some(Tier::Balancer(balancer)) => balancer,
-        _ => panic!("the first node is a balancer"),
-    }
-}
-
-fn fault(world: &mut World, kind: FaultKind, node: u32, at: Nanos, duration: Option<Nanos>) {
-    let from = vec![Selector::Node(NodeId(node))];
-    world.schedule_fault(Fault { at, duration, kind, from, to: Vec::new(), message: None, directed: false });
+/// One balancer with a product's preset. Messages take 1 ms and backends 10 ms. The only client sends at most one
+/// request per second, one at a time, and practically never times out.
+fn preset(product: &str) -> SetupBuilder {
+    let algorithm = algorithm("least_connections");
+    let preset = algorithm.presets.iter().find(|preset| preset.id == product).expect("a declared preset");
+    let workload = Workload {
+        clients: 1,
+        arrivals: Arrivals::Paced,
+        rate: 1.0,
+        timeout: 3600 * SECOND,
+        ..Workload::default()
+    };
+    let builder = SetupBuilder::new(algorithm)
+        .seed(3)
+        .param("service", Value::Law(Distribution::Constant(10 * MILLISECOND)))
+        .workload(workload);
+    preset.values.iter().fold(builder, |builder, entry| builder.param(entry.param, entry.value.clone()))
 }
 
 const DEAD: FaultKind = FaultKind::Crash { host: false };
@@ -91,22 +64,22 @@ fn seconds(span: u64) -> Value {
 #[test]
 fn a_silent_backend_costs_the_products_own_timeouts() {
     // NGINX waits 60 s for a connection, HAProxy 50 s for an answer: no stream breaks before.
-    let mut world = cluster(&setup("nginx", 2, &[]), round_robin::make);
-    fault(&mut world, SILENT, 1, 0, None);
+    let mut world = cluster(&preset("nginx").nodes(2).build(), round_robin::make);
+    world.schedule_fault(faults::on_nodes(0, None, SILENT, &[1]));
     world.run(60 * SECOND, u64::MAX);
     assert_eq!(balancer(&world).ledger().retries, 0);
     world.run(64 * SECOND, u64::MAX);
     assert!(balancer(&world).ledger().retries > 0);
 
     let slow = [("service", Value::Law(Distribution::Constant(SECOND / 2))), ("check_interval", seconds(0))];
-    let mut world = cluster(&setup("haproxy", 1, &slow), round_robin::make);
+    let mut world = cluster(&preset("haproxy").nodes(1).params(&slow).build(), round_robin::make);
     world.run(SECOND / 2, u64::MAX);
     while balancer(&world).tries().count() == 0 {
         world.run(Nanos::MAX, 1);
     }
     let began = world.now();
     // The connection stands and the request is there.
-    fault(&mut world, SILENT, 1, began + 100 * MILLISECOND, None);
+    world.schedule_fault(faults::on_nodes(began + 100 * MILLISECOND, None, SILENT, &[1]));
     world.run(began + 50 * SECOND, u64::MAX);
     assert_eq!(balancer(&world).ledger().failed[..], [0; 6]);
     world.run(began + 51 * SECOND, u64::MAX);
@@ -116,11 +89,11 @@ fn a_silent_backend_costs_the_products_own_timeouts() {
 #[test]
 fn nobody_works_on_what_was_given_up_during_a_cut() {
     // 50 requests a second, each given up after a second; the client is cut off for a minute.
-    let mut setup = setup("nginx", 2, &[]);
+    let mut setup = preset("nginx").nodes(2).build();
     setup.workload =
         Workload { rate: 50.0, arrivals: Arrivals::Open, timeout: SECOND, ..setup.workload.clone() };
     let mut world = cluster(&setup, round_robin::make);
-    fault(&mut world, FaultKind::Cut, 0, 5 * SECOND, Some(60 * SECOND));
+    world.schedule_fault(faults::on_nodes(5 * SECOND, 60 * SECOND, FaultKind::Cut, &[0]));
     world.run(65 * SECOND, u64::MAX);
     let before = balancer(&world).ledger().requests;
     world.run(67 * SECOND, u64::MAX);
@@ -133,10 +106,10 @@ fn haproxy_stays_with_its_server_up_or_down_unless_it_redispatches() {
     // b1 is dead from the start, and its first probe says so.
     for (redispatch, maxconn) in [(false, 0), (false, 1), (true, 0)] {
         let values = [("retry_elsewhere", Value::Bool(redispatch)), ("maxconn", Value::Int(maxconn))];
-        let mut setup = setup("haproxy", 3, &values);
+        let mut setup = preset("haproxy").nodes(3).params(&values).build();
         setup.workload.rate = 20.0;
         let mut world = cluster(&setup, round_robin::make);
-        fault(&mut world, DEAD, 1, 0, None);
+        world.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
         let all = tries(&mut world, 30 * SECOND);
         let down = |at: Nanos| at > 2 * SECOND + 10 * MILLISECOND;
         let late = all.iter().filter(|(at, backend)| down(*at) && *backend == 0).count();
@@ -151,10 +124,10 @@ fn haproxy_stays_with_its_server_up_or_down_unless_it_redispatches() {
 fn haproxy_pauses_for_a_second_after_a_refusal_only() {
     let gaps = |kind: FaultKind, connect: Nanos| {
         let values = [("check_interval", seconds(0)), ("connect_timeout", Value::Duration(connect))];
-        let mut setup = setup("haproxy", 1, &values);
+        let mut setup = preset("haproxy").nodes(1).params(&values).build();
         setup.workload.rate = 0.01;
         let mut world = cluster(&setup, round_robin::make);
-        fault(&mut world, kind, 1, 0, None);
+        world.schedule_fault(faults::on_nodes(0, None, kind, &[1]));
         let all = tries(&mut world, 400 * SECOND);
         gaps(&all[..4])
     };
@@ -168,19 +141,19 @@ fn haproxy_pauses_for_a_second_after_a_refusal_only() {
 #[test]
 fn one_probe_takes_out_a_server_that_was_dead_from_the_start() {
     let left_out = |world: &World, at: Nanos| balancer(world).leaves_out(0, at);
-    let mut world = cluster(&setup("haproxy", 2, &[]), round_robin::make);
-    fault(&mut world, DEAD, 1, 0, None);
+    let mut world = cluster(&preset("haproxy").nodes(2).build(), round_robin::make);
+    world.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
     world.run(2 * SECOND + 10 * MILLISECOND, u64::MAX);
     assert!(left_out(&world, world.now()));
     // Three, once it was well.
-    let mut world = cluster(&setup("haproxy", 2, &[]), round_robin::make);
-    fault(&mut world, DEAD, 1, 3 * SECOND, None);
+    let mut world = cluster(&preset("haproxy").nodes(2).build(), round_robin::make);
+    world.schedule_fault(faults::on_nodes(3 * SECOND, None, DEAD, &[1]));
     world.run(7 * SECOND, u64::MAX);
     assert!(!left_out(&world, world.now()));
     world.run(8 * SECOND + 10 * MILLISECOND, u64::MAX);
     assert!(left_out(&world, world.now()));
     // A balancer that has just started knows nobody.
-    fault(&mut world, DEAD, 0, 9 * SECOND, Some(SECOND));
+    world.schedule_fault(faults::on_nodes(9 * SECOND, SECOND, DEAD, &[0]));
     world.run(12 * SECOND + 10 * MILLISECOND, u64::MAX);
     assert!(left_out(&world, 2 * SECOND + 10 * MILLISECOND));
 }
@@ -188,7 +161,12 @@ fn one_probe_takes_out_a_server_that_was_dead_from_the_start() {
 #[test]
 fn nginx_counts_error_answers_only_where_it_passes_them_on() {
     let ejections = |nodes, values: &[(&str, Value)]| {
-        let setup = own(setup("nginx", nodes, values), 1, "error_from", Value::Duration(1));
+        let setup = with_node_param(
+            preset("nginx").nodes(nodes).params(values).build(),
+            "b1",
+            "error_from",
+            Value::Duration(1),
+        );
         let mut world = cluster(&setup, round_robin::make);
         world.run(9 * SECOND, u64::MAX);
         let ledger = balancer(&world).ledger();
@@ -204,8 +182,8 @@ fn nginx_counts_error_answers_only_where_it_passes_them_on() {
     assert!(left_out == 0 && failed >= 4, "{left_out} {failed}");
     // A refused connection counts whatever is passed on.
     let off = [("retries", Value::Int(0))];
-    let mut world = cluster(&setup("nginx", 2, &off), round_robin::make);
-    fault(&mut world, DEAD, 1, 0, None);
+    let mut world = cluster(&preset("nginx").nodes(2).params(&off).build(), round_robin::make);
+    world.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
     world.run(9 * SECOND, u64::MAX);
     assert_eq!(balancer(&world).ledger().ejections, 1);
 }
@@ -214,11 +192,11 @@ fn nginx_counts_error_answers_only_where_it_passes_them_on() {
 fn nginx_tries_each_server_once_and_a_lone_one_never_again() {
     for (nodes, kind) in [(1, DEAD), (3, DEAD), (6, DEAD), (2, SILENT)] {
         let values = [("connect_timeout", seconds(1)), ("max_fails", Value::Int(0))];
-        let mut setup = setup("nginx", nodes, &values);
+        let mut setup = preset("nginx").nodes(nodes).params(&values).build();
         setup.workload.rate = 0.01;
         let mut world = cluster(&setup, round_robin::make);
         for backend in 1..=nodes {
-            fault(&mut world, kind.clone(), backend, 0, None);
+            world.schedule_fault(faults::on_nodes(0, None, kind.clone(), &[backend]));
         }
         world.run(950 * SECOND, u64::MAX);
         let (ledger, tries) =
@@ -236,9 +214,12 @@ fn nginx_tries_each_server_once_and_a_lone_one_never_again() {
 fn nginx_forgets_a_failure_after_the_fail_timeout() {
     // b1 is asked every 2 s, and refuses one request in each of two crashes.
     let ejections = |second: u64| {
-        let mut world = cluster(&setup("nginx", 2, &[("max_fails", Value::Int(2))]), round_robin::make);
+        let mut world = cluster(
+            &preset("nginx").nodes(2).params(&[("max_fails", Value::Int(2))]).build(),
+            round_robin::make,
+        );
         for at in [4, second] {
-            fault(&mut world, DEAD, 1, at * SECOND + 1, Some(2 * SECOND));
+            world.schedule_fault(faults::on_nodes(at * SECOND + 1, 2 * SECOND, DEAD, &[1]));
         }
         world.run(60 * SECOND, u64::MAX);
         assert_eq!(balancer(&world).ledger().retries, 2);
@@ -250,9 +231,9 @@ fn nginx_forgets_a_failure_after_the_fail_timeout() {
 
 /// Backends of the first requests, in order, at so little load that all are idle.
 fn idle(product: &str, make: Make, weights: &[i64], count: usize) -> String {
-    let mut all = setup(product, weights.len() as u32, &[]);
+    let mut all = preset(product).nodes(weights.len() as u32).build();
     for (at, weight) in weights.iter().enumerate() {
-        all = own(all, at + 1, "weight", Value::Int(*weight));
+        all = with_node_param(all, &format!("b{}", at + 1), "weight", Value::Int(*weight));
     }
     let tries = tries(&mut cluster(&all, make), (count as u64 + 2) * SECOND);
     tries[..count].iter().map(|(_, at)| char::from(b'a' + *at as u8)).collect()
@@ -275,8 +256,11 @@ fn products_rank_idle_backends_each_in_its_own_way() {
 fn busy_backends_count_for_their_weight() {
     // What b1 gets it never finishes, and b2 is idle again at once.
     let share = |product: &str, weight: i64| {
-        let mut all = setup(product, 2, &[("workers", Value::Int(100)), ("request_timeout", seconds(0))]);
-        all = own(all, 1, "weight", Value::Int(weight));
+        let mut all = preset(product)
+            .nodes(2)
+            .params(&[("workers", Value::Int(100)), ("request_timeout", seconds(0))])
+            .build();
+        all = with_node_param(all, "b1", "weight", Value::Int(weight));
         all.overrides[0].1.set("service", Value::Law(Distribution::Constant(3000 * SECOND))).unwrap();
         all.settings.set("response_timeout", seconds(3600)).unwrap();
         all.workload.arrivals = Arrivals::Open;
@@ -298,7 +282,7 @@ fn envoy_waits_up_to_25_ms_before_the_first_retry() {
         ("error_latency", Value::Duration(0)),
         ("outlier_errors", Value::Int(0)),
     ];
-    let mut world = cluster(&setup("envoy", 1, &values), round_robin::make);
+    let mut world = cluster(&preset("envoy").nodes(1).params(&values).build(), round_robin::make);
     let all = tries(&mut world, 400 * SECOND);
     // A connection and an error: 4 ms.
     let pauses = |nth: usize| {
@@ -319,7 +303,12 @@ fn a_passed_check_ends_an_ejection() {
             ("check_interval", seconds(check)),
             ("panic_threshold", Value::Int(0)),
         ];
-        let mut setup = own(setup("envoy", 2, &values), 1, "error_from", Value::Duration(1));
+        let mut setup = with_node_param(
+            preset("envoy").nodes(2).params(&values).build(),
+            "b1",
+            "error_from",
+            Value::Duration(1),
+        );
         setup.workload.rate = 50.0;
         let mut world = cluster(&setup, round_robin::make);
         world.run(25 * SECOND, u64::MAX);

@@ -1,23 +1,27 @@
-//! Numbers that queueing theory publishes must come out of the simulator: client, balancer and backends over a
-//! network without latency. Closed forms: M/M/1, Erlang C, Pollaczek and Khinchine, processor sharing; for two
-//! choices, Mitzenmacher, IEEE TPDS 12(10), 2001, table 1 (100 servers, distinct choices) and the limit for many.
+//! Compares the simulator with queueing theory, on a network without latency.
+//!
+//! The references are the closed forms for M/M/1, Erlang C, Pollaczek-Khinchine and processor sharing. For
+//! two random choices they are table 1 (100 servers, distinct choices) and the large-system limit in
+//! Mitzenmacher, IEEE TPDS 12(10), 2001.
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::parts::workload::{Arrivals, Workload};
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::load_balancing::rule::Make;
-use netsplit_protocols::systems::load_balancing::{
-    RECORDS, cluster, join_idle_queue, least_connections, random, round_robin, two_choices,
-};
+use netsplit_parts::record::Setup;
+use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::{Outcome, What};
 use netsplit_sim::math;
-use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_system_load_balancing::rule::Make;
+use netsplit_system_load_balancing::{
+    cluster, join_idle_queue, least_connections, random, round_robin, two_choices,
+};
+use netsplit_testkit::{SetupBuilder, quick_or_soak};
+
+use crate::algorithm;
 
 /// Mean service time: one unit of the theory.
 const UNIT: Nanos = 10 * MILLISECOND;
@@ -40,16 +44,8 @@ impl Case {
         Self { rule, servers, workers, load, service, choices: 2, sharing: false, seed: 1 }
     }
 
-    fn setup(&self) -> Setup {
-        let table = RECORDS.iter().find(|a| a.id == "two_choices").unwrap().params;
-        let mut settings = Settings::defaults(table);
-        settings.set("workers", Value::Int(i64::from(self.workers))).unwrap();
-        settings.set("queue_limit", Value::Int(0)).unwrap();
-        settings.set("service", Value::Law(self.service.clone())).unwrap();
-        settings.set("response_timeout", Value::Duration(3600 * SECOND)).unwrap();
-        settings.set("choices", Value::Int(self.choices)).unwrap();
+    fn to_setup(&self) -> Setup {
         let discipline = if self.sharing { "sharing" } else { "queue" };
-        settings.set("discipline", Value::Choice(discipline)).unwrap();
         let places = f64::from(self.servers * self.workers);
         let workload = Workload {
             clients: 1,
@@ -59,21 +55,24 @@ impl Case {
             stop: Nanos::MAX,
             ..Workload::default()
         };
-        Setup {
-            seed: self.seed,
-            nodes: self.servers,
-            spares: 0,
-            settings,
-            overrides: Vec::new(),
-            network: Network::uniform(Profile::new(Distribution::Constant(0), Transport::Datagram)),
-            zones: Vec::new(),
-            workload,
-        }
+        SetupBuilder::new(algorithm("two_choices"))
+            .seed(self.seed)
+            .nodes(self.servers)
+            .param("workers", Value::Int(i64::from(self.workers)))
+            .param("queue_limit", Value::Int(0))
+            .param("service", Value::Law(self.service.clone()))
+            .duration("response_timeout", 3600 * SECOND)
+            .param("choices", Value::Int(self.choices))
+            .choice("discipline", discipline)
+            .constant_latency(0)
+            .datagrams()
+            .workload(workload)
+            .build()
     }
 
     /// Times in the system (in units of the service time) of so many jobs, after a tenth of them to warm up.
     fn times(&self, jobs: usize) -> Vec<f64> {
-        times_of(&mut cluster(&self.setup(), self.rule), jobs)
+        times_of(&mut cluster(&self.to_setup(), self.rule), jobs)
     }
 
     fn mean(&self, jobs: usize) -> f64 {
@@ -82,7 +81,9 @@ impl Case {
     }
 }
 
+/// Measures the time in the system of `jobs` jobs. Outside a soak it cuts large samples to a quarter.
 fn times_of(sim: &mut dyn Simulation, jobs: usize) -> Vec<f64> {
+    let jobs = if jobs > 400_000 { quick_or_soak(jobs / 4, jobs) } else { jobs };
     let (mut seen, mut open, mut times) = (Vec::new(), BTreeMap::new(), Vec::with_capacity(jobs));
     let mut skip = jobs / 10;
     while times.len() < jobs {
@@ -110,6 +111,8 @@ fn times_of(sim: &mut dyn Simulation, jobs: usize) -> Vec<f64> {
 }
 
 fn close(what: &str, measured: f64, published: f64, tolerance: f64) {
+    // A quarter of the jobs doubles the standard error. The rest of the factor is a safety margin.
+    let tolerance = quick_or_soak(2.5 * tolerance, tolerance);
     let off = measured / published - 1.0;
     println!("{what}: {measured:.4}, published {published:.4} ({:+.2} %)", off * 100.0);
     assert!(off.abs() <= tolerance, "{what}: {measured} instead of {published}");
@@ -229,7 +232,7 @@ fn the_more_a_rule_knows_the_shorter_the_wait() {
 fn an_idle_queue_is_as_good_as_asking_at_half_load() {
     // Lu et al. 2011: with few balancers and a load that leaves many idle, a request hardly ever waits.
     let case = |rule: Make| Case::new(rule, 50, 1, 0.5);
-    let setup = case(join_idle_queue::make).setup();
+    let setup = case(join_idle_queue::make).to_setup();
     let mut sim = (join_idle_queue::ALGORITHM.build)(&setup);
     let idle = times_of(&mut *sim, 400_000);
     let idle = idle.iter().sum::<f64>() / idle.len() as f64;

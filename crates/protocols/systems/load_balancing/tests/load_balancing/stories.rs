@@ -1,19 +1,14 @@
-//! The gallery's stories about load balancing come out as their notes say, in numbers, and not only under the seed
-//! that they are told with.
+//! Checks that the stories about load balancing turn out as their notes say.
 
 use netsplit_lab::Report;
 use netsplit_lab::scenario::{Mode, Scenario, Seed};
-
-use crate::common::{other, run_until, story};
-
-fn run(scenario: &Scenario) -> Report {
-    run_until(scenario, u64::MAX).report()
-}
+use netsplit_testkit::quick_or_soak;
+use netsplit_testkit::stories::{alternative, run_to_end, run_until, story};
 
 /// The seed of the gallery, and others.
-fn seeds(scenario: &Scenario) -> Vec<Scenario> {
+fn with_several_seeds(scenario: &Scenario) -> Vec<Scenario> {
     let with = |seed: u64| Scenario { seed: Seed::Number(seed), ..scenario.clone() };
-    std::iter::once(scenario.clone()).chain([101, 102, 103].map(with)).collect()
+    std::iter::once(scenario.clone()).chain((101..quick_or_soak(102, 104)).map(with)).collect()
 }
 
 fn ok(report: &Report) -> f64 {
@@ -34,8 +29,8 @@ fn mean(report: &Report) -> f64 {
 
 /// Both runs of a story under several seeds, put to a check.
 fn compare(id: &str, check: impl Fn(&Report, &Report)) {
-    for (one, two) in seeds(&story(id)).iter().zip(seeds(&other(id))) {
-        let (a, b) = (run(one), run(&two));
+    for (one, two) in with_several_seeds(&story(id)).iter().zip(with_several_seeds(&alternative(id))) {
+        let (a, b) = (run_to_end(one).report(), run_to_end(&two).report());
         println!(
             "{id}: ok {} and {}, not ok {} and {}, mean {:.0} and {:.0} ms, p99 {:.0} and {:.0} ms",
             ok(&a),
@@ -58,13 +53,13 @@ fn goodput(scenario: &Scenario, from: u64, to: u64) -> f64 {
 
 #[test]
 fn an_outage_outlives_its_cause_unless_retries_have_a_budget() {
-    for scenario in seeds(&story("outage-outlives-cause")) {
+    for scenario in with_several_seeds(&story("outage-outlives-cause")) {
         assert!(goodput(&scenario, 5, 20) > 265.0);
         let after = goodput(&scenario, 40, 70);
         println!("without a budget: {after:.0} answers a second from 40 s to 70 s");
         assert!(after < 15.0, "{after}");
     }
-    for scenario in seeds(&story("outage-with-budget")) {
+    for scenario in with_several_seeds(&story("outage-with-budget")) {
         let (during, after) = (goodput(&scenario, 30, 35), goodput(&scenario, 45, 70));
         println!("with a budget: {during:.0} a second until 35 s, {after:.0} from 45 s");
         // The cause is gone at 30 s; about 15 s later all is well.
@@ -83,17 +78,18 @@ fn the_fastest_backend_is_the_broken_one() {
 
 #[test]
 fn a_silent_host_under_the_defaults_of_nginx_and_of_haproxy() {
-    for (nginx, haproxy) in
-        seeds(&story("nginx-silent-host")).iter().zip(seeds(&story("haproxy-silent-host")))
+    for (nginx, haproxy) in with_several_seeds(&story("nginx-silent-host"))
+        .iter()
+        .zip(with_several_seeds(&story("haproxy-silent-host")))
     {
-        let (nginx, haproxy) = (run(nginx), run(&haproxy));
+        let (nginx, haproxy) = (run_to_end(nginx).report(), run_to_end(&haproxy).report());
         println!("timed out: NGINX {}, HAProxy {}", not_ok(&nginx), not_ok(&haproxy));
         assert!(not_ok(&nginx) > 50.0 && not_ok(&haproxy) < not_ok(&nginx) / 3.0);
     }
     // A process that died refuses: NGINX's passive check learns of it with the first request.
     let mut refusing = story("nginx-silent-host");
     refusing.faults[0].params.remove("host");
-    assert!(not_ok(&run(&refusing)) < 3.0);
+    assert!(not_ok(&run_to_end(&refusing).report()) < 3.0);
 }
 
 #[test]
@@ -103,7 +99,7 @@ fn a_lone_backend_is_never_left_out_by_nginx() {
     scenario.faults.clear();
     scenario.workload.rate = 10.0;
     scenario.system.params.insert("error_from".into(), "2s".into());
-    let report = run(&scenario);
+    let report = run_to_end(&scenario).report();
     assert_eq!(report.metrics.operations.by_cause.keys().collect::<Vec<_>>(), ["error"]);
 }
 
@@ -123,10 +119,10 @@ fn a_sticky_hash_drowns_one_backend() {
 
 #[test]
 fn stale_views_are_worse_than_none() {
-    for scenario in seeds(&story("stale-views")) {
+    for scenario in with_several_seeds(&story("stale-views")) {
         let mut unshared = scenario.clone();
         unshared.system.params.insert("view_sync".into(), "0s".into());
-        let (stale, none) = (mean(&run(&scenario)), mean(&run(&unshared)));
+        let (stale, none) = (mean(&run_to_end(&scenario).report()), mean(&run_to_end(&unshared).report()));
         println!("stale {stale:.0} ms, not shared {none:.0} ms");
         assert!(stale > 1.7 * none, "{stale} {none}");
     }
@@ -154,14 +150,14 @@ fn the_tail_at_scale() {
 
 #[test]
 fn clients_that_wait_hide_the_delay() {
-    for scenario in seeds(&story("closed-loop-hides")) {
-        let report = run(&scenario);
+    for scenario in with_several_seeds(&story("closed-loop-hides")) {
+        let report = run_to_end(&scenario).report();
         let intended = report.metrics.latency_from_intended_ms.unwrap().p99;
         println!("p99 {:.0} ms, from the intended start {intended:.0} ms", p99(&report));
         assert!(intended > 5.0 * p99(&report) && intended > 3000.0);
         let mut open = scenario;
         open.workload.mode = Mode::Open;
-        let seen = p99(&run(&open));
+        let seen = p99(&run_to_end(&open).report());
         assert!((seen / intended - 1.0).abs() < 0.15, "an open loop sees {seen}");
     }
 }
@@ -182,13 +178,13 @@ fn a_shallow_probe_sees_nothing() {
 
 #[test]
 fn a_slow_database_stops_the_whole_site() {
-    for scenario in seeds(&story("overload-travels")) {
+    for scenario in with_several_seeds(&story("overload-travels")) {
         let healthy = goodput(&scenario, 5, 15);
         let after = goodput(&scenario, 40, 60);
         println!("{healthy:.0} answers a second before, {after:.0} from 40 s to 60 s");
         assert!(healthy > 185.0 && after < 20.0, "{healthy} {after}");
     }
-    for scenario in seeds(&other("overload-travels")) {
+    for scenario in with_several_seeds(&alternative("overload-travels")) {
         assert!(goodput(&scenario, 40, 60) > 180.0);
     }
 }
@@ -201,7 +197,7 @@ fn work_is_wasted_unless_it_is_dropped_or_cancelled() {
     });
     let mut cancelled = story("wasted-work");
     cancelled.system.params.insert("abandoned".into(), "cancel".into());
-    assert!(run(&cancelled).metrics.own["wasted_share"] < 0.1);
+    assert!(run_to_end(&cancelled).report().metrics.own["wasted_share"] < 0.1);
 }
 
 #[test]
@@ -229,7 +225,7 @@ fn a_dead_balancer_moves_few_clients_by_maglev() {
         let of = words.iter().position(|word| *word == "of").unwrap();
         words[of - 1].parse().unwrap()
     };
-    let (ecmp, maglev) = (moved(&story("front-tier")), moved(&other("front-tier")));
+    let (ecmp, maglev) = (moved(&story("front-tier")), moved(&alternative("front-tier")));
     assert!(ecmp >= 20 && maglev <= 12, "{ecmp} {maglev}");
 }
 
@@ -239,7 +235,10 @@ fn the_tables_of_queueing_theory() {
         assert!((mean(exponential) / 5.0 - 5.0).abs() < 1.0, "{}", mean(exponential));
         assert!((mean(constant) / 5.0 - 3.0).abs() < 0.4, "{}", mean(constant));
     });
-    let (two, random) = (run(&story("two-choices-table")), run(&other("two-choices-table")));
+    let (two, random) = (
+        run_to_end(&story("two-choices-table")).report(),
+        run_to_end(&alternative("two-choices-table")).report(),
+    );
     assert!((mean(&two) / 50.0 - 1.9585).abs() < 0.06, "{}", mean(&two));
     assert!((mean(&random) / 50.0 - 5.0).abs() < 0.5, "{}", mean(&random));
 }

@@ -1,32 +1,20 @@
-//! What requests cost, ranges that move under load, failures on the way, and mistakes.
+//! Unit tests: costs of requests, range migration under load and under faults, and planted bugs.
 
-use netsplit_sim::chaos::{self, Chaos};
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, Observation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::MILLISECOND;
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
-use netsplit_parts::workload::{Arrivals, Workload};
 
 const TRIP: Nanos = 7 * MILLISECOND;
 
-fn setup(nodes: u32, said: &[(&str, Value)], workload: Workload) -> Setup {
-    let mut settings = Settings::defaults(Config::TABLE);
-    let always = [("service", Value::Duration(0)), ("sync", Value::Law(Distribution::Constant(MILLISECOND)))];
-    for (id, value) in always.iter().chain(said) {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    Setup {
-        seed: 1,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network: Network::uniform(Profile::new(Distribution::Constant(TRIP), Transport::Stream)),
-        zones: Vec::new(),
-        workload,
-    }
+/// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
+fn baseline() -> SetupBuilder {
+    SetupBuilder::new(&SHARDED).no_service_time().sync_time(MILLISECOND).constant_latency(TRIP)
 }
 
 /// What a run came to.
@@ -62,17 +50,6 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> Seen {
     found
 }
 
-fn run(setup: &Setup, faults: &[Fault], until: Nanos) -> Cluster<Hosted<Member>> {
-    let mut sim = cluster(setup);
-    sim.listen(true);
-    sim.watch(true);
-    for fault in faults {
-        sim.schedule_fault(fault.clone());
-    }
-    sim.run(until, u64::MAX);
-    sim
-}
-
 fn closed(read_share: f64) -> Workload {
     let think = Distribution::Constant(SECOND);
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 40, ..Workload::default() }
@@ -81,25 +58,29 @@ fn closed(read_share: f64) -> Workload {
 #[test]
 fn a_router_adds_two_ways() {
     for (read_share, way) in [(1.0, 4 * TRIP), (0.0, 8 * TRIP)] {
-        let found = seen(&mut run(&setup(6, &[], closed(read_share)), &[], 9 * SECOND));
+        let found = seen(&mut engine::run_with_faults(
+            cluster(&baseline().nodes(6).workload(closed(read_share)).build()),
+            &[],
+            9 * SECOND,
+        ));
         let rest = &found.took[1..];
         assert!(rest.len() > 5 && rest.iter().all(|took| took.1 == way), "{:?}", found.took);
     }
 }
 
 /// With 40 documents of 16 MB, five shards' worth of ranges, all on one shard at first.
-fn filled(said: &[(&str, Value)], nodes: u32, seed: u64) -> Setup {
+fn filled(params: &[(&str, Value)], nodes: u32, seed: u64) -> Setup {
     let workload = Workload { clients: 3, rate: 60.0, keys: 64, read_share: 0.5, ..Workload::default() };
     let mut all = vec![("round", Value::Duration(2 * SECOND))];
-    all.extend(said.iter().cloned());
-    let mut setup = setup(nodes, &all, workload);
+    all.extend(params.iter().cloned());
+    let mut setup = baseline().nodes(nodes).params(&all).workload(workload).build();
     setup.seed = seed;
     setup
 }
 
 #[test]
 fn ranges_move_until_two_shards_differ_by_less_than_three() {
-    let mut sim = run(&filled(&[], 6, 1), &[], 40 * SECOND);
+    let mut sim = engine::run_with_faults(cluster(&filled(&[], 6, 1)), &[], 40 * SECOND);
     let found = seen(&mut sim);
     let overview = sim.overview();
     println!("{:?} {:?} {:?}", overview.split.shares, overview.values, found.notes);
@@ -116,7 +97,8 @@ fn ranges_move_until_two_shards_differ_by_less_than_three() {
 #[test]
 fn a_range_that_cannot_be_cut_stays() {
     for (same, marks) in [(1000, 1), (1, 0)] {
-        let mut sim = run(&filled(&[("same", Value::Int(same))], 6, 1), &[], 30 * SECOND);
+        let mut sim =
+            engine::run_with_faults(cluster(&filled(&[("same", Value::Int(same))], 6, 1)), &[], 30 * SECOND);
         let found = seen(&mut sim);
         let jumbo = |chart: &Chart| chart.0.iter().filter(|chunk| chunk.jumbo).count();
         let charts = sim.nodes().iter().filter_map(|node| Some(node.server()?.catalogue()?.chart()));
@@ -131,11 +113,6 @@ fn a_range_that_cannot_be_cut_stays() {
         assert_eq!((moves == 0, one.keys.min(other.keys) == 0), (marks == 1, marks == 1));
         assert_eq!(found.breaches, Vec::<&str>::new());
     }
-}
-
-fn crash(at: Nanos, lasts: Nanos, node: u32) -> Fault {
-    let (kind, from) = (FaultKind::Crash { host: false }, vec![Selector::Node(NodeId(node))]);
-    Fault { at, duration: Some(lasts), kind, from, to: Vec::new(), message: None, directed: false }
 }
 
 /// Acknowledged values that no shard has any more where it should, though nothing was written to their keys later.
@@ -155,8 +132,13 @@ fn a_move_ends_one_way_or_the_other_when_the_donor_dies() {
     for at in 0..30 {
         let setup = filled(&short, 6, at);
         // The first move begins at 2 s.
-        let faults = [crash(2 * SECOND + at * 12 * MILLISECOND, 4 * SECOND, 0)];
-        let mut sim = run(&setup, &faults, 30 * SECOND);
+        let faults = [faults::on_nodes(
+            2 * SECOND + at * 12 * MILLISECOND,
+            4 * SECOND,
+            FaultKind::Crash { host: false },
+            &[0],
+        )];
+        let mut sim = engine::run_with_faults(cluster(&setup), &faults, 30 * SECOND);
         let found = seen(&mut sim);
         assert_eq!(found.breaches, Vec::<&str>::new(), "{at}");
         assert_eq!(lost(&sim, &found), [], "{at}");
@@ -187,23 +169,19 @@ fn storm(seed: u64, broken: &'static str) -> Result<(usize, u64), String> {
         ("silence", SECOND / 2),
         ("round", SECOND / 2),
     ];
-    let mut said: Vec<(&str, Value)> = short.iter().map(|(id, span)| (*id, Value::Duration(*span))).collect();
-    said.push(("orphans", Value::Duration(SECOND)));
-    said.push(("range", Value::Int(32)));
-    said.push(("broken", Value::Choice(broken)));
-    let mut setup = filled(&said, [6, 9, 4][seed as usize % 3], seed);
+    let mut params: Vec<(&str, Value)> =
+        short.iter().map(|(id, span)| (*id, Value::Duration(*span))).collect();
+    params.push(("orphans", Value::Duration(SECOND)));
+    params.push(("range", Value::Int(32)));
+    params.push(("broken", Value::Choice(broken)));
+    let mut setup = filled(&params, [6, 9, 4][seed as usize % 3], seed);
     setup.workload.stop = 11 * SECOND;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 12 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
-    let kinds = ["crash", "pause", "partition"].map(str::to_owned).to_vec();
-    let storm = Chaos { kinds, rate: 1.2, max_at_once: 2, from: SECOND, until: 10 * SECOND, place: 0 };
-    let nodes: Vec<NodeId> = (0..setup.nodes + 5).map(NodeId).collect();
-    let mut faults = chaos::expand(seed, &storm, &nodes);
-    for fault in &mut faults {
-        let longest = 10 * SECOND - fault.at;
-        fault.duration = fault.duration.map(|lasts| lasts.min(longest));
-    }
-    let mut sim = run(&setup, &faults, 25 * SECOND);
+    let kinds = &["crash", "pause", "partition"];
+    let storm = RandomFaults { kinds, rate: 1.2, max_at_once: 2, period: SECOND..10 * SECOND };
+    let faults = storm.generate_bounded(seed, 0..setup.nodes + 5);
+    let mut sim = engine::run_with_faults(cluster(&setup), &faults, 25 * SECOND);
     let found = seen(&mut sim);
     if let Some(breach) = found.breaches.first() {
         return Err(format!("seed {seed}: {breach}"));
@@ -219,12 +197,14 @@ fn storm(seed: u64, broken: &'static str) -> Result<(usize, u64), String> {
 
 #[test]
 fn nothing_is_lost_in_a_storm_of_moves_and_failures() {
-    let runs: Vec<Result<(usize, u64), String>> = (0..30).map(|seed| storm(seed, "none")).collect();
+    let seeds = seeds(12, 30);
+    let count = seeds.count;
+    let runs: Vec<Result<(usize, u64), String>> = seeds.range().map(|seed| storm(seed, "none")).collect();
     let wrong: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
     let (answered, moved) = runs.iter().flatten().fold((0, 0), |sum, run| (sum.0 + run.0, sum.1 + run.1));
-    println!("30 storms: {answered} answers, {moved} moves");
-    assert!(wrong.is_empty(), "{} of 30: {:?}", wrong.len(), &wrong[..wrong.len().min(5)]);
-    assert!(answered > 30 * 150 && moved > 30);
+    println!("{count} storms: {answered} answers, {moved} moves");
+    assert!(wrong.is_empty(), "{} of {count}: {:?}", wrong.len(), &wrong[..wrong.len().min(5)]);
+    assert!(answered > seeds.scale(30 * 150) && moved > seeds.scale(30));
     for broken in ["early", "boundary", "two_moves"] {
         let first = (0..60).find_map(|seed| storm(seed, broken).err());
         println!("{broken}: {first:?}");

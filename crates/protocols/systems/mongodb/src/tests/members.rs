@@ -1,28 +1,10 @@
-//! Members with priorities, without data or without a vote, concerns that time out, reads elsewhere, and how long a failover takes.
+//! Priorities, arbiters and non-voting members, write concern timeouts, secondary reads, and failover times.
 
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::NodeId;
+use netsplit_testkit::{faults, with_node_param};
 
 use super::*;
-
-/// Settings of single members.
-fn with_member(mut setup: Setup, name: &str, id: &str, value: Value) -> Setup {
-    let mut own = setup.settings_of(name).clone();
-    own.set(id, value).expect("declared");
-    setup.overrides.retain(|(node, _)| node != name);
-    setup.overrides.push((name.to_owned(), own));
-    setup
-}
-
-fn fault(at: Nanos, duration: Option<Nanos>, kind: FaultKind, nodes: &[u32]) -> Fault {
-    let from = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    Fault { at, duration, kind, from, to: Vec::new(), message: None, directed: false }
-}
-
-fn cut_off(at: Nanos, duration: Option<Nanos>, nodes: &[u32]) -> Fault {
-    let side = nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect();
-    Fault { from: Vec::new(), ..fault(at, duration, FaultKind::Partition(vec![side]), &[]) }
-}
 
 struct Run {
     sim: Cluster<Hosted<Server>>,
@@ -69,10 +51,10 @@ impl Run {
 
 #[test]
 fn a_write_that_timed_out_is_there_all_the_same() {
-    let mut setup = setup(3, MILLISECOND, ["majority", "local"], 0.0);
+    let mut setup = baseline(["majority", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build();
     setup.settings.set("wtimeout", Value::Duration(300 * MILLISECOND)).expect("declared");
     setup.workload.timeout = 5 * SECOND;
-    let run = run(&setup, vec![cut_off(2500 * MILLISECOND, Some(3 * SECOND), &[1, 2])], 12 * SECOND);
+    let run = run(&setup, vec![faults::isolate(2500 * MILLISECOND, 3 * SECOND, &[1, 2])], 12 * SECOND);
     let late: Vec<_> = run.asked.iter().filter(|asked| asked.3 == Outcome::Unknown(Cause::Timeout)).collect();
     assert!(
         late.len() >= 2 && late.iter().all(|asked| asked.2 == 2 * TRIP + 300 * MILLISECOND),
@@ -89,13 +71,17 @@ fn a_write_that_timed_out_is_there_all_the_same() {
 #[test]
 fn an_arbiter_keeps_a_primary_and_acknowledges_nothing() {
     let arbiter = |concern| {
-        let setup = with_member(
-            setup(3, MILLISECOND, [concern, "local"], 0.0),
+        let setup = with_node_param(
+            baseline([concern, "local"], 0.0).nodes(3).sync_time(MILLISECOND).build(),
             "n3",
             "member",
             Value::Choice("arbiter"),
         );
-        run(&setup, vec![fault(3 * SECOND, None, FaultKind::Crash { host: false }, &[1])], 60 * SECOND)
+        run(
+            &setup,
+            vec![faults::on_nodes(3 * SECOND, None, FaultKind::Crash { host: false }, &[1])],
+            60 * SECOND,
+        )
     };
     // n1 has the arbiter's vote, so that it stays the primary; but only one member has data.
     let (one, majority) = (arbiter("1"), arbiter("majority"));
@@ -108,9 +94,13 @@ fn an_arbiter_keeps_a_primary_and_acknowledges_nothing() {
     assert!(majority.asked.iter().filter(after).all(|asked| matches!(asked.3, Outcome::Unknown(_))));
 
     // Two members that do not reach each other, and an arbiter that reaches both: it votes for nobody while it sees the primary.
-    let setup =
-        with_member(setup(3, MILLISECOND, ["1", "local"], 0.0), "n3", "member", Value::Choice("arbiter"));
-    let mut cut = fault(3 * SECOND, None, FaultKind::Cut, &[0]);
+    let setup = with_node_param(
+        baseline(["1", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build(),
+        "n3",
+        "member",
+        Value::Choice("arbiter"),
+    );
+    let mut cut = faults::on_nodes(3 * SECOND, None, FaultKind::Cut, &[0]);
     cut.to = vec![Selector::Node(NodeId(1))];
     let run = run(&setup, vec![cut], 90 * SECOND);
     assert!(run.first(1, "mongodb-asks-silence").is_some(), "{:?}", run.notes);
@@ -120,10 +110,14 @@ fn an_arbiter_keeps_a_primary_and_acknowledges_nothing() {
 
 #[test]
 fn who_has_the_highest_priority_takes_over_again() {
-    let setup =
-        with_member(setup(3, MILLISECOND, ["majority", "local"], 0.0), "n3", "priority", Value::Int(2));
+    let setup = with_node_param(
+        baseline(["majority", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build(),
+        "n3",
+        "priority",
+        Value::Int(2),
+    );
     let back = 31 * SECOND;
-    let down = fault(SECOND, Some(back - SECOND), FaultKind::Crash { host: false }, &[2]);
+    let down = faults::on_nodes(SECOND, back - SECOND, FaultKind::Crash { host: false }, &[2]);
     let run = run(&setup, vec![down], 60 * SECOND);
     let others = [run.first(0, "mongodb-leads"), run.first(1, "mongodb-leads")];
     let meanwhile = others.into_iter().flatten().min().expect("one of the others is elected");
@@ -134,20 +128,24 @@ fn who_has_the_highest_priority_takes_over_again() {
     assert!(run.server(2).writable && run.server(2).term == 3);
     assert_eq!(run.server(0).newest, run.server(2).newest);
     // With priority 0 it is never elected.
-    let setup = with_member(setup_of_two(), "n2", "priority", Value::Int(0));
-    let run =
-        self::run(&setup, vec![fault(SECOND, None, FaultKind::Crash { host: false }, &[0])], 60 * SECOND);
+    let setup = with_node_param(
+        baseline(["1", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build(),
+        "n2",
+        "priority",
+        Value::Int(0),
+    );
+    let run = self::run(
+        &setup,
+        vec![faults::on_nodes(SECOND, None, FaultKind::Crash { host: false }, &[0])],
+        60 * SECOND,
+    );
     assert!([1, 2].map(|at| run.server(at).state) == [State::Secondary, State::Primary]);
-}
-
-fn setup_of_two() -> Setup {
-    setup(3, MILLISECOND, ["1", "local"], 0.0)
 }
 
 #[test]
 fn secondaries_answer_reads_and_are_a_little_behind() {
     for (preference, primary_too) in [("secondary", false), ("nearest", true)] {
-        let mut setup = setup(3, MILLISECOND, ["majority", "local"], 0.8);
+        let mut setup = baseline(["majority", "local"], 0.8).nodes(3).sync_time(MILLISECOND).build();
         setup.settings.set("read_preference", Value::Choice(preference)).expect("declared");
         setup.workload.think = Distribution::Constant(100 * MILLISECOND);
         let run = run(&setup, Vec::new(), 30 * SECOND);
@@ -172,10 +170,10 @@ fn secondaries_answer_reads_and_are_a_little_behind() {
 fn a_silent_member_holds_up_who_is_elected() {
     let (mut soon, mut late) = (0, 0);
     for at in 0..24 {
-        let mut setup = setup(3, MILLISECOND, ["majority", "local"], 0.0);
+        let mut setup = baseline(["majority", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build();
         setup.seed = at;
         let cut = 3 * SECOND + at * 250 * MILLISECOND;
-        let run = run(&setup, vec![cut_off(cut, None, &[0])], cut + 30 * SECOND);
+        let run = run(&setup, vec![faults::isolate(cut, None, &[0])], cut + 30 * SECOND);
         let when =
             |what: &str| [1, 2].into_iter().filter_map(|who| run.first(who, what)).min().expect("said");
         let (elected, leads) = (when("mongodb-elected") - cut, when("mongodb-leads") - cut);
@@ -191,8 +189,12 @@ fn a_silent_member_holds_up_who_is_elected() {
     println!("{soon} times it takes writes soon after it was elected, {late} times up to 10 s later");
     assert!(soon > 0 && late > 0);
     // A process that has died refuses connections: nobody waits for it.
-    let dead = fault(3 * SECOND, None, FaultKind::Crash { host: false }, &[0]);
-    let run = run(&setup(3, MILLISECOND, ["majority", "local"], 0.0), vec![dead], 30 * SECOND);
+    let dead = faults::on_nodes(3 * SECOND, None, FaultKind::Crash { host: false }, &[0]);
+    let run = run(
+        &baseline(["majority", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build(),
+        vec![dead],
+        30 * SECOND,
+    );
     let when = |what: &str| [1, 2].into_iter().filter_map(|who| run.first(who, what)).min().expect("said");
     // Three times the connection is refused.
     assert_eq!(when("mongodb-leads") - when("mongodb-elected"), 6 * TRIP);

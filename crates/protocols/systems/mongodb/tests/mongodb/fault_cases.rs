@@ -1,57 +1,16 @@
 //! MongoDB replica sets and sharded clusters: drivers, restarts, disks and settings.
 
-use std::ops::Range;
-
 use netsplit_checker::{Event, Outcome};
-use netsplit_lab::Experiment;
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::results::Completed;
+use netsplit_testkit::{Figure, documents, results};
 use serde_json::{Value, json};
 
-use crate::kit::{self, Figure, SECOND};
-
-/// When `mongodb-primary-killed` kills the primary (ns).
-const KILLED: u64 = 7_689_000_000;
-
-pub const FIGURES: &[Figure] = &[
-    Figure {
-        experiment: "MongoDB, primary killed",
-        quantity: "time until writes succeed again",
-        unit: "s",
-        real: 10.8,
-        measure: |seed| {
-            let operations = kit::completed(&primary_killed(seed), KILLED + SECOND / 10..u64::MAX);
-            let first = operations.iter().find(|operation| operation.is_ok());
-            first.map_or(f64::INFINITY, |operation| (operation.ended - KILLED) as f64 / 1e9)
-        },
-    },
-    Figure {
-        experiment: "MongoDB, primary killed, client timeout 1 s",
-        quantity: "client errors",
-        unit: "",
-        real: 21.5,
-        measure: |seed| counts(&primary_killed(seed), 0..99).1 as f64,
-    },
-];
-
-fn primary_killed(seed: u64) -> Experiment {
-    kit::run_seed(&kit::document("mongodb-primary-killed"), seed)
-}
-
-/// Successes and errors among the operations that ended within these seconds.
-fn counts(x: &Experiment, seconds: Range<u64>) -> (usize, usize) {
-    let operations = kit::completed(x, seconds.start * SECOND..seconds.end * SECOND);
-    let succeeded = operations.iter().filter(|operation| operation.is_ok()).count();
-    (succeeded, operations.len() - succeeded)
-}
+use crate::figures::FIGURES;
 
 fn replica_set(nodes: u32, params: &Value, faults: &Value) -> Value {
     let system = json!({"pattern": "replication", "algorithm": "mongodb", "nodes": nodes, "params": params});
     json!({"version": 1, "seed": 1, "duration": "45s", "system": system, "faults": faults})
-}
-
-fn assert_nothing_is_broken(x: &Experiment) {
-    for verdict in x.report().verdicts {
-        assert_ne!(verdict.verdict, "broken", "{verdict:?}");
-    }
 }
 
 #[test]
@@ -61,16 +20,16 @@ fn a_failover_matches_the_real_product() {
 
 #[test]
 fn a_patient_client_sees_no_error_in_a_failover() {
-    let mut replicated = kit::document("mongodb-primary-killed");
+    let mut replicated = documents::load("mongodb", "mongodb-primary-killed");
     replicated["workload"]["timeout"] = json!("20s");
     let mut sharded = replicated.clone();
     sharded["system"] = json!({"pattern": "sharding", "algorithm": "mongodb_sharded"});
     for document in [replicated, sharded] {
-        let x = kit::run(&document);
-        let operations = kit::completed(&x, 0..u64::MAX);
-        assert!(operations.iter().all(kit::Completed::is_ok));
+        let x = documents::run(&document);
+        let operations = results::completed(&x, 0..u64::MAX);
+        assert!(operations.iter().all(Completed::is_ok));
         assert!(operations.iter().any(|operation| operation.ended - operation.began > 8 * SECOND));
-        assert_eq!(kit::verdict(&x, "durable").verdict, "kept");
+        assert_eq!(results::verdict(&x, "durable").verdict, "kept");
     }
 }
 
@@ -78,7 +37,7 @@ fn a_patient_client_sees_no_error_in_a_failover() {
 fn server_selection_gives_up_after_30_seconds() {
     let mut document = replica_set(3, &json!({}), &json!([{"at": "2s", "kind": "crash", "role": "server"}]));
     document["workload"] = json!({"timeout": "120s"});
-    let failed = kit::completed(&kit::run(&document), 3 * SECOND..u64::MAX);
+    let failed = results::completed(&documents::run(&document), 3 * SECOND..u64::MAX);
     assert_eq!(failed.len(), 3);
     for operation in failed {
         assert!(!operation.is_ok() && (operation.ended - operation.began) / SECOND == 30);
@@ -87,36 +46,36 @@ fn server_selection_gives_up_after_30_seconds() {
 
 #[test]
 fn a_backlog_of_writes_is_never_acknowledged_without_being_applied() {
-    let mut document = kit::document("mongodb-primary-killed");
+    let mut document = documents::load("mongodb", "mongodb-primary-killed");
     document["workload"] =
         json!({"clients": 1, "mode": "open", "rate": 60, "read_share": 0, "keys": 5000, "timeout": "20s"});
-    assert_eq!(kit::verdict(&kit::run(&document), "durable").verdict, "kept");
+    assert_eq!(results::verdict(&documents::run(&document), "durable").verdict, "kept");
 }
 
 #[test]
 fn the_primary_never_answers_reads_meant_for_a_secondary() {
-    let mut document = kit::document("mongodb-no-secondary");
-    let x = kit::run(&document);
-    assert!(matches!(counts(&x, 0..5), (10.., 0)));
-    assert!(matches!(counts(&x, 6..60), (0, 10..)));
+    let mut document = documents::load("mongodb", "mongodb-no-secondary");
+    let x = documents::run(&document);
+    assert!(matches!(results::successes_and_failures(&x, 0..5), (10.., 0)));
+    assert!(matches!(results::successes_and_failures(&x, 6..60), (0, 10..)));
 
     document["system"]["params"]["read_preference"] = json!("nearest");
-    assert!(matches!(counts(&kit::run(&document), 6..60), (100.., 0)));
+    assert!(matches!(results::successes_and_failures(&documents::run(&document), 6..60), (100.., 0)));
 }
 
 #[test]
 fn secondary_reads_move_to_the_remaining_secondary() {
-    let mut document = kit::document("mongodb-no-secondary");
+    let mut document = documents::load("mongodb", "mongodb-no-secondary");
     document["system"]["overrides"] = json!({});
-    assert!(matches!(counts(&kit::run(&document), 6..60), (100.., 0)));
+    assert!(matches!(results::successes_and_failures(&documents::run(&document), 6..60), (100.., 0)));
 }
 
 #[test]
 fn a_read_by_hand_follows_the_read_preference() {
-    let mut document = kit::document("mongodb-no-secondary");
+    let mut document = documents::load("mongodb", "mongodb-no-secondary");
     document["workload"]["start"] = json!("60s");
     document["operations"] = json!([{"at": "10s", "client": "c1", "f": "read", "key": "k0"}]);
-    let x = kit::run(&document);
+    let x = documents::run(&document);
     let outcomes = x.history().records().iter().filter_map(|record| match record.what {
         Event::Complete { outcome, .. } => Some(matches!(outcome, Outcome::Ok(_))),
         Event::Invoke(_) => None,
@@ -126,17 +85,17 @@ fn a_read_by_hand_follows_the_read_preference() {
 
 #[test]
 fn restarting_a_router_loses_nothing() {
-    let mut document = kit::document("mongos-restart");
+    let mut document = documents::load("mongodb", "mongos-restart");
     document["duration"] = json!("20s");
     for (seed, routers, host) in [(1, 2, false), (2, 1, false), (3, 2, true), (4, 1, true)] {
         document["system"]["params"] = json!({"routers": routers, "read_concern": "linearizable"});
         document["faults"][0]["host"] = json!(host);
-        let x = kit::run_seed(&document, seed);
+        let x = documents::run_seed(&document, seed);
         for promise in ["durable", "linearizable"] {
-            assert_eq!(kit::verdict(&x, promise).verdict, "kept", "{promise}, seed {seed}");
+            assert_eq!(results::verdict(&x, promise).verdict, "kept", "{promise}, seed {seed}");
         }
         // Clients move to the other router, or wait for the only one. Neither fails fast.
-        let errors = counts(&x, 0..20).1;
+        let errors = results::successes_and_failures(&x, 0..20).1;
         assert!(errors <= if routers == 2 { 3 } else { 12 }, "{errors} errors, seed {seed}");
     }
 }
@@ -148,7 +107,7 @@ fn killing_mongod_loses_its_journal_buffer() {
         let fault = json!([{"at": "2.4s", "for": "1s", "kind": "crash", "node": "n1", "host": host}]);
         let mut document = replica_set(1, &params, &fault);
         document["workload"] = json!({"think": "10ms", "read_share": 0, "keys": 5000, "stop": "3s"});
-        let verdict = kit::verdict(&kit::run(&document), "durable");
+        let verdict = results::verdict(&documents::run(&document), "durable");
         assert_eq!(verdict.number == 0, journaled, "host {host}: {verdict:?}");
     }
 }
@@ -161,16 +120,16 @@ fn a_read_of_a_write_that_a_restart_loses_is_noticed() {
         {"at": "2s", "for": "20s", "kind": "partition", "groups": [["n1", "c1", "c2", "c3"], ["n2", "n3"]]},
         {"at": "3s", "for": "20s", "kind": "crash", "node": "n1", "host": true},
     ]);
-    assert!(kit::run(&document).breaches().iter().any(|breach| breach.invariant == "reads_stay"));
+    assert!(documents::run(&document).breaches().iter().any(|breach| breach.invariant == "reads_stay"));
 }
 
 #[test]
 fn a_primary_with_a_full_disk_aborts_and_is_replaced() {
     let fault = json!([{"at": "3s", "for": "25s", "kind": "disk_full", "node": "n1"}]);
-    let x = kit::run(&replica_set(3, &json!({}), &fault));
-    assert_eq!(counts(&x, 4..10).0, 0);
-    assert!(matches!(counts(&x, 20..28), (100.., 0)));
-    assert_eq!(kit::verdict(&x, "durable").verdict, "kept");
+    let x = documents::run(&replica_set(3, &json!({}), &fault));
+    assert_eq!(results::successes_and_failures(&x, 4..10).0, 0);
+    assert!(matches!(results::successes_and_failures(&x, 20..28), (100.., 0)));
+    assert_eq!(results::verdict(&x, "durable").verdict, "kept");
     assert!(x.report().metrics.own["behind"] < 5.0, "n1 has caught up");
 }
 
@@ -180,9 +139,9 @@ fn majority_writes_need_a_majority_of_working_disks() {
         let fault = json!([{"at": "3s", "for": "20s", "kind": "disk_stalled", "nodes": hung}]);
         let mut document = replica_set(3, &json!({}), &fault);
         document["workload"] = json!({"read_share": 0});
-        let x = kit::run(&document);
-        assert_eq!(counts(&x, 4..23).0 > 0, succeeds);
-        assert!(matches!(counts(&x, 25..45), (100.., 0)));
+        let x = documents::run(&document);
+        assert_eq!(results::successes_and_failures(&x, 4..23).0 > 0, succeeds);
+        assert!(matches!(results::successes_and_failures(&x, 25..45), (100.., 0)));
     }
 }
 
@@ -197,15 +156,15 @@ fn an_operator_brings_back_a_set_that_cannot_recover() {
     stale["workload"] = json!({"mode": "open", "rate": 20});
     for (mut document, action) in [(wiped, "initiate"), (wiped_shard, "initiate"), (stale, "resync")] {
         document["duration"] = json!("50s");
-        let mut x = kit::open(&kit::read(&document));
-        kit::advance(&mut x, 20 * SECOND);
+        let mut x = documents::open(&document);
+        documents::advance(&mut x, 20 * SECOND);
         let remedy = x.remedy().expect("a remedy");
         assert_eq!(remedy.action, action);
         x.act(remedy.to_action()).expect("the action is accepted");
-        kit::advance(&mut x, u64::MAX);
-        assert!(matches!(counts(&x, 42..50), (50.., 0)), "{action}");
+        documents::advance(&mut x, u64::MAX);
+        assert!(matches!(results::successes_and_failures(&x, 42..50), (50.., 0)), "{action}");
         assert_eq!(x.remedy(), None);
-        assert_nothing_is_broken(&x);
+        results::assert_no_broken_promise(&x);
     }
 }
 
@@ -217,11 +176,13 @@ fn conflicting_settings_get_a_warning_and_still_run() {
         (2, json!({"write_concern": "3"}), "asks for 3 members"),
         (1, json!({"read_preference": "secondary"}), "only one member holds data"),
     ] {
-        let x = kit::run(&replica_set(nodes, &params, &json!([])));
+        let x = documents::run(&replica_set(nodes, &params, &json!([])));
         let warnings = x.setting_warnings();
         assert!(warnings.len() == 1 && warnings[0].contains(words), "{warnings:?}");
-        assert!(counts(&x, 0..45).1 > 10, "{params}");
-        assert_nothing_is_broken(&x);
+        assert!(results::successes_and_failures(&x, 0..45).1 > 10, "{params}");
+        results::assert_no_broken_promise(&x);
     }
-    assert!(kit::open(&kit::read(&kit::document("mongodb-no-secondary"))).setting_warnings().is_empty());
+    assert!(
+        documents::open(&documents::load("mongodb", "mongodb-no-secondary")).setting_warnings().is_empty()
+    );
 }

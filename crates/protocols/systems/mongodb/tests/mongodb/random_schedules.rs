@@ -1,11 +1,11 @@
-//! A replica set under random faults: what it promises by which concern, what weaker ones lose, and planted mistakes.
+//! A replica set under random faults: the guarantees of the strictest concerns, the anomalies of weaker ones,
+//! and planted bugs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::parts::store::Store;
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::mongodb::{self, MONGODB, Op, OpTime, Server, State, Watch};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::record::Setup;
+use netsplit_parts::store::Store;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::{Observation, What};
@@ -13,8 +13,9 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::watch::Watch as _;
 use netsplit_sim::{Cluster, NodeId, Simulation};
-
-use crate::weather::{Clients, Observer, setup, storm, with};
+use netsplit_system_mongodb::{self as mongodb, MONGODB, Op, OpTime, Server, State, Watch};
+use netsplit_testkit::schedules::mixed::{self, Observer, Schedule};
+use netsplit_testkit::{ClientHistory, engine, seeds, with_param};
 
 /// Faults and traffic end here …
 const STORM: Nanos = 15 * SECOND;
@@ -27,7 +28,7 @@ const SEEDS: u64 = 200;
 #[derive(Default)]
 struct Run {
     watch: Watch,
-    clients: Clients,
+    clients: ClientHistory,
     /// What the watch says, unless it is expected.
     breaches: Vec<&'static str>,
     /// The data that each member's oplog comes to, and the oplog's last entry, which names all of it.
@@ -43,7 +44,7 @@ fn servers(nodes: &[Hosted<Server>]) -> impl Iterator<Item = &Server> {
 }
 
 impl Observer<Hosted<Server>> for Run {
-    fn after(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
+    fn after_event(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
         self.breaches.extend(self.watch.after(sim.nodes(), who, up).map(|breach| breach.invariant));
         let Some(server) = sim.nodes().get(who.index()).and_then(Hosted::server) else { return Ok(()) };
         let (of, replayed) = self.replayed.entry(who).or_default();
@@ -55,32 +56,33 @@ impl Observer<Hosted<Server>> for Run {
         }
         Ok(())
     }
-    fn hear(&mut self, seen: &[Observation]) -> Result<(), String> {
+    fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
         for o in seen {
             let What::Note(text, true) = &o.what else { continue };
             self.rollbacks += u64::from(text.id == "mongodb-rolled-back");
             self.lost += u64::from(["mongodb-undoes-acknowledged", "mongodb-undoes-both"].contains(&text.id));
         }
-        self.clients.hear(seen);
+        self.clients.record(seen);
         Ok(())
     }
 }
 
 /// A set whose timeouts are twenty times shorter than by default.
 fn world(seed: u64) -> Setup {
-    let mut setup = setup(&MONGODB, seed, [3, 5, 4, 3][seed as usize % 4], 60.0);
+    let mut setup =
+        mixed::baseline(&MONGODB).seed(seed).nodes([3, 5, 4, 3][seed as usize % 4]).rate(60.0).build();
     setup.network.profiles[0].transport = Transport::Stream;
     setup.workload.stop = STORM;
     for (id, span) in [("election", 500), ("heartbeat", 100), ("silence", 500)] {
-        setup = with(setup, id, Value::Duration(span * MILLISECOND));
+        setup = with_param(setup, id, Value::Duration(span * MILLISECOND));
     }
-    setup = with(setup, "chaining", Value::Bool(!seed.is_multiple_of(3)));
-    with(setup, "catch_up", Value::Bool(!seed.is_multiple_of(5)))
+    setup = with_param(setup, "chaining", Value::Bool(!seed.is_multiple_of(3)));
+    with_param(setup, "catch_up", Value::Bool(!seed.is_multiple_of(5)))
 }
 
 /// With a majority's writes and proved reads.
 fn strict(seed: u64) -> Setup {
-    with(world(seed), "read_concern", Value::Choice("linearizable"))
+    with_param(world(seed), "read_concern", Value::Choice("linearizable"))
 }
 
 fn schedule(seed: u64, setup: &Setup) -> Result<Run, String> {
@@ -88,11 +90,11 @@ fn schedule(seed: u64, setup: &Setup) -> Result<Run, String> {
     sim.listen(true);
     let mut run = Run::default();
     let aim = |nodes: &[Hosted<Server>]| servers(nodes).position(|server| server.writable);
-    storm(&mut sim, seed, setup.nodes, (STORM, 900 * MILLISECOND), |_| true, aim, &mut run)?;
+    let schedule = Schedule { seed, servers: setup.nodes, duration: STORM, max_gap: 900 * MILLISECOND };
+    schedule.run(&mut sim, |_| true, aim, &mut run)?;
     sim.run(CALM, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
-    run.hear(&seen)?;
+    let seen = engine::observations(&mut sim);
+    run.observe(&seen)?;
     let all: Vec<&Server> = servers(sim.nodes()).collect();
     let states: Vec<State> = all.iter().map(|server| server.state).collect();
     let primary = all.iter().find(|server| server.writable).ok_or(format!("no primary: {states:?}"))?;
@@ -109,7 +111,7 @@ fn schedule(seed: u64, setup: &Setup) -> Result<Run, String> {
             Op::Noop(_) => None,
         })
         .collect();
-    let gone = run.clients.acknowledged.iter().filter(|write| !there.contains(write)).count();
+    let gone = run.clients.acked_writes.iter().filter(|write| !there.contains(write)).count();
     if gone > 0 {
         return Err(format!("{gone} acknowledged writes are gone"));
     }
@@ -121,19 +123,21 @@ fn judged(seed: u64, setup: &Setup) -> Result<Run, String> {
     if let Some(breach) = run.breaches.first() {
         return Err(format!("watched: {breach}"));
     }
-    run.clients.linearizable()?;
+    run.clients.check_linearizable()?;
     Ok(run)
 }
 
 #[test]
 fn with_a_majority_and_proof_all_is_in_order() {
+    let seeds = seeds(60, SEEDS);
+    let runs = seeds.count;
     let (mut reads, mut writes, mut terms, mut rollbacks) = (0, 0, 0, 0);
     let mut wrong = Vec::new();
-    for seed in 0..SEEDS {
+    for seed in seeds {
         match judged(seed, &strict(seed)) {
             Ok(run) => {
                 reads += run.clients.reads;
-                writes += run.clients.acknowledged.len();
+                writes += run.clients.acked_writes.len();
                 terms += run.term;
                 rollbacks += run.rollbacks;
             }
@@ -141,7 +145,7 @@ fn with_a_majority_and_proof_all_is_in_order() {
         }
     }
     println!("{reads} reads, {writes} writes, {terms} terms, {rollbacks} rollbacks");
-    assert!(wrong.is_empty(), "{} of {SEEDS}: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
+    assert!(wrong.is_empty(), "{} of {runs}: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
 }
 
 /// The first schedule under these settings that goes wrong, and how.
@@ -150,7 +154,8 @@ fn first(
     judge: impl Fn(u64, &Setup) -> Result<Run, String>,
 ) -> Option<(u64, String)> {
     (0..SEEDS).find_map(|seed| {
-        let setup = changes.iter().fold(strict(seed), |setup, (id, value)| with(setup, id, value.clone()));
+        let setup =
+            changes.iter().fold(strict(seed), |setup, (id, value)| with_param(setup, id, value.clone()));
         Some((seed, judge(seed, &setup).err()?))
     })
 }

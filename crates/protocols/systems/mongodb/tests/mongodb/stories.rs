@@ -1,35 +1,21 @@
-//! The gallery's stories about MongoDB come out as their notes say.
+//! Checks that the stories about MongoDB turn out as their notes say.
 
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{Experiment, Grade};
-
-use crate::common::{other, run_until, story};
-
-fn run(scenario: &Scenario) -> Experiment {
-    let mut x = run_until(scenario, 100);
-    while !x.judge(1000) {}
-    x
-}
-
-fn own(x: &Experiment, series: &str) -> u64 {
-    x.report().metrics.own[series] as u64
-}
-
-/// When a node first said this (s), and the sentence.
-fn said(x: &Experiment, who: &str, what: &str) -> Option<(f64, String)> {
-    let mut lines = x.log(0, usize::MAX).into_iter();
-    let line = lines.find(|line| line.node == who && line.sentence.contains(what))?;
-    Some((line.time as f64 / 1e9, line.sentence))
-}
+use netsplit_testkit::results;
+use netsplit_testkit::stories::{alternative, run_and_check, story};
 
 fn when(x: &Experiment, who: &str, what: &str) -> f64 {
-    said(x, who, what).unwrap_or_else(|| panic!("{who} never said \"{what}\"")).0
+    results::first_logged(x, who, what).unwrap_or_else(|| panic!("{who} never said \"{what}\"")).0
 }
 
 #[test]
 fn what_one_member_acknowledged_is_rolled_back() {
-    let (one, majority) = (run(&story("mongodb-rollback")), run(&other("mongodb-rollback")));
-    assert_eq!((own(&one, "lost_writes"), own(&majority, "lost_writes")), (14, 0));
+    let (one, majority) = (
+        run_and_check(&story("mongodb-rollback"), 100),
+        run_and_check(&alternative("mongodb-rollback"), 100),
+    );
+    assert_eq!((results::counter(&one, "lost_writes"), results::counter(&majority, "lost_writes")), (14, 0));
     let down = when(&one, "n1", "steps down");
     println!("n1 steps down at {down:.1} s");
     assert!((13.5..14.2).contains(&down));
@@ -37,77 +23,93 @@ fn what_one_member_acknowledged_is_rolled_back() {
 
 #[test]
 fn a_local_read_shows_what_never_was() {
-    let (local, majority) = (run(&story("mongodb-read-never-was")), run(&other("mongodb-read-never-was")));
+    let (local, majority) = (
+        run_and_check(&story("mongodb-read-never-was"), 100),
+        run_and_check(&alternative("mongodb-read-never-was"), 100),
+    );
     let breaches =
         |x: &Experiment| -> Vec<&'static str> { x.breaches().iter().map(|b| b.invariant).collect() };
     assert_eq!((breaches(&local), breaches(&majority)), (vec!["reads_stay"], vec![]));
-    let (at, what) = said(&local, "n1", "a read has shown").expect("it is rolled back");
+    let (at, what) = results::first_logged(&local, "n1", "a read has shown").expect("it is rolled back");
     println!("{at:.1} s: {what}");
     assert!((20.4..20.6).contains(&at) && what.contains("k1 = c1:17"));
-    assert_eq!(own(&local, "lost_writes"), 0, "no client was told that it is done");
+    assert_eq!(results::counter(&local, "lost_writes"), 0, "no client was told that it is done");
 }
 
 #[test]
 fn two_members_take_writes_for_eight_seconds() {
-    let (one, majority) = (run(&story("mongodb-two-primaries")), run(&other("mongodb-two-primaries")));
+    let (one, majority) = (
+        run_and_check(&story("mongodb-two-primaries"), 100),
+        run_and_check(&alternative("mongodb-two-primaries"), 100),
+    );
     let (second, down) = (when(&one, "n3", "takes writes"), when(&one, "n1", "steps down"));
     println!("n3 from {second:.1} s, n1 until {down:.1} s");
     assert!((5.9..6.2).contains(&second) && (13.8..14.0).contains(&down));
-    assert_eq!((own(&one, "lost_writes"), own(&majority, "lost_writes")), (11, 0));
+    assert_eq!((results::counter(&one, "lost_writes"), results::counter(&majority, "lost_writes")), (11, 0));
 }
 
 #[test]
 fn with_the_default_heartbeat_timeout_the_two_primaries_do_not_overlap() {
     let mut scenario = story("mongodb-two-primaries");
     scenario.system.params.insert("silence".into(), "10s".into());
-    let x = run(&scenario);
+    let x = run_and_check(&scenario, 100);
     assert!(when(&x, "n3", "takes writes") > when(&x, "n1", "steps down"));
 }
 
 #[test]
 fn who_is_too_far_behind_copies_everything() {
-    let (small, large) = (run(&story("mongodb-too-stale")), run(&other("mongodb-too-stale")));
+    let (small, large) = (
+        run_and_check(&story("mongodb-too-stale"), 100),
+        run_and_check(&alternative("mongodb-too-stale"), 100),
+    );
     let (behind, copied) = (when(&small, "n3", "too far behind"), when(&small, "n3", "has copied"));
     println!("too far behind at {behind:.1} s, copied at {copied:.2} s");
     assert!((10.5..12.0).contains(&behind) && (18.0..18.5).contains(&copied));
-    assert!(said(&large, "n3", "too far behind").is_none() && own(&large, "behind") < 4);
-    assert!(own(&small, "behind") < 4);
+    assert!(
+        results::first_logged(&large, "n3", "too far behind").is_none()
+            && results::counter(&large, "behind") < 4
+    );
+    assert!(results::counter(&small, "behind") < 4);
 }
 
 /// The promise holds under both of the strictest concerns, also with a partition.
 #[test]
 fn a_majority_and_proof_make_it_linearizable() {
-    let mut scenario = other("mongodb-rollback");
+    let mut scenario = alternative("mongodb-rollback");
     scenario.system.params.insert("read_concern".into(), "linearizable".into());
-    let x = run(&scenario);
+    let x = run_and_check(&scenario, 100);
     assert_eq!(x.consistency().map(|found| found.grade), Some(Grade::Kept));
-    assert_eq!(own(&x, "lost_writes"), 0);
+    assert_eq!(results::counter(&x, "lost_writes"), 0);
 }
 
 #[test]
 fn new_keys_all_go_to_one_shard_unless_they_are_hashed() {
     let load = |scenario: &Scenario| -> Vec<f64> {
-        let split = run(scenario).frame().split.expect("keys are split");
+        let split = run_and_check(scenario, 100).frame().split.expect("keys are split");
         split.shares.iter().map(|share| share.load).collect()
     };
-    let (rising, hashed) = (load(&story("mongodb-monotonic-key")), load(&other("mongodb-monotonic-key")));
+    let (rising, hashed) =
+        (load(&story("mongodb-monotonic-key")), load(&alternative("mongodb-monotonic-key")));
     println!("load of the shards: {rising:?}, with hashes {hashed:?}");
     assert!(rising[0] > 0.8 && (0.3..0.7).contains(&hashed[0]));
 }
 
 #[test]
 fn an_old_map_costs_time_and_loses_nothing() {
-    let (checked, blind) = (run(&story("mongodb-stale-router")), run(&other("mongodb-stale-router")));
-    assert!(own(&checked, "stale") > 0 && own(&blind, "stale") == 0);
+    let (checked, blind) = (
+        run_and_check(&story("mongodb-stale-router"), 100),
+        run_and_check(&alternative("mongodb-stale-router"), 100),
+    );
+    assert!(results::counter(&checked, "stale") > 0 && results::counter(&blind, "stale") == 0);
     assert_eq!(checked.report().metrics.operations.failed + checked.report().metrics.operations.timed_out, 0);
 }
 
 #[test]
 fn a_new_primary_asks_what_became_of_a_move() {
-    let x = run(&story("mongodb-donor-dies"));
+    let x = run_and_check(&story("mongodb-donor-dies"), 100);
     let asks = ["n2", "n3"]
         .into_iter()
-        .find_map(|who| said(&x, who, "what became of the move").map(|said| (who, said.0)));
+        .find_map(|who| results::first_logged(&x, who, "what became of the move").map(|said| (who, said.0)));
     let (who, asks) = asks.expect("one of them is elected");
     let keeps = when(&x, who, "keeps");
     println!("{who} asks at {asks:.1} s, and knows at {keeps:.1} s");

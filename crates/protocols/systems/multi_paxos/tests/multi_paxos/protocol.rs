@@ -1,25 +1,25 @@
-//! Multi-Paxos: its invariants under random faults, its laws of latency and messages, planted mistakes, and the order
-//! that it does not keep.
+//! Multi-Paxos: invariants under random faults, exact latencies and message counts, planted bugs, and the
+//! loss of primary order.
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::parts::paxos::{self, Command, Role};
-use netsplit_protocols::systems::multi_paxos::{self, MULTI_PAXOS, Server, Watch};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::paxos::{self, Command, Role};
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::watch::Watch as _;
 use netsplit_sim::{Cluster, NodeId, Simulation};
-
-use crate::weather::{Clients, Observer, fill, setup, storm, with};
+use netsplit_system_multi_paxos::{self as multi_paxos, MULTI_PAXOS, Server, Watch};
+use netsplit_testkit::schedules::mixed::{self, Observer, Schedule};
+use netsplit_testkit::{ClientHistory, engine, faults, requested_seed, seeds, with_param};
 
 #[derive(Default)]
 struct Run {
     watch: Watch,
-    clients: Clients,
+    clients: ClientHistory,
     order_lost: u64,
     /// Several proposals may be open: then their order is not promised.
     outstanding: bool,
@@ -29,7 +29,7 @@ struct Run {
 }
 
 impl Observer<Hosted<Server>> for Run {
-    fn after(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
+    fn after_event(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
         let nodes = sim.nodes();
         match self.watch.after(nodes, who, up) {
             Some(breach) if breach.invariant == "primary_order" && self.outstanding => self.disordered += 1,
@@ -39,7 +39,7 @@ impl Observer<Hosted<Server>> for Run {
         // Only what a client asked may be decided.
         for value in &self.watch.log.decided[self.checked..] {
             if let Command::Client(client, operation) = value.command
-                && self.clients.asked.get(&(client.0, operation.number)) != Some(&operation)
+                && self.clients.invoked.get(&(client.0, operation.number)) != Some(&operation)
             {
                 return Err(format!("validity: nobody asked for {operation:?}"));
             }
@@ -47,21 +47,21 @@ impl Observer<Hosted<Server>> for Run {
         self.checked = self.watch.log.decided.len();
         Ok(())
     }
-    fn hear(&mut self, seen: &[Observation]) -> Result<(), String> {
-        self.clients.hear(seen);
+    fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
+        self.clients.record(seen);
         Ok(())
     }
 }
 
-fn one(seed: u64, how: &'static str) -> Result<Run, String> {
-    windowed(seed, how, 16)
+fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
+    windowed(seed, bug, 16)
 }
 
 /// With so many proposals outstanding at most.
-fn windowed(seed: u64, how: &'static str, window: i64) -> Result<Run, String> {
+fn windowed(seed: u64, bug: &'static str, window: i64) -> Result<Run, String> {
     let nodes = 3 + 2 * (seed % 2) as u32;
-    let setup = with(setup(&MULTI_PAXOS, seed, nodes, 40.0), "broken", Value::Choice(how));
-    let mut sim = multi_paxos::cluster(&with(setup, "window", Value::Int(window)));
+    let setup = mixed::baseline(&MULTI_PAXOS).seed(seed).nodes(nodes).rate(40.0).planted_bug(bug).build();
+    let mut sim = multi_paxos::cluster(&with_param(setup, "window", Value::Int(window)));
     let mut run = Run { outstanding: window > 1, ..Run::default() };
     // At whoever leads in the highest ballot.
     let aim = |nodes: &[Hosted<Server>]| {
@@ -69,10 +69,11 @@ fn windowed(seed: u64, how: &'static str, window: i64) -> Result<Run, String> {
             |at: &usize| nodes[*at].server().filter(|s| s.core.role == Role::Leading).map(|s| s.core.ballot);
         (0..nodes.len()).filter(|at| leads(at).is_some()).max_by_key(leads)
     };
-    storm(&mut sim, seed, nodes, (10 * SECOND, 300 * MILLISECOND), |_| true, aim, &mut run)?;
-    run.clients.linearizable()?;
+    let schedule = Schedule { seed, servers: nodes, duration: 10 * SECOND, max_gap: 300 * MILLISECOND };
+    schedule.run(&mut sim, |_| true, aim, &mut run)?;
+    run.clients.check_linearizable()?;
     // Acknowledged writes are accepted on a majority's disks.
-    for (key, value) in &run.clients.acknowledged {
+    for (key, value) in &run.clients.acked_writes {
         let is = |v: &paxos::Value| matches!(v.command, Command::Client(_, op) if (op.key, op.value) == (*key, *value));
         let holds = |node: &u32| {
             let disk = sim.disk(NodeId(*node));
@@ -89,20 +90,19 @@ fn windowed(seed: u64, how: &'static str, window: i64) -> Result<Run, String> {
 }
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all paxos::one_schedule"
-    )
+    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-multi-paxos one_schedule")
 }
 
 #[test]
-fn safety_under_a_thousand_random_schedules() {
+fn safety_under_random_schedules() {
+    let seeds = seeds(250, 1000);
     let (mut decided, mut compared, mut ballots, mut writes, mut reads, mut lost) = (0, 0, 0, 0, 0, 0);
-    for seed in 0..1000 {
-        let run = one(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
+    for seed in seeds {
+        let run = run_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
         decided += run.watch.log.decided.len();
         compared += run.watch.log.compared;
         ballots += run.watch.log.ballots;
-        writes += run.clients.acknowledged.len();
+        writes += run.clients.acked_writes.len();
         reads += run.clients.reads;
         // The other way round, whoever knew it may be down at the end.
         assert!(run.disordered > 0 || run.order_lost == 0, "seed {seed}");
@@ -111,29 +111,30 @@ fn safety_under_a_thousand_random_schedules() {
     println!(
         "paxos: {decided} decided, {compared} times compared, {ballots} leaders, {writes} writes, {reads} reads, {lost} lost before later ones"
     );
-    assert!(decided > 80_000 && ballots > 2_500, "{decided} {ballots}");
-    assert!(compared > 200_000, "{compared}");
-    assert!(writes > 40_000 && reads > 40_000, "{writes} {reads}");
-    assert!(lost > 500, "several proposals outstanding keep no order");
+    assert!(decided > seeds.scale(80_000) && ballots > seeds.scale(2_500), "{decided} {ballots}");
+    assert!(compared > seeds.scale(200_000), "{compared}");
+    assert!(writes > seeds.scale(40_000) && reads > seeds.scale(40_000), "{writes} {reads}");
+    assert!(lost > seeds.scale(500), "several proposals outstanding keep no order");
 }
 
 #[test]
 fn one_proposal_at_a_time_keeps_the_order_of_its_primary() {
+    let seeds = seeds(80, 300);
     let mut decided = 0;
-    for seed in 0..300 {
+    for seed in seeds {
         let run =
             windowed(seed, "none", 1).unwrap_or_else(|why| panic!("seed {seed}, one outstanding: {why}"));
         assert_eq!(run.order_lost, 0, "seed {seed}");
         decided += run.watch.log.decided.len();
     }
     println!("paxos, one outstanding: {decided} decided");
-    assert!(decided > 10_000, "{decided}");
+    assert!(decided > seeds.scale(10_000), "{decided}");
 }
 
 #[test]
 fn one_schedule() {
-    if let Some(seed) = std::env::var("NETSPLIT_SEED").ok().and_then(|seed| seed.parse::<u64>().ok())
-        && let Err(why) = one(seed, "none")
+    if let Some(seed) = requested_seed()
+        && let Err(why) = run_schedule(seed, "none")
     {
         panic!("{why}");
     }
@@ -141,11 +142,12 @@ fn one_schedule() {
 
 #[test]
 fn planted_mistakes_are_caught() {
-    for how in ["acceptor_forgets", "adopts_any"] {
-        let caught: Vec<String> = (0..200).filter_map(|seed| one(seed, how).err()).collect();
+    for bug in ["acceptor_forgets", "adopts_any"] {
+        let caught: Vec<String> =
+            (0..200).filter_map(|seed| run_schedule(seed, bug).err()).take(20).collect();
         let by = |what: &str| caught.iter().filter(|why| why.contains(what)).count();
         println!(
-            "paxos, {how}: caught in {} of 200 schedules: promise {}, chosen {}, agreement {}, validity {}, clients {}, durability {}",
+            "paxos, {bug}: stopped after {} hits: promise {}, chosen {}, agreement {}, validity {}, clients {}, durability {}",
             caught.len(),
             by("paxos_promise"),
             by("paxos_chosen"),
@@ -154,14 +156,14 @@ fn planted_mistakes_are_caught() {
             by("linearizable"),
             by("durability")
         );
-        assert!(caught.len() >= 20, "{how}: {}", caught.len());
+        assert!(caught.len() >= 20, "{bug}: {}", caught.len());
     }
 }
 
 /// A node comes to know a slot to be decided out of nowhere.
 #[test]
 fn what_nobody_proposed_is_told_once() {
-    let mut sim = multi_paxos::cluster(&setup(&MULTI_PAXOS, 1, 3, 40.0));
+    let mut sim = multi_paxos::cluster(&mixed::baseline(&MULTI_PAXOS).seed(1).nodes(3).rate(40.0).build());
     let (mut watch, mut told) = (Watch::default(), Vec::new());
     for events in 0..10_000 {
         sim.run(20 * SECOND, 1);
@@ -192,13 +194,15 @@ fn most_decided(sim: &Cluster<Hosted<Server>>) -> u64 {
 /// all goes on as before.
 #[test]
 fn a_full_disk_holds_things_up_only_while_it_is_full() {
+    let seeds = seeds(32, 100);
     let (mut during, mut after) = (0, 0);
-    for seed in 0..100 {
+    for seed in seeds {
         let nodes = 3 + 2 * (seed % 2) as u32;
-        let mut sim = multi_paxos::cluster(&setup(&MULTI_PAXOS, seed, nodes, 40.0));
+        let mut sim =
+            multi_paxos::cluster(&mixed::baseline(&MULTI_PAXOS).seed(seed).nodes(nodes).rate(40.0).build());
         let at = 3 * SECOND + seed * 37 % 500 * MILLISECOND;
         let first = if seed % 4 < 2 { 0 } else { nodes / 2 };
-        fill(&mut sim, at, 200 * MILLISECOND, first..nodes);
+        sim.schedule_fault(faults::full_disks(at, 200 * MILLISECOND, first..nodes));
         // What is under way then may come to its end.
         sim.run(at + 40 * MILLISECOND, u64::MAX);
         let before = most_decided(&sim);
@@ -213,12 +217,12 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
         after += most_decided(&sim) - full;
     }
     println!("paxos: {during} slots that had waited for room, {after} in two seconds after it");
-    assert!(during > 500 && after > 8_000, "{during} {after}");
+    assert!(during > seeds.scale(500) && after > seeds.scale(8_000), "{during} {after}");
 }
 
 /// n1 leads; its followers' hops and syncs differ.
 fn quiet(slowest: u64) -> Cluster<Hosted<Server>> {
-    let mut setup = setup(&MULTI_PAXOS, 1, 5, 0.01);
+    let mut setup = mixed::baseline(&MULTI_PAXOS).seed(1).nodes(5).rate(0.01).build();
     setup.workload.clients = 1;
     setup.workload.timeout = 10 * SECOND;
     setup.settings.set("service", Value::Duration(0)).unwrap();
@@ -257,8 +261,7 @@ fn a_write_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
         sim.schedule_action(start + 1, action);
         let events = sim.events();
         sim.run(start + SECOND, u64::MAX);
-        let mut seen = Vec::new();
-        sim.drain(&mut seen);
+        let seen = engine::observations(&mut sim);
         let end =
             seen.iter().find(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)) && o.time > start);
         assert_eq!(end.map(|o| o.time - start - 1), Some((5 + 17 + 5) * MILLISECOND));
@@ -277,18 +280,11 @@ fn a_write_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
 fn progress_if_and_only_if_a_majority_is_up() {
     for nodes in 3..=7u32 {
         for up in 0..1u32 << nodes {
-            let mut sim = multi_paxos::cluster(&setup(&MULTI_PAXOS, 7, nodes, 50.0));
+            let mut sim =
+                multi_paxos::cluster(&mixed::baseline(&MULTI_PAXOS).seed(7).nodes(nodes).rate(50.0).build());
             let from = (0..nodes).filter(|n| up & (1 << n) == 0).map(|n| Selector::Node(NodeId(n))).collect();
             let kind = FaultKind::Crash { host: true };
-            sim.schedule_fault(Fault {
-                at: 0,
-                duration: None,
-                kind,
-                from,
-                to: Vec::new(),
-                message: None,
-                directed: false,
-            });
+            sim.schedule_fault(faults::on(0, None, kind, from));
             sim.run(5 * SECOND, u64::MAX);
             let decided = sim.nodes().iter().filter_map(Hosted::server).any(|s| s.core.decided() > 1);
             assert_eq!(decided, up.count_ones() * 2 > nodes, "up: {up:b} of {nodes}");
@@ -298,7 +294,8 @@ fn progress_if_and_only_if_a_majority_is_up() {
 
 /// The leader proposes two commands; all that reaches anybody is the second one, and then the leader is gone.
 fn first_lost(window: i64) -> (u64, Vec<u64>) {
-    let mut setup = with(setup(&MULTI_PAXOS, 1, 3, 0.01), "window", Value::Int(window));
+    let mut setup =
+        mixed::baseline(&MULTI_PAXOS).seed(1).nodes(3).rate(0.01).param("window", Value::Int(window)).build();
     setup.workload.clients = 1;
     setup.workload.timeout = 20 * SECOND;
     setup.overrides = (1..=3)
@@ -321,15 +318,7 @@ fn first_lost(window: i64) -> (u64, Vec<u64>) {
     }
     let mut fault = |at, lasts, kind| {
         let (from, to) = (vec![Selector::Node(NodeId(0))], Vec::new());
-        sim.schedule_fault(Fault {
-            at,
-            duration: Some(lasts),
-            kind,
-            from,
-            to,
-            message: None,
-            directed: false,
-        });
+        sim.schedule_fault(faults::between(at, lasts, kind, from, to));
     };
     // The first proposal's messages are lost, its answers as well; then the leader crashes for three seconds.
     let cut = FaultKind::Partition(vec![vec![Selector::Node(NodeId(0)), Selector::Node(NodeId(3))]]);
@@ -356,21 +345,21 @@ fn the_first_is_lost_and_the_second_decided_unless_they_go_one_by_one() {
 #[test]
 fn what_is_sent_again_late_is_applied_once() {
     for seed in 0..12 {
-        let mut setup = setup(&MULTI_PAXOS, seed, 3, 20.0);
+        let mut setup = mixed::baseline(&MULTI_PAXOS).seed(seed).nodes(3).rate(20.0).build();
         (setup.workload.timeout, setup.workload.retries) = (300 * MILLISECOND, 5);
         let mut sim = multi_paxos::cluster(&setup);
         let mut fault = |at, lasts, kind, from| {
             let (at, duration, to) = (at * SECOND, Some(lasts * SECOND), Vec::new());
-            sim.schedule_fault(Fault { at, duration, kind, from, to, message: None, directed: false });
+            sim.schedule_fault(faults::between(at, duration, kind, from, to));
         };
         fault(1, 20, FaultKind::TrafficSpike(3.0), Vec::new());
         fault(15, 10, FaultKind::Loss(0.1), vec![Selector::All]);
-        let (mut clients, mut seen) = (Clients::default(), Vec::new());
+        let (mut clients, mut seen) = (ClientHistory::default(), Vec::new());
         sim.run(30 * SECOND, u64::MAX);
         sim.drain(&mut seen);
-        clients.hear(&seen);
-        assert!(clients.acknowledged.len() > 500, "{}", clients.acknowledged.len());
-        clients.linearizable().unwrap_or_else(|why| panic!("seed {seed}: {why}"));
+        clients.record(&seen);
+        assert!(clients.acked_writes.len() > 500, "{}", clients.acked_writes.len());
+        clients.check_linearizable().unwrap_or_else(|why| panic!("seed {seed}: {why}"));
     }
 }
 
@@ -378,12 +367,14 @@ fn what_is_sent_again_late_is_applied_once() {
 /// leader has decided something in its own ballot; in greatest timeouts.
 fn recovery(seed: u64) -> u64 {
     let nodes = [1, 2, 3, 5, 7, 15][seed as usize % 6];
-    let mut sim = multi_paxos::cluster(&setup(&MULTI_PAXOS, seed, nodes, 40.0));
+    let mut sim =
+        multi_paxos::cluster(&mixed::baseline(&MULTI_PAXOS).seed(seed).nodes(nodes).rate(40.0).build());
     let aim = |nodes: &[Hosted<Server>]| {
         nodes.iter().position(|node| node.server().is_some_and(|s| s.core.role == Role::Leading))
     };
-    let faults = (2 * SECOND, 150 * MILLISECOND);
-    storm(&mut sim, seed, nodes, faults, |_| true, aim, &mut Run { outstanding: true, ..Run::default() })
+    let schedule = Schedule { seed, servers: nodes, duration: 2 * SECOND, max_gap: 150 * MILLISECOND };
+    schedule
+        .run(&mut sim, |_| true, aim, &mut Run { outstanding: true, ..Run::default() })
         .unwrap_or_else(|why| panic!("{why}"));
     let stop = sim.now() + 1;
     for index in 0..sim.core().entries.len() {
@@ -414,43 +405,31 @@ fn most_ballot(sim: &Cluster<Hosted<Server>>) -> u64 {
 
 #[test]
 fn a_leader_stands_soon_after_the_faults() {
-    let mut rounds: Vec<u64> = (0..1000).map(recovery).collect();
+    let mut rounds: Vec<u64> = seeds(250, 1000).range().map(recovery).collect();
     rounds.sort_unstable();
+    let last = rounds.len() - 1;
     println!(
-        "paxos: timeouts until a leader stands: median {}, 99.9 % {}, most {}",
-        rounds[500], rounds[998], rounds[999]
+        "paxos: timeouts until a leader stands: median {}, second most {}, most {}",
+        rounds[last / 2],
+        rounds[last - 1],
+        rounds[last]
     );
-    assert!(rounds[998] <= 20 && rounds[999] <= 200, "{:?}", &rounds[990..]);
+    assert!(rounds[last - 1] <= 20 && rounds[last] <= 200, "{:?}", &rounds[last - 9..]);
 }
 
 /// A clock that runs fast counts a nanosecond in less than one: its timers wait for the next.
 #[test]
 fn a_client_whose_clock_drifts_does_not_stop_time() {
     for ppm in (-20..=20).map(|step| f64::from(step) * 9_973.0) {
-        let mut sim = multi_paxos::cluster(&setup(&MULTI_PAXOS, 3, 3, 40.0));
+        let mut sim =
+            multi_paxos::cluster(&mixed::baseline(&MULTI_PAXOS).seed(3).nodes(3).rate(40.0).build());
         let kind = FaultKind::ClockDrift(ppm);
         let from = vec![Selector::Role(1)];
-        sim.schedule_fault(Fault {
-            at: 1,
-            duration: None,
-            kind,
-            from,
-            to: Vec::new(),
-            message: None,
-            directed: false,
-        });
+        sim.schedule_fault(faults::on(1, None, kind, from));
         let kind = FaultKind::Crash { host: true };
         let from = vec![Selector::Role(0)];
         let duration = Some(2 * SECOND);
-        sim.schedule_fault(Fault {
-            at: SECOND,
-            duration,
-            kind,
-            from,
-            to: Vec::new(),
-            message: None,
-            directed: false,
-        });
+        sim.schedule_fault(faults::on(SECOND, duration, kind, from));
         sim.run(10 * SECOND, 100_000);
         assert_eq!(sim.now(), 10 * SECOND, "{ppm}");
     }

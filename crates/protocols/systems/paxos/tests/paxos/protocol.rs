@@ -1,11 +1,11 @@
-//! The single decree: its invariants under random faults, its laws, planted mistakes, and duels.
+//! Single-decree Paxos: invariants under random faults, exact latencies and message counts, planted bugs, and
+//! dueling proposers.
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::parts::paxos::Command;
-use netsplit_protocols::systems::paxos::{self, PAXOS, Server, Watch};
+use netsplit_parts::host::Hosted;
+use netsplit_parts::paxos::Command;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
@@ -13,25 +13,26 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::watch::Watch as _;
 use netsplit_sim::{Cluster, NodeId, Simulation};
-
-use crate::weather::{Clients, Observer, fill, setup, storm, with};
+use netsplit_system_paxos::{self as paxos, PAXOS, Server, Watch};
+use netsplit_testkit::schedules::mixed::{self, Observer, Schedule};
+use netsplit_testkit::{ClientHistory, engine, faults, requested_seed, seeds, with_param};
 
 #[derive(Default)]
 struct Run {
     watch: Watch,
-    clients: Clients,
+    clients: ClientHistory,
     refused: u64,
 }
 
 impl Observer<Hosted<Server>> for Run {
-    fn after(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
+    fn after_event(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
         if let Some(breach) = self.watch.after(sim.nodes(), who, up) {
             return Err(format!("{breach:?}"));
         }
         Ok(())
     }
-    fn hear(&mut self, seen: &[Observation]) -> Result<(), String> {
-        self.clients.hear(seen);
+    fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
+        self.clients.record(seen);
         self.refused += seen
             .iter()
             .filter(|o| matches!(&o.what, What::Note(text, _) if text.id == "decree-refused"))
@@ -40,12 +41,12 @@ impl Observer<Hosted<Server>> for Run {
     }
 }
 
-fn one(seed: u64, how: &'static str) -> Result<Run, String> {
+fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     let nodes = 3 + 2 * (seed % 2) as u32;
-    let mut setup = with(setup(&PAXOS, seed, nodes, 15.0), "broken", Value::Choice(how));
+    let mut setup = mixed::baseline(&PAXOS).seed(seed).nodes(nodes).rate(15.0).planted_bug(bug).build();
     // Endless duels are many events: few schedules have them.
     let backoff = ["random", "fixed", "random", "random", "random", "none", "random", "random"];
-    setup = with(setup, "backoff", Value::Choice(backoff[seed as usize / 2 % 8]));
+    setup = with_param(setup, "backoff", Value::Choice(backoff[seed as usize / 2 % 8]));
     let mut sim = paxos::cluster(&setup);
     sim.listen(true);
     let mut run = Run::default();
@@ -54,39 +55,44 @@ fn one(seed: u64, how: &'static str) -> Result<Run, String> {
         let open = |node: &Hosted<Server>| node.server().and_then(|s| s.open.values().last().copied());
         (0..3).max_by_key(|at| open(&nodes[*at]).map_or(0, |acceptor| acceptor.promised))
     };
-    storm(&mut sim, seed, nodes, (5 * SECOND, 300 * MILLISECOND), |_| true, aim, &mut run)?;
-    run.clients.linearizable()?;
+    let schedule = Schedule { seed, servers: nodes, duration: 5 * SECOND, max_gap: 300 * MILLISECOND };
+    schedule.run(&mut sim, |_| true, aim, &mut run)?;
+    run.clients.check_linearizable()?;
     Ok(run)
 }
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all decree::one_schedule"
-    )
+    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-paxos one_schedule")
 }
 
 #[test]
-fn safety_under_a_thousand_random_schedules() {
+fn safety_under_random_schedules() {
+    let seeds = seeds(256, 1000);
     let (mut decided, mut compared, mut refused, mut writes, mut reads) = (0, 0, 0, 0, 0);
-    for seed in 0..1000 {
-        let run = one(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
+    for seed in seeds {
+        let run = run_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
         decided += run.watch.decided.len();
         compared += run.watch.compared;
         refused += run.refused;
-        writes += run.clients.acknowledged.len();
+        writes += run.clients.acked_writes.len();
         reads += run.clients.reads;
     }
     println!(
         "single decree: {decided} decided and asked for, {compared} times compared, {refused} ballots refused, {writes} writes, {reads} reads"
     );
-    assert!(compared > 40_000, "{compared}");
-    assert!(decided > 20_000 && refused > 10_000 && writes > 10_000 && reads > 10_000);
+    assert!(compared > seeds.scale(40_000), "{compared}");
+    assert!(
+        decided > seeds.scale(20_000)
+            && refused > seeds.scale(10_000)
+            && writes > seeds.scale(10_000)
+            && reads > seeds.scale(10_000)
+    );
 }
 
 #[test]
 fn one_schedule() {
-    if let Some(seed) = std::env::var("NETSPLIT_SEED").ok().and_then(|seed| seed.parse::<u64>().ok())
-        && let Err(why) = one(seed, "none")
+    if let Some(seed) = requested_seed()
+        && let Err(why) = run_schedule(seed, "none")
     {
         panic!("{why}");
     }
@@ -94,25 +100,26 @@ fn one_schedule() {
 
 #[test]
 fn planted_mistakes_are_caught() {
-    for how in ["acceptor_forgets", "adopts_any"] {
-        let caught: Vec<String> = (0..200).filter_map(|seed| one(seed, how).err()).collect();
+    for bug in ["acceptor_forgets", "adopts_any"] {
+        let caught: Vec<String> =
+            (0..200).filter_map(|seed| run_schedule(seed, bug).err()).take(20).collect();
         let by = |what: &str| caught.iter().filter(|why| why.contains(what)).count();
         println!(
-            "single decree, {how}: caught in {} of 200 schedules: promise {}, chosen {}, agreement {}, clients {}",
+            "single decree, {bug}: stopped after {} hits: promise {}, chosen {}, agreement {}, clients {}",
             caught.len(),
             by("paxos_promise"),
             by("paxos_chosen"),
             by("paxos_agreement"),
             by("linearizable")
         );
-        assert!(caught.len() >= 20, "{how}: {}", caught.len());
+        assert!(caught.len() >= 20, "{bug}: {}", caught.len());
     }
 }
 
 /// What a server's history has to hold for its observer to say that an invariant is broken: each by hand.
 #[test]
 fn what_nobody_asked_for_is_told_once() {
-    let mut sim = paxos::cluster(&setup(&PAXOS, 1, 3, 15.0));
+    let mut sim = paxos::cluster(&mixed::baseline(&PAXOS).seed(1).nodes(3).rate(15.0).build());
     let mut watch = Watch::default();
     let mut told = Vec::new();
     for events in 0..20_000 {
@@ -140,13 +147,14 @@ fn most_decided(sim: &Cluster<Hosted<Server>>) -> usize {
 /// all goes on as before.
 #[test]
 fn a_full_disk_holds_things_up_only_while_it_is_full() {
+    let seeds = seeds(32, 100);
     let mut after = 0;
-    for seed in 0..100 {
+    for seed in seeds {
         let nodes = 3 + 2 * (seed % 2) as u32;
-        let mut sim = paxos::cluster(&setup(&PAXOS, seed, nodes, 15.0));
+        let mut sim = paxos::cluster(&mixed::baseline(&PAXOS).seed(seed).nodes(nodes).rate(15.0).build());
         let at = 3 * SECOND + seed * 37 % 500 * MILLISECOND;
         let first = if seed % 4 < 2 { 0 } else { nodes / 2 };
-        fill(&mut sim, at, 200 * MILLISECOND, first..nodes);
+        sim.schedule_fault(faults::full_disks(at, 200 * MILLISECOND, first..nodes));
         // What is under way then may come to its end.
         sim.run(at + 40 * MILLISECOND, u64::MAX);
         let before = most_decided(&sim);
@@ -158,7 +166,7 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
         after += most_decided(&sim) - full;
     }
     println!("single decree: {after} decided in three seconds after the disks had room");
-    assert!(after > 3_000, "{after}");
+    assert!(after > seeds.scale(3_000), "{after}");
 }
 
 /// A server is cut off with its client for a minute. What that client asked for in vain is not proposed afterwards, the
@@ -166,23 +174,14 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
 #[test]
 fn a_server_that_was_cut_off_soon_serves_again() {
     for seed in 0..6 {
-        let mut sim = paxos::cluster(&setup(&PAXOS, seed, 3, 30.0));
+        let mut sim = paxos::cluster(&mixed::baseline(&PAXOS).seed(seed).nodes(3).rate(30.0).build());
         let side = vec![Selector::Node(NodeId(0)), Selector::Node(NodeId(3))];
         let (kind, duration) = (FaultKind::Partition(vec![side]), Some(60 * SECOND));
         let (from, to) = (Vec::new(), Vec::new());
-        sim.schedule_fault(Fault {
-            at: 5 * SECOND,
-            duration,
-            kind,
-            from,
-            to,
-            message: None,
-            directed: false,
-        });
+        sim.schedule_fault(faults::between(5 * SECOND, duration, kind, from, to));
         let mut answers = |until: Nanos| {
             sim.run(until, u64::MAX);
-            let mut seen = Vec::new();
-            sim.drain(&mut seen);
+            let seen = engine::observations(&mut sim);
             let ok = |o: &&Observation| {
                 o.node == NodeId(3) && matches!(o.what, What::Complete(_, Outcome::Ok(_), _))
             };
@@ -200,17 +199,15 @@ fn a_server_that_was_cut_off_soon_serves_again() {
 /// After faults of all kinds have ended, how long until every client is answered; in milliseconds.
 fn recovery(seed: u64) -> u64 {
     let nodes = [1, 2, 3, 5, 7][seed as usize % 5];
-    let mut sim = paxos::cluster(&setup(&PAXOS, seed, nodes, 15.0));
-    let faults = (2 * SECOND, 150 * MILLISECOND);
-    storm(&mut sim, seed, nodes, faults, |_| true, |_| None, &mut Run::default())
-        .unwrap_or_else(|why| panic!("{why}"));
+    let mut sim = paxos::cluster(&mixed::baseline(&PAXOS).seed(seed).nodes(nodes).rate(15.0).build());
+    let schedule = Schedule { seed, servers: nodes, duration: 2 * SECOND, max_gap: 150 * MILLISECOND };
+    schedule.run(&mut sim, |_| true, |_| None, &mut Run::default()).unwrap_or_else(|why| panic!("{why}"));
     let stop = sim.now() + 1;
     for index in 0..sim.core().entries.len() {
         sim.end_fault(index, stop);
     }
     sim.run(stop, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let mut seen = engine::observations(&mut sim);
     let mut waiting = vec![NodeId(nodes), NodeId(nodes + 1)];
     (1..=1000)
         .find(|round| {
@@ -232,13 +229,16 @@ fn recovery(seed: u64) -> u64 {
 /// Nothing but a pause may be left of the faults: 64 times 50 ms at most.
 #[test]
 fn every_client_is_answered_soon_after_the_faults() {
-    let mut took: Vec<u64> = (0..1000).map(recovery).collect();
+    let mut took: Vec<u64> = seeds(250, 1000).range().map(recovery).collect();
     took.sort_unstable();
+    let last = took.len() - 1;
     println!(
-        "single decree: until all are answered: median {} ms, 99.9 % {}, most {}",
-        took[500], took[998], took[999]
+        "single decree: until all are answered: median {} ms, second most {}, most {}",
+        took[last / 2],
+        took[last - 1],
+        took[last]
     );
-    assert!(took[998] <= 10_000 && took[999] < 100_000, "{:?}", &took[990..]);
+    assert!(took[last - 1] <= 10_000 && took[last] < 100_000, "{:?}", &took[last - 9..]);
 }
 
 fn ask(sim: &mut Cluster<Hosted<Server>>, at: Nanos, client: u32, value: u64) {
@@ -247,8 +247,7 @@ fn ask(sim: &mut Cluster<Hosted<Server>>, at: Nanos, client: u32, value: u64) {
 }
 
 fn answered(sim: &mut Cluster<Hosted<Server>>) -> Vec<Nanos> {
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(sim);
     let ok = seen.iter().filter(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)));
     ok.map(|o| o.time).collect()
 }
@@ -257,18 +256,10 @@ fn answered(sim: &mut Cluster<Hosted<Server>>) -> Vec<Nanos> {
 fn progress_if_and_only_if_a_majority_is_up() {
     for nodes in 1..=7 {
         for up in 0..1u32 << nodes {
-            let mut sim = paxos::cluster(&setup(&PAXOS, 7, nodes, 50.0));
+            let mut sim = paxos::cluster(&mixed::baseline(&PAXOS).seed(7).nodes(nodes).rate(50.0).build());
             let from = (0..nodes).filter(|n| up & (1 << n) == 0).map(|n| Selector::Node(NodeId(n))).collect();
             let (kind, to) = (FaultKind::Crash { host: true }, Vec::new());
-            sim.schedule_fault(Fault {
-                at: 0,
-                duration: None,
-                kind,
-                from,
-                to,
-                message: None,
-                directed: false,
-            });
+            sim.schedule_fault(faults::between(0, None, kind, from, to));
             sim.run(4 * SECOND, u64::MAX);
             // Of those that are asked; a client stays with its server.
             let asked = up & 0b11 > 0;
@@ -283,15 +274,15 @@ fn progress_if_and_only_if_a_majority_is_up() {
 #[test]
 fn a_decree_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
     for slowest in [40, 400] {
-        let mut setup = setup(&PAXOS, 1, 5, 0.001);
+        let mut setup = mixed::baseline(&PAXOS).seed(1).nodes(5).rate(0.001).build();
         (setup.workload.clients, setup.workload.timeout) = (1, 10 * SECOND);
         setup.workload.start = 3000 * SECOND;
-        setup = with(setup, "service", Value::Duration(0));
-        setup = with(setup, "timeout", Value::Duration(5 * SECOND));
+        setup = with_param(setup, "service", Value::Duration(0));
+        setup = with_param(setup, "timeout", Value::Duration(5 * SECOND));
         setup.overrides = (1..=5)
             .map(|n| {
                 let sync = Value::Law(Distribution::Constant(n * MILLISECOND));
-                (format!("n{n}"), with(setup.clone(), "sync", sync).settings)
+                (format!("n{n}"), with_param(setup.clone(), "sync", sync).settings)
             })
             .collect();
         let constant = |ms| Profile::new(Distribution::Constant(ms * MILLISECOND), Transport::Datagram);
@@ -320,7 +311,12 @@ fn a_decree_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
 #[test]
 fn a_duel_ends_with_a_random_pause_and_never_without_one() {
     let duel = |backoff: &'static str, seed: u64| {
-        let mut setup = with(setup(&PAXOS, seed, 5, 0.001), "backoff", Value::Choice(backoff));
+        let mut setup = mixed::baseline(&PAXOS)
+            .seed(seed)
+            .nodes(5)
+            .rate(0.001)
+            .param("backoff", Value::Choice(backoff))
+            .build();
         (setup.workload.clients, setup.workload.timeout, setup.workload.retries) = (2, 60 * SECOND, 0);
         setup.workload.start = 3000 * SECOND;
         setup.network =

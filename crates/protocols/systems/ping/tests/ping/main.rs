@@ -1,47 +1,15 @@
-//! Estimates of other clocks against the clocks themselves: within the published bounds, always.
+//! Checks that estimates of clock offsets always stay within their published error bounds.
 
-use netsplit_protocols::parts::workload::Workload;
-use netsplit_protocols::registry::{Setup, find};
-use netsplit_protocols::systems::ping::{self, Machine};
-use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
-
-fn setup(seed: u64, nodes: u32, network: Network, values: &[(&str, Value)]) -> Setup {
-    let algorithm = find("time", "ping").expect("registered");
-    let mut settings = Settings::defaults(algorithm.params);
-    for (id, value) in values {
-        settings.set(id, value.clone()).expect("declared");
-    }
-    Setup {
-        seed,
-        nodes,
-        spares: 0,
-        settings,
-        overrides: Vec::new(),
-        network,
-        zones: Vec::new(),
-        workload: Workload::default(),
-    }
-}
-
-fn clock(sim: &mut Cluster<Machine>, at: Nanos, kind: FaultKind, node: u32) {
-    let from = vec![Selector::Node(NodeId(node))];
-    sim.schedule_fault(Fault {
-        at,
-        duration: None,
-        kind,
-        from,
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    });
-}
+use netsplit_system_ping::{self as ping, Machine};
+use netsplit_testkit::{SetupBuilder, faults, seeds};
 
 /// How far one clock is ahead of another now.
 fn truth(sim: &Cluster<Machine>, of: NodeId, to: NodeId) -> i64 {
@@ -105,8 +73,9 @@ fn network(seed: u64, nodes: u32) -> (Network, Nanos) {
 
 #[test]
 fn no_estimate_is_off_by_more_than_its_bound() {
+    let seeds = seeds(48, 150);
     let mut looked = 0;
-    for seed in 0..150 {
+    for seed in seeds {
         let word = |what| draw::word(draw::mix(seed ^ 0xc10c), what);
         let nodes = 2 + (seed % 3) as u32;
         let (network, least) = network(seed, nodes);
@@ -117,34 +86,41 @@ fn no_estimate_is_off_by_more_than_its_bound() {
             ("turnaround", Value::Duration(word(1) % (20 * MILLISECOND) * (seed % 2))),
             ("interval", Value::Duration(30 * MILLISECOND + word(2) % (200 * MILLISECOND))),
         ];
-        let mut sim = ping::cluster(&setup(seed, nodes, network, &values));
+        let mut sim = ping::cluster(
+            &SetupBuilder::new(&ping::PING).seed(seed).nodes(nodes).network(network).params(&values).build(),
+        );
         for node in 0..nodes {
             let signed =
                 |what: u64, most: u64| (word(what + u64::from(node)) % (2 * most + 1)) as i64 - most as i64;
             // A clock does not go below 0, so all go forward, by different spans.
             let ahead = 300 * MILLISECOND as i64 + signed(100, 300 * MILLISECOND);
-            clock(&mut sim, 0, FaultKind::ClockOffset(ahead), node);
-            clock(&mut sim, 0, FaultKind::ClockDrift(signed(200, drift) as f64), node);
+            sim.schedule_fault(faults::on_nodes(0, None, FaultKind::ClockOffset(ahead), &[node]));
+            sim.schedule_fault(faults::on_nodes(
+                0,
+                None,
+                FaultKind::ClockDrift(signed(200, drift) as f64),
+                &[node],
+            ));
         }
         let (count, wrong) = watch(&mut sim, 8 * SECOND);
         assert_eq!(wrong, [0; 3], "seed {seed}");
         looked += count;
     }
-    assert!(looked > 20_000, "{looked}");
+    assert!(looked > seeds.scale(20_000), "{looked}");
 }
 
 fn two(out: Nanos, back: Nanos, values: &[(&str, Value)]) -> Cluster<Machine> {
     let mut network = Network::uniform(Profile::new(Distribution::Constant(out), Transport::Datagram));
     network.profiles.push(Profile::new(Distribution::Constant(back), Transport::Datagram));
     network.by_link.insert((1, 0), 1);
-    ping::cluster(&setup(1, 2, network, values))
+    ping::cluster(&SetupBuilder::new(&ping::PING).seed(1).nodes(2).network(network).params(values).build())
 }
 
 #[test]
 fn a_slower_way_back_shifts_the_estimate_by_half_of_it_and_no_more() {
     // 5 ms there, 45 ms back: NTP takes 25 for each, and so is off by 20, of 25 that it allows.
     let mut sim = two(5 * MILLISECOND, 45 * MILLISECOND, &[("drift", Value::Int(0))]);
-    clock(&mut sim, 0, FaultKind::ClockOffset(80_000_000), 1);
+    sim.schedule_fault(faults::on_nodes(0, None, FaultKind::ClockOffset(80_000_000), &[1]));
     assert_eq!(watch(&mut sim, 2 * SECOND).1, [0; 3]);
     let (me, other) = (&sim.nodes()[0], NodeId(1));
     let ntp = me.ntp(other).expect("there were exchanges");
@@ -158,7 +134,7 @@ fn a_slower_way_back_shifts_the_estimate_by_half_of_it_and_no_more() {
         45 * MILLISECOND,
         &[("drift", Value::Int(0)), ("least", Value::Duration(5_000_000))],
     );
-    clock(&mut sim, 0, FaultKind::ClockOffset(80_000_000), 1);
+    sim.schedule_fault(faults::on_nodes(0, None, FaultKind::ClockOffset(80_000_000), &[1]));
     assert_eq!(watch(&mut sim, 2 * SECOND).1, [0; 3]);
     let cristian = sim.nodes()[0].cristian(other).expect("there were exchanges");
     assert_eq!((80_000_000 - cristian.offset, cristian.error), (20_000_000, 20_000_002));
@@ -186,11 +162,11 @@ fn turnaround_is_taken_out_by_ntp_only() {
 fn a_clock_that_jumps_or_drifts_more_than_was_said_breaks_the_bound() {
     // The filter still believes exchanges from before the jump.
     let mut sim = two(10 * MILLISECOND, 10 * MILLISECOND, &[]);
-    clock(&mut sim, SECOND, FaultKind::ClockJump(500_000_000), 1);
+    sim.schedule_fault(faults::on_nodes(SECOND, None, FaultKind::ClockJump(500_000_000), &[1]));
     let (_, wrong) = watch(&mut sim, 10 * SECOND);
     assert!(wrong[2] > 0, "{wrong:?}");
     let mut sim = two(MICROSECOND, MICROSECOND, &[("drift", Value::Int(10))]);
-    clock(&mut sim, 0, FaultKind::ClockDrift(5_000.0), 1);
+    sim.schedule_fault(faults::on_nodes(0, None, FaultKind::ClockDrift(5_000.0), &[1]));
     let (_, wrong) = watch(&mut sim, 10 * SECOND);
     assert!(wrong[2] > 0, "{wrong:?}");
 }
@@ -199,7 +175,12 @@ fn a_clock_that_jumps_or_drifts_more_than_was_said_breaks_the_bound() {
 fn logs_say_the_impossible_exactly_where_the_offset_beats_the_delay() {
     for (behind, impossible) in [(9, false), (10, false), (11, true), (80, true)] {
         let mut sim = two(10 * MILLISECOND, 10 * MILLISECOND, &[]);
-        clock(&mut sim, 0, FaultKind::ClockOffset(-behind * MILLISECOND as i64), 1);
+        sim.schedule_fault(faults::on_nodes(
+            0,
+            None,
+            FaultKind::ClockOffset(-behind * MILLISECOND as i64),
+            &[1],
+        ));
         sim.run(SECOND, u64::MAX);
         // A clock does not go below 0, where it would be at the start.
         sim.run(4 * SECOND, u64::MAX);

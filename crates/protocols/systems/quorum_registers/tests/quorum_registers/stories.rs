@@ -1,10 +1,11 @@
-//! Quorum registers against the figures of Bailis, Venkataraman, Franklin, Hellerstein and Stoica, "Probabilistically Bounded
-//! Staleness for Practical Partial Quorums", PVLDB 5(8), 2012, and what their stories come to.
+//! Checks the stories about quorum registers, and reproduces the figures of Bailis, Venkataraman, Franklin,
+//! Hellerstein and Stoica, "Probabilistically Bounded Staleness for Practical Partial Quorums", PVLDB 5(8),
+//! 2012.
 
 use netsplit_lab::scenario::{Distribution, Duration, Scenario};
 use netsplit_lab::{Experiment, Report};
-
-use crate::common::{other, run_until, story};
+use netsplit_testkit::stories::{alternative, run_until, story};
+use netsplit_testkit::{quick_or_soak, results};
 
 /// A run of one of the paper's set-ups, without pictures.
 fn measured(mut scenario: Scenario, seconds: u64, params: &[(&str, u32)]) -> Report {
@@ -26,12 +27,15 @@ fn latencies_are_those_of_the_paper() {
             let mut scenario = story("pbs-lnkd-ssd");
             scenario.workload.read_share = read_share;
             scenario.workload.clients = 40;
-            let latency = measured(scenario, 4, &[(param, needed)]).metrics.latency_ms.expect("answers");
+            let latency = measured(scenario, quick_or_soak(1, 4), &[(param, needed)])
+                .metrics
+                .latency_ms
+                .expect("answers");
             println!(
                 "{param} = {needed}: {:.3} ms, published {published}, {} operations",
                 latency.p999, latency.count
             );
-            if (latency.p999 / published - 1.0).abs() > 0.03 {
+            if (latency.p999 / published - 1.0).abs() > quick_or_soak(0.05, 0.03) {
                 wrong.push((param, needed, latency.p999, published));
             }
         }
@@ -73,14 +77,10 @@ fn reads_after_writes_are_as_stale_as_in_the_paper() {
     }
 }
 
-/// What a story's operations came to, in the order of their answers, and what became of a promise.
-fn told(scenario: &Scenario, promise: &str) -> (String, String) {
-    let x = run_until(scenario, 60);
-    let rows = x.log_around(Some("answer"), 100, 0).rows;
-    let said: Vec<String> = rows.into_iter().map(|row| row.sentence).collect();
-    let verdicts = x.report().verdicts;
-    let row = verdicts.iter().find(|row| row.promise == promise).expect("judged");
-    (said.join("; "), row.verdict.clone())
+/// Runs a scenario, and returns the results of its scripted operations and the grade of a promise.
+fn answers_and_grade(scenario: &Scenario, promise: &str) -> (String, String) {
+    let experiment = run_until(scenario, 60);
+    (results::scripted_answers(&experiment), results::verdict(&experiment, promise).verdict)
 }
 
 #[test]
@@ -105,9 +105,9 @@ fn the_stories_come_out_as_they_say() {
             "c2 does not know whether it could write x: no answer in time; c1 read x = 1",
         ),
     ] {
-        let (said, verdict) = told(&story(id), promise);
+        let (said, verdict) = answers_and_grade(&story(id), promise);
         assert!(said.contains(wrong) && verdict == "never_promised", "{id}: {said}, {verdict}");
-        let (said, verdict) = told(&other(id), promise);
+        let (said, verdict) = answers_and_grade(&alternative(id), promise);
         assert!(said.contains(right) && verdict == "kept", "{id}, cured: {said}, {verdict}");
     }
 }

@@ -1,25 +1,16 @@
-//! What becomes of publishers where a broker has no room or a queue is far away, and of messages that were only in memory.
+//! Publishers under resource alarms and flow control, and the loss of transient messages.
+
+use netsplit_testkit::faults::RandomFaults;
+use netsplit_testkit::{engine, faults, seeds};
 
 use super::*;
 
-fn fault(at: Nanos, lasts: Nanos, kind: FaultKind, nodes: &[u32]) -> Fault {
-    Fault {
-        at: at * SECOND,
-        duration: (lasts > 0).then_some(lasts * SECOND),
-        kind,
-        from: nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect(),
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    }
-}
-
 /// Messages that come in during each second of a run.
 fn by_second(sim: &mut Cluster<Hosted<Member>>, seconds: u64) -> Vec<u64> {
-    let mut before = value(sim, "entered");
+    let mut before = engine::metric(sim, "entered");
     let next = |second| {
         sim.run(second * SECOND, u64::MAX);
-        let now = value(sim, "entered");
+        let now = engine::metric(sim, "entered");
         (now - std::mem::replace(&mut before, now)) as u64
     };
     (1..=seconds).map(next).collect()
@@ -40,11 +31,11 @@ fn the_smallest_disk_stops_all_publishers_until_it_is_looked_at_again() {
         ("message_size", Value::Int(100)),
         ("disk", Value::Int(100_000)),
     ];
-    let mut setup = setup(3, &said, busy());
+    let mut setup = baseline().nodes(3).params(&said).workload(busy()).build();
     let mut small = setup.settings.clone();
     small.set("disk", Value::Int(60)).expect("declared");
     setup.overrides = vec![("n3".to_owned(), small)];
-    let mut sim = run(&setup, &[], 0);
+    let mut sim = engine::run_with_faults(cluster(&setup), &[], 0);
     let came = by_second(&mut sim, 60);
     println!("{came:?}");
     // The queue is empty within 4 s, but nobody looks before 10 s are over.
@@ -58,7 +49,11 @@ fn the_smallest_disk_stops_all_publishers_until_it_is_looked_at_again() {
 
 #[test]
 fn a_full_disk_raises_the_alarm_though_a_majority_could_go_on() {
-    let mut sim = run(&setup(3, &[], busy()), &[fault(5, 20, FaultKind::FillDisk, &[2])], 0);
+    let mut sim = engine::run_with_faults(
+        cluster(&baseline().nodes(3).workload(busy()).build()),
+        &[faults::on_nodes(5 * SECOND, 20 * SECOND, FaultKind::FillDisk, &[2])],
+        0,
+    );
     let came = by_second(&mut sim, 40);
     println!("{came:?}");
     // It is looked at every 10 s: at 11 s there is no room, and at 31 s there is.
@@ -70,10 +65,14 @@ fn a_full_disk_raises_the_alarm_though_a_majority_could_go_on() {
 #[test]
 fn a_publisher_is_400_messages_ahead_of_a_classic_queue_at_most() {
     let many = Workload { clients: 2, arrivals: Arrivals::Open, rate: 2_400.0, ..steady(0.0) };
-    let mut setup = setup(3, &[("kind", Value::Choice("classic")), ("consumers", Value::Int(0))], many);
+    let mut setup = baseline()
+        .nodes(3)
+        .params(&[("kind", Value::Choice("classic")), ("consumers", Value::Int(0))])
+        .workload(many)
+        .build();
     let far = Distribution::Constant(250 * MILLISECOND);
     setup.network = Network::uniform(Profile::new(far, Transport::Stream));
-    let mut sim = run(&setup, &[], 7 * SECOND);
+    let mut sim = engine::run_with_faults(cluster(&setup), &[], 7 * SECOND);
     let (mut all, mut answers) = (Vec::new(), [0, 0]);
     sim.drain(&mut all);
     for Observation { time, node, what, .. } in all {
@@ -105,13 +104,17 @@ fn who_starts_again_has_lost_transient_messages_and_no_others() {
                 ("consumers", Value::Int(0)),
             ];
             let faults = [
-                fault(10, 75, FaultKind::Partition(sides.clone()), &[]),
-                fault(110, 1, FaultKind::Crash { host: false }, &[0]),
+                faults::on_nodes(10 * SECOND, 75 * SECOND, FaultKind::Partition(sides.clone()), &[]),
+                faults::on_nodes(110 * SECOND, SECOND, FaultKind::Crash { host: false }, &[0]),
             ];
-            let mut sim = run(&setup(3, &said, calm.clone()), &faults, 109 * SECOND);
-            let healed = value(&sim, "lost");
+            let mut sim = engine::run_with_faults(
+                cluster(&baseline().nodes(3).params(&said).workload(calm.clone()).build()),
+                &faults,
+                109 * SECOND,
+            );
+            let healed = engine::metric(&sim, "lost");
             sim.run(130 * SECOND, u64::MAX);
-            let (gone, came) = (value(&sim, "lost"), value(&sim, "entered"));
+            let (gone, came) = (engine::metric(&sim, "lost"), engine::metric(&sim, "entered"));
             println!("{partitions}, {mode}: {healed}, and with a crash {gone} of {came}");
             let transient = mode == "transient";
             assert_eq!((healed > 100.0, gone > 100.0), (transient && again, transient));
@@ -129,10 +132,14 @@ fn who_starts_again_has_lost_transient_messages_and_no_others() {
 fn a_classic_queue_serves_all_again_once_its_broker_has_started_again_at_once() {
     for (kind, kept) in [(FaultKind::Restart, true), (FaultKind::LoseDisk, false)] {
         let said = [("kind", Value::Choice("classic")), ("consumers", Value::Int(0))];
-        let mut sim = run(&setup(3, &said, busy()), &[fault(5, 0, kind.clone(), &[0])], 0);
+        let mut sim = engine::run_with_faults(
+            cluster(&baseline().nodes(3).params(&said).workload(busy()).build()),
+            &[faults::on_nodes(5 * SECOND, None, kind.clone(), &[0])],
+            0,
+        );
         let before: u64 = by_second(&mut sim, 5).iter().sum();
         sim.run(6 * SECOND, u64::MAX);
-        assert_eq!(value(&sim, "entered") >= before as f64, kept, "{kind:?}");
+        assert_eq!(engine::metric(&sim, "entered") >= before as f64, kept, "{kind:?}");
         let served = by_second(&mut sim, 30);
         println!("{kind:?}: {before}, then {served:?}");
         // All three publishers: by another broker than the queue's each has 20 confirms a second.
@@ -142,25 +149,17 @@ fn a_classic_queue_serves_all_again_once_its_broker_has_started_again_at_once() 
 
 #[test]
 fn publishers_to_a_classic_queue_are_served_after_any_storm() {
-    let chaos = Chaos {
-        kinds: chaos::KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
-        rate: 1.0,
-        max_at_once: 2,
-        from: SECOND,
-        until: 25 * SECOND,
-        place: 0,
-    };
-    for seed in 0..40 {
+    let chaos = RandomFaults { kinds: chaos::KINDS, rate: 1.0, max_at_once: 2, period: SECOND..25 * SECOND };
+    for seed in seeds(10, 40) {
         let mode = ["persistent", "transient"][seed as usize % 2];
         let said = [
             ("kind", Value::Choice("classic")),
             ("partitions", Value::Choice("autoheal")),
             ("delivery_mode", Value::Choice(mode)),
         ];
-        let mut setup = setup(3, &said, steady(90.0));
+        let mut setup = baseline().nodes(3).params(&said).workload(steady(90.0)).build();
         setup.seed = seed;
-        let nodes: Vec<NodeId> = (0..8).map(NodeId).collect();
-        let mut sim = run(&setup, &chaos::expand(seed, &chaos, &nodes), 110 * SECOND);
+        let mut sim = engine::run_with_faults(cluster(&setup), &chaos.generate(seed, 0..8), 110 * SECOND);
         let (mut all, mut answers) = (Vec::new(), [0; 3]);
         sim.drain(&mut all);
         for Observation { time, node, what, .. } in all {

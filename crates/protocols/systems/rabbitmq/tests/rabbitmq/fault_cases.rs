@@ -1,46 +1,30 @@
-//! Cases for `rabbitmq`.
+//! Scenario documents that test RabbitMQ under specific faults and settings.
 
 use netsplit_checker::{Cause, Outcome};
 use netsplit_lab::Experiment;
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::results::Completed;
+use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
-
-use crate::kit::{self, Completed, SECOND};
-
-fn series(x: &Experiment, id: &str) -> u64 {
-    x.report().metrics.own[id] as u64
-}
-
-fn confirms(x: &Experiment, from: u64, to: u64) -> usize {
-    kit::completed(x, from * SECOND..to * SECOND).iter().filter(|publish| publish.is_ok()).count()
-}
-
-/// A case with some of its settings changed.
-fn with_params(name: &str, params: &Value) -> Value {
-    let mut document = kit::document(name);
-    for (id, value) in params.as_object().expect("an object") {
-        document["system"]["params"][id] = value.clone();
-    }
-    document
-}
 
 /// Runs a document until it asks for an operator, takes that action, and runs to the end.
 fn run_with_remedy(document: &Value, at: u64, action: &str) -> Experiment {
-    let mut x = kit::open(&kit::read(document));
-    kit::advance(&mut x, at * SECOND);
+    let mut x = documents::open(document);
+    documents::advance(&mut x, at * SECOND);
     let remedy = x.remedy().expect("a remedy");
     assert_eq!(remedy.action, action);
     x.act(remedy.to_action()).expect("accepted");
-    kit::advance(&mut x, u64::MAX);
+    documents::advance(&mut x, u64::MAX);
     x
 }
 
 #[test]
 fn a_classic_queue_confirms_again_after_a_restart() {
     let timed_out = |publish: &&Completed| matches!(publish.outcome, Outcome::Unknown(Cause::Timeout));
-    let x = kit::run(&kit::document("rabbit-classic-restart"));
-    assert_eq!(kit::completed(&x, 0..u64::MAX).iter().filter(timed_out).count(), 0);
-    assert!(confirms(&x, 7, 60) > 10 * confirms(&x, 0, 4));
-    assert_eq!(kit::verdict(&x, "durable").verdict, "kept");
+    let x = documents::run(&documents::load("rabbitmq", "rabbit-classic-restart"));
+    assert_eq!(results::completed(&x, 0..u64::MAX).iter().filter(timed_out).count(), 0);
+    assert!(results::successes(&x, 7..60) > 10 * results::successes(&x, 0..4));
+    assert_eq!(results::verdict(&x, "durable").verdict, "kept");
 }
 
 #[test]
@@ -54,50 +38,61 @@ fn every_publisher_and_consumer_recovers_from_any_restart_of_a_classic_queue() {
     ];
     for (seed, mut fault) in (0..).zip(faults.into_iter().cycle().take(15)) {
         let partitions = ["khepri", "ignore", "pause_minority"][seed as usize % 3];
-        let mut document = with_params("rabbit-classic-restart", &json!({"partitions": partitions}));
+        let mut document = documents::with_params(
+            documents::load("rabbitmq", "rabbit-classic-restart"),
+            &json!({"partitions": partitions}),
+        );
         fault["at"] = json!("35s");
         document["faults"] = json!([fault]);
         (document["system"]["nodes"], document["workload"]) =
             (json!(3), json!({"clients": 3, "stop": "55s"}));
-        let x = kit::run_seed(&document, seed);
-        let late = kit::completed(&x, 45 * SECOND..u64::MAX);
+        let x = documents::run_seed(&document, seed);
+        let late = results::completed(&x, 45 * SECOND..u64::MAX);
         assert!(late.len() > 30 && late.iter().all(Completed::is_ok), "{document}");
-        assert_eq!((series(&x, "ready"), series(&x, "unacknowledged")), (0, 0), "{document}");
+        assert_eq!(
+            (results::counter(&x, "ready"), results::counter(&x, "unacknowledged")),
+            (0, 0),
+            "{document}"
+        );
         assert!(x.report().verdicts.iter().all(|verdict| verdict.verdict != "broken"), "{document}");
     }
 }
 
 #[test]
 fn a_classic_queue_loses_confirmed_messages_in_a_power_failure() {
-    let x = kit::run(&kit::document("rabbit-classic-power"));
-    let durable = kit::verdict(&x, "durable");
+    let x = documents::run(&documents::load("rabbitmq", "rabbit-classic-power"));
+    let durable = results::verdict(&x, "durable");
     assert_eq!(durable.verdict, "assumption_broken");
     assert!(durable.number > 900, "{}", durable.number);
-    assert_eq!((durable.number as usize, series(&x, "ready")), (confirms(&x, 0, 30), 0));
-    assert_eq!(kit::verdict(&x, "handled").verdict, "assumption_broken");
+    assert_eq!((durable.number as usize, results::counter(&x, "ready")), (results::successes(&x, 0..30), 0));
+    assert_eq!(results::verdict(&x, "handled").verdict, "assumption_broken");
 }
 
 #[test]
 fn confirmed_messages_survive_a_killed_process_a_write_back_or_a_quorum_queue() {
-    let mut killed = kit::document("rabbit-classic-power");
+    let mut killed = documents::load("rabbitmq", "rabbit-classic-power");
     killed["faults"][0]["host"] = json!(false);
-    let mut written_back = kit::document("rabbit-classic-power");
+    let mut written_back = documents::load("rabbitmq", "rabbit-classic-power");
     (written_back["faults"][0]["at"], written_back["duration"]) = (json!("50s"), json!("60s"));
-    let quorum = with_params("rabbit-classic-power", &json!({"kind": "quorum"}));
+    let quorum = documents::with_params(
+        documents::load("rabbitmq", "rabbit-classic-power"),
+        &json!({"kind": "quorum"}),
+    );
     for document in [killed, written_back, quorum] {
-        let x = kit::run(&document);
-        assert_eq!(kit::verdict(&x, "durable").verdict, "kept", "{document}");
-        assert!(series(&x, "ready") > 900, "{document}");
+        let x = documents::run(&document);
+        assert_eq!(results::verdict(&x, "durable").verdict, "kept", "{document}");
+        assert!(results::counter(&x, "ready") > 900, "{document}");
     }
 }
 
 #[test]
 fn a_power_failure_does_not_lose_what_consumers_have_already_processed() {
-    let mut document = with_params("rabbit-classic-power", &json!({"consumers": 2}));
+    let mut document =
+        documents::with_params(documents::load("rabbitmq", "rabbit-classic-power"), &json!({"consumers": 2}));
     document["workload"]["stop"] = json!("8s");
-    let x = kit::run(&document);
+    let x = documents::run(&document);
     for promise in ["durable", "handled"] {
-        assert_eq!(kit::verdict(&x, promise).verdict, "kept", "{promise}");
+        assert_eq!(results::verdict(&x, promise).verdict, "kept", "{promise}");
     }
 }
 
@@ -109,20 +104,23 @@ fn a_full_disk_stops_both_queue_types_and_a_hung_disk_only_a_quorum_queue() {
         ("classic", "disk_stalled", true),
         ("quorum", "disk_stalled", false),
     ] {
-        let mut document = with_params("rabbit-classic-restart", &json!({"kind": kind}));
+        let mut document = documents::with_params(
+            documents::load("rabbitmq", "rabbit-classic-restart"),
+            &json!({"kind": kind}),
+        );
         document["faults"] = json!([{"at": "5s", "for": "15s", "kind": fault, "node": "n1"}]);
-        let x = kit::run(&document);
-        assert_eq!(confirms(&x, 6, 20) > 0, keeps_confirming, "{kind}, {fault}");
-        assert!(confirms(&x, 35, 60) > 20, "{kind}, {fault}");
-        assert_eq!(kit::verdict(&x, "durable").verdict, "kept", "{kind}, {fault}");
+        let x = documents::run(&document);
+        assert_eq!(results::successes(&x, 6..20) > 0, keeps_confirming, "{kind}, {fault}");
+        assert!(results::successes(&x, 35..60) > 20, "{kind}, {fault}");
+        assert_eq!(results::verdict(&x, "durable").verdict, "kept", "{kind}, {fault}");
     }
 }
 
 #[test]
 fn a_silent_leader_is_replaced_after_5_to_11_seconds() {
-    let document = kit::document("rabbit-silent-leader");
+    let document = documents::load("rabbitmq", "rabbit-silent-leader");
     let wait = |seed| {
-        let publishes = kit::completed(&kit::run_seed(&document, seed), 0..u64::MAX);
+        let publishes = results::completed(&documents::run_seed(&document, seed), 0..u64::MAX);
         assert!(publishes[0].is_ok(), "{seed}");
         (publishes[0].ended - publishes[0].began) / 1_000_000
     };
@@ -134,9 +132,9 @@ fn a_silent_leader_is_replaced_after_5_to_11_seconds() {
 
 #[test]
 fn a_killed_leader_is_replaced_at_once_because_its_connections_reset() {
-    let mut document = kit::document("rabbit-silent-leader");
+    let mut document = documents::load("rabbitmq", "rabbit-silent-leader");
     document["faults"][0]["kind"] = json!("crash");
-    assert_eq!(confirms(&kit::run(&document), 5, 8), 1);
+    assert_eq!(results::successes(&documents::run(&document), 5..8), 1);
 }
 
 #[test]
@@ -146,23 +144,30 @@ fn followers_notice_a_leader_that_is_back_at_once_without_its_disk() {
         "faults": [{"at": "6s", "kind": "disk_lost", "node": "n1"}],
     });
     for seed in 10..20 {
-        assert!(confirms(&kit::run_seed(&document, seed), 10, 12) > 10, "{seed}");
+        assert!(results::successes(&documents::run_seed(&document, seed), 10..12) > 10, "{seed}");
     }
 }
 
 #[test]
 fn the_delivery_limit_counts_failures_and_minus_one_disables_it() {
     for (limit, redelivered) in [(0, 0), (1, 1), (5, 5)] {
-        let x = kit::run(&with_params("rabbit-limit-zero", &json!({"delivery_limit": limit})));
-        assert_eq!((series(&x, "dropped"), series(&x, "redelivered")), (1, redelivered), "{limit}");
-        assert_eq!(kit::verdict(&x, "handled").verdict, "never_promised");
+        let x = documents::run(&documents::with_params(
+            documents::load("rabbitmq", "rabbit-limit-zero"),
+            &json!({"delivery_limit": limit}),
+        ));
+        assert_eq!(
+            (results::counter(&x, "dropped"), results::counter(&x, "redelivered")),
+            (1, redelivered),
+            "{limit}"
+        );
+        assert_eq!(results::verdict(&x, "handled").verdict, "never_promised");
     }
     for params in [json!({"delivery_limit": -1}), json!({"kind": "classic"})] {
-        let mut document = with_params("rabbit-limit-zero", &params);
+        let mut document = documents::with_params(documents::load("rabbitmq", "rabbit-limit-zero"), &params);
         document["duration"] = json!("40s");
-        let x = kit::run(&document);
-        assert!(series(&x, "dropped") == 0 && series(&x, "redelivered") > 30, "{params}");
-        assert_eq!(kit::verdict(&x, "handled").verdict, "kept");
+        let x = documents::run(&document);
+        assert!(results::counter(&x, "dropped") == 0 && results::counter(&x, "redelivered") > 30, "{params}");
+        assert_eq!(results::verdict(&x, "handled").verdict, "kept");
     }
 }
 
@@ -171,63 +176,73 @@ fn only_a_quorum_queue_caps_unlimited_prefetch() {
     for (kind, prefetch, unacknowledged) in
         [("classic", 0, 5_000), ("quorum", 0, 2_000), ("classic", 10, 10), ("quorum", 3_000, 3_000)]
     {
-        let x =
-            kit::run(&with_params("rabbit-prefetch-classic", &json!({"kind": kind, "prefetch": prefetch})));
-        assert_eq!(series(&x, "unacknowledged"), unacknowledged, "{kind}, {prefetch}");
+        let x = documents::run(&documents::with_params(
+            documents::load("rabbitmq", "rabbit-prefetch-classic"),
+            &json!({"kind": kind, "prefetch": prefetch}),
+        ));
+        assert_eq!(results::counter(&x, "unacknowledged"), unacknowledged, "{kind}, {prefetch}");
     }
 }
 
 #[test]
 fn a_consumer_timeout_returns_only_the_overdue_messages() {
-    let mut document = kit::document("rabbit-timeout-all");
-    let x = kit::run(&document);
-    let newer = confirms(&x, 0, 70) as u64;
+    let mut document = documents::load("rabbitmq", "rabbit-timeout-all");
+    let x = documents::run(&document);
+    let newer = results::successes(&x, 0..70) as u64;
     assert!(newer > 3);
-    assert_eq!(series(&x, "redelivered"), 1);
+    assert_eq!(results::counter(&x, "redelivered"), 1);
     // The newer messages time out 60 s after their own delivery.
     document["duration"] = json!("115s");
-    assert_eq!(series(&kit::run(&document), "redelivered"), 1 + newer);
+    assert_eq!(results::counter(&documents::run(&document), "redelivered"), 1 + newer);
 }
 
 #[test]
 fn a_canceled_consumer_can_acknowledge_the_messages_that_it_kept() {
-    let mut document = with_params("rabbit-timeout-all", &json!({"processing": "35s", "waiting": 2}));
+    let mut document = documents::with_params(
+        documents::load("rabbitmq", "rabbit-timeout-all"),
+        &json!({"processing": "35s", "waiting": 2}),
+    );
     document["workload"] = json!({"clients": 1, "start": "1h"});
     document["operations"] = json!([{"at": "55s", "client": "c1", "f": "publish", "key": "x", "value": 9}]);
     document["duration"] = json!("110s");
     // Message 2 times out at 60 s, so its acknowledgement at 70 s is ignored. Message 3 is acknowledged in time at 105 s.
-    let x = kit::run(&document);
-    assert_eq!((series(&x, "done"), series(&x, "redelivered")), (2, 1));
+    let x = documents::run(&document);
+    assert_eq!((results::counter(&x, "done"), results::counter(&x, "redelivered")), (2, 1));
 }
 
 #[test]
 fn only_mnesia_needs_an_operator_after_a_partition() {
-    let mut document = kit::document("rabbit-classic-restart");
+    let mut document = documents::load("rabbitmq", "rabbit-classic-restart");
     document["system"]["nodes"] = json!(3);
     document["workload"] = json!({"clients": 2, "think": "1s", "timeout": "100s"});
     document["faults"] = json!([{"at": "5s", "for": "70s", "kind": "cut", "link": "n1<>n2"}]);
     document["duration"] = json!("100s");
-    let is_served = |x: &Experiment| kit::completed(x, 90 * SECOND..u64::MAX).iter().all(Completed::is_ok);
-    let khepri = kit::run(&document);
+    let is_served =
+        |x: &Experiment| results::completed(x, 90 * SECOND..u64::MAX).iter().all(Completed::is_ok);
+    let khepri = documents::run(&document);
     assert!(is_served(&khepri) && khepri.remedy().is_none());
     document["system"]["params"]["partitions"] = json!("ignore");
-    assert!(!is_served(&kit::run(&document)));
+    assert!(!is_served(&documents::run(&document)));
     let restarted = run_with_remedy(&document, 85, "restart_broker");
     assert!(is_served(&restarted) && restarted.remedy().is_none());
 }
 
 #[test]
 fn an_alarm_that_cannot_clear_asks_for_capacity() {
-    let mut document = with_params("rabbit-classic-power", &json!({"memory": 200}));
+    let mut document =
+        documents::with_params(documents::load("rabbitmq", "rabbit-classic-power"), &json!({"memory": 200}));
     (document["faults"], document["duration"]) = (json!([]), json!("8s"));
-    assert_eq!(confirms(&kit::run(&document), 5, 8), 0);
-    assert!(confirms(&run_with_remedy(&document, 5, "add_capacity"), 5, 8) > 100);
+    assert_eq!(results::successes(&documents::run(&document), 5..8), 0);
+    assert!(results::successes(&run_with_remedy(&document, 5, "add_capacity"), 5..8) > 100);
 }
 
 #[test]
 fn the_log_names_the_dead_letter_queue_in_its_elections() {
     for (letters, named) in [("dropped", 0), ("at_most_once", 1)] {
-        let x = kit::run(&with_params("rabbit-limit-zero", &json!({"letters": letters})));
+        let x = documents::run(&documents::with_params(
+            documents::load("rabbitmq", "rabbit-limit-zero"),
+            &json!({"letters": letters}),
+        ));
         let log = x.log(0, usize::MAX);
         let elections: Vec<_> =
             log.iter().filter(|entry| entry.sentence.contains("leader of term")).collect();

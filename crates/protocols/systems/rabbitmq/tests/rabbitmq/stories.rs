@@ -1,13 +1,9 @@
-//! The stories about queues say numbers: those of their runs.
+//! Checks that the stories about RabbitMQ turn out as their notes say.
 
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::{Experiment, judges, report};
-
-use crate::common::{other, run_until, story};
-
-fn own(x: &Experiment, series: &str) -> u64 {
-    x.report().metrics.own[series] as u64
-}
+use netsplit_lab::{judges, report};
+use netsplit_testkit::results;
+use netsplit_testkit::stories::{alternative, run_until, story};
 
 #[test]
 fn the_smallest_disk_of_rabbitmq_stops_publishers_as_long_as_its_story_says() {
@@ -15,7 +11,7 @@ fn the_smallest_disk_of_rabbitmq_stops_publishers_as_long_as_its_story_says() {
     let scenario = story(id);
     let at = |second: u64| {
         let x = run_until(&scenario, second);
-        (own(&x, "entered"), own(&x, "done"))
+        (results::counter(&x, "entered"), results::counter(&x, "done"))
     };
     let [one, three, five, nine, thirteen] = [1, 3, 5, 9, 13].map(at);
     let [fifteen, eighteen, nineteen, later] = [15, 18, 19, 27].map(at);
@@ -25,7 +21,7 @@ fn the_smallest_disk_of_rabbitmq_stops_publishers_as_long_as_its_story_says() {
     assert_eq!((five.0, nine), (nine.0, (nine.0, nine.0)), "all is processed after 9 s");
     assert_eq!((five.0, nineteen.0), (thirteen.0, later.0), "nobody is served");
     assert!(eighteen.0 - fifteen.0 > 140);
-    assert!(own(&run_until(&other(id), 32), "entered") > 1_500);
+    assert!(results::counter(&run_until(&alternative(id), 32), "entered") > 1_500);
 }
 
 #[test]
@@ -35,9 +31,9 @@ fn rabbitmq_loses_as_many_transient_messages_as_its_story_says() {
         let x = run_until(scenario, u64::MAX);
         let verdicts = report::verdicts(&x, judges::BUDGET);
         let durable = verdicts.into_iter().find(|verdict| verdict.promise == "durable").expect("judged");
-        (own(&x, "lost"), durable.number, durable.verdict)
+        (results::counter(&x, "lost"), durable.number, durable.verdict)
     };
-    let (transient, persistent) = (durable(&story(id)), durable(&other(id)));
+    let (transient, persistent) = (durable(&story(id)), durable(&alternative(id)));
     println!("{transient:?}, {persistent:?}");
     assert_eq!(transient, (58, 58, "never_promised".to_owned()));
     assert_eq!(persistent, (0, 0, "kept".to_owned()));

@@ -1,19 +1,21 @@
-//! Published numbers: figure 16 of the Raft paper, and the split votes of the dissertation's chapter 9.
+//! Reproduces figure 16 of the Raft paper, and the split-vote probabilities in chapter 9 of Ongaro's
+//! dissertation.
 
 use std::collections::BTreeSet;
 
-use Switch::{Int, Span};
-use netsplit_protocols::parts::raft::Role;
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::raft;
+use Setting::{Duration, Int};
+use netsplit_parts::raft::Role;
+use netsplit_parts::record::Setup;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_raft as raft;
+use netsplit_testkit::{faults, quick_or_soak, seeds};
 
-use crate::raft_world::{Raft, Switch, replicas, set, setup};
+use crate::harness::{Raft, Setting, baseline, replicas, set};
 
 /// When the leader crashes.
 const CRASH: Nanos = 2 * SECOND;
@@ -34,34 +36,34 @@ struct Row {
 /// Five servers, n1 leads and crashes at 2 s; its election timeout, and with it the phase of its heartbeats, is uniform
 /// over one interval.
 fn world(row: &Row, seed: u64, lengths: bool) -> Raft {
-    let mut setup: Setup = setup(seed, 5, if lengths { 40.0 } else { 0.001 });
+    let mut setup: Setup = baseline().seed(seed).nodes(5).rate(if lengths { 40.0 } else { 0.001 }).build();
     setup.workload.stop = CRASH - row.min.max(50 * MILLISECOND);
     setup.workload.read_share = 0.0;
     let latency = Distribution::Constant(row.latency);
     setup.network = Network::uniform(Profile::new(latency, Transport::Datagram));
     let heartbeat = row.min / 2;
-    let switches = [
-        ("election_min", Span(row.min)),
-        ("election_max", Span(row.max)),
-        ("heartbeat", Span(heartbeat)),
-        ("service", Span(0)),
+    let settings = [
+        ("election_min", Duration(row.min)),
+        ("election_max", Duration(row.max)),
+        ("heartbeat", Duration(heartbeat)),
+        ("service", Duration(0)),
         ("max_entries", Int(1)),
         ("inflight", Int(1)),
-        ("measure_from", Span(CRASH)),
+        ("measure_from", Duration(CRASH)),
     ];
-    for (id, value) in switches {
+    for (id, value) in settings {
         set(&mut setup.settings, id, value);
     }
     setup.settings.set("sync", Value::Law(Distribution::Constant(row.sync))).expect("declared");
     let mut own = setup.settings.clone();
-    set(&mut own, "election_min", Span(row.first));
-    set(&mut own, "election_max", Span(row.first + heartbeat));
+    set(&mut own, "election_min", Duration(row.first));
+    set(&mut own, "election_max", Duration(row.first + heartbeat));
     setup.overrides.push(("n1".to_owned(), own));
     let mut sim = raft::cluster(&setup);
     let node = |n: u32| Selector::Node(NodeId(n));
     let mut fault = |at, duration, kind, from, to: Option<u32>| {
         let (from, to) = (vec![node(from)], to.map(node).into_iter().collect());
-        sim.schedule_fault(Fault { at, duration, kind, from, to, message: None, directed: false });
+        sim.schedule_fault(faults::between(at, duration, kind, from, to));
     };
     // The others do not hear each other at first, so that nobody but n1 can be elected.
     for (a, b) in [(1, 2), (1, 3), (1, 4), (2, 3), (2, 4), (3, 4)] {
@@ -144,7 +146,7 @@ fn figure_16() {
         (12, 24, Some(([30.1, 34.7, 53.0], [0.15, 0.15, 0.15]))),
     ] {
         // Rows that are not asserted are run for a look.
-        let count = if published.is_some() { 1000 } else { 60 };
+        let count = if published.is_some() { 1000 } else { quick_or_soak(1, 60) };
         let Trials { times, first, .. } = trials(&row(min, max), count, true);
         let at = |q: f64| times[(q * count as f64) as usize];
         let mean = times.iter().sum::<f64>() / count as f64;
@@ -188,7 +190,7 @@ fn split_votes() {
             latency: latency * MILLISECOND,
             sync: 0,
         };
-        let count = 4000;
+        let count = seeds(1000, 4000).count;
         let split = trials(&row, count, false).split;
         let p = split_probability(5, 4, latency as f64 / 100.0);
         let share = split as f64 / count as f64;

@@ -1,33 +1,35 @@
-//! Raft's safety under random faults, each property on its own; its mistakes on purpose, each of which is caught; and
-//! that it comes to life again when the faults are over.
+//! Checks Raft's safety under random faults, its recovery after them, and that the same checks catch its
+//! planted bugs.
 
-use netsplit_protocols::parts::host::Hosted;
-use netsplit_protocols::parts::raft::{Payload, Replica, Role};
-use netsplit_protocols::systems::raft::RAFT;
+use netsplit_parts::host::Hosted;
+use netsplit_parts::raft::{Payload, Replica, Role};
 use netsplit_sim::declare::Kind;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_raft::RAFT;
+use netsplit_testkit::{seeds, soak_seeds};
 
-use crate::raft_world::{
-    Dice, Ledger, Observer, Raft, VARIANTS, Variant, fault, replicas, scene, storm, strike, variant, world,
+use crate::harness::{
+    Observer, Raft, Rng, Stats, VARIANTS, Variant, build_cluster, inject, inject_random_fault, replicas,
+    run_random_schedule, run_targeted_schedule, variant,
 };
 
-fn reproduce(variant: &Variant, broken: &str, seed: u64, why: &str) -> String {
+fn reproduce(variant: &Variant, bug: &str, seed: u64, why: &str) -> String {
     format!(
-        "{}: {why}\n  reproduce: NETSPLIT_SEED={seed} NETSPLIT_VARIANT='{}' NETSPLIT_BROKEN={broken} \
-         cargo test -p netsplit-protocols --test all raft::one_schedule",
+        "{}: {why}\n  reproduce: NETSPLIT_SEED={seed} NETSPLIT_VARIANT='{}' NETSPLIT_BROKEN={bug} \
+         cargo test -p netsplit-system-raft one_schedule",
         variant.name, variant.name
     )
 }
 
 /// One schedule of each seed, the variants in turn.
-fn row(seeds: std::ops::Range<u64>) -> Ledger {
-    let mut total = Ledger::default();
+fn row(seeds: std::ops::Range<u64>) -> Stats {
+    let mut total = Stats::default();
     for seed in seeds {
         let variant = &VARIANTS[(seed % VARIANTS.len() as u64) as usize];
-        match storm(seed, variant, "none") {
-            Ok(ledger) => total.add(&ledger),
+        match run_random_schedule(seed, variant, "none") {
+            Ok(stats) => total.add(&stats),
             Err(why) => panic!("{}", reproduce(variant, "none", seed, &why)),
         }
     }
@@ -35,15 +37,21 @@ fn row(seeds: std::ops::Range<u64>) -> Ledger {
 }
 
 #[test]
-fn safety_under_a_thousand_random_schedules() {
+fn safety_under_random_schedules() {
+    let seeds = seeds(270, 1000);
     // With 9000, each variant gets a thousand.
-    let asked = std::env::var("NETSPLIT_SCHEDULES").ok().and_then(|count| count.parse().ok());
-    let total = row(0..asked.unwrap_or(1000));
+    let requested = std::env::var("NETSPLIT_SCHEDULES").ok().and_then(|count| count.parse().ok());
+    let total = row(0..requested.unwrap_or(seeds.count));
     println!("{total:?}");
     // A protocol that does nothing is safe as well: it must also have done its work.
-    assert!(total.writes > 50_000 && total.reads > 50_000, "{total:?}");
-    assert!(total.leaders > 5_000 && total.truncated > 10_000, "{total:?}");
-    assert!(total.installed > 300 && total.changes > 900 && total.doubtful > 10_000, "{total:?}");
+    assert!(total.writes > seeds.scale(50_000) && total.reads > seeds.scale(50_000), "{total:?}");
+    assert!(total.leaders > seeds.scale(5_000) && total.truncated > seeds.scale(10_000), "{total:?}");
+    assert!(
+        total.installed > seeds.scale(300)
+            && total.changes > seeds.scale(900)
+            && total.unknown_outcomes > seeds.scale(10_000),
+        "{total:?}"
+    );
 }
 
 #[test]
@@ -52,22 +60,22 @@ fn one_schedule() {
     if let Some(seed) = asked("SEED").and_then(|seed| seed.parse::<u64>().ok()) {
         let variant = asked("VARIANT").map_or(&VARIANTS[0], |name| variant(&name));
         let wanted = asked("BROKEN").unwrap_or_default();
-        let broken = mistakes().iter().find(|(id, _)| *id == wanted).map_or("none", |(id, _)| id);
-        if let Err(why) = storm(seed, variant, broken) {
+        let bug = planted_bugs().iter().find(|(id, _)| *id == wanted).map_or("none", |(id, _)| id);
+        if let Err(why) = run_random_schedule(seed, variant, bug) {
             panic!("{why}");
         }
     }
 }
 
 /// The mistakes that Raft's record offers; the first is none.
-fn mistakes() -> &'static [(&'static str, &'static str)] {
+fn planted_bugs() -> &'static [(&'static str, &'static str)] {
     let param = RAFT.params.iter().find(|param| param.id == "broken").expect("declared");
     let Kind::Choice(options) = param.kind else { panic!("a choice") };
     options
 }
 
 /// Each mistake, and under which switches (or in which scene) it shows.
-const SHOWS: [(&str, &str); 16] = [
+const EXPOSED_BY: [(&str, &str); 16] = [
     ("vote_not_persisted", "short timeouts"),
     ("log_not_persisted", "paper"),
     ("ack_before_sync", "paper"),
@@ -87,34 +95,40 @@ const SHOWS: [(&str, &str); 16] = [
 ];
 
 /// A random schedule under a variant's switches, or a scene.
-fn run(seed: u64, name: &str, broken: &'static str) -> Result<Ledger, String> {
+fn run(seed: u64, name: &str, bug: &'static str) -> Result<Stats, String> {
     match VARIANTS.iter().find(|variant| variant.name == name) {
-        Some(variant) => storm(seed, variant, broken),
-        None => scene(seed, name, broken),
+        Some(variant) => run_random_schedule(seed, variant, bug),
+        None => run_targeted_schedule(seed, name, bug),
     }
 }
 
 #[test]
 fn scenes_that_show_a_mistake_show_none_without_it() {
-    for name in SHOWS.iter().map(|(_, name)| *name).filter(|name| VARIANTS.iter().all(|v| v.name != *name)) {
-        let mut total = Ledger::default();
-        for seed in 0..1000 {
+    let seeds = seeds(150, 1000);
+    for name in
+        EXPOSED_BY.iter().map(|(_, name)| *name).filter(|name| VARIANTS.iter().all(|v| v.name != *name))
+    {
+        let mut total = Stats::default();
+        for seed in seeds {
             total.add(&run(seed, name, "none").unwrap_or_else(|why| panic!("{name}, seed {seed}: {why}")));
         }
         println!("{name}: {total:?}");
-        assert!(total.writes > 20_000 && total.leaders > 1_500, "{name}: {total:?}");
+        assert!(
+            total.writes > seeds.scale(20_000) && total.leaders > seeds.scale(1_500),
+            "{name}: {total:?}"
+        );
     }
 }
 
 #[test]
 fn each_mistake_is_caught_within_200_schedules() {
-    assert_eq!(SHOWS.len() + 1, mistakes().len());
+    assert_eq!(EXPOSED_BY.len() + 1, planted_bugs().len());
     let mut missed = Vec::new();
-    for (broken, name) in SHOWS {
-        let found = (0..200).find_map(|seed| Some((seed, run(seed, name, broken).err()?)));
+    for (bug, name) in EXPOSED_BY {
+        let found = (0..200).find_map(|seed| Some((seed, run(seed, name, bug).err()?)));
         match found {
-            Some((seed, why)) => println!("{broken} ({name}): schedule {seed}, {why}"),
-            None => missed.push(broken),
+            Some((seed, why)) => println!("{bug} ({name}): schedule {seed}, {why}"),
+            None => missed.push(bug),
         }
     }
     assert!(missed.is_empty(), "not caught: {missed:?}");
@@ -125,13 +139,13 @@ fn each_mistake_is_caught_within_200_schedules() {
 #[test]
 fn a_leader_that_touches_its_own_log_is_told() {
     for how in 0..3 {
-        let mut sim = world(1, &VARIANTS[0], "none");
+        let mut sim = build_cluster(1, &VARIANTS[0], "none");
         let mut observer = Observer::default();
         let busy = |sim: &Raft| {
             replicas(sim).find(|r| r.role == Role::Leader && r.settled() && r.log.last() > 20).map(|r| r.me())
         };
         observer.run(&mut sim, 5 * SECOND, |sim| busy(sim).is_some());
-        assert_eq!(observer.breach, None);
+        assert_eq!(observer.violation, None);
         let leader = busy(&sim).expect("a leader with entries");
         let Hosted::Server(server) = sim.node_mut(leader) else { panic!("a server") };
         let replica = &mut server.replica;
@@ -148,7 +162,7 @@ fn a_leader_that_touches_its_own_log_is_told() {
             }
         }
         observer.run(&mut sim, 6 * SECOND, |_| false);
-        let told = observer.breach.expect("it is told");
+        let told = observer.violation.expect("it is told");
         assert!(told.starts_with("leader_append_only"), "{how}: {told}");
     }
 }
@@ -157,50 +171,54 @@ fn a_leader_that_touches_its_own_log_is_told() {
 /// refused write would have allowed does not happen, and all of it happens once there is room.
 #[test]
 fn full_disks_break_nothing_and_what_they_refused_is_written_later() {
-    let mut total = Ledger::default();
+    let seeds = seeds(90, 300);
+    let mut total = Stats::default();
     let mut full = 0;
-    for seed in 0..300 {
+    for seed in seeds {
         let variant = &VARIANTS[(seed % VARIANTS.len() as u64) as usize];
-        let mut sim = world(seed, variant, "none");
+        let mut sim = build_cluster(seed, variant, "none");
         let mut observer = Observer::default();
-        let mut dice = Dice { key: netsplit_sim::draw::mix(seed ^ 0xf0d1), count: 0 };
-        while sim.now() < 5 * SECOND && observer.breach.is_none() {
+        let mut rng = Rng { key: netsplit_sim::draw::mix(seed ^ 0xf0d1), count: 0 };
+        while sim.now() < 5 * SECOND && observer.violation.is_none() {
             let servers = replicas(&sim).filter(|replica| !sim.core().nodes[replica.me().index()].absent);
             let servers: Vec<NodeId> = servers.map(Replica::me).collect();
             let leader = replicas(&sim).find(|replica| replica.role == Role::Leader).map(|r| r.me());
-            let any = servers[dice.below(servers.len() as u32) as usize];
-            let who = leader.filter(|_| dice.below(2) == 0).unwrap_or(any);
-            let kind = match dice.below(5) {
+            let any = servers[rng.below(servers.len() as u32) as usize];
+            let who = leader.filter(|_| rng.below(2) == 0).unwrap_or(any);
+            let kind = match rng.below(5) {
                 0..=2 => FaultKind::FillDisk,
                 3 => FaultKind::LoseUnsynced,
                 _ => FaultKind::Crash { host: true },
             };
             full += u64::from(kind == FaultKind::FillDisk);
-            let lasts = Some(MILLISECOND + dice.span(400));
-            fault(&mut sim, lasts, kind, vec![Selector::Node(who)], Vec::new());
-            let until = sim.now() + dice.span(150);
+            let lasts = Some(MILLISECOND + rng.duration_below_ms(400));
+            inject(&mut sim, lasts, kind, vec![Selector::Node(who)], Vec::new());
+            let until = sim.now() + rng.duration_below_ms(150);
             observer.run(&mut sim, until, |_| false);
         }
-        observer.judge().unwrap_or_else(|why| panic!("{}, seed {seed}: {why}", variant.name));
-        total.add(&observer.ledger(&sim));
+        observer.check().unwrap_or_else(|why| panic!("{}, seed {seed}: {why}", variant.name));
+        total.add(&observer.stats(&sim));
     }
     println!("{full} full disks: {total:?}");
     assert!(
-        full > 8_000 && total.writes > 10_000 && total.reads > 10_000 && total.leaders > 1_000,
+        full > seeds.scale(8_000)
+            && total.writes > seeds.scale(10_000)
+            && total.reads > seeds.scale(10_000)
+            && total.leaders > seeds.scale(1_000),
         "{total:?}"
     );
     // Alone, a leader whose disk was full has nobody to remind it.
-    let mut sim = world(1, &Variant { nodes: [1, 1], ..VARIANTS[0] }, "none");
+    let mut sim = build_cluster(1, &Variant { nodes: [1, 1], ..VARIANTS[0] }, "none");
     sim.run(SECOND, u64::MAX);
     let lasts = Some(50 * MILLISECOND);
-    fault(&mut sim, lasts, FaultKind::FillDisk, vec![Selector::Node(NodeId(0))], Vec::new());
+    inject(&mut sim, lasts, FaultKind::FillDisk, vec![Selector::Node(NodeId(0))], Vec::new());
     sim.run(SECOND + 49 * MILLISECOND, u64::MAX);
     let refused =
         replicas(&sim).next().map(|replica| (replica.commit, replica.log.last())).expect("it is there");
     assert!(refused.0 < refused.1, "something was asked meanwhile");
     let quiet = FaultKind::Pause;
     let clients = (1..sim.nodes().len() as u32).map(|node| Selector::Node(NodeId(node))).collect();
-    fault(&mut sim, Some(SECOND), quiet, clients, Vec::new());
+    inject(&mut sim, Some(SECOND), quiet, clients, Vec::new());
     sim.run(SECOND + 300 * MILLISECOND, u64::MAX);
     assert!(replicas(&sim).next().is_some_and(|replica| replica.commit >= refused.1));
 }
@@ -209,12 +227,12 @@ fn full_disks_break_nothing_and_what_they_refused_is_written_later() {
 /// until a leader has committed an entry of its own term; in greatest election timeouts.
 fn recovery(seed: u64) -> u64 {
     let variant = &VARIANTS[(seed % VARIANTS.len() as u64) as usize];
-    let mut sim = world(seed, variant, "none");
-    let mut dice = Dice { key: netsplit_sim::draw::mix(seed ^ 0x11fe), count: 0 };
+    let mut sim = build_cluster(seed, variant, "none");
+    let mut rng = Rng { key: netsplit_sim::draw::mix(seed ^ 0x11fe), count: 0 };
     while sim.now() < SECOND {
-        let next = sim.now() + dice.word() % (200 * MILLISECOND);
+        let next = sim.now() + rng.next_u64() % (200 * MILLISECOND);
         sim.run(next, u64::MAX);
-        strike(&mut sim, &mut dice, None, variant.operator, 4_500.0);
+        inject_random_fault(&mut sim, &mut rng, None, variant.operator_percent, 4_500.0);
     }
     let stop = sim.now() + 1;
     for index in 0..sim.core().entries.len() {
@@ -237,19 +255,22 @@ fn recovery(seed: u64) -> u64 {
 
 #[test]
 fn a_leader_stands_soon_after_the_faults() {
-    let mut rounds: Vec<u64> = (0..1000).map(recovery).collect();
+    let mut rounds: Vec<u64> = seeds(250, 1000).range().map(recovery).collect();
     rounds.sort_unstable();
+    let last = rounds.len() - 1;
     println!(
-        "election timeouts until a leader stands: median {}, 99.9 % {}, most {}",
-        rounds[500], rounds[998], rounds[999]
+        "election timeouts until a leader stands: median {}, second most {}, most {}",
+        rounds[last / 2],
+        rounds[last - 1],
+        rounds[last]
     );
-    assert!(rounds[998] <= 20 && rounds[999] <= 200, "{:?}", &rounds[990..]);
+    assert!(rounds[last - 1] <= 20 && rounds[last] <= 200, "{:?}", &rounds[last - 9..]);
 }
 
 #[test]
 fn a_follower_that_lost_its_disk_is_sent_everything_again() {
     for variant in &VARIANTS[..4] {
-        let mut sim = world(3, variant, "none");
+        let mut sim = build_cluster(3, variant, "none");
         sim.run(SECOND, u64::MAX);
         let leader = replicas(&sim).find(|replica| replica.role == Role::Leader).expect("it is quiet");
         let (me, members) = (leader.me(), leader.members);
@@ -260,7 +281,7 @@ fn a_follower_that_lost_its_disk_is_sent_everything_again() {
             let last = |node| replicas(sim).find(find(node)).expect("it is there").log.last();
             (last(follower), last(me))
         };
-        fault(&mut sim, None, FaultKind::LoseDisk, vec![Selector::Node(follower)], Vec::new());
+        inject(&mut sim, None, FaultKind::LoseDisk, vec![Selector::Node(follower)], Vec::new());
         sim.run(SECOND + 2 * MILLISECOND, u64::MAX);
         let (lost, whole) = log(&sim);
         assert!(lost < whole / 2, "{}: {lost} of {whole}", variant.name);
@@ -268,4 +289,18 @@ fn a_follower_that_lost_its_disk_is_sent_everything_again() {
         let (found, _) = log(&sim);
         assert!(found >= whole, "{}: {found} of {whole}", variant.name);
     }
+}
+
+/// Tries seeds that the other tests do not use, for as long as `NETSPLIT_SOAK_SECONDS` says.
+#[test]
+fn raft_stays_safe_in_a_soak() {
+    let mut schedules = 0;
+    for seed in soak_seeds(1_000_000, 4) {
+        let variant = &VARIANTS[(seed % VARIANTS.len() as u64) as usize];
+        if let Err(error) = run_random_schedule(seed, variant, "none") {
+            panic!("{}", reproduce(variant, "none", seed, &error));
+        }
+        schedules += 1;
+    }
+    println!("raft: {schedules} schedules");
 }

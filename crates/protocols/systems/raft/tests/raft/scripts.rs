@@ -1,28 +1,30 @@
-//! One server against a script: what it is sent, and what it makes of it. The cases are text files that can be read
-//! alone; `raft_cases/README` says how.
+//! Feeds scripted messages to one server, and compares its reactions with the recorded ones.
+//! `tests/scripts/README` describes the format.
 //!
-//! `NETSPLIT_BLESS=1 cargo test -p netsplit-protocols --test all raft_cases::` writes the answers anew: read the difference.
+//! To record them again, run this and review the diff:
+//! `NETSPLIT_BLESS=1 cargo test -p netsplit-system-raft scripts::`
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use netsplit_protocols::parts::client::{Answer, ClientMessage, Request};
-use netsplit_protocols::parts::host::Envelope;
-use netsplit_protocols::parts::raft::{
+use netsplit_parts::client::{Answer, ClientMessage, Request};
+use netsplit_parts::host::Envelope;
+use netsplit_parts::raft::{
     Append, Broken, Command, Disk, Entry, Led, Members, Payload, Raft, Role, Rules, Snapshot, Timer,
 };
-use netsplit_protocols::systems::raft::{Config, Reads, Server};
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::Settings;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::{Action, Ctx, Look, Node};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Body, Detail, NodeView};
 use netsplit_sim::{Cluster, NodeId, Simulation};
+use netsplit_system_raft::{Config, Reads, Server};
+use netsplit_testkit::faults;
 
 type Letter = Envelope<Raft>;
 
@@ -201,15 +203,7 @@ impl Case {
 
     fn fault(&mut self, kind: FaultKind, lasts: Option<Nanos>) {
         let (at, from) = (self.sim.now() + 1, vec![Selector::Node(NodeId(0))]);
-        self.sim.schedule_fault(Fault {
-            at,
-            duration: lasts,
-            kind,
-            from,
-            to: Vec::new(),
-            message: None,
-            directed: false,
-        });
+        self.sim.schedule_fault(faults::on(at, lasts, kind, from));
     }
 
     /// One line of the script; afterwards 4 ms pass, unless it says how many.
@@ -283,7 +277,7 @@ impl Case {
                         let members = words
                             .value("members")
                             .map_or_else(|| Members::of((0..self.servers).map(NodeId)), members);
-                        let state = Arc::new(netsplit_protocols::systems::raft::Store::default());
+                        let state = Arc::new(netsplit_system_raft::Store::default());
                         let (index, of) = words.place("of");
                         let (bytes, offset) = (words.number("bytes") as u32, words.number("offset") as u32);
                         let length = words.value("length").map_or(bytes, |text| text.parse().expect("bytes"));
@@ -443,7 +437,7 @@ fn play(source: &str) -> String {
 
 #[test]
 fn cases_come_out_as_written() {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/raft_cases");
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/scripts");
     let mut files: Vec<PathBuf> = std::fs::read_dir(&folder)
         .expect("the folder of cases")
         .map(|entry| entry.expect("an entry").path())

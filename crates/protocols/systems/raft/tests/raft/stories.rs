@@ -1,13 +1,8 @@
-//! The gallery's stories about Raft come out as their notes say.
+//! Checks that the stories about Raft turn out as their notes say.
 
 use netsplit_lab::scenario::{Scenario, Seed};
 use netsplit_lab::{Report, gallery};
-
-use crate::common::{other, run_until, story};
-
-fn run(scenario: &Scenario) -> Report {
-    run_until(scenario, u64::MAX).report()
-}
+use netsplit_testkit::stories::{alternative, run_to_end, run_until, story};
 
 fn reads(report: &Report) -> &str {
     let verdict = report.verdicts.iter().find(|verdict| verdict.promise == "linearizable");
@@ -34,7 +29,7 @@ fn clients_see_what_is_broken_on_purpose_and_nothing_otherwise() {
         .collect();
     assert_eq!(mistakes.len(), 16);
     for id in mistakes {
-        let (broken, published) = (run(&story(id)), run(&other(id)));
+        let (broken, published) = (run_to_end(&story(id)).report(), run_to_end(&alternative(id)).report());
         println!("{id}: {}, as published {}", reads(&broken), reads(&published));
         assert_eq!(reads(&published), "kept", "{id}");
         assert_eq!(reads(&broken), "broken", "{id}");
@@ -43,26 +38,29 @@ fn clients_see_what_is_broken_on_purpose_and_nothing_otherwise() {
 
 #[test]
 fn what_is_not_promised_or_not_assumed_is_said_to_be_so() {
-    let deposed = run(&story("deposed-leader-reads"));
+    let deposed = run_to_end(&story("deposed-leader-reads")).report();
     assert_eq!(reads(&deposed), "never_promised");
     assert!(unexplained(&deposed) > 0, "no client saw an old value");
-    assert_eq!(reads(&run(&other("deposed-leader-reads"))), "kept");
-    assert_eq!(reads(&run(&story("disk-loss"))), "assumption_broken");
-    assert_eq!(reads(&run(&story("committed-survives"))), "kept");
-    assert_eq!(reads(&run(&story("figure-8"))), "kept");
-    assert_eq!(reads(&run(&other("figure-8"))), "broken");
+    assert_eq!(reads(&run_to_end(&alternative("deposed-leader-reads")).report()), "kept");
+    assert_eq!(reads(&run_to_end(&story("disk-loss")).report()), "assumption_broken");
+    assert_eq!(reads(&run_to_end(&story("committed-survives")).report()), "kept");
+    assert_eq!(reads(&run_to_end(&story("figure-8")).report()), "kept");
+    assert_eq!(reads(&run_to_end(&alternative("figure-8")).report()), "broken");
 }
 
 #[test]
 fn cures_cure() {
     // With the cure, the term rises no more than the one change of leaders needs.
     for id in ["cut-off-returns", "two-cut-apart"] {
-        let (ill, cured) = (run(&story(id)).metrics.own["term"], run(&other(id)).metrics.own["term"]);
+        let (ill, cured) = (
+            run_to_end(&story(id)).report().metrics.own["term"],
+            run_to_end(&alternative(id)).report().metrics.own["term"],
+        );
         println!("{id}: term {ill}, with the cure {cured}");
         assert!(ill > 10.0 && cured < 5.0, "{id}: {ill} {cured}");
     }
     for id in ["cannot-hear", "split-vote", "four-servers"] {
-        let (ill, cured) = (ok(&run(&story(id))), ok(&run(&other(id))));
+        let (ill, cured) = (ok(&run_to_end(&story(id)).report()), ok(&run_to_end(&alternative(id)).report()));
         println!("{id}: {ill} answered, with the cure {cured}");
         assert!(cured as f64 > 1.15 * ill as f64, "{id}: {ill} {cured}");
     }
@@ -90,7 +88,7 @@ fn figure_16_can_be_swept() {
         let mut times: Vec<f64> = (0..150)
             .map(|seed| {
                 let scenario = Scenario { seed: Seed::Number(seed), ..scenario.clone() };
-                run(&scenario).metrics.own["without_leader"]
+                run_to_end(&scenario).report().metrics.own["without_leader"]
             })
             .collect();
         times.sort_by(f64::total_cmp);
@@ -119,7 +117,7 @@ fn time_without_a_leader_is_time_in_which_nobody_led() {
             "faults": {faults}}}"#
         );
         let scenario = netsplit_lab::scenario::read(&json, &netsplit_lab::catalogue()).expect("valid");
-        let own = run(&scenario).metrics.own;
+        let own = run_to_end(&scenario).report().metrics.own;
         println!("{what}: {} ms, {} terms", own["without_leader"], own["split_terms"]);
         assert!(own["without_leader"] < 1000.0, "{what}");
     }

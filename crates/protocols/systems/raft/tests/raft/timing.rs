@@ -1,31 +1,32 @@
-//! Raft's laws without faults, to the nanosecond and to the message.
+//! Exact latencies and message counts of Raft.
 
-use Switch::{Choice, Int, Span};
-use netsplit_protocols::parts::raft::Replica;
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::raft;
+use Setting::{Choice, Duration, Int};
+use netsplit_parts::raft::Replica;
+use netsplit_parts::record::Setup;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_raft as raft;
+use netsplit_testkit::{engine, faults};
 
-use crate::raft_world::{Raft, Switch, replicas, set, setup};
+use crate::harness::{Raft, Setting, baseline, replicas, set};
 
 /// n1 leads from about 100 ms on. Follower k syncs in `syncs[k]` ms and is `ways[k - 1]` ms from n1; the one client is
 /// 5 ms from everybody.
-fn lab(syncs: &[u64], ways: &[u64], switches: &[(&str, Switch)]) -> Raft {
+fn lab(syncs: &[u64], ways: &[u64], settings: &[(&str, Setting)]) -> Raft {
     let nodes = syncs.len() as u32;
-    let mut setup: Setup = setup(1, nodes, 0.01);
+    let mut setup: Setup = baseline().nodes(nodes).rate(0.01).build();
     setup.workload.clients = 1;
     setup.workload.timeout = 10 * SECOND;
-    set(&mut setup.settings, "service", Span(0));
-    set(&mut setup.settings, "heartbeat", Span(30 * MILLISECOND));
-    for (id, value) in switches {
+    set(&mut setup.settings, "service", Duration(0));
+    set(&mut setup.settings, "heartbeat", Duration(30 * MILLISECOND));
+    for (id, value) in settings {
         set(&mut setup.settings, id, *value);
     }
     setup.overrides = (1..=nodes)
@@ -33,8 +34,8 @@ fn lab(syncs: &[u64], ways: &[u64], switches: &[(&str, Switch)]) -> Raft {
             let mut own = setup.settings.clone();
             // n1 stands first and at once.
             let (min, max) = if n == 1 { (100, 100) } else { (3_000, 4_000) };
-            set(&mut own, "election_min", Span(min * MILLISECOND));
-            set(&mut own, "election_max", Span(max * MILLISECOND));
+            set(&mut own, "election_min", Duration(min * MILLISECOND));
+            set(&mut own, "election_max", Duration(max * MILLISECOND));
             let sync = Distribution::Constant(syncs[n as usize - 1] * MILLISECOND);
             own.set("sync", Value::Law(sync)).expect("declared");
             (format!("n{n}"), own)
@@ -76,8 +77,7 @@ fn ask(sim: &mut Raft, function: u64) -> (Nanos, usize) {
     };
     let count = |sim: &dyn Simulation| sim.core().trace.iter().filter(between).count();
     let messages = count(sim) - count(quiet.as_ref());
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(sim);
     let done = |what: &What| matches!(what, What::Complete(_, Outcome::Ok(_), _));
     let end = seen.iter().find(|o| done(&o.what) && o.time >= start).expect("answered");
     (end.time - start, messages)
@@ -130,7 +130,7 @@ fn reads_take_exactly_as_long_as_the_law_says() {
 /// What is collected for a while goes out in one message, and waits for as long.
 #[test]
 fn a_batch_is_one_message() {
-    let batch = [("batch", Span(20 * MILLISECOND)), ("heartbeat", Span(250 * MILLISECOND))];
+    let batch = [("batch", Duration(20 * MILLISECOND)), ("heartbeat", Duration(250 * MILLISECOND))];
     let (took, messages) = ask(&mut lab(&[1, 2, 3], &[3, 7], &batch), 1);
     assert_eq!((took, messages), ((5 + 20 + 8 + 5) * MILLISECOND, 4));
     let mut sim = lab(&[1, 2, 3], &[3, 7], &batch);
@@ -148,18 +148,10 @@ fn a_batch_is_one_message() {
 fn progress_if_and_only_if_a_majority_is_up() {
     for nodes in 3..=7 {
         for up in 0..1u32 << nodes {
-            let mut sim = raft::cluster(&setup(7, nodes, 50.0));
+            let mut sim = raft::cluster(&baseline().seed(7).nodes(nodes).rate(50.0).build());
             let down = (0..nodes).filter(|n| up & (1 << n) == 0).map(|n| Selector::Node(NodeId(n))).collect();
             let kind = FaultKind::Crash { host: true };
-            sim.schedule_fault(Fault {
-                at: 0,
-                duration: None,
-                kind,
-                from: down,
-                to: Vec::new(),
-                message: None,
-                directed: false,
-            });
+            sim.schedule_fault(faults::on(0, None, kind, down));
             sim.run(4 * SECOND, u64::MAX);
             let committed = replicas(&sim).any(|replica| replica.commit > 1);
             assert_eq!(committed, up.count_ones() * 2 > nodes, "up: {up:b} of {nodes}");
@@ -170,23 +162,15 @@ fn progress_if_and_only_if_a_majority_is_up() {
 /// A follower that needs a snapshot gets it in chunks, one a round trip (figure 13).
 #[test]
 fn a_snapshot_takes_a_round_trip_a_chunk() {
-    let switches = [("snapshot_every", Int(10)), ("snapshot_chunk", Int(64))];
-    let mut sim = lab(&[1, 1, 1], &[3, 3], &switches);
+    let settings = [("snapshot_every", Int(10)), ("snapshot_chunk", Int(64))];
+    let mut sim = lab(&[1, 1, 1], &[3, 3], &settings);
     let client = client(&sim);
     let node = |n: u32| Selector::Node(NodeId(n));
     let (cut, healed) = (sim.now() + MILLISECOND, sim.now() + SECOND);
     for other in [0, 1] {
         let duration = Some(healed - cut);
         let (from, to) = (vec![node(2)], vec![node(other)]);
-        sim.schedule_fault(Fault {
-            at: cut,
-            duration,
-            kind: FaultKind::Cut,
-            from,
-            to,
-            message: None,
-            directed: false,
-        });
+        sim.schedule_fault(faults::between(cut, duration, FaultKind::Cut, from, to));
     }
     for number in 1..=40 {
         let args = vec![1, number % 12, number, 0, 1];

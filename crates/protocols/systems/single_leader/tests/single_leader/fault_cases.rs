@@ -1,19 +1,10 @@
-//! Cases for `single_leader` and the retired primary-backup algorithms.
+//! Scenario documents that test single-leader replication under specific faults and settings.
 
 use netsplit_checker::Outcome;
 use netsplit_lab::{Experiment, gallery};
+use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
-
-use crate::kit::{self, SECOND};
-
-const MILLISECOND: u64 = SECOND / 1000;
-
-fn with_params(mut document: Value, params: &Value) -> Value {
-    for (id, value) in params.as_object().expect("an object") {
-        document["system"]["params"][id] = value.clone();
-    }
-    document
-}
 
 /// Three servers under a load of writes.
 fn writing(params: &Value, faults: &Value, seconds: u64) -> Value {
@@ -27,63 +18,63 @@ fn writing(params: &Value, faults: &Value, seconds: u64) -> Value {
 
 /// The number of lost writes, which the verdict and the series must agree on.
 fn lost_writes(x: &Experiment) -> u64 {
-    let lost = kit::verdict(x, "durable").number;
+    let lost = results::verdict(x, "durable").number;
     assert_eq!(x.report().metrics.own["lost_writes"] as u64, lost);
     lost
 }
 
-fn successes(x: &Experiment, from: u64, to: u64) -> usize {
-    kit::completed(x, from * SECOND..to * SECOND).iter().filter(|operation| operation.is_ok()).count()
-}
-
 fn last_outcome(x: &Experiment) -> Outcome {
-    kit::completed(x, 0..u64::MAX).last().expect("an operation").outcome
+    results::completed(x, 0..u64::MAX).last().expect("an operation").outcome
 }
 
 #[test]
 fn a_backup_that_is_cut_off_does_not_replace_the_primary() {
     for (acks, node) in [("one", "n2"), ("one", "n3"), ("majority", "n2"), ("all", "n2"), ("one", "n1")] {
-        let mut document = with_params(kit::document("backup-cut-off"), &json!({"acks": acks}));
+        let mut document = documents::with_params(
+            documents::load("single_leader", "backup-cut-off"),
+            &json!({"acks": acks}),
+        );
         (document["faults"][0]["node"], document["duration"]) = (json!(node), json!("25s"));
-        let x = kit::run(&document);
+        let x = documents::run(&document);
         assert_eq!(lost_writes(&x), 0, "{acks}, {node}");
-        assert!(successes(&x, 20, 25) > 50, "{acks}, {node}");
+        assert!(results::successes(&x, 20..25) > 50, "{acks}, {node}");
     }
 }
 
 #[test]
 fn a_synchronous_backup_takes_over_only_with_every_acknowledged_write() {
-    let mut document = kit::document("backup-cut-off");
+    let mut document = documents::load("single_leader", "backup-cut-off");
     document["duration"] = json!("20s");
     document["faults"] = json!([
         {"at": "2s", "kind": "cut", "link": "n1<>n2"},
         {"at": "8s", "kind": "crash", "node": "n1", "host": true},
     ]);
-    let x = kit::run(&document);
+    let x = documents::run(&document);
     assert_eq!(lost_writes(&x), 0);
-    assert!(successes(&x, 16, 20) > 40);
+    assert!(results::successes(&x, 16..20) > 40);
 }
 
 #[test]
 fn a_backup_with_a_full_disk_acknowledges_nothing() {
-    let mut document = with_params(kit::document("backup-cut-off"), &json!({"acks": "all"}));
+    let mut document =
+        documents::with_params(documents::load("single_leader", "backup-cut-off"), &json!({"acks": "all"}));
     (document["duration"], document["workload"]) = (json!("16s"), json!({"read_share": 0, "timeout": "1s"}));
     document["faults"] = json!([{"at": "3s", "for": "6s", "kind": "disk_full", "node": "n2"}]);
-    let x = kit::run(&document);
-    assert_eq!(successes(&x, 4, 9), 0);
-    assert!(successes(&x, 12, 16) > 0);
+    let x = documents::run(&document);
+    assert_eq!(results::successes(&x, 4..9), 0);
+    assert!(results::successes(&x, 12..16) > 0);
 }
 
 #[test]
 fn a_restarted_primary_exposes_a_commit_that_the_failover_loses() {
-    let mut document = kit::document("postgres-read-then-lost");
-    let x = kit::run(&document);
-    let verdict = kit::verdict(&x, "read_lasts");
+    let mut document = documents::load("single_leader", "postgres-read-then-lost");
+    let x = documents::run(&document);
+    let verdict = results::verdict(&x, "read_lasts");
     assert_eq!((verdict.verdict.as_str(), verdict.number), ("assumption_broken", 1));
     assert_eq!(lost_writes(&x), 0, "the write was never acknowledged");
 
     document["faults"].as_array_mut().expect("a list").remove(1);
-    assert_eq!(kit::verdict(&kit::run(&document), "read_lasts").verdict, "kept");
+    assert_eq!(results::verdict(&documents::run(&document), "read_lasts").verdict, "kept");
 }
 
 #[test]
@@ -92,14 +83,19 @@ fn asynchronous_commit_loses_up_to_three_wal_writer_periods() {
     for (host, delay, expected) in
         [(true, "200ms", 20..=120), (false, "200ms", 20..=120), (true, "10ms", 0..=8)]
     {
-        let mut document =
-            with_params(kit::document("postgres-async-commit"), &json!({"wal_writer_delay": delay}));
+        let mut document = documents::with_params(
+            documents::load("single_leader", "postgres-async-commit"),
+            &json!({"wal_writer_delay": delay}),
+        );
         document["faults"][0]["host"] = json!(host);
-        let lost = lost_writes(&kit::run(&document));
+        let lost = lost_writes(&documents::run(&document));
         assert!(expected.contains(&lost), "host {host}, {delay}: {lost}");
     }
-    let document = with_params(kit::document("postgres-async-commit"), &json!({"own_disk": true}));
-    assert_eq!(lost_writes(&kit::run(&document)), 0);
+    let document = documents::with_params(
+        documents::load("single_leader", "postgres-async-commit"),
+        &json!({"own_disk": true}),
+    );
+    assert_eq!(lost_writes(&documents::run(&document)), 0);
 }
 
 #[test]
@@ -107,14 +103,14 @@ fn a_switchover_flushes_asynchronous_commits() {
     let mut document = writing(&json!({"failover": "by_hand", "own_disk": false}), &json!([]), 6);
     document["workload"]["rate"] = json!(200);
     document["actions"] = json!([{"at": "2190ms", "kind": "promote", "node": "n2"}]);
-    let x = kit::run(&document);
+    let x = documents::run(&document);
     assert_eq!(lost_writes(&x), 0);
-    assert!(successes(&x, 4, 6) > 300);
+    assert!(results::successes(&x, 4..6) > 300);
 }
 
 #[test]
 fn an_operator_can_promote_the_last_standby() {
-    let x = kit::run(&kit::document("postgres-promote-last"));
+    let x = documents::run(&documents::load("single_leader", "postgres-promote-last"));
     assert_eq!(last_outcome(&x), Outcome::Ok(Some(2)));
 }
 
@@ -124,27 +120,29 @@ fn promoting_a_standby_that_lags_loses_writes() {
         json!([{"at": "2s", "kind": "cut", "link": "n1<>n2"}, {"at": "4s", "kind": "crash", "node": "n1"}]);
     let mut document = writing(&json!({"failover": "by_hand", "replication": "synchronous"}), &faults, 10);
     document["actions"] = json!([{"at": "5s", "kind": "promote", "node": "n2"}]);
-    let x = kit::run(&document);
+    let x = documents::run(&document);
     assert!(lost_writes(&x) > 20);
-    assert_eq!(kit::verdict(&x, "durable").verdict, "assumption_broken");
+    assert_eq!(results::verdict(&x, "durable").verdict, "assumption_broken");
 }
 
 #[test]
 fn a_dead_primary_asks_for_the_promotion_of_the_most_advanced_standby() {
     let faults =
         json!([{"at": "2s", "kind": "cut", "link": "n1<>n2"}, {"at": "4s", "kind": "crash", "node": "n1"}]);
-    let mut x = kit::open(&kit::read(&writing(&json!({"failover": "by_hand"}), &faults, 15)));
-    kit::advance(&mut x, 3 * SECOND);
+    let mut x = documents::open(&writing(&json!({"failover": "by_hand"}), &faults, 15));
+    documents::advance(&mut x, 3 * SECOND);
     assert_eq!(x.remedy(), None);
-    kit::advance(&mut x, 10 * SECOND);
+    documents::advance(&mut x, 10 * SECOND);
     let remedy = x.remedy().expect("no server leads");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), ("promote", Some("n3")));
     x.act(remedy.to_action()).expect("a valid action");
-    kit::advance(&mut x, u64::MAX);
-    assert!(x.remedy().is_none() && successes(&x, 5, 10) == 0 && successes(&x, 12, 15) > 40);
+    documents::advance(&mut x, u64::MAX);
+    assert!(
+        x.remedy().is_none() && results::successes(&x, 5..10) == 0 && results::successes(&x, 12..15) > 40
+    );
 
-    let mut automatic = kit::open(&kit::read(&writing(&json!({}), &faults, 15)));
-    kit::advance(&mut automatic, 5 * SECOND);
+    let mut automatic = documents::open(&writing(&json!({}), &faults, 15));
+    documents::advance(&mut automatic, 5 * SECOND);
     assert_eq!(automatic.remedy(), None);
 }
 
@@ -152,9 +150,12 @@ fn a_dead_primary_asks_for_the_promotion_of_the_most_advanced_standby() {
 fn a_canceled_commit_is_visible_without_a_standby() {
     for (cancels, value) in [(false, 1), (true, 2)] {
         let params = json!({"cancel_on_timeout": cancels});
-        let x = kit::run(&with_params(kit::document("postgres-cancelled-commit"), &params));
+        let x = documents::run(&documents::with_params(
+            documents::load("single_leader", "postgres-cancelled-commit"),
+            &params,
+        ));
         assert_eq!(last_outcome(&x), Outcome::Ok(Some(value)));
-        assert_eq!(kit::verdict(&x, "read_lasts").promised, !cancels);
+        assert_eq!(results::verdict(&x, "read_lasts").promised, !cancels);
     }
 }
 
@@ -162,14 +163,14 @@ fn a_canceled_commit_is_visible_without_a_standby() {
 fn the_next_standby_replaces_a_silent_one_after_wal_sender_timeout() {
     let hung_disk = json!([{"at": "5s", "kind": "disk_stalled", "node": "n2"}]);
     let frozen = json!([{"at": "5s", "kind": "pause", "node": "n2"}]);
-    let silent = kit::document("postgres-silent-standby");
+    let silent = documents::load("single_leader", "postgres-silent-standby");
     for (faults, timeout) in [(&silent["faults"], None), (&frozen, None), (&hung_disk, Some(20))] {
         let mut document = silent.clone();
         document["faults"] = faults.clone();
         if let Some(seconds) = timeout {
             document["system"]["params"]["wal_sender_timeout"] = json!(format!("{seconds}s"));
         }
-        let operations = kit::completed(&kit::run(&document), 6 * SECOND..u64::MAX);
+        let operations = results::completed(&documents::run(&document), 6 * SECOND..u64::MAX);
         let resumed = operations.iter().find(|operation| operation.is_ok()).expect("writes resume").ended;
         let timeout = timeout.unwrap_or(60) * SECOND;
         assert!((timeout + 4 * SECOND..timeout + 12 * SECOND).contains(&resumed), "{faults}: {resumed}");
@@ -181,12 +182,12 @@ fn a_full_disk_rejects_writes_stops_postgres_and_blocks_mysql() {
     let faults = json!([{"at": "2s", "for": "4s", "kind": "disk_full", "node": "n1"}]);
     for (full_disk, is_up, resumes) in [("reject", true, 6), ("panic", false, 7), ("wait", true, 6)] {
         let params = json!({"failover": "by_hand", "fencing": "none", "full_disk": full_disk});
-        let mut x = kit::open(&kit::read(&writing(&params, &faults, 12)));
-        kit::advance(&mut x, 5 * SECOND);
+        let mut x = documents::open(&writing(&params, &faults, 12));
+        documents::advance(&mut x, 5 * SECOND);
         assert_eq!(x.remedy().is_none(), is_up, "{full_disk}");
-        kit::advance(&mut x, u64::MAX);
-        assert_eq!((successes(&x, 3, resumes), lost_writes(&x)), (0, 0), "{full_disk}");
-        assert!(successes(&x, 9, 12) > 40, "{full_disk}");
+        documents::advance(&mut x, u64::MAX);
+        assert_eq!((results::successes(&x, 3..resumes), lost_writes(&x)), (0, 0), "{full_disk}");
+        assert!(results::successes(&x, 9..12) > 40, "{full_disk}");
     }
 }
 
@@ -198,7 +199,7 @@ fn remote_write_survives_killed_processes_but_not_a_power_failure() {
             {"at": "3s", "kind": "crash", "node": "n1"},
             {"at": "3s", "for": "2s", "kind": "crash", "nodes": ["n2", "n3"], "host": host},
         ]);
-        lost_writes(&kit::run(&writing(
+        lost_writes(&documents::run(&writing(
             &json!({"replication": "synchronous", "confirm": "received"}),
             &faults,
             14,
@@ -222,7 +223,7 @@ fn the_chart_of_lost_writes_ends_at_the_number_in_the_verdict() {
     let restart = json!({"at": "20s", "for": "1s", "kind": "crash", "node": "n1"});
     restarted["faults"].as_array_mut().expect("a list").push(restart);
     for document in [story("first-in-line"), unhealed, restarted] {
-        let x = kit::run(&document);
+        let x = documents::run(&document);
         let charts = x.charts();
         let chart = charts.iter().find(|chart| chart.id == "lost_writes").expect("a chart");
         let last = chart.lines[0].1.iter().flatten().last().expect("a value");
@@ -237,9 +238,9 @@ fn a_write_on_the_disk_of_a_stopped_leader_is_not_lost_before_a_failover() {
         {"at": "2s", "for": "2s", "kind": "partition", "groups": [["n1", "c1", "c2"], ["n2", "n3"]]},
         {"at": "3s", "for": "2s", "kind": "crash", "node": "n1"},
     ]);
-    let mut x = kit::open(&kit::read(&writing(&json!({"failover": "by_hand"}), &faults, 10)));
-    kit::advance(&mut x, 3500 * MILLISECOND);
+    let mut x = documents::open(&writing(&json!({"failover": "by_hand"}), &faults, 10));
+    documents::advance(&mut x, 3500 * MILLISECOND);
     assert_eq!(lost_writes(&x), 0);
-    kit::advance(&mut x, u64::MAX);
+    documents::advance(&mut x, u64::MAX);
     assert!(lost_writes(&x) == 0 && x.breaches().is_empty());
 }

@@ -1,42 +1,38 @@
 //! Spanner: disks and clocks.
 
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::results::Completed;
+use netsplit_testkit::{documents, results};
 use serde_json::json;
-
-use crate::kit::{self, SECOND};
 
 #[test]
 fn commits_stop_while_every_disk_is_full_or_hung_and_then_resume() {
     for (kind, from) in [("disk_full", 0), ("disk_full", 2), ("disk_stalled", 0), ("disk_stalled", 2)] {
-        let x = kit::run(&json!({
+        let x = documents::run(&json!({
             "version": 1,
             "duration": "30s",
             "system": {"pattern": "replication", "algorithm": "spanner", "params": {"lease": "2s"}},
             "workload": {"read_share": 0, "keys": 100},
             "faults": [{"at": format!("{from}s"), "for": "6s", "kind": kind, "role": "server"}],
         }));
-        let commits = |from: u64, to: u64| {
-            kit::completed(&x, from * SECOND..to * SECOND)
-                .iter()
-                .filter(|operation| operation.is_ok())
-                .count()
-        };
+        let commits = |from: u64, to: u64| results::successes(&x, from..to);
         assert_eq!(commits(from + 1, from + 6), 0, "{kind} at {from} s");
         assert!(commits(25, 30) > 30, "{kind} at {from} s");
-        assert_eq!(kit::verdict(&x, "strict_serializable").verdict, "kept");
+        assert_eq!(results::verdict(&x, "strict_serializable").verdict, "kept");
     }
 }
 
 #[test]
 fn the_next_poll_corrects_a_clock_that_jumped() {
     for (node, back) in [("n1", false), ("n1", true), ("c1", false)] {
-        let x = kit::run(&json!({
+        let x = documents::run(&json!({
             "version": 1,
             "duration": "20s",
             "system": {"pattern": "replication", "algorithm": "spanner", "params": {"poll": "5s"}},
             "workload": {"keys": 100},
             "faults": [{"at": "2s", "kind": "clock_jump", "node": node, "by": "2s", "back": back}],
         }));
-        let operations = kit::completed(&x, 12 * SECOND..u64::MAX);
-        assert!(operations.len() > 50 && operations.iter().all(kit::Completed::is_ok), "{node}, back {back}");
+        let operations = results::completed(&x, 12 * SECOND..u64::MAX);
+        assert!(operations.len() > 50 && operations.iter().all(Completed::is_ok), "{node}, back {back}");
     }
 }

@@ -1,9 +1,8 @@
-//! Spanner's transactions, judged by what clients saw.
+//! Checks that the stories about Spanner turn out as their notes say.
 
 use netsplit_lab::scenario::{Distribution, Duration, Fault, Mode, Scenario, Seed};
 use netsplit_lab::{Experiment, Grade};
-
-use crate::common::{run_until, story};
+use netsplit_testkit::stories::{run_until, story};
 
 /// A storm of crashes, cuts and delays on transactions over a few keys.
 fn storm(seed: u64) -> Scenario {

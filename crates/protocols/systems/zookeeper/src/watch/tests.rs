@@ -1,4 +1,4 @@
-//! Sequences of observations made by hand, each of which breaks one invariant.
+//! Feeds the watch constructed server states, each of which violates one invariant.
 
 use std::sync::Arc;
 

@@ -1,57 +1,57 @@
-//! One random schedule of faults against ZooKeeper, and what an observer who sees everything makes of it: the watch's
-//! invariants while it runs, and at the end durability, equal states, and what the checkers say of the clients' history.
+//! Runs one random fault schedule against ZooKeeper. It checks invariants during the run, and afterward
+//! durability, equal states, and the clients' history.
 
 use std::collections::BTreeMap;
 
 use netsplit_checker as checker;
 use netsplit_checker::{Call, Event, History};
-use netsplit_protocols::parts::workload::Arrivals;
-use netsplit_protocols::systems::zookeeper::{self, Change, Role};
+use netsplit_parts::workload::Arrivals;
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_zookeeper::{self as zookeeper, Change, Role};
+use netsplit_testkit::faults;
 
-use crate::zookeeper_world::{Ensemble, contenders, servers, setup};
+use crate::ensemble::{Ensemble, baseline, contenders, servers};
 
-/// So long after the last fault, at most, a quorum serves again: 20 times the greatest of its timeouts.
-const CALM: Nanos = 12 * SECOND;
+/// The time after the last fault within which a quorum must serve again: 20 times the longest timeout.
+const MAX_RECOVERY: Nanos = 12 * SECOND;
 const STEP: Nanos = 20 * MILLISECOND;
 
-/// What came of a schedule.
+/// Counts of what happened in a run, to show that the run was not trivial.
 #[derive(Clone, Debug, Default)]
-pub struct Outcomes {
+pub struct Stats {
     pub writes: u64,
     pub reads: u64,
-    /// Comparisons answered, and how many of them held.
-    pub compared: u64,
-    pub held_equal: u64,
-    pub in_doubt: u64,
+    /// Completed compare-and-set operations. The next field counts those that succeeded.
+    pub completed_cas: u64,
+    pub successful_cas: u64,
+    pub unknown_outcomes: u64,
     pub epochs: u64,
     pub truncated: u64,
     pub snapshots: u64,
     pub expired: u64,
     pub held: u64,
     pub undecided: u64,
-    /// How long after the last fault a quorum served again (the longest, in ns).
+    /// The longest time from the last fault until a quorum served again.
     pub recovery: Nanos,
-    /// What the watch found.
-    pub breaches: Vec<&'static str>,
+    /// The invariants that the system's own watch reported as violated.
+    pub violations: Vec<&'static str>,
 }
 
-impl Outcomes {
-    #[allow(dead_code, reason = "the soak adds nothing up")]
+impl Stats {
     pub fn add(&mut self, other: &Self) {
         self.writes += other.writes;
         self.reads += other.reads;
-        self.compared += other.compared;
-        self.held_equal += other.held_equal;
-        self.in_doubt += other.in_doubt;
+        self.completed_cas += other.completed_cas;
+        self.successful_cas += other.successful_cas;
+        self.unknown_outcomes += other.unknown_outcomes;
         self.epochs += other.epochs;
         self.truncated += other.truncated;
         self.snapshots += other.snapshots;
@@ -62,29 +62,29 @@ impl Outcomes {
     }
 }
 
-/// What clients saw, as a history for the checkers: each client is a process, until it does not know an outcome.
+/// Records the clients' history for the checkers. A client gets a new process id after each unknown outcome.
 #[derive(Default)]
-struct Ledger {
+struct Recorder {
     history: History,
     open: BTreeMap<(u32, u64), (usize, Operation)>,
-    /// The last value that a read of each key gave.
-    known: BTreeMap<u64, u64>,
+    /// The value that the last read of each key returned.
+    last_read: BTreeMap<u64, u64>,
     zxids: BTreeMap<u64, u64>,
     process: BTreeMap<u32, u64>,
     next: u64,
     acknowledged: Vec<u64>,
-    outcomes: Outcomes,
+    stats: Stats,
 }
 
-impl Ledger {
-    fn hear(&mut self, seen: &[Observation]) {
-        for o in seen {
-            match &o.what {
-                // The lock is judged by the lab.
+impl Recorder {
+    fn record(&mut self, observations: &[Observation]) {
+        for observation in observations {
+            match &observation.what {
+                // Lock operations are checked by the lab.
                 What::Invoke(op, _) if op.number >= Operation::ASIDE => {}
                 What::Invoke(op, _) => {
                     let next = &mut self.next;
-                    let process = *self.process.entry(o.node.0).or_insert_with(|| {
+                    let process = *self.process.entry(observation.node.0).or_insert_with(|| {
                         *next += 1;
                         *next
                     });
@@ -96,53 +96,55 @@ impl Ledger {
                         }
                         _ => Call::Read { key: op.key },
                     };
-                    let record = self.history.invoke(process, call, o.time, o.event);
-                    self.open.insert((o.node.0, op.number), (record, *op));
+                    let record = self.history.invoke(process, call, observation.time, observation.event);
+                    self.open.insert((observation.node.0, op.number), (record, *op));
                 }
                 What::Complete(number, outcome, _) => {
-                    let Some((record, op)) = self.open.remove(&(o.node.0, *number)) else { continue };
+                    let Some((record, op)) = self.open.remove(&(observation.node.0, *number)) else {
+                        continue;
+                    };
                     let outcome = match outcome {
                         Outcome::Ok(answer) => {
                             match op.function {
                                 Function::Write => {
-                                    self.outcomes.writes += 1;
+                                    self.stats.writes += 1;
                                     self.acknowledged.push(op.value);
                                 }
                                 Function::Cas => {
-                                    self.outcomes.compared += 1;
+                                    self.stats.completed_cas += 1;
                                     if *answer == Some(1) {
-                                        self.outcomes.held_equal += 1;
+                                        self.stats.successful_cas += 1;
                                         self.acknowledged.push(op.value);
                                     }
                                 }
                                 _ => {
-                                    self.outcomes.reads += 1;
-                                    self.known.extend(answer.map(|value| (op.key, value)));
+                                    self.stats.reads += 1;
+                                    self.last_read.extend(answer.map(|value| (op.key, value)));
                                 }
                             }
                             checker::Outcome::Ok(*answer)
                         }
                         Outcome::Fail(_) => checker::Outcome::Fail(checker::Cause::Timeout),
                         Outcome::Unknown(_) => {
-                            self.outcomes.in_doubt += 1;
-                            self.process.remove(&o.node.0);
+                            self.stats.unknown_outcomes += 1;
+                            self.process.remove(&observation.node.0);
                             checker::Outcome::Unknown(checker::Cause::Timeout)
                         }
                     };
-                    self.history.complete(record, outcome, o.time, o.event);
+                    self.history.complete(record, outcome, observation.time, observation.event);
                 }
-                What::Breach(breach) => self.outcomes.breaches.push(breach.invariant),
+                What::Breach(breach) => self.stats.violations.push(breach.invariant),
                 _ => {}
             }
         }
     }
 
-    /// Where each value has its place in the order, by the logs as they are now.
+    /// Looks up the zxid of each written value in the servers' current logs.
     fn read_logs(&mut self, sim: &Ensemble) {
         for server in servers(sim) {
             for txn in server.log.iter().rev() {
                 let (Change::Set(_, value) | Change::SetIf(_, value, _)) = txn.change else { continue };
-                // What a deposed leader kept to itself comes again, later in the order.
+                // A write that only a deposed leader logged can be retried, and then gets a later zxid.
                 let zxid = self.zxids.entry(value).or_insert(0);
                 if *zxid >= txn.zxid {
                     break;
@@ -152,12 +154,12 @@ impl Ledger {
         }
     }
 
-    /// Acknowledged writes are on the synced disks of a majority: in the log or in the snapshot before it.
+    /// Checks that each acknowledged write is on a majority's disks, in the log or in the snapshot.
     fn durable(&self, sim: &Ensemble) -> Result<(), String> {
         let count = servers(sim).len();
         for value in &self.acknowledged {
             let Some(zxid) = self.zxids.get(value) else {
-                // A burst may be proposed, committed and folded into the snapshot between two looks.
+                // A burst of writes can be committed and compacted between two calls of `read_logs`.
                 if servers(sim).iter().any(|server| server.base.zxid > 0) {
                     continue;
                 }
@@ -177,12 +179,12 @@ impl Ledger {
         Ok(())
     }
 
-    /// Servers that have applied the same have the same state.
+    /// Checks that servers with the same last zxid have the same state.
     fn states(sim: &Ensemble) -> Result<(), String> {
-        let mut known: BTreeMap<u64, u64> = BTreeMap::new();
+        let mut digests: BTreeMap<u64, u64> = BTreeMap::new();
         for server in servers(sim) {
             let digest = server.tree.digest();
-            if *known.entry(server.tree.zxid).or_insert(digest) != digest {
+            if *digests.entry(server.tree.zxid).or_insert(digest) != digest {
                 return Err(format!("two states after {:x}", server.tree.zxid));
             }
         }
@@ -204,7 +206,8 @@ fn linearizable(history: &History) -> Result<bool, String> {
     Ok(undecided)
 }
 
-/// Writes, and the comparisons that held or may have: they have one order wherever reads are served.
+/// Keeps only the writes, and the compare-and-sets that may have succeeded. These are linearizable however
+/// reads are served.
 fn writes(history: &History) -> History {
     let records = history.records();
     let mut dropped = vec![false; records.len()];
@@ -237,51 +240,51 @@ fn serves(sim: &Ensemble) -> bool {
     serving * 2 > all.len() && all.iter().any(|server| server.established())
 }
 
-/// One random schedule. It may aim at the leader, and nothing in it is written for one bug.
-pub fn storm(seed: u64, broken: &'static str) -> Result<Outcomes, String> {
-    let outcomes = schedule(seed, broken, true)?;
-    if outcomes.breaches.is_empty() { Ok(outcomes) } else { Err(format!("watched: {:?}", outcomes.breaches)) }
+/// Runs one random schedule with a planted bug or with `"none"`, and applies every check. Half of the faults
+/// hit the leader, but none is tailored to a bug.
+pub fn run_and_check_schedule(seed: u64, bug: &'static str) -> Result<Stats, String> {
+    let stats = schedule(seed, bug, true)?;
+    if stats.violations.is_empty() { Ok(stats) } else { Err(format!("watched: {:?}", stats.violations)) }
 }
 
-#[allow(dead_code, reason = "the soak plants nothing")]
-/// The same, seen only by the watch that is part of the algorithm: what it found.
-pub fn watched(seed: u64, broken: &'static str) -> Vec<&'static str> {
-    schedule(seed, broken, false).map_or_else(|_| Vec::new(), |outcomes| outcomes.breaches)
+/// Runs the same schedule, and returns only the violations that the system's own watch reports.
+pub fn watched_violations(seed: u64, bug: &'static str) -> Vec<&'static str> {
+    schedule(seed, bug, false).map_or_else(|_| Vec::new(), |stats| stats.violations)
 }
 
-fn schedule(seed: u64, broken: &'static str, judge: bool) -> Result<Outcomes, String> {
-    let word = |what: u64, k: u64| draw::word(draw::join(draw::mix(seed), what), k);
+fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, String> {
+    let bits = |purpose: u64, step: u64| draw::word(draw::join(draw::mix(seed), purpose), step);
     let nodes = 3 + 2 * (seed % 2) as u32;
-    let mut setup = setup(seed, nodes);
-    setup.settings.set("broken", Value::Choice(broken)).unwrap();
-    let contending = (word(20, 0) % 4) as u32;
+    let mut setup = baseline().seed(seed).nodes(nodes).build();
+    setup.settings.set("broken", Value::Choice(bug)).unwrap();
+    let contending = (bits(20, 0) % 4) as u32;
     setup.settings.set("contenders", Value::Int(i64::from(contending))).unwrap();
-    setup.settings.set("kept", Value::Int(if word(21, 0) & 1 == 0 { 8 } else { 500 })).unwrap();
-    let recipe = if word(22, 0) & 1 == 0 { "predecessor" } else { "holder" };
+    setup.settings.set("kept", Value::Int(if bits(21, 0) & 1 == 0 { 8 } else { 500 })).unwrap();
+    let recipe = if bits(22, 0) & 1 == 0 { "predecessor" } else { "holder" };
     setup.settings.set("recipe", Value::Choice(recipe)).unwrap();
-    let reads = ["local", "sync", "write"][(word(23, 0) % 3) as usize];
+    let reads = ["local", "sync", "write"][(bits(23, 0) % 3) as usize];
     setup.settings.set("reads", Value::Choice(reads)).unwrap();
-    let sync = Distribution::Constant(if word(24, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
+    let sync = Distribution::Constant(if bits(24, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
     setup.settings.set("sync", Value::Law(sync)).unwrap();
-    // Now and then many requests at once of each client, and again where one is not answered.
-    let open = word(25, 0) & 3 == 0;
+    // In a quarter of the runs, clients have many requests in flight and retry them.
+    let open = bits(25, 0) & 3 == 0;
     if open {
         setup.workload.arrivals = Arrivals::Open;
         setup.workload.rate = 50.0;
         setup.workload.retries = 2;
-        setup.workload.backoff = (word(26, 0) & 1) * 30 * MILLISECOND;
+        setup.workload.backoff = (bits(26, 0) & 1) * 30 * MILLISECOND;
     }
-    // Now and then clients compare and set beside it all, and again where they are not answered.
-    let compares = word(27, 0) & 3 == 0;
+    // In a quarter of the runs, clients also compare and set.
+    let compares = bits(27, 0) & 3 == 0;
     if compares && !open {
-        setup.workload.retries = (word(28, 0) & 1) as u32;
+        setup.workload.retries = (bits(28, 0) & 1) as u32;
     }
     let mut sim = zookeeper::cluster(&setup);
     let first = sim.nodes().len() as u32 - setup.workload.clients;
     sim.listen(true);
     sim.watch(true);
-    let mut ledger = Ledger::default();
-    let mut seen = Vec::new();
+    let mut recorder = Recorder::default();
+    let mut observations = Vec::new();
     let length: Nanos = 7 * SECOND;
     let mut next = 800 * MILLISECOND;
     let mut count = 0;
@@ -290,65 +293,57 @@ fn schedule(seed: u64, broken: &'static str, judge: bool) -> Result<Outcomes, St
     while sim.now() < length {
         if sim.now() >= next {
             count += 1;
-            next = sim.now() + word(1, count) % (600 * MILLISECOND);
-            let any = NodeId(draw::below(word(2, count), nodes));
+            next = sim.now() + bits(1, count) % (600 * MILLISECOND);
+            let any = NodeId(draw::below(bits(2, count), nodes));
             let leader = servers(&sim).iter().position(|server| server.role == Role::Leading);
-            let aim = leader.filter(|_| word(3, count) & 1 == 0).map_or(any, |at| NodeId(at as u32));
+            let victim = leader.filter(|_| bits(3, count) & 1 == 0).map_or(any, |at| NodeId(at as u32));
             let span = MILLISECOND
-                + word(4, count) % if word(5, count) & 3 == 0 { 2 * SECOND } else { 300 * MILLISECOND };
-            let mut from = vec![Selector::Node(aim)];
+                + bits(4, count) % if bits(5, count) & 3 == 0 { 2 * SECOND } else { 300 * MILLISECOND };
+            let mut from = vec![Selector::Node(victim)];
             let mut to = Vec::new();
-            let share = draw::unit(word(6, count)) * 0.5;
-            let kind = match word(7, count) % 14 {
-                0..=2 => FaultKind::Crash { host: word(8, count) & 1 == 0 },
+            let share = draw::unit(bits(6, count)) * 0.5;
+            let kind = match bits(7, count) % 14 {
+                0..=2 => FaultKind::Crash { host: bits(8, count) & 1 == 0 },
                 3 => FaultKind::Pause,
                 4 => {
-                    // Now and then the power fails for all.
-                    if word(13, count) & 1 == 0 {
+                    // Half of the time, all servers lose power.
+                    if bits(13, count) & 1 == 0 {
                         from = (0..nodes).map(|n| Selector::Node(NodeId(n))).collect();
                     }
                     FaultKind::LoseUnsynced
                 }
                 5..=7 => {
-                    // The target with some of the others, clients too, cut off from the rest.
+                    // Partition the victim and some other nodes, including clients, from the rest.
                     let all = sim.nodes().len() as u32;
-                    let side = (0..all).filter(|n| *n == aim.0 || word(9 + count, u64::from(*n)) & 3 == 0);
+                    let side = (0..all).filter(|n| *n == victim.0 || bits(9 + count, u64::from(*n)) & 3 == 0);
                     FaultKind::Partition(vec![side.map(|n| Selector::Node(NodeId(n))).collect()])
                 }
                 8 => {
-                    to = vec![Selector::Node(NodeId(draw::below(word(10, count), nodes)))];
-                    if word(11, count) & 1 == 0 {
+                    to = vec![Selector::Node(NodeId(draw::below(bits(10, count), nodes)))];
+                    if bits(11, count) & 1 == 0 {
                         std::mem::swap(&mut from, &mut to);
                     }
                     FaultKind::OneWay
                 }
                 9 => FaultKind::Loss(share),
                 10 => FaultKind::FillDisk,
-                11 => FaultKind::ClockDrift(draw::unit(word(12, count)) * 100_000.0 - 50_000.0),
+                11 => FaultKind::ClockDrift(draw::unit(bits(12, count)) * 100_000.0 - 50_000.0),
                 12 => FaultKind::Slow(1.0 + 200.0 * share),
                 _ => FaultKind::StallDisk,
             };
-            if contending > 0 && word(14, count) & 7 == 0 {
-                let node = Some(NodeId(nodes + draw::below(word(15, count), contending)));
+            if contending > 0 && bits(14, count) & 7 == 0 {
+                let node = Some(NodeId(nodes + draw::below(bits(15, count), contending)));
                 let close = Action { id: "close_session".to_owned(), node, args: Vec::new() };
                 sim.schedule_action(sim.now() + 1, close);
             }
             let duration = (!kind.is_instant()).then_some(span);
-            sim.schedule_fault(Fault {
-                at: sim.now() + 1,
-                duration,
-                kind,
-                from,
-                to,
-                message: None,
-                directed: false,
-            });
+            sim.schedule_fault(faults::between(sim.now() + 1, duration, kind, from, to));
         }
         asked += 1;
-        if compares && sim.now() > 500 * MILLISECOND && word(30, asked) % 3 == 0 {
-            let key = word(31, asked) % setup.workload.keys;
-            let client = NodeId(first + draw::below(word(32, asked), setup.workload.clients));
-            let expected = ledger.known.get(&key).copied().unwrap_or(0);
+        if compares && sim.now() > 500 * MILLISECOND && bits(30, asked) % 3 == 0 {
+            let key = bits(31, asked) % setup.workload.keys;
+            let client = NodeId(first + draw::below(bits(32, asked), setup.workload.clients));
+            let expected = recorder.last_read.get(&key).copied().unwrap_or(0);
             let args = vec![2, key, 0, expected, 0];
             let ask = Action { id: "operation".to_owned(), node: Some(client), args };
             sim.schedule_action(sim.now() + 1, ask);
@@ -356,61 +351,61 @@ fn schedule(seed: u64, broken: &'static str, judge: bool) -> Result<Outcomes, St
         let stop = sim.run((sim.now() + STEP).min(length), 64);
         for (at, server) in servers(&sim).into_iter().enumerate() {
             let before = truncated.insert(at, server.truncated).unwrap_or(0);
-            ledger.outcomes.truncated += server.truncated.saturating_sub(before);
+            recorder.stats.truncated += server.truncated.saturating_sub(before);
             let before = snapshots.insert(at, server.snapshots).unwrap_or(0);
-            ledger.outcomes.snapshots += server.snapshots.saturating_sub(before);
+            recorder.stats.snapshots += server.snapshots.saturating_sub(before);
             if server.established() && server.epoch() > epoch {
                 epoch = server.epoch();
-                ledger.outcomes.epochs += 1;
+                recorder.stats.epochs += 1;
             }
         }
-        if judge {
-            ledger.read_logs(&sim);
+        if check_history {
+            recorder.read_logs(&sim);
         }
-        sim.drain(&mut seen);
-        ledger.hear(&seen);
-        seen.clear();
+        sim.drain(&mut observations);
+        recorder.record(&observations);
+        observations.clear();
         if stop == Stop::Idle {
             break;
         }
     }
-    if judge {
+    if check_history {
         // Every fault ends within two seconds from here; then a quorum must serve again before long.
         let calm = sim.now() + 2 * SECOND;
         while sim.now() < calm || !serves(&sim) {
             let waited = sim.now().saturating_sub(calm);
-            if waited > CALM {
+            if waited > MAX_RECOVERY {
                 return Err("liveness: no quorum serves long after all faults ended".to_owned());
             }
-            ledger.outcomes.recovery = waited;
+            recorder.stats.recovery = waited;
             sim.run(sim.now() + STEP, 64);
-            ledger.read_logs(&sim);
+            recorder.read_logs(&sim);
         }
-        sim.drain(&mut seen);
-        ledger.hear(&seen);
-        seen.clear();
+        sim.drain(&mut observations);
+        recorder.record(&observations);
+        observations.clear();
     }
-    ledger.outcomes.expired = servers(&sim).iter().map(|server| server.tree.expired).max().unwrap_or(0);
-    ledger.outcomes.held = contenders(&sim).iter().map(|client| client.held).sum();
-    if !judge {
-        return Ok(ledger.outcomes);
+    recorder.stats.expired = servers(&sim).iter().map(|server| server.tree.expired).max().unwrap_or(0);
+    recorder.stats.held = contenders(&sim).iter().map(|client| client.held).sum();
+    if !check_history {
+        return Ok(recorder.stats);
     }
-    ledger.durable(&sim)?;
-    Ledger::states(&sim)?;
+    recorder.durable(&sim)?;
+    Recorder::states(&sim)?;
     if reads == "write" {
-        ledger.outcomes.undecided += u64::from(linearizable(&ledger.history)?);
+        recorder.stats.undecided += u64::from(linearizable(&recorder.history)?);
     }
     if compares {
-        ledger.outcomes.undecided += u64::from(linearizable(&writes(&ledger.history))?);
+        recorder.stats.undecided += u64::from(linearizable(&writes(&recorder.history))?);
     }
     if open || compares {
-        // Whose requests overlap has no order of its own.
-        return Ok(ledger.outcomes);
+        // Sequential consistency needs a program order, which overlapping requests lack.
+        return Ok(recorder.stats);
     }
-    match checker::sequential::check(ledger.history.records(), 200_000) {
+    match checker::sequential::check(recorder.history.records(), 200_000) {
         checker::sequential::Verdict::Violated => return Err("not sequentially consistent".to_owned()),
-        checker::sequential::Verdict::Undecided => ledger.outcomes.undecided += 1,
+        checker::sequential::Verdict::Undecided => recorder.stats.undecided += 1,
         checker::sequential::Verdict::Consistent => {}
     }
-    Ok(ledger.outcomes)
+    Ok(recorder.stats)
 }

@@ -1,8 +1,11 @@
-//! ZooKeeper under random faults: Zab's guarantees, the sessions', and planted mistakes.
+//! Checks the guarantees of Zab and of sessions under random faults, and that the same checks catch the
+//! planted bugs.
 
 use std::collections::BTreeMap;
 
-use crate::zookeeper_schedules::{Outcomes, storm, watched};
+use netsplit_testkit::{requested_seed, seeds, soak_seeds};
+
+use crate::harness::{Stats, run_and_check_schedule, watched_violations};
 
 /// What the mistakes break often enough; all others have observations made by hand, beside the watch.
 const INVARIANTS: [&str; 8] = [
@@ -16,7 +19,7 @@ const INVARIANTS: [&str; 8] = [
     "watch_order",
 ];
 
-const BROKEN: [&str; 6] = [
+const PLANTED_BUGS: [&str; 6] = [
     "no_synchronisation",
     "no_epoch_check",
     "ack_before_sync",
@@ -26,33 +29,42 @@ const BROKEN: [&str; 6] = [
 ];
 
 fn reproduce(seed: u64, why: &str) -> String {
-    format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols --test all zookeeper::one_schedule"
-    )
+    format!("{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-system-zookeeper one_schedule")
 }
 
 #[test]
-fn zab_and_sessions_under_a_thousand_random_schedules() {
-    let mut total = Outcomes::default();
-    for seed in 0..1000 {
-        total.add(&storm(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why))));
+fn zab_and_sessions_under_random_schedules() {
+    let seeds = seeds(250, 1000);
+    let mut total = Stats::default();
+    for seed in seeds {
+        total.add(
+            &run_and_check_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why))),
+        );
     }
     // A protocol that does nothing is safe as well: it must also have done its work.
     println!("{total:?}");
-    assert!(total.writes > 100_000 && total.reads > 100_000 && total.in_doubt > 8_000);
-    assert!(total.compared > 5_000 && total.held_equal > 1_000);
-    assert!(total.epochs > 3_500 && total.truncated > 250 && total.snapshots > 300);
-    assert!(total.expired > 1_000 && total.held > 10_000);
+    assert!(
+        total.writes > seeds.scale(100_000)
+            && total.reads > seeds.scale(100_000)
+            && total.unknown_outcomes > seeds.scale(8_000)
+    );
+    assert!(total.completed_cas > seeds.scale(5_000) && total.successful_cas > seeds.scale(1_000));
+    assert!(
+        total.epochs > seeds.scale(3_500)
+            && total.truncated > seeds.scale(250)
+            && total.snapshots > seeds.scale(300)
+    );
+    assert!(total.expired > seeds.scale(1_000) && total.held > seeds.scale(10_000));
     // The checkers were not put off: hardly a history was left open.
-    assert!(total.undecided < 20);
+    assert!(total.undecided * 50 < seeds.count);
 }
 
 #[test]
 fn one_schedule() {
-    if let Some(seed) = std::env::var("NETSPLIT_SEED").ok().and_then(|seed| seed.parse::<u64>().ok()) {
-        let broken = std::env::var("NETSPLIT_BROKEN").unwrap_or_default();
-        let broken = BROKEN.into_iter().find(|known| *known == broken).unwrap_or("none");
-        println!("{:?}", storm(seed, broken).unwrap_or_else(|why| panic!("{why}")));
+    if let Some(seed) = requested_seed() {
+        let bug = std::env::var("NETSPLIT_BROKEN").unwrap_or_default();
+        let bug = PLANTED_BUGS.into_iter().find(|known| *known == bug).unwrap_or("none");
+        println!("{:?}", run_and_check_schedule(seed, bug).unwrap_or_else(|why| panic!("{why}")));
     }
 }
 
@@ -61,21 +73,34 @@ fn one_schedule() {
 #[test]
 fn each_mistake_is_caught_within_two_hundred_schedules() {
     let mut told: BTreeMap<&str, u32> = BTreeMap::new();
-    for broken in BROKEN {
+    for bug in PLANTED_BUGS {
         let mut first = None;
         for seed in 0..200 {
-            for breach in watched(seed, broken) {
+            for breach in watched_violations(seed, bug) {
                 first.get_or_insert((seed, breach));
                 *told.entry(breach).or_default() += 1;
             }
         }
-        let all = (0..200).find_map(|seed| Some((seed, storm(seed, broken).err()?)));
-        println!("{broken}: watched {first:?}, found {all:?}");
+        let all = (0..200).find_map(|seed| Some((seed, run_and_check_schedule(seed, bug).err()?)));
+        println!("{bug}: watched {first:?}, found {all:?}");
         // What a client was told of its comparison no server's state contradicts.
-        assert!((first.is_some() || broken == "no_version") && all.is_some(), "{broken}");
+        assert!((first.is_some() || bug == "no_version") && all.is_some(), "{bug}");
     }
     println!("{told:?}");
     for invariant in INVARIANTS {
         assert!(told.contains_key(invariant), "{invariant} is never broken: {told:?}");
     }
+}
+
+/// Tries seeds that the other tests do not use, for as long as `NETSPLIT_SOAK_SECONDS` says.
+#[test]
+fn zookeeper_stays_safe_in_a_soak() {
+    let mut schedules = 0;
+    for seed in soak_seeds(1_000_000, 4) {
+        if let Err(error) = run_and_check_schedule(seed, "none") {
+            panic!("{}", reproduce(seed, &error));
+        }
+        schedules += 1;
+    }
+    println!("zookeeper: {schedules} schedules");
 }

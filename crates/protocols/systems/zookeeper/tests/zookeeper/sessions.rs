@@ -1,36 +1,37 @@
-//! ZooKeeper's sessions and the lock by them: when they expire, which server they belong to, and which server their client
-//! asks.
+//! ZooKeeper's sessions and the lock built on them: expiry, moves between servers, and the client's choice of
+//! server.
 
-use netsplit_protocols::systems::zookeeper::{self, Role, Step, ZOOKEEPER};
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_zookeeper::{self as zookeeper, Role, Step, ZOOKEEPER};
+use netsplit_testkit::faults;
 
-use crate::zookeeper_world;
-use crate::zookeeper_world::{Ensemble, contenders, servers, setup};
+use crate::ensemble;
+use crate::ensemble::{Ensemble, baseline, contenders, servers};
 
 /// Contenders, servers at 5 ms from everybody, ticks of a second; no other clients. The last server leads, and the first
 /// contender, who was refused at n1 while nobody did, is connected to n2.
 fn world(nodes: u32, contenders: i64, session: Nanos, hold: Nanos, give_up: Nanos) -> Ensemble {
     let begun = (0..100).map(|seed| {
         let mut sim = begin(seed, nodes, contenders, session, hold, give_up);
-        until(&mut sim, 20 * SECOND, |sim| zookeeper_world::contenders(sim)[0].connected());
+        until(&mut sim, 20 * SECOND, |sim| ensemble::contenders(sim)[0].connected());
         sim
     });
     let fits = |sim: &Ensemble| {
         let leads = servers(sim).last().is_some_and(|server| server.established());
-        leads && zookeeper_world::contenders(sim)[0].server() == NodeId(1)
+        leads && ensemble::contenders(sim)[0].server() == NodeId(1)
     };
     begun.into_iter().find(fits).expect("some seed")
 }
 
 fn begin(seed: u64, nodes: u32, contenders: i64, session: Nanos, hold: Nanos, give_up: Nanos) -> Ensemble {
-    let mut setup = setup(seed, nodes);
+    let mut setup = baseline().seed(seed).nodes(nodes).build();
     setup.workload.clients = 0;
     let mut set = |id: &str, value: Value| setup.settings.set(id, value).expect("declared");
     set("contenders", Value::Int(contenders));
@@ -42,14 +43,6 @@ fn begin(seed: u64, nodes: u32, contenders: i64, session: Nanos, hold: Nanos, gi
         Network::uniform(Profile::new(Distribution::Constant(5 * MILLISECOND), Transport::Stream));
     setup.network.give_up = give_up;
     zookeeper::cluster(&setup)
-}
-
-/// Between two nodes, or at the first of them; from the next nanosecond on.
-fn fault(sim: &mut Ensemble, from: u32, to: u32, kind: FaultKind, span: Nanos) {
-    let node = |node| vec![Selector::Node(NodeId(node))];
-    let at = sim.now() + 1;
-    let (from, to) = (node(from), node(to));
-    sim.schedule_fault(Fault { at, duration: Some(span), kind, from, to, message: None, directed: false });
 }
 
 /// Runs until something is so, and says when.
@@ -73,9 +66,9 @@ fn arrived(sim: &Ensemble, label: &str, since: Nanos) -> usize {
 fn a_request_through_the_server_that_a_session_has_left_is_refused() {
     let mut sim = world(3, 2, 6 * SECOND, 10 * SECOND, 300 * MILLISECOND);
     let asked = until(&mut sim, 40 * SECOND, |sim| contenders(sim)[0].step == Step::Leaving);
-    fault(&mut sim, 1, 2, FaultKind::Latency(5 * SECOND), SECOND);
+    sim.schedule_fault(faults::on_link(sim.now() + 1, SECOND, FaultKind::Latency(5 * SECOND), 1, 2));
     sim.run(asked + 6 * MILLISECOND, u64::MAX);
-    fault(&mut sim, 3, 1, FaultKind::Cut, 20 * SECOND);
+    sim.schedule_fault(faults::on_link(sim.now() + 1, 20 * SECOND, FaultKind::Cut, 3, 1));
     let back = until(&mut sim, asked + 4 * SECOND, |sim| contenders(sim)[0].holds);
     assert_eq!((contenders(&sim)[0].server(), arrived(&sim, "SESSIONMOVED", asked)), (NodeId(2), 0));
     while sim.now() < back + 9 * SECOND {
@@ -94,8 +87,8 @@ fn a_session_that_was_renewed_elsewhere_too_late_is_connected_anew() {
     let mut sim = world(5, 2, 12 * SECOND, 20 * SECOND, 300 * MILLISECOND);
     until(&mut sim, 40 * SECOND, |sim| contenders(sim)[0].step == Step::Holding);
     let start = sim.now();
-    fault(&mut sim, 2, 4, FaultKind::Latency(8 * SECOND), 8 * SECOND);
-    fault(&mut sim, 5, 1, FaultKind::Cut, 100 * SECOND);
+    sim.schedule_fault(faults::on_link(sim.now() + 1, 8 * SECOND, FaultKind::Latency(8 * SECOND), 2, 4));
+    sim.schedule_fault(faults::on_link(sim.now() + 1, 100 * SECOND, FaultKind::Cut, 5, 1));
     let away = until(&mut sim, start + 11 * SECOND, |sim| {
         let client = contenders(sim)[0];
         client.connected() && client.server() == NodeId(3)
@@ -113,7 +106,13 @@ fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
     let mut sim = world(3, 2, 6 * SECOND, 500 * MILLISECOND, SECOND);
     sim.run(SECOND, u64::MAX);
     for server in 0..3 {
-        fault(&mut sim, server, 3, FaultKind::Latency(300 * MILLISECOND), 3600 * SECOND);
+        sim.schedule_fault(faults::on_link(
+            sim.now() + 1,
+            3600 * SECOND,
+            FaultKind::Latency(300 * MILLISECOND),
+            server,
+            3,
+        ));
     }
     while sim.now() < 20 * SECOND {
         sim.run(sim.now() + MILLISECOND, u64::MAX);
@@ -131,7 +130,7 @@ fn a_silent_server_is_given_up_after_its_share_of_the_timeout() {
         let session = 15 * SECOND;
         let mut sim = world(nodes, 1, session, 0, 3600 * SECOND);
         for server in 1..3 {
-            fault(&mut sim, nodes, server, FaultKind::Cut, 3600 * SECOND);
+            sim.schedule_fault(faults::on_link(sim.now() + 1, 3600 * SECOND, FaultKind::Cut, nodes, server));
         }
         let at = |server| move |sim: &Ensemble| contenders(sim)[0].server() == NodeId(server);
         let left = until(&mut sim, 40 * SECOND, at(2));
@@ -158,7 +157,7 @@ fn a_follower_that_acknowledges_nothing_is_given_up() {
     let mut sim = world(3, 1, 6 * SECOND, 300 * MILLISECOND, SECOND);
     sim.run(5 * SECOND, u64::MAX);
     let stalled = sim.now();
-    fault(&mut sim, 0, 0, FaultKind::StallDisk, 30 * SECOND);
+    sim.schedule_fault(faults::on_link(sim.now() + 1, 30 * SECOND, FaultKind::StallDisk, 0, 0));
     sim.run(stalled + 20 * SECOND, u64::MAX);
     assert!(servers(&sim).iter().all(|server| server.serving), "syncLimit is 20 ticks");
     until(&mut sim, stalled + 22 * SECOND, |sim| servers(sim)[0].role != Role::Following);
@@ -170,7 +169,7 @@ fn a_follower_that_acknowledges_nothing_is_given_up() {
 /// is told only when it reaches a server again.
 #[test]
 fn a_session_expires_at_the_leader_first() {
-    let mut setup = setup(5, 3);
+    let mut setup = baseline().seed(5).nodes(3).build();
     setup.workload.clients = 0;
     setup.settings.set("contenders", Value::Int(2)).unwrap();
     setup.settings.set("hold", Value::Duration(0)).unwrap();
@@ -179,15 +178,7 @@ fn a_session_expires_at_the_leader_first() {
     sim.run(2 * SECOND, u64::MAX);
     let holder = contenders(&sim).iter().position(|client| client.holds).expect("one holds it");
     let from = vec![Selector::Node(NodeId(3 + holder as u32))];
-    let cut = Fault {
-        at: 2 * SECOND,
-        duration: Some(2 * SECOND),
-        kind: FaultKind::Partition(vec![from.clone()]),
-        from: Vec::new(),
-        to: Vec::new(),
-        message: None,
-        directed: false,
-    };
+    let cut = faults::on(2 * SECOND, 2 * SECOND, FaultKind::Partition(vec![from.clone()]), Vec::new());
     sim.schedule_fault(cut);
     // Not before the timeout, counted from its last ping at the latest a third before the cut.
     sim.run(2 * SECOND + timeout * 2 / 3 - 60 * MILLISECOND, u64::MAX);
@@ -207,7 +198,7 @@ fn a_session_expires_at_the_leader_first() {
 /// A session that its client closes ends at once, and with it its ephemeral znode: nothing need expire.
 #[test]
 fn a_closed_session_gives_the_lock_back_at_once() {
-    let mut setup = setup(5, 3);
+    let mut setup = baseline().seed(5).nodes(3).build();
     setup.workload.clients = 0;
     setup.settings.set("contenders", Value::Int(2)).unwrap();
     setup.settings.set("hold", Value::Duration(0)).unwrap();

@@ -1,19 +1,20 @@
-//! ZooKeeper's laws without faults, exact to the nanosecond and the message: what a commit takes, how many messages it
-//! costs, who can go on, how many a released lock wakes.
+//! Exact latencies and message counts of ZooKeeper: commits, quorums, recovery of a follower, and lock
+//! notifications.
 
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::zookeeper::{self, Step, ZOOKEEPER, counter};
+use netsplit_parts::record::Setup;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Outcome, What};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_zookeeper::{self as zookeeper, Step, ZOOKEEPER, counter};
+use netsplit_testkit::{engine, faults};
 
-use crate::zookeeper_world::{Ensemble, contenders, servers, setup};
+use crate::ensemble::{Ensemble, baseline, contenders, servers};
 
 const CALM: Nanos = 5 * SECOND;
 
@@ -21,7 +22,7 @@ const CALM: Nanos = 5 * SECOND;
 /// order. Server k needs k ms to sync; with equal histories the last server, of the highest id, is elected.
 fn quiet(one_way: &[u64]) -> Setup {
     let nodes = one_way.len() as u32 + 1;
-    let mut setup = setup(1, nodes);
+    let mut setup = baseline().nodes(nodes).build();
     setup.workload.clients = 1;
     setup.workload.think = Distribution::Constant(3600 * SECOND);
     setup.workload.timeout = 10 * SECOND;
@@ -53,8 +54,7 @@ fn write(sim: &mut Ensemble, at: Nanos, server: u32, value: u64) -> Nanos {
     let action = Action { id: "operation".to_owned(), node: Some(NodeId(client)), args };
     sim.schedule_action(at, action);
     sim.run(at + SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(sim);
     let done = seen.iter().find(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)) && o.time > at);
     done.expect("it is answered").time - at
 }
@@ -96,8 +96,7 @@ fn compared(broken: &'static str, all: &[(u64, u64, u32)]) -> (Vec<Option<u64>>,
         sim.schedule_action(CALM + 2 * SECOND, Action { id: "operation".to_owned(), node: client, args });
     }
     sim.run(CALM + 4 * SECOND, u64::MAX);
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
+    let seen = engine::observations(&mut sim);
     let answers = seen.iter().filter_map(|o| match o.what {
         What::Complete(number, Outcome::Ok(answer), _) => Some((number, answer)),
         _ => None,
@@ -153,18 +152,10 @@ fn a_commit_costs_three_messages_a_follower() {
 fn progress_if_and_only_if_a_majority_is_up() {
     for nodes in 3..=7 {
         for up in 0..1u32 << nodes {
-            let mut sim = zookeeper::cluster(&setup(7, nodes));
+            let mut sim = zookeeper::cluster(&baseline().seed(7).nodes(nodes).build());
             let down = (0..nodes).filter(|n| up & (1 << n) == 0).map(|n| Selector::Node(NodeId(n))).collect();
             let kind = FaultKind::Crash { host: true };
-            sim.schedule_fault(Fault {
-                at: 0,
-                duration: None,
-                kind,
-                from: down,
-                to: Vec::new(),
-                message: None,
-                directed: false,
-            });
+            sim.schedule_fault(faults::on(0, None, kind, down));
             sim.run(4 * SECOND, u64::MAX);
             let committed = servers(&sim).iter().any(|server| counter(server.tree.zxid) > 1);
             assert_eq!(committed, up.count_ones() * 2 > nodes, "up: {up:b} of {nodes}");
@@ -176,7 +167,7 @@ fn progress_if_and_only_if_a_majority_is_up() {
 #[test]
 fn a_release_wakes_the_herd_or_one() {
     for (recipe, woken) in [("holder", 9), ("predecessor", 1)] {
-        let mut setup = setup(3, 3);
+        let mut setup = baseline().seed(3).nodes(3).build();
         setup.workload.clients = 0;
         setup.settings.set("contenders", Value::Int(10)).unwrap();
         setup.settings.set("recipe", Value::Choice(recipe)).unwrap();
@@ -223,15 +214,7 @@ fn returns(others_write: bool) -> Vec<&'static str> {
     let fault = |sim: &mut Ensemble, at: Nanos, kind: FaultKind, from: u32, to: Vec<u32>, span: Nanos| {
         let node = |n: u32| Selector::Node(NodeId(n));
         let (from, to) = (vec![node(from)], to.into_iter().map(node).collect());
-        sim.schedule_fault(Fault {
-            at,
-            duration: Some(span),
-            kind,
-            from,
-            to,
-            message: None,
-            directed: false,
-        });
+        sim.schedule_fault(faults::between(at, span, kind, from, to));
     };
     let cut = CALM + 2 * SECOND;
     fault(&mut sim, cut, FaultKind::Cut, 2, vec![0, 1], 5 * SECOND);
@@ -276,7 +259,7 @@ fn a_silent_connection_is_closed_after_the_sync_limit() {
     sim.run(CALM, u64::MAX);
     let (from, to) = (vec![Selector::Node(NodeId(0))], vec![Selector::Node(NodeId(2))]);
     let (duration, kind) = (Some(60 * SECOND), FaultKind::Cut);
-    sim.schedule_fault(Fault { at: CALM + 1, duration, kind, from, to, message: None, directed: false });
+    sim.schedule_fault(faults::between(CALM + 1, duration, kind, from, to));
     sim.run(CALM + 20 * SECOND, u64::MAX);
     let broken = sim.core().trace.iter().find(|r| r.kind == Kind::Broken && r.node == 2).map(|r| r.time);
     assert!(broken.is_some_and(|at| (3 * SECOND..5 * SECOND).contains(&(at - CALM))), "{broken:?}");

@@ -1,242 +1,247 @@
-//! The generator: what goes wrong, and when. It is the same for every variant and every mistake.
+//! Generates random fault schedules. Faults can wait for a critical point of the protocol, such as an
+//! election, but none is tailored to a bug.
+
+use netsplit_testkit::faults;
 
 use super::*;
 
-/// What the generator waits for before it strikes.
+/// The state that the driver waits for before it injects a fault.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Moment {
+enum Trigger {
     Now,
     /// A leader has an entry that is not committed.
     Appended,
-    /// Somebody stands for election.
-    Standing,
-    /// Somebody has voted, and knows of no leader yet.
+    /// A server is a candidate.
+    Campaigning,
+    /// A follower has voted, and knows of no leader yet.
     Voted,
     /// A leader has not committed in its term.
-    Fresh,
+    NewLeader,
 }
 
-/// It has voted and knows of no leader yet.
+/// Whether a follower has voted and knows of no leader yet.
 fn voted(replica: &Replica) -> bool {
     replica.role == Role::Follower && replica.vote.is_some() && replica.leader.is_none()
 }
 
-/// Whose moment has come.
-fn come(moment: Moment, sim: &Raft) -> Option<NodeId> {
-    let find = |which: &dyn Fn(&&Replica) -> bool| {
-        replicas(sim).filter(which).max_by_key(|r| r.term).map(Replica::me)
+/// Returns the server with the highest term among those that match the trigger.
+fn triggering_node(trigger: Trigger, sim: &Raft) -> Option<NodeId> {
+    let find = |predicate: &dyn Fn(&&Replica) -> bool| {
+        replicas(sim).filter(predicate).max_by_key(|r| r.term).map(Replica::me)
     };
     let leads = |replica: &&Replica| replica.role == Role::Leader;
-    match moment {
-        Moment::Now => find(&|r| leads(r)),
-        Moment::Appended => find(&|r| leads(r) && r.log.last() > r.commit),
-        Moment::Standing => find(&|r| r.role == Role::Candidate),
-        Moment::Voted => find(&|r| voted(r)),
-        Moment::Fresh => find(&|r| leads(r) && !r.settled()),
+    match trigger {
+        Trigger::Now => find(&|r| leads(r)),
+        Trigger::Appended => find(&|r| leads(r) && r.log.last() > r.commit),
+        Trigger::Campaigning => find(&|r| r.role == Role::Candidate),
+        Trigger::Voted => find(&|r| voted(r)),
+        Trigger::NewLeader => find(&|r| leads(r) && !r.settled()),
     }
 }
 
-/// How long a schedule is.
-pub const LENGTH: Nanos = 6 * SECOND;
+/// The simulated length of a schedule.
+pub const RUN_TIME: Nanos = 6 * SECOND;
 
-/// A random schedule against a variant, with a mistake or with none.
-pub fn storm(seed: u64, variant: &Variant, broken: &'static str) -> Result<Ledger, String> {
-    let mut sim = world(seed, variant, broken);
-    let mut storm = Storm {
+/// Runs a random schedule against a variant, with a planted bug or with `"none"`.
+pub fn run_random_schedule(seed: u64, variant: &Variant, bug: &'static str) -> Result<Stats, String> {
+    let mut sim = build_cluster(seed, variant, bug);
+    let mut driver = Driver {
         observer: Observer::default(),
-        dice: Dice { key: draw::mix(seed ^ 0x570a), count: 0 },
-        operator: variant.operator,
+        rng: Rng { key: draw::mix(seed ^ 0x570a), count: 0 },
+        operator_percent: variant.operator_percent,
         drift: if variant.name == "tight leases" { 4_500.0 } else { 45_000.0 },
     };
-    storm.wait(&mut sim, 200 * MILLISECOND);
-    while !storm.over(&sim) {
-        match storm.dice.below(6) {
-            0 => storm.chairs(&mut sim),
-            1 => storm.two_sides(&mut sim),
-            2 => storm.stumble(&mut sim),
-            _ => storm.single(&mut sim),
+    driver.wait(&mut sim, 200 * MILLISECOND);
+    while !driver.is_finished(&sim) {
+        match driver.rng.below(6) {
+            0 => driver.crash_successive_leaders(&mut sim),
+            1 => driver.partition_leader(&mut sim),
+            2 => driver.disrupt_election(&mut sim),
+            _ => driver.independent_faults(&mut sim),
         }
-        let most = if storm.dice.below(3) == 0 { 30 } else { 250 };
-        let pause = storm.dice.span(most);
-        storm.wait(&mut sim, pause);
+        let max = if driver.rng.below(3) == 0 { 30 } else { 250 };
+        let pause = driver.rng.duration_below_ms(max);
+        driver.wait(&mut sim, pause);
     }
-    storm.observer.judge()?;
-    Ok(storm.observer.ledger(&sim))
+    driver.observer.check()?;
+    Ok(driver.observer.stats(&sim))
 }
 
-struct Storm {
+struct Driver {
     observer: Observer,
-    dice: Dice,
-    operator: u32,
-    /// How far a clock's rate may be off (ppm): within what leases are told.
+    rng: Rng,
+    operator_percent: u32,
+    /// The maximum clock drift in parts per million. It stays within the bound that leases assume.
     drift: f64,
 }
 
-impl Storm {
-    fn over(&self, sim: &Raft) -> bool {
-        sim.now() >= LENGTH || self.observer.breach.is_some()
+impl Driver {
+    fn is_finished(&self, sim: &Raft) -> bool {
+        sim.now() >= RUN_TIME || self.observer.violation.is_some()
     }
 
     fn wait(&mut self, sim: &mut Raft, span: Nanos) {
-        let until = (sim.now() + span).min(LENGTH);
+        let until = (sim.now() + span).min(RUN_TIME);
         self.observer.run(sim, until, |_| false);
     }
 
-    /// Waits for a moment, but not for ever, and often a little longer.
-    fn await_moment(&mut self, sim: &mut Raft, moment: Moment, patience: Nanos) -> Option<NodeId> {
-        if come(moment, sim).is_none() {
-            let until = (sim.now() + patience).min(LENGTH);
-            self.observer.run(sim, until, |sim| come(moment, sim).is_some());
+    /// Waits for a trigger or a timeout, and half of the time for up to 15 ms more.
+    fn await_trigger(&mut self, sim: &mut Raft, trigger: Trigger, timeout: Nanos) -> Option<NodeId> {
+        if triggering_node(trigger, sim).is_none() {
+            let until = (sim.now() + timeout).min(RUN_TIME);
+            self.observer.run(sim, until, |sim| triggering_node(trigger, sim).is_some());
         }
-        let who = come(moment, sim);
-        if self.dice.below(2) == 0 {
-            let span = self.dice.span(15);
+        let node = triggering_node(trigger, sim);
+        if self.rng.below(2) == 0 {
+            let span = self.rng.duration_below_ms(15);
             self.wait(sim, span);
         }
-        who
+        node
     }
 
-    /// One fault or two, now or at a moment that is worth it.
-    fn single(&mut self, sim: &mut Raft) {
-        let moment = match self.dice.below(8) {
-            0 | 1 => Moment::Appended,
-            2 => Moment::Standing,
-            3 | 4 => Moment::Voted,
-            5 => Moment::Fresh,
-            _ => Moment::Now,
+    /// Injects one or two faults, either now or at a critical point of the protocol.
+    fn independent_faults(&mut self, sim: &mut Raft) {
+        let trigger = match self.rng.below(8) {
+            0 | 1 => Trigger::Appended,
+            2 => Trigger::Campaigning,
+            3 | 4 => Trigger::Voted,
+            5 => Trigger::NewLeader,
+            _ => Trigger::Now,
         };
-        let aim = self.await_moment(sim, moment, 300 * MILLISECOND);
-        for _ in 0..1 + self.dice.below(3) / 2 {
-            strike(sim, &mut self.dice, aim, self.operator, self.drift);
+        let target = self.await_trigger(sim, trigger, 300 * MILLISECOND);
+        for _ in 0..1 + self.rng.below(3) / 2 {
+            inject_random_fault(sim, &mut self.rng, target, self.operator_percent, self.drift);
         }
     }
 
-    /// Leader after leader dies soon after it stands, perhaps cut off with one other before, and the one before it
-    /// comes back.
-    fn chairs(&mut self, sim: &mut Raft) {
+    /// Crashes several leaders in a row, each soon after its election and sometimes after a partition. Each
+    /// crash revives the previous leader.
+    fn crash_successive_leaders(&mut self, sim: &mut Raft) {
         let mut crashed = None;
-        for _ in 0..2 + self.dice.below(3) {
-            let moment = if self.dice.below(2) == 0 { Moment::Fresh } else { Moment::Appended };
-            let Some(leader) = self.await_moment(sim, moment, 800 * MILLISECOND) else { break };
-            if self.dice.below(2) == 0 {
-                let span = self.dice.span(100);
+        for _ in 0..2 + self.rng.below(3) {
+            let trigger = if self.rng.below(2) == 0 { Trigger::NewLeader } else { Trigger::Appended };
+            let Some(leader) = self.await_trigger(sim, trigger, 800 * MILLISECOND) else { break };
+            if self.rng.below(2) == 0 {
+                let span = self.rng.duration_below_ms(100);
                 self.cut_off(sim, leader, 1, Some(span));
-                let span = self.dice.span(80);
+                let span = self.rng.duration_below_ms(80);
                 self.wait(sim, span);
             }
             let crash = FaultKind::Crash { host: true };
-            let next = fault(sim, None, crash, vec![Selector::Node(leader)], Vec::new());
+            let next = inject(sim, None, crash, vec![Selector::Node(leader)], Vec::new());
             if let Some(before) = crashed.replace(next) {
                 sim.end_fault(before, sim.now() + 1);
             }
         }
         if let Some(last) = crashed {
-            let after = sim.now() + 1 + self.dice.span(200);
+            let after = sim.now() + 1 + self.rng.duration_below_ms(200);
             sim.end_fault(last, after);
         }
     }
 
-    /// The leader is down for a moment, somebody's messages are slow, and voters restart.
-    fn stumble(&mut self, sim: &mut Raft) {
-        let Some(leader) = come(Moment::Now, sim) else { return };
-        let span = Some(self.dice.span(150));
-        fault(sim, span, FaultKind::Crash { host: true }, vec![Selector::Node(leader)], Vec::new());
-        let all = here(sim);
-        let slow = Selector::Node(all[self.dice.below(all.len() as u32) as usize]);
-        let late = FaultKind::Latency(self.dice.span(150));
+    /// Crashes the leader briefly, slows down one server, and restarts the servers that vote in the election.
+    fn disrupt_election(&mut self, sim: &mut Raft) {
+        let Some(leader) = triggering_node(Trigger::Now, sim) else { return };
+        let span = Some(self.rng.duration_below_ms(150));
+        inject(sim, span, FaultKind::Crash { host: true }, vec![Selector::Node(leader)], Vec::new());
+        let all = present_servers(sim);
+        let slow = Selector::Node(all[self.rng.below(all.len() as u32) as usize]);
+        let late = FaultKind::Latency(self.rng.duration_below_ms(150));
         let others = all.iter().map(|node| Selector::Node(*node)).filter(|other| *other != slow).collect();
-        let span = Some(self.dice.span(800));
-        fault(sim, span, late, vec![slow], others);
-        for _ in 0..self.dice.below(4) {
-            if let Some(voter) = self.await_moment(sim, Moment::Voted, 300 * MILLISECOND) {
-                let mut who = vec![Selector::Node(voter)];
-                if self.dice.below(2) == 0 {
-                    who = replicas(sim).filter(|r| voted(r)).map(|r| Selector::Node(r.me())).collect();
+        let span = Some(self.rng.duration_below_ms(800));
+        inject(sim, span, late, vec![slow], others);
+        for _ in 0..self.rng.below(4) {
+            if let Some(voter) = self.await_trigger(sim, Trigger::Voted, 300 * MILLISECOND) {
+                let mut victims = vec![Selector::Node(voter)];
+                if self.rng.below(2) == 0 {
+                    victims = replicas(sim).filter(|r| voted(r)).map(|r| Selector::Node(r.me())).collect();
                 }
-                fault(sim, None, FaultKind::LoseUnsynced, who, Vec::new());
+                inject(sim, None, FaultKind::LoseUnsynced, victims, Vec::new());
             }
         }
     }
 
-    /// The leader is cut off with fewer than half of the others until somebody else leads, and perhaps an operator asks
-    /// for something before or meanwhile.
-    fn two_sides(&mut self, sim: &mut Raft) {
-        let Some(leader) = self.await_moment(sim, Moment::Appended, 300 * MILLISECOND) else { return };
-        if self.dice.below(100) < self.operator {
-            operate(sim, &mut self.dice, leader);
-            let span = self.dice.span(40);
+    /// Partitions the leader away with a minority until another server leads. An operator may act before or
+    /// during the partition.
+    fn partition_leader(&mut self, sim: &mut Raft) {
+        let Some(leader) = self.await_trigger(sim, Trigger::Appended, 300 * MILLISECOND) else { return };
+        if self.rng.below(100) < self.operator_percent {
+            request_operator_action(sim, &mut self.rng, leader);
+            let span = self.rng.duration_below_ms(40);
             self.wait(sim, span);
         }
-        if self.dice.below(4) == 0 {
-            // Its links are slow before they break.
-            let late = FaultKind::Latency(self.dice.span(150));
-            let span = Some(self.dice.span(1000));
-            let others = here(sim).into_iter().filter(|node| *node != leader).map(Selector::Node).collect();
-            fault(sim, span, late, vec![Selector::Node(leader)], others);
-            let span = self.dice.span(300);
+        if self.rng.below(4) == 0 {
+            // Slow the links down before cutting them.
+            let late = FaultKind::Latency(self.rng.duration_below_ms(150));
+            let span = Some(self.rng.duration_below_ms(1000));
+            let others =
+                present_servers(sim).into_iter().filter(|node| *node != leader).map(Selector::Node).collect();
+            inject(sim, span, late, vec![Selector::Node(leader)], others);
+            let span = self.rng.duration_below_ms(300);
             self.wait(sim, span);
         }
-        let most = replicas(sim).find(|r| r.me() == leader).map_or(1, |r| r.members.new.count_ones());
-        let others = self.dice.below(most.saturating_sub(1) / 2 + 1);
+        let max = replicas(sim).find(|r| r.me() == leader).map_or(1, |r| r.members.new.count_ones());
+        let others = self.rng.below(max.saturating_sub(1) / 2 + 1);
         let cut = self.cut_off(sim, leader, others, None);
-        if self.dice.below(100) < self.operator {
-            let span = self.dice.span(200);
+        if self.rng.below(100) < self.operator_percent {
+            let span = self.rng.duration_below_ms(200);
             self.wait(sim, span);
-            operate(sim, &mut self.dice, leader);
+            request_operator_action(sim, &mut self.rng, leader);
         }
-        let until = (sim.now() + 1500 * MILLISECOND).min(LENGTH);
+        let until = (sim.now() + 1500 * MILLISECOND).min(RUN_TIME);
         self.observer.run(sim, until, |sim| replicas(sim).any(|r| r.settled() && r.me() != leader));
-        let span = self.dice.span(250);
+        let span = self.rng.duration_below_ms(250);
         self.wait(sim, span);
         sim.end_fault(cut, sim.now() + 1);
     }
 
-    /// Cuts the links between a server with so many of the others and the rest of the servers.
-    fn cut_off(&mut self, sim: &mut Raft, node: NodeId, others: u32, lasts: Option<Nanos>) -> usize {
-        let mut rest: Vec<NodeId> = here(sim).into_iter().filter(|other| *other != node).collect();
+    /// Separates `node` and `others` random servers from the remaining servers. Returns the index of the
+    /// fault.
+    fn cut_off(&mut self, sim: &mut Raft, node: NodeId, others: u32, duration: Option<Nanos>) -> usize {
+        let mut rest: Vec<NodeId> = present_servers(sim).into_iter().filter(|other| *other != node).collect();
         let mut side = vec![Selector::Node(node)];
         for _ in 0..others.min(rest.len() as u32) {
-            let at = self.dice.below(rest.len() as u32) as usize;
+            let at = self.rng.below(rest.len() as u32) as usize;
             side.push(Selector::Node(rest.remove(at)));
         }
         let rest = rest.into_iter().map(Selector::Node).collect();
-        let kind = if self.dice.below(3) == 0 { FaultKind::OneWay } else { FaultKind::Cut };
-        fault(sim, lasts, kind, side, rest)
+        let kind = if self.rng.below(3) == 0 { FaultKind::OneWay } else { FaultKind::Cut };
+        inject(sim, duration, kind, side, rest)
     }
 }
 
-/// The servers that are there.
-pub fn here(sim: &Raft) -> Vec<NodeId> {
+/// Returns the servers, without the spares that have not joined.
+pub fn present_servers(sim: &Raft) -> Vec<NodeId> {
     replicas(sim).map(Replica::me).filter(|node| !sim.core().nodes[node.index()].absent).collect()
 }
 
-pub fn fault(
+pub fn inject(
     sim: &mut Raft,
-    lasts: Option<Nanos>,
+    duration: Option<Nanos>,
     kind: FaultKind,
     from: Vec<Selector>,
     to: Vec<Selector>,
 ) -> usize {
     let at = sim.now() + 1;
-    let duration = lasts.filter(|_| !kind.is_instant());
-    sim.schedule_fault(Fault { at, duration, kind, from, to, message: None, directed: false })
+    let duration = duration.filter(|_| !kind.is_instant());
+    sim.schedule_fault(faults::between(at, duration, kind, from, to))
 }
 
-/// An operator asks for something.
-fn operate(sim: &mut Raft, dice: &mut Dice, aim: NodeId) {
+/// Requests a leadership transfer or a membership change.
+fn request_operator_action(sim: &mut Raft, rng: &mut Rng, target: NodeId) {
     let at = sim.now() + 1;
     let act = |id: &str, node: Option<NodeId>| Action { id: id.to_owned(), node, args: Vec::new() };
-    let all = here(sim);
-    // Not so many leave that nothing is left.
+    let all = present_servers(sim);
+    // Remove servers only while more than three are members.
     let members = replicas(sim).map(|r| r.members.new.count_ones()).max().unwrap_or(0);
-    match dice.below(10) {
+    match rng.below(10) {
         0..=3 => drop(sim.schedule_action(at, act("transfer_leadership", None))),
         4 => drop(sim.schedule_action(at, act("remove_silent", None))),
         _ => {
-            for _ in 0..1 + dice.below(2) {
-                let any = all[dice.below(all.len() as u32) as usize];
-                let node = if dice.below(4) == 0 { aim } else { any };
-                if members > 3 && dice.below(4) > 0 {
+            for _ in 0..1 + rng.below(2) {
+                let any = all[rng.below(all.len() as u32) as usize];
+                let node = if rng.below(4) == 0 { target } else { any };
+                if members > 3 && rng.below(4) > 0 {
                     sim.schedule_action(at, act("remove_node", Some(node)));
                 } else {
                     sim.schedule_action(at, act("add_node", None));
@@ -246,60 +251,66 @@ fn operate(sim: &mut Raft, dice: &mut Dice, aim: NodeId) {
     }
 }
 
-/// Something goes wrong, or somebody asks for a change.
-pub fn strike(sim: &mut Raft, dice: &mut Dice, aim: Option<NodeId>, operator: u32, drift: f64) {
+/// Injects a random fault, or an operator action with a probability of `operator_percent`.
+pub fn inject_random_fault(
+    sim: &mut Raft,
+    rng: &mut Rng,
+    target: Option<NodeId>,
+    operator_percent: u32,
+    drift: f64,
+) {
     let servers = replicas(sim).count() as u32;
-    let all = here(sim);
-    let any = all[dice.below(all.len() as u32) as usize];
-    let leader = come(Moment::Now, sim);
-    let aim = match dice.below(5) {
-        0 | 1 => aim.unwrap_or(any),
+    let all = present_servers(sim);
+    let any = all[rng.below(all.len() as u32) as usize];
+    let leader = triggering_node(Trigger::Now, sim);
+    let target = match rng.below(5) {
+        0 | 1 => target.unwrap_or(any),
         2 => leader.unwrap_or(any),
         _ => any,
     };
-    let other = all[dice.below(all.len() as u32) as usize];
+    let other = all[rng.below(all.len() as u32) as usize];
     let span = MILLISECOND
-        + dice.word()
-            % match dice.below(4) {
+        + rng.next_u64()
+            % match rng.below(4) {
                 0 => 1200 * MILLISECOND,
                 1 => 20 * MILLISECOND,
                 _ => 250 * MILLISECOND,
             };
-    let share = dice.unit() * 0.6;
-    let (mut from, mut to) = (vec![Selector::Node(aim)], Vec::new());
-    if dice.below(100) < operator {
-        operate(sim, dice, aim);
+    let share = rng.unit() * 0.6;
+    let (mut from, mut to) = (vec![Selector::Node(target)], Vec::new());
+    if rng.below(100) < operator_percent {
+        request_operator_action(sim, rng, target);
         return;
     }
-    let kind = match dice.below(20) {
-        0..=2 => FaultKind::Crash { host: dice.below(2) == 0 },
+    let kind = match rng.below(20) {
+        0..=2 => FaultKind::Crash { host: rng.below(2) == 0 },
         3 => FaultKind::Pause,
         4..=6 => FaultKind::LoseUnsynced,
         7..=10 => {
-            // The target with some of the others, cut off from the rest, and the clients on either side.
-            let mut sides = vec![vec![Selector::Node(aim)], Vec::new()];
-            for node in all.iter().filter(|node| **node != aim) {
-                sides[usize::from(dice.below(3) > 0)].push(Selector::Node(*node));
+            // Partition the target and some other servers from the rest, with clients on both sides.
+            let mut sides = vec![vec![Selector::Node(target)], Vec::new()];
+            for node in all.iter().filter(|node| **node != target) {
+                sides[usize::from(rng.below(3) > 0)].push(Selector::Node(*node));
             }
             for client in servers..sim.nodes().len() as u32 {
-                sides[dice.below(2) as usize].push(Selector::Node(NodeId(client)));
+                sides[rng.below(2) as usize].push(Selector::Node(NodeId(client)));
             }
             FaultKind::Partition(sides)
         }
         11 | 12 => {
-            let others = all.iter().filter(|node| **node != aim).map(|node| Selector::Node(*node));
-            to = if dice.below(2) == 0 { others.collect() } else { vec![Selector::Node(other)] };
-            if dice.below(2) == 0 {
+            let others = all.iter().filter(|node| **node != target).map(|node| Selector::Node(*node));
+            to = if rng.below(2) == 0 { others.collect() } else { vec![Selector::Node(other)] };
+            if rng.below(2) == 0 {
                 std::mem::swap(&mut from, &mut to);
             }
             FaultKind::OneWay
         }
         13 => FaultKind::Loss(share),
         14 => FaultKind::Duplicate(share),
-        15 | 16 => FaultKind::Reorder(share, 20 * MILLISECOND + dice.word() % (300 * MILLISECOND)),
-        17 => FaultKind::ClockDrift((2.0 * dice.unit() - 1.0) * drift),
-        18 => FaultKind::Latency(20 * MILLISECOND + dice.word() % (300 * MILLISECOND)),
+        15 | 16 => FaultKind::Reorder(share, 20 * MILLISECOND + rng.next_u64() % (300 * MILLISECOND)),
+        17 => FaultKind::ClockDrift((2.0 * rng.unit() - 1.0) * drift),
+        18 => FaultKind::Latency(20 * MILLISECOND + rng.next_u64() % (300 * MILLISECOND)),
         _ => FaultKind::StallDisk,
     };
-    fault(sim, Some(span), kind, from, to);
+    inject(sim, Some(span), kind, from, to);
 }

@@ -1,0 +1,42 @@
+//! Scenario documents that test the cache servers under specific faults and settings.
+
+use netsplit_checker::Outcome;
+use netsplit_testkit::{documents, results};
+use serde_json::json;
+
+#[test]
+fn a_restarted_cache_client_does_not_take_an_old_reply_for_its_own() {
+    // The database answers the first write late. It refuses the second, but that answer is even later.
+    let faults = json!([
+        {"at": "500ms", "for": "2515ms", "kind": "disk_stalled", "node": "d1"},
+        {"at": "1500ms", "for": "500ms", "kind": "crash", "node": "c1"},
+        {"at": "2s", "kind": "disk_full", "node": "d1"},
+    ]);
+    let write = |at, value| json!({"at": at, "client": "c1", "f": "write", "key": "k0", "value": value});
+    let document = documents::scripted_sharding(
+        "cache_servers",
+        1,
+        &faults,
+        &json!([write("1s", 1), write("3020ms", 2)]),
+    );
+    let writes = results::outcomes_of(&documents::run(&document), "c1");
+    assert!(matches!(writes[..], [Outcome::Unknown(_), Outcome::Fail(_)]), "{writes:?}");
+}
+
+#[test]
+fn a_restarted_cache_client_still_invalidates_a_server_that_was_down_at_its_start() {
+    let faults = json!([
+        {"at": "1s", "for": "2s", "kind": "crash", "node": "n1"},
+        {"at": "1s", "for": "1s", "kind": "crash", "node": "c1"},
+    ]);
+    let operations = json!([
+        {"at": "4s", "client": "c2", "f": "read", "key": "k0"},
+        {"at": "5s", "client": "c1", "f": "write", "key": "k0", "value": 7},
+        {"at": "6s", "client": "c2", "f": "read", "key": "k0"},
+    ]);
+    let reads = results::outcomes_of(
+        &documents::run(&documents::scripted_sharding("cache_servers", 1, &faults, &operations)),
+        "c2",
+    );
+    assert!(matches!(reads[..], [Outcome::Ok(None), Outcome::Ok(Some(_))]), "{reads:?}");
+}

@@ -1,0 +1,3 @@
+//! Integration tests of Kafka. They form one program, so that it is linked only once.
+
+mod fault_cases;

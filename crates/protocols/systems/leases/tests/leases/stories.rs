@@ -1,0 +1,24 @@
+//! Checks that the stories about leases and fencing turn out as their notes say.
+
+use netsplit_lab::Grade;
+use netsplit_testkit::results;
+use netsplit_testkit::stories::{run_and_check, story};
+
+#[test]
+fn the_client_who_woke_up_late() {
+    for (id, stale, expected) in [
+        ("late-client-none", 2, Grade::NeverPromised),
+        ("late-client-check", 1, Grade::NeverPromised),
+        ("late-client-fencing", 0, Grade::Kept),
+    ] {
+        let x = run_and_check(&story(id), 100);
+        assert_eq!(
+            (results::counter(&x, "stale"), x.consistency().expect("something was promised").grade),
+            (stale, expected),
+            "{id}"
+        );
+        let log = x.log_around(None, 100_000, 0).rows;
+        let said = log.iter().any(|row| row.sentence.contains("33 < 34"));
+        assert_eq!(said, stale == 0, "{id}");
+    }
+}

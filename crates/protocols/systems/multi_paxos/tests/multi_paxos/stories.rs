@@ -1,0 +1,30 @@
+//! Checks that the stories about Multi-Paxos turn out as their notes say.
+
+use netsplit_lab::{Experiment, Grade, judges};
+use netsplit_testkit::results;
+use netsplit_testkit::stories::{alternative, run_and_check, story};
+
+#[test]
+fn the_first_is_lost_and_the_second_decided() {
+    assert_eq!(results::counter(&run_and_check(&story("first-lost-second-decided"), 100), "order_lost"), 1);
+    assert_eq!(
+        results::counter(&run_and_check(&alternative("first-lost-second-decided"), 100), "order_lost"),
+        0
+    );
+    let judged = |x: &Experiment| {
+        let rows = judges::declared(x, judges::BUDGET);
+        let of =
+            |aspect: &str| rows.iter().find(|row| row.id == "primary_order" && row.aspect == aspect).cloned();
+        let row = of("consistency").expect("something is said of it");
+        (row.grade, row.number, row.promised, of("invariant").map(|row| row.grade))
+    };
+    let never = Grade::NeverPromised;
+    assert_eq!(
+        judged(&run_and_check(&story("first-lost-second-decided"), 100)),
+        (never, 1, false, Some(never))
+    );
+    assert_eq!(
+        judged(&run_and_check(&alternative("first-lost-second-decided"), 100)),
+        (Grade::Kept, 0, true, None)
+    );
+}

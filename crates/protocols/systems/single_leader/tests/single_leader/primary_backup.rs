@@ -1,0 +1,91 @@
+//! The retired primary-backup algorithms: which writes a failover loses, and how long a synchronous write
+//! takes.
+
+use netsplit_parts::record::Algorithm;
+use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::declare::Value;
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::fault::{FaultKind, Selector};
+use netsplit_sim::history::{Outcome, What};
+use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::node::Action;
+use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_sim::{NodeId, Simulation};
+use netsplit_system_single_leader::RECORDS;
+use netsplit_testkit::schedules::mixed;
+use netsplit_testkit::{engine, faults};
+
+fn primary_backup(id: &str) -> &'static Algorithm {
+    RECORDS.iter().find(|algorithm| algorithm.id == id).expect("an algorithm of this system")
+}
+
+/// Story 5: the primary is cut off together with a client, the others fail over, then all is healed.
+fn cut_off_primary(id: &str, seed: u64) -> (f64, usize) {
+    let algorithm = primary_backup(id);
+    let mut setup = mixed::baseline(algorithm)
+        .spares(algorithm.spares)
+        .workload(Workload { clients: 3, arrivals: Arrivals::Open, rate: 60.0, ..Workload::default() })
+        .seed(seed)
+        .nodes(3)
+        .build();
+    setup.workload.stop = 20 * SECOND;
+    let mut sim = (algorithm.build)(&setup);
+    sim.listen(true);
+    let groups = vec![vec![Selector::Node(NodeId(0)), Selector::Node(NodeId(3))]];
+    sim.schedule_fault(faults::on_nodes(5 * SECOND, 10 * SECOND, FaultKind::Partition(groups), &[]));
+    sim.run(25 * SECOND, u64::MAX);
+    let seen = engine::observations(&mut *sim);
+    let named =
+        seen.iter().filter(|o| matches!(&o.what, What::Note(text, true) if text.id == "sl-lost-write"));
+    (engine::metric(&*sim, "lost_writes"), named.count())
+}
+
+#[test]
+fn asynchronous_failover_loses_acknowledged_writes_and_names_each() {
+    for seed in 0..10 {
+        let (lost, named) = cut_off_primary("async_primary_backup", seed);
+        assert!(lost > 10.0, "seed {seed}: {lost}");
+        assert_eq!(lost as usize, named);
+    }
+}
+
+#[test]
+fn synchronous_failover_loses_none() {
+    for seed in 0..10 {
+        assert_eq!(cut_off_primary("sync_primary_backup", seed), (0.0, 0));
+    }
+}
+
+/// A synchronous write: a hop, then the slowest of own sync and the backups' round trips with theirs, and a hop.
+#[test]
+fn a_synchronous_write_takes_exactly_as_long_as_the_law_says() {
+    let algorithm = primary_backup("sync_primary_backup");
+    let mut setup = mixed::baseline(algorithm)
+        .spares(algorithm.spares)
+        .workload(Workload { clients: 3, arrivals: Arrivals::Open, rate: 60.0, ..Workload::default() })
+        .seed(1)
+        .nodes(3)
+        .build();
+    setup.workload = Workload {
+        clients: 1,
+        arrivals: Arrivals::Open,
+        rate: 0.01,
+        timeout: 10 * SECOND,
+        ..Workload::default()
+    };
+    setup.settings.set("service", Value::Duration(0)).expect("declared");
+    let constant = |ms: u64| Profile::new(Distribution::Constant(ms * MILLISECOND), Transport::Datagram);
+    setup.network = Network::uniform(constant(5));
+    setup.network.profiles.extend([constant(7), constant(11)]);
+    for (backup, profile) in [(1, 1), (2, 2)] {
+        setup.network.by_link.insert((0, backup), profile);
+        setup.network.by_link.insert((backup, 0), profile);
+    }
+    let mut sim = (algorithm.build)(&setup);
+    let operation = Action { id: "operation".to_owned(), node: Some(NodeId(3)), args: vec![1, 1, 5] };
+    sim.schedule_action(2 * SECOND + 1, operation);
+    sim.run(3 * SECOND, u64::MAX);
+    let seen = engine::observations(&mut *sim);
+    let end = seen.iter().find(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)));
+    assert_eq!(end.map(|o| o.time - 2 * SECOND - 1), Some((5 + 2 * 11 + 1 + 5) * MILLISECOND));
+}

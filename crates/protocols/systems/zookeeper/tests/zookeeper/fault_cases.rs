@@ -1,0 +1,17 @@
+//! Scenario documents that test ZooKeeper under specific faults and settings.
+
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::{documents, results};
+use serde_json::json;
+
+#[test]
+fn a_zookeeper_server_exits_on_a_full_disk_and_is_restarted() {
+    let mut document = documents::leader_election("zookeeper", &json!({}));
+    document["faults"] = json!([{"at": "5s", "for": "3s", "kind": "disk_full", "node": "n1"}]);
+    let mut x = documents::open(&document);
+    for (second, status) in [(9, "crashed"), (12, "up")] {
+        documents::advance(&mut x, second * SECOND);
+        assert_eq!(x.frame().nodes[0].status, status);
+    }
+    assert!(results::successes(&x, 6..9) > 0, "the other servers carry on");
+}
