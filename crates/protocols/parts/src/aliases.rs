@@ -1,10 +1,12 @@
 //! The names that real products give their settings, which documents may use in place of a parameter's id.
 //!
-//! A system lists them in its `aliases.rs`. List a name only if its values mean the same in the product and in the model.
+//! A system lists them in its `aliases.rs`. List a name only if its values mean the same in the product and
+//! in the model.
 
 use netsplit_sim::declare::Value;
 
-/// A product's name for a parameter. A product setting that affects several parameters has one entry for each.
+/// A product's name for a parameter. A product setting that affects several parameters has one entry for
+/// each.
 ///
 /// If the name is the parameter's own id, the entry only adds the product's spelling of values.
 #[derive(Debug)]
@@ -15,13 +17,14 @@ pub struct Alias {
     pub param: &'static str,
     /// The unit of a duration that is written as a bare number; empty if the product requires a unit.
     pub unit: &'static str,
-    /// The product's values, each with the parameter's value; empty if both spell their values alike.
+    /// Pairs of a product's value and the equivalent parameter value. Empty if both spell their values the
+    /// same way.
     pub values: &'static [(&'static str, Value)],
-    /// Whether zero is refused, because it means something else in the product.
+    /// Whether zero is rejected, because it has a special meaning in the product.
     pub nonzero: bool,
 }
 
-/// A name that takes the same values as the parameter.
+/// Creates an alias that accepts the same values as the parameter.
 #[must_use]
 pub const fn alias(name: &'static str, param: &'static str) -> Alias {
     Alias { name, param, unit: "", values: &[], nonzero: false }
@@ -40,7 +43,7 @@ impl Alias {
         Self { values, ..self }
     }
 
-    /// Refuses zero.
+    /// Rejects zero.
     #[must_use]
     pub const fn nonzero(self) -> Self {
         Self { nonzero: true, ..self }

@@ -1,88 +1,88 @@
-//! A long list whose copies share all but its end: logs are copied with every copy of the world.
+//! A list that is cheap to clone, for logs that are copied with every fork of a simulation.
 
 use std::sync::Arc;
 
-/// Items in a chunk.
-const CHUNK: usize = 64;
+const CHUNK_LEN: usize = 64;
 
-/// A list that grows and is cut back at its end.
+/// A list that grows and shrinks at its end. Clones share all full chunks and copy only the partial last one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chunked<T> {
-    full: Vec<Arc<[T]>>,
-    end: Vec<T>,
+    full_chunks: Vec<Arc<[T]>>,
+    /// The items after the last full chunk; always fewer than [`CHUNK_LEN`].
+    tail: Vec<T>,
 }
 
 impl<T> Default for Chunked<T> {
     fn default() -> Self {
-        Self { full: Vec::new(), end: Vec::new() }
+        Self { full_chunks: Vec::new(), tail: Vec::new() }
     }
 }
 
 impl<T: Copy> Chunked<T> {
-    /// How many items there are.
+    /// Returns the number of items.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.full.len() * CHUNK + self.end.len()
+        self.full_chunks.len() * CHUNK_LEN + self.tail.len()
     }
 
-    /// Whether there are none.
+    /// Returns whether the list has no items.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// About how many bytes a copy takes that shares what it can.
+    /// Estimates the heap bytes that a clone allocates. Shared chunks do not count.
     #[must_use]
     pub fn heap(&self) -> usize {
-        self.full.len() * size_of::<Arc<[T]>>() + self.end.len() * size_of::<T>()
+        self.full_chunks.len() * size_of::<Arc<[T]>>() + self.tail.len() * size_of::<T>()
     }
 
-    /// The item at this place.
+    /// Returns the item at `index`, or `None` if it is out of bounds.
     #[must_use]
-    pub fn get(&self, at: usize) -> Option<&T> {
-        match self.full.get(at / CHUNK) {
-            Some(chunk) => chunk.get(at % CHUNK),
-            None => self.end.get(at - self.full.len() * CHUNK),
+    pub fn get(&self, index: usize) -> Option<&T> {
+        match self.full_chunks.get(index / CHUNK_LEN) {
+            Some(chunk) => chunk.get(index % CHUNK_LEN),
+            None => self.tail.get(index - self.full_chunks.len() * CHUNK_LEN),
         }
     }
 
-    /// The items of a range, as far as there are any.
+    /// Copies the items in `start..end`, ignoring any part of the range that is out of bounds.
     #[must_use]
-    pub fn slice(&self, from: usize, until: usize) -> Vec<T> {
-        (from..until.min(self.len())).filter_map(|at| self.get(at).copied()).collect()
+    pub fn slice(&self, start: usize, end: usize) -> Vec<T> {
+        (start..end.min(self.len())).filter_map(|index| self.get(index).copied()).collect()
     }
 
-    /// All items in order.
+    /// Iterates over the items in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator {
-        (0..self.len()).map(|at| self.get(at).unwrap_or_else(|| unreachable!()))
+        (0..self.len()).map(|index| self.get(index).unwrap_or_else(|| unreachable!()))
     }
 
-    /// Adds an item.
+    /// Appends an item.
     pub fn push(&mut self, item: T) {
-        if self.end.capacity() == 0 {
-            self.end.reserve_exact(CHUNK);
+        if self.tail.capacity() == 0 {
+            self.tail.reserve_exact(CHUNK_LEN);
         }
-        self.end.push(item);
-        if self.end.len() == CHUNK {
-            self.full.push(self.end.as_slice().into());
-            self.end.clear();
+        self.tail.push(item);
+        if self.tail.len() == CHUNK_LEN {
+            self.full_chunks.push(self.tail.as_slice().into());
+            self.tail.clear();
         }
     }
 
-    /// Adds items.
+    /// Appends all of `items`.
     pub fn extend(&mut self, items: &[T]) {
         items.iter().for_each(|item| self.push(*item));
     }
 
-    /// Keeps the first so many items.
-    pub fn truncate(&mut self, keep: usize) {
-        let full = keep / CHUNK;
-        if full < self.full.len() {
-            self.end.clear();
-            self.end.extend_from_slice(&self.full[full][..keep % CHUNK]);
-            self.full.truncate(full);
+    /// Shortens the list to `len` items. Does nothing if it is already that short.
+    pub fn truncate(&mut self, len: usize) {
+        let kept_chunks = len / CHUNK_LEN;
+        if kept_chunks < self.full_chunks.len() {
+            self.tail.clear();
+            self.tail.extend_from_slice(&self.full_chunks[kept_chunks][..len % CHUNK_LEN]);
+            self.full_chunks.truncate(kept_chunks);
         } else {
-            self.end.truncate(keep - self.full.len() * CHUNK);
+            self.tail.truncate(len - self.full_chunks.len() * CHUNK_LEN);
         }
     }
 }
@@ -92,22 +92,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_a_list() {
-        let (mut chunked, mut plain) = (Chunked::default(), Vec::new());
+    fn behaves_like_a_vec() {
+        let mut chunked = Chunked::default();
+        let mut expected = Vec::new();
         for round in 0..400usize {
-            let items: Vec<usize> = (0..round % 37).map(|at| round * 100 + at).collect();
+            let items: Vec<usize> = (0..round % 37).map(|index| round * 100 + index).collect();
             chunked.extend(&items);
-            plain.extend(&items);
-            let before = chunked.clone();
+            expected.extend(&items);
+            let clone = chunked.clone();
             if round % 3 == 0 {
-                let keep = plain.len().saturating_sub(round % 131);
-                chunked.truncate(keep);
-                assert_eq!(before.iter().copied().collect::<Vec<_>>(), plain);
-                plain.truncate(keep);
+                let len = expected.len().saturating_sub(round % 131);
+                chunked.truncate(len);
+                assert!(clone.iter().eq(&expected), "truncating must not affect a clone");
+                expected.truncate(len);
             }
-            assert_eq!(chunked.len(), plain.len());
-            assert!(chunked.iter().eq(plain.iter()) && chunked.iter().rev().eq(plain.iter().rev()));
-            assert_eq!((chunked.get(plain.len()), chunked.get(0)), (None, plain.first()));
+            assert_eq!(chunked.len(), expected.len());
+            assert!(chunked.iter().eq(&expected));
+            assert!(chunked.iter().rev().eq(expected.iter().rev()));
+            assert_eq!(chunked.get(0), expected.first());
+            assert_eq!(chunked.get(expected.len()), None);
         }
     }
 }

@@ -1,13 +1,14 @@
-//! Parameters that several systems have.
+//! Parameters that many systems share. Their texts already exist if you declare them under the ids given
+//! here.
 
 use netsplit_sim::declare::Law;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 
-use crate::declare::{Parameter, law, span};
+use crate::declare::{Parameter, distribution, duration};
 
-/// What a message costs its receiver (ns): processor time, which the slow fault multiplies. Its id is `service`.
-pub const WORK: Parameter<Nanos> = span(50 * MICROSECOND, 0, SECOND);
+/// The CPU time needed to handle one message, which the `slow` fault multiplies. Declare it as `service`.
+pub const SERVICE_TIME: Parameter<Nanos> = duration(50 * MICROSECOND, 0, SECOND);
 
-/// What a sync of the disk costs. Its id is `sync`.
-pub const DISK: Parameter<Distribution> = law(Law::Constant(MILLISECOND), 10 * SECOND);
+/// The latency of a disk sync. Declare it as `sync`.
+pub const SYNC_TIME: Parameter<Distribution> = distribution(Law::Constant(MILLISECOND), 10 * SECOND);

@@ -1,10 +1,16 @@
 //! Deprecated names, kept so that programs written against earlier versions still compile.
 
+mod items;
+mod methods;
+
+pub use items::*;
+
 use crate::operations::Model;
 use crate::record::{Algorithm, Pattern};
 
-// A method has to be defined in its type's crate, but the table of systems is in `netsplit-protocols`, which depends on this
-// crate. So the linker connects the two. Programs that do not call `Pattern::algorithms` do not need the symbol.
+// A method has to be defined in its type's crate, but the table of systems is in `netsplit-protocols`, which
+// depends on this crate. So the linker connects the two. Programs that do not call `Pattern::algorithms` do
+// not need the symbol.
 #[expect(
     unsafe_code,
     reason = "`netsplit_protocols::compat` defines this immutable static with the same type"
@@ -25,7 +31,8 @@ impl Pattern {
 }
 
 impl Model {
-    /// Whether any system offers objects of this model. A test in `netsplit-protocols` keeps the answer up to date.
+    /// Whether any system offers objects of this model. A test in `netsplit-protocols` keeps the answer up to
+    /// date.
     #[deprecated = "use `netsplit_protocols::operations::is_offered`"]
     #[must_use]
     pub const fn is_offered(self) -> bool {

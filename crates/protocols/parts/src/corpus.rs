@@ -1,56 +1,66 @@
-//! Documents and queries that follow from their numbers, so that nobody has to keep any: clients look for the one in the other.
+//! Synthetic documents and queries for search systems.
+//!
+//! Each document and query is computed from its number, so neither has to be stored or sent.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::math;
 
-use super::words;
+pub use crate::compat::corpus::*;
+use crate::names;
 
 const TEXT: Purpose = Purpose::named("corpus.text");
 const QUERY: Purpose = Purpose::named("corpus.query");
 
-/// All words that there are, the frequent ones first. Two of them fit into a name ([`words::name`]).
+/// The vocabulary, most frequent word first. Words have three letters so that a query such as "red+fox" fits
+/// in a packed name ([`names::pack`]).
 pub const WORDS: [&str; 32] = [
     "sea", "sun", "sky", "day", "red", "tea", "cat", "dog", "bus", "box", "map", "hat", "cup", "bed", "car",
     "pen", "fox", "owl", "bee", "hen", "oak", "fig", "ice", "jam", "art", "van", "elk", "ivy", "rye", "jet",
     "yak", "emu",
 ];
 
-/// Words of a document: least, and how many more there may be.
-const LENGTH: (u32, u32) = (4, 16);
+const MIN_DOCUMENT_WORDS: u32 = 4;
+const MAX_DOCUMENT_WORDS: u32 = 20;
 
-/// The places in [`WORDS`] of a document's words, in their order. The word at place n is about n times as rare as the first.
+/// Returns a document's words in order, as indices into [`WORDS`].
+///
+/// Frequencies follow Zipf's law: the nth word of the vocabulary is about n times rarer than the first.
 #[must_use]
-pub fn text(document: u32) -> Vec<u8> {
-    let key = draw::join(TEXT.0, u64::from(document));
-    let length = LENGTH.0 + draw::below(draw::word(key, 0), LENGTH.1 + 1);
-    let place = |at: u32| {
-        let rank = math::pow(WORDS.len() as f64 + 1.0, draw::unit(draw::word(key, u64::from(at) + 1)));
+pub fn document_words(document: u32) -> Vec<u8> {
+    let seed = draw::join(TEXT.0, u64::from(document));
+    let extra_words = draw::below(draw::word(seed, 0), MAX_DOCUMENT_WORDS - MIN_DOCUMENT_WORDS + 1);
+    let word_at = |position: u32| {
+        // A log-uniform rank approximates Zipf's law.
+        let uniform = draw::unit(draw::word(seed, u64::from(position) + 1));
+        let rank = math::pow(WORDS.len() as f64 + 1.0, uniform);
         (rank as u8).clamp(1, WORDS.len() as u8) - 1
     };
-    (0..length).map(place).collect()
+    (0..MIN_DOCUMENT_WORDS + extra_words).map(word_at).collect()
 }
 
-/// The query of this number, as a name: one word, or two ("red+fox"). What is a name already stays what it is.
+/// Returns the query with this number as a packed name: one word, or two joined by `+`. A number that is
+/// already a packed name is returned unchanged.
 #[must_use]
 pub fn query(number: u64) -> u64 {
-    if words::is_name(number) {
+    if names::is_name(number) {
         return number;
     }
-    let word = |which: u64| {
-        let word = draw::word(draw::join(QUERY.0, number), which);
-        WORDS[draw::below(word, WORDS.len() as u32) as usize]
+    let word_at = |position: u64| {
+        let random = draw::word(draw::join(QUERY.0, number), position);
+        WORDS[draw::below(random, WORDS.len() as u32) as usize]
     };
-    let (one, other) = (word(0), word(1));
-    let text =
-        if number.is_multiple_of(2) || one == other { one.to_owned() } else { format!("{one}+{other}") };
-    words::name(&text).unwrap_or(number)
+    let (first, second) = (word_at(0), word_at(1));
+    let single_word = number.is_multiple_of(2) || first == second;
+    let text = if single_word { first.to_owned() } else { format!("{first}+{second}") };
+    names::pack(&text).unwrap_or(number)
 }
 
-/// The places in [`WORDS`] of what a query looks for. In no document there are others.
+/// Returns a query's words as indices into [`WORDS`]. Other words are dropped, because no document contains
+/// them.
 #[must_use]
-pub fn wanted(query: u64) -> Vec<u8> {
-    let place = |word: &str| WORDS.iter().position(|known| *known == word).map(|at| at as u8);
-    words::key(query).split('+').filter_map(place).collect()
+pub fn query_words(query: u64) -> Vec<u8> {
+    let index_of = |word: &str| WORDS.iter().position(|entry| *entry == word).map(|index| index as u8);
+    names::format_key(query).split('+').filter_map(index_of).collect()
 }
 
 #[cfg(test)]
@@ -58,29 +68,33 @@ mod tests {
     use super::*;
 
     #[test]
-    fn queries_are_names_that_can_be_typed() {
+    fn queries_round_trip_through_text() {
         for number in 0..100 {
-            let name = query(number);
-            let count = wanted(name).len();
-            assert_eq!((words::keyed(&words::key(name)), query(name)), (name, name));
-            assert!(count == 1 || count == 2 && !number.is_multiple_of(2), "{}", words::key(name));
+            let packed = query(number);
+            let text = names::format_key(packed);
+            assert_eq!(names::parse_key(&text), packed);
+            assert_eq!(query(packed), packed);
+            let word_count = query_words(packed).len();
+            assert!(word_count == 1 || (word_count == 2 && !number.is_multiple_of(2)), "{text}");
         }
-        let typed = |text: &str| wanted(words::keyed(text));
-        assert_eq!((typed("red+fox"), typed("unheard"), typed("key+fox")), (vec![4, 16], vec![], vec![16]));
+        let words_of = |text: &str| query_words(names::parse_key(text));
+        assert_eq!(words_of("red+fox"), [4, 16]);
+        assert_eq!(words_of("key+fox"), [16]);
+        assert!(words_of("unheard").is_empty());
     }
 
     #[test]
-    fn words_are_as_frequent_as_zipf_has_them() {
+    fn word_frequencies_follow_zipfs_law() {
         let mut counts = [0.0; WORDS.len()];
         for document in 0..20_000 {
-            text(document).into_iter().for_each(|word| counts[usize::from(word)] += 1.0);
+            document_words(document).into_iter().for_each(|word| counts[usize::from(word)] += 1.0);
         }
-        let all: f64 = counts.iter().sum();
-        assert!((all / 20_000.0 - 12.0).abs() < 0.1, "{all}");
-        for (at, count) in counts.iter().enumerate() {
-            let (from, to) = (at as f64 + 1.0, at as f64 + 2.0);
-            let share = math::ln(to / from) / math::ln(WORDS.len() as f64 + 1.0);
-            assert!((count / all / share - 1.0).abs() < 0.05, "{}: {count}", WORDS[at]);
+        let total: f64 = counts.iter().sum();
+        assert!((total / 20_000.0 - 12.0).abs() < 0.1, "{total}");
+        for (index, count) in counts.iter().enumerate() {
+            let rank = index as f64 + 1.0;
+            let expected_share = math::ln((rank + 1.0) / rank) / math::ln(WORDS.len() as f64 + 1.0);
+            assert!((count / total / expected_share - 1.0).abs() < 0.05, "{}: {count}", WORDS[index]);
         }
     }
 }

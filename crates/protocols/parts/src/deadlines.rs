@@ -1,62 +1,76 @@
-//! Timeouts of equal length, kept in one queue behind one timer: no timer per request, none to cancel.
+//! Request timeouts that share one timer.
+//!
+//! If all timeouts have the same length, they expire in the order in which they were added. A queue and a
+//! single timer then replace one timer per request, and a completed request has nothing to cancel.
 
 use std::collections::VecDeque;
 
 use netsplit_sim::time::Nanos;
 
-/// Deadlines in the order in which they fall due. What they are for may have ended long before.
+#[derive(Clone, Copy, Debug)]
+struct Deadline {
+    at: Nanos,
+    number: u64,
+    attempt: u32,
+}
+
+/// A queue of deadlines, each for one attempt of a numbered request.
+///
+/// Deadlines of finished attempts are removed lazily, using the caller's `is_pending(number, attempt)`.
 #[derive(Clone, Debug, Default)]
 pub struct Deadlines {
-    queue: VecDeque<(Nanos, u64, u32)>,
-    armed: bool,
+    queue: VecDeque<Deadline>,
+    timer_is_set: bool,
 }
 
 impl Deadlines {
-    /// About how many bytes a copy takes beyond its own size.
+    /// Estimates the heap bytes that a clone allocates.
     #[must_use]
     pub fn heap(&self) -> usize {
-        self.queue.len() * size_of::<(Nanos, u64, u32)>()
+        self.queue.len() * size_of::<Deadline>()
     }
 
-    /// Adds one, not earlier than those before it: (number, attempt) is due at `at` of the node's elapsed time.
+    /// Adds a deadline. `at` is in the node's elapsed time and must not precede any deadline in the queue.
     pub fn push(&mut self, at: Nanos, number: u64, attempt: u32) {
-        self.queue.push_back((at, number, attempt));
+        self.queue.push_back(Deadline { at, number, attempt });
     }
 
-    /// The timer fired; call this once, then [`Deadlines::due`] until it is empty, then [`Deadlines::arm`].
-    pub fn fired(&mut self) {
-        self.armed = false;
+    /// Records that the timer fired. Afterward, call [`Self::pop_due`] until it returns `None`, then
+    /// [`Self::arm`].
+    pub fn timer_fired(&mut self) {
+        self.timer_is_set = false;
     }
 
-    /// The next one that is due now; what is no longer `alive` is dropped.
-    pub fn due(&mut self, now: Nanos, alive: impl Fn(u64, u32) -> bool) -> Option<(u64, u32)> {
-        while let Some(&(at, number, attempt)) = self.queue.front() {
-            let lives = alive(number, attempt);
-            if lives && at > now {
+    /// Removes the next pending attempt whose deadline has passed, and returns its `(number, attempt)`.
+    pub fn pop_due(&mut self, now: Nanos, is_pending: impl Fn(u64, u32) -> bool) -> Option<(u64, u32)> {
+        while let Some(&Deadline { at, number, attempt }) = self.queue.front() {
+            let pending = is_pending(number, attempt);
+            if pending && at > now {
                 return None;
             }
             self.queue.pop_front();
-            if lives {
+            if pending {
                 return Some((number, attempt));
             }
         }
         None
     }
 
-    /// Drops what is over from the front.
-    pub fn trim(&mut self, alive: impl Fn(u64, u32) -> bool) {
-        while self.queue.front().is_some_and(|(_, number, attempt)| !alive(*number, *attempt)) {
+    /// Removes the deadlines of finished attempts from the front of the queue.
+    pub fn trim(&mut self, is_pending: impl Fn(u64, u32) -> bool) {
+        while self.queue.front().is_some_and(|deadline| !is_pending(deadline.number, deadline.attempt)) {
             self.queue.pop_front();
         }
     }
 
-    /// The delay for which a timer must be set now, if one must.
+    /// Returns the delay of the timer that the caller must now set, or `None` if one is already set or the
+    /// queue is empty.
     pub fn arm(&mut self, now: Nanos) -> Option<Nanos> {
-        if self.armed {
+        if self.timer_is_set {
             return None;
         }
-        let (at, ..) = self.queue.front()?;
-        self.armed = true;
-        Some(at.saturating_sub(now))
+        let next = self.queue.front()?;
+        self.timer_is_set = true;
+        Some(next.at.saturating_sub(now))
     }
 }

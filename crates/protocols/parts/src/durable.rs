@@ -1,97 +1,125 @@
-//! Effects that wait until the writes before them are durable.
+//! Defers effects, such as sending an acknowledgment, until earlier disk writes are durable.
 //!
-//! Writes that a full disk refuses stay in the process, in order, and are retried with each event of the node. Until they succeed,
-//! no effect that depends on them runs, as if the disk were slow. A system whose product exits on a full disk checks
-//! [`Durable::refused`] and exits.
+//! A write survives a killed process immediately, but survives a power cut only after a sync. Each sync
+//! carries a *ticket*, an increasing number that the simulator passes back when the sync completes.
+//!
+//! Writes that a full disk refuses stay in memory, in order, and are retried on each event of the node. Until
+//! they succeed, no effect that depends on them runs, as if the disk were slow. To model a product that exits
+//! on a full disk, check [`Durable::refused_writes`].
 
 use netsplit_sim::node::{Context, Message};
 
-use crate::raft::GROUP;
+use crate::raft::TICKET_GROUP_SHIFT;
 
-/// Effects behind syncs, in order. A node has one of these, or one for each of its groups ([`Durable::in_group`]), and writes
-/// and asks for syncs by nothing else.
+/// A queue of effects `E` that wait for disk writes `W`.
+///
+/// A node has one queue, or one per group ([`Self::in_group`]), and must not write or sync by any other
+/// means:
+///
+/// 1. Call [`retry`](Self::retry) at the start of every event.
+/// 2. Call [`write`](Self::write) for each write, then [`when_durable`](Self::when_durable) for each effect.
+/// 3. In `Node::synced`, run the effects that [`synced`](Self::synced) returns.
 #[derive(Clone, Debug)]
 pub struct Durable<E, W> {
-    ticket: u64,
-    synced: u64,
+    /// The ticket of the latest sync requested.
+    requested_ticket: u64,
+    /// The ticket of the latest sync completed.
+    synced_ticket: u64,
+    /// Whether anything has been written since the latest sync was requested.
     dirty: bool,
-    refused: Vec<W>,
-    waiting: Vec<(u64, E)>,
+    refused_writes: Vec<W>,
+    /// Deferred effects in order, each with the ticket that it waits for.
+    deferred: Vec<(u64, E)>,
 }
 
 impl<E, W> Default for Durable<E, W> {
     fn default() -> Self {
-        Self { ticket: 0, synced: 0, dirty: false, refused: Vec::new(), waiting: Vec::new() }
+        Self {
+            requested_ticket: 0,
+            synced_ticket: 0,
+            dirty: false,
+            refused_writes: Vec::new(),
+            deferred: Vec::new(),
+        }
     }
 }
 
 impl<E, W: Clone> Durable<E, W> {
-    /// One of several on the same node, whose syncs are told apart by this number: each takes its own of those that finish.
+    /// Creates one of several queues on the same node. Each `group` has its own range of tickets, so the node
+    /// can pass every completed sync to all of its queues.
     #[must_use]
-    pub fn in_group(number: u32) -> Self {
-        let before = u64::from(number) << GROUP;
-        Self { ticket: before, synced: before, ..Self::default() }
+    pub fn in_group(group: u32) -> Self {
+        let base_ticket = u64::from(group) << TICKET_GROUP_SHIFT;
+        Self { requested_ticket: base_ticket, synced_ticket: base_ticket, ..Self::default() }
     }
 
-    /// Writes that a full disk refused and that wait for room.
+    /// Returns the number of writes that are waiting for space on a full disk.
     #[must_use]
-    pub fn refused(&self) -> usize {
-        self.refused.len()
+    pub fn refused_writes(&self) -> usize {
+        self.refused_writes.len()
     }
 
-    /// Writes, after all writes before.
+    /// Writes to the disk. The write is queued if the disk is full or earlier writes are still queued.
     pub fn write<M: Message, T: Copy>(&mut self, write: W, ctx: &mut Context<'_, M, T, W>) {
-        if self.refused.is_empty() && ctx.write(write.clone()).is_ok() {
+        if self.refused_writes.is_empty() && ctx.write(write.clone()).is_ok() {
             self.dirty = true;
         } else {
-            self.refused.push(write);
+            self.refused_writes.push(write);
         }
     }
 
-    /// Tries what was refused again; a node calls this as an event begins.
+    /// Retries the writes that a full disk refused. Call this at the start of every event.
     pub fn retry<M: Message, T: Copy>(&mut self, ctx: &mut Context<'_, M, T, W>) {
-        if self.refused.is_empty() {
+        if self.refused_writes.is_empty() {
             return;
         }
-        let taken = self.refused.iter().take_while(|write| ctx.write((*write).clone()).is_ok()).count();
-        self.refused.drain(..taken);
-        self.dirty |= taken > 0;
-        if self.refused.is_empty() && self.waiting.last().is_some_and(|(ticket, _)| *ticket > self.ticket) {
+        let written =
+            self.refused_writes.iter().take_while(|write| ctx.write((*write).clone()).is_ok()).count();
+        self.refused_writes.drain(..written);
+        self.dirty |= written > 0;
+        let needs_sync = self.deferred.last().is_some_and(|(ticket, _)| *ticket > self.requested_ticket);
+        if self.refused_writes.is_empty() && needs_sync {
             self.sync(ctx);
         }
     }
 
     fn sync<M: Message, T: Copy>(&mut self, ctx: &mut Context<'_, M, T, W>) {
         self.dirty = false;
-        self.ticket += 1;
-        ctx.sync(self.ticket);
+        self.requested_ticket += 1;
+        ctx.sync(self.requested_ticket);
     }
 
-    /// Gives the effect back if it need not wait, or keeps it.
-    pub fn after<M: Message, T: Copy>(&mut self, effect: E, ctx: &mut Context<'_, M, T, W>) -> Option<E> {
-        if !self.refused.is_empty() {
-            // The next sync is asked for when all of them are written.
-            self.waiting.push((self.ticket + 1, effect));
+    /// Returns `effect` for the caller to run if all earlier writes are durable. Otherwise defers it until
+    /// they are, and requests a sync if necessary.
+    pub fn when_durable<M: Message, T: Copy>(
+        &mut self,
+        effect: E,
+        ctx: &mut Context<'_, M, T, W>,
+    ) -> Option<E> {
+        if !self.refused_writes.is_empty() {
+            // `retry` requests this sync once the disk has accepted all queued writes.
+            self.deferred.push((self.requested_ticket + 1, effect));
             return None;
         }
         if self.dirty {
             self.sync(ctx);
         }
-        if self.synced >= self.ticket {
+        if self.synced_ticket >= self.requested_ticket {
             return Some(effect);
         }
-        self.waiting.push((self.ticket, effect));
+        self.deferred.push((self.requested_ticket, effect));
         None
     }
 
-    /// The sync with this ticket is done: what need not wait any more. Another group's ticket says nothing here.
+    /// Handles a completed sync and returns the effects that can now run, in order. Ignores other groups'
+    /// tickets.
     #[must_use]
     pub fn synced(&mut self, ticket: u64) -> Vec<E> {
-        if ticket >> GROUP != self.ticket >> GROUP {
+        if ticket >> TICKET_GROUP_SHIFT != self.requested_ticket >> TICKET_GROUP_SHIFT {
             return Vec::new();
         }
-        self.synced = self.synced.max(ticket);
-        let at = self.waiting.partition_point(|(needed, _)| *needed <= ticket);
-        self.waiting.drain(..at).map(|(_, effect)| effect).collect()
+        self.synced_ticket = self.synced_ticket.max(ticket);
+        let ready_count = self.deferred.partition_point(|(needed, _)| *needed <= ticket);
+        self.deferred.drain(..ready_count).map(|(_, effect)| effect).collect()
     }
 }

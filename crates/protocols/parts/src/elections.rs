@@ -1,10 +1,14 @@
-//! What elections promise alike. The sentences are in the parts' words, unless a system has its own.
+//! Promises and warnings shared by systems that elect a leader.
+//!
+//! The promises use the texts in this crate's Fluent files unless a system defines its own.
 
 use netsplit_sim::declare::{Aspect, Condition, Promise};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
-/// Of what keeps its writes on disks.
+pub use crate::compat::elections::*;
+
+/// Linearizability, for a system that relies on its disks to keep their contents.
 pub const LINEARIZABLE: Promise = Promise {
     id: "linearizable",
     aspect: Aspect::Consistency,
@@ -13,7 +17,7 @@ pub const LINEARIZABLE: Promise = Promise {
     sentence: "",
 };
 
-/// Of what answers once a majority has it on disk.
+/// Durability, for a system that acknowledges a write once a majority has it on disk.
 pub const DURABLE: Promise = Promise {
     id: "durable",
     aspect: Aspect::Durability,
@@ -22,7 +26,7 @@ pub const DURABLE: Promise = Promise {
     sentence: "",
 };
 
-/// Of what a majority elects.
+/// Liveness, for a system whose leader is elected by a majority.
 pub const LIVE: Promise = Promise {
     id: "live",
     aspect: Aspect::Liveness,
@@ -31,9 +35,10 @@ pub const LIVE: Promise = Promise {
     sentence: "",
 };
 
-/// Of elections that assume synchrony; the sentence says whom all follow.
+/// Returns the safety and liveness promises of an election that assumes a synchronous network. `sentence` is
+/// the id of the text that explains which node wins.
 #[must_use]
-pub const fn synchronous(sentence: &'static str) -> [Promise; 2] {
+pub const fn synchronous_promises(sentence: &'static str) -> [Promise; 2] {
     let assuming = &[Condition::DelaysBounded, Condition::NoMessageLost, Condition::OnlyCrashes];
     [
         Promise { id: "one_coordinator", aspect: Aspect::Consistency, promised: true, assuming, sentence },
@@ -47,12 +52,15 @@ pub const fn synchronous(sentence: &'static str) -> [Promise; 2] {
     ]
 }
 
-/// Warnings about a heartbeat interval and a range of election timeouts that cannot work together.
+/// Returns warnings if heartbeats are too slow for the election timeout, or if the timeout's range is
+/// reversed.
 #[must_use]
 pub fn timing_warnings(heartbeat: Nanos, election_min: Nanos, election_max: Nanos) -> Vec<Text> {
     let warning =
         |id, other| Text::new(id).with("min", Arg::Time(election_min)).with("other", Arg::Time(other));
-    let slow = (heartbeat >= election_min).then(|| warning("warning-election-heartbeat", heartbeat));
-    let reversed = (election_max < election_min).then(|| warning("warning-election-range", election_max));
-    slow.into_iter().chain(reversed).collect()
+    let slow_heartbeat =
+        (heartbeat >= election_min).then(|| warning("warning-election-heartbeat", heartbeat));
+    let reversed_range =
+        (election_max < election_min).then(|| warning("warning-election-range", election_max));
+    slow_heartbeat.into_iter().chain(reversed_range).collect()
 }

@@ -1,5 +1,9 @@
-//! Servers and clients in one world: the envelope that carries both kinds of message, and the node that is
-//! either of them.
+//! Runs a system's servers together with the workload's clients.
+//!
+//! A cluster has a single node type and a single message type. [`Hosted`] is a node that is either a server
+//! or a client, and [`Envelope`] is a message of either kind. A system uses `Envelope` as its message type,
+//! implements [`Overview`], and calls [`build_hosted`], or [`hosted_cluster`] if it needs a custom
+//! [`ClientConfig`].
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -13,26 +17,31 @@ use netsplit_sim::watch::Watch;
 use netsplit_sim::{Cluster, Ctx, Node, NodeId, Simulation};
 
 use crate::client::{Client, ClientConfig, ClientCtx, ClientMessage, ClientTimer, REPLY_KIND, Route};
+pub use crate::compat::host::*;
 use crate::record::Setup;
 
-/// A message of a system with clients: kinds 0 and 1 are the client's, the servers' own follow.
+// Separate scopes give the client and the server in one node independent random draws.
+const SERVER_SCOPE: u64 = 0;
+const CLIENT_SCOPE: u64 = 1;
+
+/// A message in a system with clients. Requests and replies are kinds 0 and 1, and the kinds of `M` follow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Envelope<M> {
-    /// Between a client and a server.
+    /// A message between a client and a server.
     Client(ClientMessage),
-    /// Between servers.
+    /// A message between servers.
     Server(M),
 }
 
-/// Number of the clients' message kinds, before the servers' own.
-pub const SERVER_KINDS: u8 = 2;
+/// The offset that [`Envelope`] adds to the kind of a server message.
+pub const FIRST_SERVER_KIND: u8 = 2;
 
 impl<M: Message> Message for Envelope<M> {
     fn kind(&self) -> u8 {
         match self {
-            Self::Client(ClientMessage::Cancel(..)) => SERVER_KINDS + M::CANCEL_KIND,
+            Self::Client(ClientMessage::Cancel(..)) => FIRST_SERVER_KIND + M::CANCEL_KIND,
             Self::Client(message) => message.kind(),
-            Self::Server(message) => SERVER_KINDS + message.kind(),
+            Self::Server(message) => FIRST_SERVER_KIND + message.kind(),
         }
     }
     fn digest(&self) -> u64 {
@@ -55,9 +64,9 @@ impl<M> From<ClientMessage> for Envelope<M> {
     }
 }
 
-/// A message type that can carry the clients' messages.
+/// A message type that can wrap a [`ClientMessage`].
 pub trait Carrier: Message + From<ClientMessage> {
-    /// The client's message in it, if it is one.
+    /// Unwraps the client message, or returns `None` for any other message.
     fn client(self) -> Option<ClientMessage>;
 }
 
@@ -70,39 +79,42 @@ impl<M: Message> Carrier for Envelope<M> {
     }
 }
 
-/// What all clients together have got, in their present lives.
+/// Operation counts summed over all clients, each since its last restart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ClientTotals {
-    /// Operations answered.
+    /// Operations that succeeded.
     pub answered: u64,
-    /// Operations that ended without.
+    /// Operations that failed or whose outcome is unknown.
     pub failed: u64,
 }
 
-/// Truths that no server knows, from all of them.
+/// Cluster-wide views, computed from all servers at once. Every method is optional.
+///
+/// In each method, `servers` pairs each server with its node index, and `up[i]` is true if node `i` is
+/// running.
 pub trait Overview: Sized {
-    /// `servers` with their node numbers; `up[i]` says whether node i is running.
+    /// Returns the current values of the system's series and the bands of its timeline lanes.
     fn overview(_servers: &[(usize, &Self)], _up: &[bool], _clients: ClientTotals) -> ClusterView {
         ClusterView::default()
     }
 
-    /// What data the servers hold, and in which order it was written.
+    /// Returns the data that the replicas hold, and the order in which it was written.
     fn data(_servers: &[(usize, &Self)], _up: &[bool]) -> Data {
         Data::default()
     }
 
-    /// Where the key of this name is, in a system that splits its keys ([`crate::split`]).
+    /// Locates a key by name in a sharded system; see [`crate::shard_map`].
     fn find(_servers: &[(usize, &Self)], _up: &[bool], _key: &str) -> Option<Whereabouts> {
         None
     }
 }
 
-/// Timers of a system with clients.
+/// A timer in a system with clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HostTimer<T> {
-    /// A client's.
+    /// A timer set by a client.
     Client(ClientTimer),
-    /// A server's.
+    /// A timer set by a server.
     Server(T),
 }
 
@@ -113,70 +125,70 @@ pub enum Hosted<S> {
     Server(S),
     /// A client.
     Client(Client),
-    /// A client with a part of the system in its own process, as a library: it asks that.
+    /// A client and a part of the system that runs as a library in the client's process, in that order.
     Library(Box<(Client, S)>),
 }
 
-/// A node that may be a server: what a watch needs of it to serve servers alone as well as among clients.
-pub trait Holds<S> {
-    /// The server, where this node is one.
+/// A node that may contain a server. It lets one watch check both bare servers and [`Hosted`] ones.
+pub trait AsServer<S> {
+    /// Returns the server, or `None` if this node is a plain client.
     fn server(&self) -> Option<&S>;
 }
 
-impl<S> Holds<S> for S {
+impl<S> AsServer<S> for S {
     fn server(&self) -> Option<&S> {
         Some(self)
     }
 }
 
-impl<S> Holds<S> for Hosted<S> {
+impl<S> AsServer<S> for Hosted<S> {
     fn server(&self) -> Option<&S> {
         self.server()
     }
 }
 
 impl<S> Hosted<S> {
-    /// The server, where this node is one, or has such a part.
+    /// Returns the server or the client's library, or `None` if this node is a plain client.
     #[must_use]
     pub fn server(&self) -> Option<&S> {
         match self {
             Self::Server(server) => Some(server),
-            Self::Library(both) => Some(&both.1),
+            Self::Library(pair) => Some(&pair.1),
             Self::Client(_) => None,
         }
     }
 
-    /// The client, where this node is one.
+    /// Returns the client, or `None` if this node is a server.
     #[must_use]
     pub fn client(&self) -> Option<&Client> {
         match self {
             Self::Server(_) => None,
-            Self::Library(both) => Some(&both.0),
+            Self::Library(pair) => Some(&pair.0),
             Self::Client(client) => Some(client),
         }
     }
 }
 
-/// The servers with their node numbers.
+/// Returns the servers with their node indices.
 fn servers<S>(nodes: &[Hosted<S>]) -> Vec<(usize, &S)> {
-    nodes.iter().enumerate().filter_map(|(at, node)| Some((at, node.server()?))).collect()
+    nodes.iter().enumerate().filter_map(|(index, node)| Some((index, node.server()?))).collect()
 }
 
-/// Lets a server act in its own context.
-fn serve<S: Node, R>(
+/// Calls `run` with a context that has the server's timer type.
+fn in_server_context<S: Node, R>(
     ctx: &mut Context<'_, S::Message, HostTimer<S::Timer>, <S::Disk as netsplit_sim::node::Storage>::Write>,
     run: impl FnOnce(&mut Ctx<'_, S>) -> R,
 ) -> R {
-    ctx.scoped(0, &|message| message, &HostTimer::Server, &|write| write, run)
+    ctx.scoped(SERVER_SCOPE, &|message| message, &HostTimer::Server, &|write| write, run)
 }
 
-/// Lets a client act in its own context; it has no disk.
-fn attend<M: Carrier, T: Copy, W, R>(
+/// Calls `run` with a context that has the client's message and timer types, and no disk.
+fn in_client_context<M: Carrier, T: Copy, W, R>(
     ctx: &mut Context<'_, M, HostTimer<T>, W>,
     run: impl FnOnce(&mut ClientCtx<'_>) -> R,
 ) -> R {
     ctx.scoped(
-        1,
+        CLIENT_SCOPE,
         &|message: ClientMessage| M::from(message),
         &HostTimer::Client,
         &|write: Infallible| match write {},
@@ -197,11 +209,12 @@ where
 
     fn start(&mut self, disk: &Self::Disk, ctx: &mut Ctx<'_, Self>) {
         match self {
-            Self::Server(server) => serve::<S, _>(ctx, |ctx| server.start(disk, ctx)),
-            Self::Client(client) => attend(ctx, |ctx| client.start(ctx)),
-            Self::Library(both) => {
-                serve::<S, _>(ctx, |ctx| both.1.start(disk, ctx));
-                attend(ctx, |ctx| both.0.start(ctx));
+            Self::Server(server) => in_server_context::<S, _>(ctx, |ctx| server.start(disk, ctx)),
+            Self::Client(client) => in_client_context(ctx, |ctx| client.start(ctx)),
+            Self::Library(pair) => {
+                let (client, library) = &mut **pair;
+                in_server_context::<S, _>(ctx, |ctx| library.start(disk, ctx));
+                in_client_context(ctx, |ctx| client.start(ctx));
             }
         }
     }
@@ -213,36 +226,40 @@ where
     }
     fn receive(&mut self, from: NodeId, message: Self::Message, ctx: &mut Ctx<'_, Self>) {
         match self {
-            Self::Server(server) => serve::<S, _>(ctx, |ctx| server.receive(from, message, ctx)),
+            Self::Server(server) => in_server_context::<S, _>(ctx, |ctx| server.receive(from, message, ctx)),
             Self::Client(client) => {
                 if let Some(message) = message.client() {
-                    attend(ctx, |ctx| client.receive(from, message, ctx));
+                    in_client_context(ctx, |ctx| client.receive(from, message, ctx));
                 }
             }
-            Self::Library(both) if message.kind() == REPLY_KIND => {
+            Self::Library(pair) if message.kind() == REPLY_KIND => {
                 if let Some(message) = message.client() {
-                    attend(ctx, |ctx| both.0.receive(from, message, ctx));
+                    in_client_context(ctx, |ctx| pair.0.receive(from, message, ctx));
                 }
             }
-            Self::Library(both) => serve::<S, _>(ctx, |ctx| both.1.receive(from, message, ctx)),
+            Self::Library(pair) => in_server_context::<S, _>(ctx, |ctx| pair.1.receive(from, message, ctx)),
         }
     }
     fn timer(&mut self, timer: Self::Timer, ctx: &mut Ctx<'_, Self>) {
         match (self, timer) {
             (Self::Server(server), HostTimer::Server(timer)) => {
-                serve::<S, _>(ctx, |ctx| server.timer(timer, ctx));
+                in_server_context::<S, _>(ctx, |ctx| server.timer(timer, ctx));
             }
-            (Self::Client(client), HostTimer::Client(timer)) => attend(ctx, |ctx| client.timer(timer, ctx)),
-            (Self::Library(both), HostTimer::Client(timer)) => attend(ctx, |ctx| both.0.timer(timer, ctx)),
-            (Self::Library(both), HostTimer::Server(timer)) => {
-                serve::<S, _>(ctx, |ctx| both.1.timer(timer, ctx));
+            (Self::Client(client), HostTimer::Client(timer)) => {
+                in_client_context(ctx, |ctx| client.timer(timer, ctx))
+            }
+            (Self::Library(pair), HostTimer::Client(timer)) => {
+                in_client_context(ctx, |ctx| pair.0.timer(timer, ctx))
+            }
+            (Self::Library(pair), HostTimer::Server(timer)) => {
+                in_server_context::<S, _>(ctx, |ctx| pair.1.timer(timer, ctx));
             }
             _ => {}
         }
     }
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
         if let Self::Server(server) = self {
-            serve::<S, _>(ctx, |ctx| server.synced(ticket, ctx));
+            in_server_context::<S, _>(ctx, |ctx| server.synced(ticket, ctx));
         }
     }
     fn demand(&self, from: NodeId, message: &Self::Message) -> Nanos {
@@ -253,54 +270,56 @@ where
     }
     fn overflow(&mut self, from: NodeId, message: Self::Message, ctx: &mut Ctx<'_, Self>) {
         if let Self::Server(server) = self {
-            serve::<S, _>(ctx, |ctx| server.overflow(from, message, ctx));
+            in_server_context::<S, _>(ctx, |ctx| server.overflow(from, message, ctx));
         }
     }
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         match self {
-            Self::Server(server) => serve::<S, _>(ctx, |ctx| server.connection_lost(peer, ctx)),
-            Self::Client(client) => attend(ctx, |ctx| client.connection_lost(peer, ctx)),
-            Self::Library(both) => {
-                serve::<S, _>(ctx, |ctx| both.1.connection_lost(peer, ctx));
-                attend(ctx, |ctx| both.0.connection_lost(peer, ctx));
+            Self::Server(server) => in_server_context::<S, _>(ctx, |ctx| server.connection_lost(peer, ctx)),
+            Self::Client(client) => in_client_context(ctx, |ctx| client.connection_lost(peer, ctx)),
+            Self::Library(pair) => {
+                let (client, library) = &mut **pair;
+                in_server_context::<S, _>(ctx, |ctx| library.connection_lost(peer, ctx));
+                in_client_context(ctx, |ctx| client.connection_lost(peer, ctx));
             }
         }
     }
     fn environment(&mut self, ctx: &mut Ctx<'_, Self>) {
         match self {
-            Self::Server(server) => serve::<S, _>(ctx, |ctx| server.environment(ctx)),
-            Self::Client(client) => attend(ctx, |ctx| client.environment(ctx)),
-            Self::Library(both) => attend(ctx, |ctx| both.0.environment(ctx)),
+            Self::Server(server) => in_server_context::<S, _>(ctx, |ctx| server.environment(ctx)),
+            Self::Client(client) => in_client_context(ctx, |ctx| client.environment(ctx)),
+            Self::Library(pair) => in_client_context(ctx, |ctx| pair.0.environment(ctx)),
         }
     }
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
         match self {
-            Self::Server(server) => serve::<S, _>(ctx, |ctx| server.act(action, ctx)),
-            Self::Client(client) => attend(ctx, |ctx| client.act(action, ctx)),
-            Self::Library(both) => attend(ctx, |ctx| both.0.act(action, ctx)),
+            Self::Server(server) => in_server_context::<S, _>(ctx, |ctx| server.act(action, ctx)),
+            Self::Client(client) => in_client_context(ctx, |ctx| client.act(action, ctx)),
+            Self::Library(pair) => in_client_context(ctx, |ctx| pair.0.act(action, ctx)),
         }
     }
     fn digest(&self) -> u64 {
         match self {
             Self::Server(server) => server.digest(),
             Self::Client(client) => client.digest(),
-            Self::Library(both) => digest::of(&[both.0.digest(), both.1.digest()]),
+            Self::Library(pair) => digest::of(&[pair.0.digest(), pair.1.digest()]),
         }
     }
     fn heap(&self) -> usize {
         match self {
             Self::Server(server) => server.heap(),
             Self::Client(client) => client.heap(),
-            Self::Library(both) => size_of::<(Client, S)>() + both.0.heap() + both.1.heap(),
+            Self::Library(pair) => size_of::<(Client, S)>() + pair.0.heap() + pair.1.heap(),
         }
     }
     fn observe(&self, look: &Look, detail: Detail) -> NodeView {
         match self {
             Self::Server(server) => server.observe(look, detail),
             Self::Client(client) => client.observe(detail),
-            Self::Library(both) => {
-                let mut view = both.0.observe(detail);
-                view.items.extend(both.1.observe(look, detail).items);
+            Self::Library(pair) => {
+                let (client, library) = &**pair;
+                let mut view = client.observe(detail);
+                view.items.extend(library.observe(look, detail).items);
                 view
             }
         }
@@ -325,7 +344,10 @@ where
     }
 }
 
-/// The servers, and after them the clients c1, c2 …, in one world.
+/// Builds a cluster of `servers` followed by the workload's clients c1, c2 and so on.
+///
+/// `client_role` is the index of the clients' role in [`Algorithm::roles`](crate::record::Algorithm::roles).
+/// `config` is adapted to the setup's network with [`ClientConfig::with_network`].
 pub fn hosted_cluster<S>(
     setup: &Setup,
     servers: Vec<(NodeMeta, S)>,
@@ -337,10 +359,11 @@ where
     S::Message: Carrier,
     S::Watch: Watch<Hosted<S>>,
 {
-    populated(setup, servers, config, client_role, &Hosted::Client)
+    cluster_with_clients(setup, servers, config, client_role, &Hosted::Client)
 }
 
-/// The same, but each client has a part of the system in its own process, which it asks where its route is [`Route::Own`].
+/// Like [`hosted_cluster`], but each client also gets its own `library()`. With [`Route::Own`], the client
+/// sends its requests to that library.
 pub fn library_cluster<S>(
     setup: &Setup,
     servers: Vec<(NodeMeta, S)>,
@@ -353,33 +376,34 @@ where
     S::Message: Carrier,
     S::Watch: Watch<Hosted<S>>,
 {
-    let equipped = |client| Hosted::Library(Box::new((client, library())));
-    populated(setup, servers, config, client_role, &equipped)
+    let with_library = |client| Hosted::Library(Box::new((client, library())));
+    cluster_with_clients(setup, servers, config, client_role, &with_library)
 }
 
-fn populated<S>(
+fn cluster_with_clients<S>(
     setup: &Setup,
     servers: Vec<(NodeMeta, S)>,
     config: ClientConfig,
     client_role: u8,
-    node: &dyn Fn(Client) -> Hosted<S>,
+    make_client_node: &dyn Fn(Client) -> Hosted<S>,
 ) -> Cluster<Hosted<S>>
 where
     S: Node + Overview,
     S::Message: Carrier,
     S::Watch: Watch<Hosted<S>>,
 {
-    let config = Arc::new(config.over(&setup.network));
+    let config = Arc::new(config.with_network(&setup.network));
     let mut nodes: Vec<(NodeMeta, Hosted<S>)> =
         servers.into_iter().map(|(meta, server)| (meta, Hosted::Server(server))).collect();
     for index in 0..setup.workload.clients {
         let meta = setup.meta(format!("c{}", index + 1), client_role);
-        nodes.push((meta, node(Client::new(index, Arc::clone(&config)))));
+        nodes.push((meta, make_client_node(Client::new(index, Arc::clone(&config)))));
     }
     Cluster::new(setup.seed, setup.network.clone(), nodes)
 }
 
-/// A run of these servers with the set-up's workload of reads and writes.
+/// Builds a simulation whose clients read and write keys on `targets`. This is [`hosted_cluster`] with the
+/// default [`ClientConfig`].
 pub fn build_hosted<S>(
     setup: &Setup,
     servers: Vec<(NodeMeta, S)>,

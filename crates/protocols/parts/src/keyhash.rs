@@ -1,46 +1,50 @@
-//! Hashes by which products place keys, as they compute them; Cassandra's is in [`super::hashing`].
+//! The hash functions that real products use to place keys, reproduced bit for bit. Cassandra's is in
+//! [`crate::hashing`].
 
-/// Kafka's hash of a key (`Utils.murmur2`): MurmurHash2 (Appleby) with a seed of its own.
+pub use crate::compat::keyhash::*;
+
+/// Computes Kafka's `Utils.murmur2`, which is Appleby's MurmurHash2 with a fixed seed.
 #[must_use]
 pub fn kafka_murmur2(key: &[u8]) -> i32 {
     const M: u32 = 0x5bd1_e995;
     let mut hash = 0x9747_b28c ^ key.len() as u32;
-    let mut words = key.chunks_exact(4);
-    for word in &mut words {
-        let word = u32::from_le_bytes([word[0], word[1], word[2], word[3]]).wrapping_mul(M);
+    let mut blocks = key.chunks_exact(4);
+    for block in &mut blocks {
+        let word = u32::from_le_bytes([block[0], block[1], block[2], block[3]]).wrapping_mul(M);
         hash = hash.wrapping_mul(M) ^ (word ^ (word >> 24)).wrapping_mul(M);
     }
-    let rest = words.remainder();
-    if !rest.is_empty() {
-        hash = rest.iter().zip(0..).fold(hash, |hash, (byte, at)| hash ^ (u32::from(*byte) << (8 * at)));
+    let tail = blocks.remainder();
+    if !tail.is_empty() {
+        hash =
+            tail.iter().zip(0..).fold(hash, |hash, (byte, index)| hash ^ (u32::from(*byte) << (8 * index)));
         hash = hash.wrapping_mul(M);
     }
     hash = (hash ^ (hash >> 13)).wrapping_mul(M);
     (hash ^ (hash >> 15)) as i32
 }
 
-/// The partition, of so many, to which Kafka's producer sends a record with this key.
+/// Returns the partition to which Kafka's producer sends a record with this key.
 #[must_use]
 pub fn kafka_partition(key: &[u8], partitions: u32) -> u32 {
     (kafka_murmur2(key) as u32 & 0x7fff_ffff) % partitions.max(1)
 }
 
-/// CRC-16/XMODEM.
+/// Computes CRC-16/XMODEM, the checksum that Redis Cluster uses.
 #[must_use]
 pub fn crc16(bytes: &[u8]) -> u16 {
     bytes.iter().fold(0, |crc, byte| {
         (0..8).fold(crc ^ (u16::from(*byte) << 8), |crc, _| {
-            let carried = if crc & 0x8000 == 0 { 0 } else { 0x1021 };
-            (crc << 1) ^ carried
+            let polynomial = if crc & 0x8000 == 0 { 0 } else { 0x1021 };
+            (crc << 1) ^ polynomial
         })
     })
 }
 
-/// Slots of a Redis Cluster.
+/// The number of hash slots in a Redis Cluster.
 pub const REDIS_SLOTS: u16 = 16_384;
 
-/// What Redis Cluster hashes of a key: the hash tag, which is what stands between the first `{` and the next `}`, unless that is
-/// nothing.
+/// Returns the part of a key that Redis Cluster hashes. That is the hash tag between the first `{` and the
+/// next `}`, or the whole key if the tag is missing or empty.
 #[must_use]
 pub fn redis_tag(key: &[u8]) -> &[u8] {
     let tag = || {
@@ -51,13 +55,13 @@ pub fn redis_tag(key: &[u8]) -> &[u8] {
     tag().unwrap_or(key)
 }
 
-/// The slot of a key in a Redis Cluster.
+/// Returns a key's hash slot in a Redis Cluster.
 #[must_use]
 pub fn redis_slot(key: &[u8]) -> u16 {
     crc16(redis_tag(key)) % REDIS_SLOTS
 }
 
-/// Jump consistent hash (Lamping and Veach, 2014): the bucket of a key, of so many.
+/// Maps a key to `0..buckets` with jump consistent hashing (Lamping and Veach, 2014).
 #[must_use]
 pub fn jump(mut key: u64, buckets: u32) -> u32 {
     let (mut bucket, mut next) = (0, 0);
@@ -72,44 +76,45 @@ pub fn jump(mut key: u64, buckets: u32) -> u32 {
 /// A value that MongoDB can hash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bson<'a> {
-    /// A number; one with a fraction counts as the whole number next to it towards zero.
+    /// A number. MongoDB truncates fractions toward zero before hashing.
     Number(i64),
     /// A string.
     Text(&'a [u8]),
-    /// True or false.
+    /// A boolean.
     Bool(bool),
-    /// An object's id.
+    /// A 12-byte ObjectId.
     ObjectId([u8; 12]),
 }
 
-/// What a hashed index of MongoDB has for a value (`BSONElementHasher::hash64`): half of an MD5 of seed, type and value.
+/// Computes a value's key in a MongoDB hashed index (`BSONElementHasher::hash64`): the first half of the MD5
+/// of a seed, the type and the value.
 #[must_use]
 pub fn mongodb_hashed(value: Bson<'_>) -> i64 {
-    let (kind, bytes) = match value {
+    let (canonical_type, bytes) = match value {
         Bson::Number(number) => (10u32, number.to_le_bytes().to_vec()),
         Bson::Text(text) => {
             let length = (text.len() as u32 + 1).to_le_bytes();
             (15, length.iter().chain(text).chain(&[0]).copied().collect())
         }
         Bson::ObjectId(id) => (35, id.to_vec()),
-        Bson::Bool(on) => (40, vec![u8::from(on)]),
+        Bson::Bool(flag) => (40, vec![u8::from(flag)]),
     };
     let seed = 0u32.to_le_bytes();
-    let all: Vec<u8> = seed.iter().chain(&kind.to_le_bytes()).chain(&bytes).copied().collect();
-    let [a, b, ..] = md5(&all);
+    let input: Vec<u8> = seed.iter().chain(&canonical_type.to_le_bytes()).chain(&bytes).copied().collect();
+    let [a, b, ..] = md5(&input);
     (u64::from(a) | u64::from(b) << 32) as i64
 }
 
-/// The first 64 bits of a key's MD5 as a number: its place on the ring of Amazon's Dynamo.
+/// Returns a key's position on the ring of Amazon's Dynamo, using the first 64 bits of its MD5.
 #[must_use]
-pub fn md5_place(key: &[u8]) -> u64 {
+pub fn md5_position(key: &[u8]) -> u64 {
     let [a, b, ..] = md5(key);
     u64::from(a.swap_bytes()) << 32 | u64::from(b.swap_bytes())
 }
 
-/// MD5 (RFC 1321), as four words.
+/// Computes MD5 (RFC 1321) as four little-endian words.
 fn md5(bytes: &[u8]) -> [u32; 4] {
-    const TURNS: [[u32; 4]; 4] = [[7, 12, 17, 22], [5, 9, 14, 20], [4, 11, 16, 23], [6, 10, 15, 21]];
+    const SHIFTS: [[u32; 4]; 4] = [[7, 12, 17, 22], [5, 9, 14, 20], [4, 11, 16, 23], [6, 10, 15, 21]];
     let mut padded = bytes.to_vec();
     padded.push(0x80);
     padded.resize(padded.len().next_multiple_of(64), 0);
@@ -120,18 +125,18 @@ fn md5(bytes: &[u8]) -> [u32; 4] {
     padded[end..].copy_from_slice(&(bytes.len() as u64 * 8).to_le_bytes());
     let mut state = [0x6745_2301u32, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476];
     for block in padded.chunks_exact(64) {
-        let word = |at: usize| (0..4).fold(0, |word, i| word | u32::from(block[4 * at + i]) << (8 * i));
+        let word = |index: usize| (0..4).fold(0, |word, i| word | u32::from(block[4 * index + i]) << (8 * i));
         let [mut a, mut b, mut c, mut d] = state;
         for (step, sine) in SINES.iter().enumerate() {
-            let (mixed, at) = match step / 16 {
+            let (mixed, word_index) = match step / 16 {
                 0 => ((b & c) | (!b & d), step),
                 1 => ((d & b) | (!d & c), 5 * step + 1),
                 2 => (b ^ c ^ d, 3 * step + 5),
                 _ => (c ^ (b | !d), 7 * step),
             };
-            let sum = a.wrapping_add(mixed).wrapping_add(*sine).wrapping_add(word(at % 16));
-            let turned = b.wrapping_add(sum.rotate_left(TURNS[step / 16][step % 4]));
-            (a, b, c, d) = (d, turned, b, c);
+            let sum = a.wrapping_add(mixed).wrapping_add(*sine).wrapping_add(word(word_index % 16));
+            let rotated = b.wrapping_add(sum.rotate_left(SHIFTS[step / 16][step % 4]));
+            (a, b, c, d) = (d, rotated, b, c);
         }
         for (sum, part) in state.iter_mut().zip([a, b, c, d]) {
             *sum = sum.wrapping_add(part);
@@ -140,7 +145,7 @@ fn md5(bytes: &[u8]) -> [u32; 4] {
     state
 }
 
-/// Whole parts of 2^32 times the sine of 1, 2 … 64, without its sign.
+/// MD5's round constants: `floor(2^32 * abs(sin(i)))` for `i` from 1 to 64.
 #[rustfmt::skip]
 const SINES: [u32; 64] = [
     0xd76a_a478, 0xe8c7_b756, 0x2420_70db, 0xc1bd_ceee, 0xf57c_0faf, 0x4787_c62a, 0xa830_4613, 0xfd46_9501,
@@ -158,16 +163,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn they_are_those_of_the_products() {
+    fn hashes_match_the_products() {
         assert_eq!(
             [&b"21"[..], b"a-little-bit-long-string", b""].map(kafka_murmur2),
             [-973_932_308, -985_981_536, 275_646_681]
         );
         assert_eq!((kafka_partition(b"21", 50), kafka_partition(b"42", 3)), (40, 1));
         assert_eq!(crc16(b"123456789"), 0x31c3);
-        let slots =
+        let redis_keys =
             [&b"user1000"[..], b"{user1000}.followers", b"foo{}{bar}", b"foo{bar}{zap}", b"{{bar", b"bar"];
-        assert_eq!(slots.map(redis_slot), [3443, 3443, 8363, 5061, 16_086, 5061]);
+        assert_eq!(redis_keys.map(redis_slot), [3443, 3443, 8363, 5061, 16_086, 5061]);
         let keys = [0, 2, 4, 6, 8, 10];
         assert_eq!(keys.map(|key| jump(key, 100)), [0, 62, 45, 86, 82, 73]);
         assert_eq!((jump(2201, 100_001), jump(3_735_928_559, 17), jump(7, 0)), (22_152, 16, 0));
@@ -179,7 +184,7 @@ mod tests {
         assert_eq!(mongodb_hashed(Bson::Bool(true)), 6_405_873_908_747_105_701);
         let id = [1, 2, 3, 4, 5, 6, 7, 8, 9, 0x10, 0x11, 0x12];
         assert_eq!(mongodb_hashed(Bson::ObjectId(id)), -5_588_663_249_627_035_708);
-        // More than one block, and one whose length has to go into the next.
+        // With 60 bytes of input, the length field spills into a second block.
         assert_eq!(md5(&[b'a'; 60])[0].to_le_bytes(), [0xcc, 0x7e, 0xd6, 0x69]);
     }
 }

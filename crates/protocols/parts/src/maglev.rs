@@ -1,44 +1,59 @@
-//! Maglev's lookup table (Eisenbud et al., "Maglev: a fast and reliable software network load balancer", NSDI
-//! 2016, section 3.4): every backend has a permutation of the table's places, made of an offset and a skip from
-//! two hashes of its name, and they take turns in claiming their next free place. Weights as in Envoy's
-//! `MaglevTable`: a backend of half the greatest weight takes every second turn.
+//! Maglev hashing (Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016,
+//! section 3.4).
+//!
+//! Two hashes of a backend's name, the offset and the skip, define the order in which it prefers the entries
+//! of a lookup table. Backends take turns claiming their next free entry until the table is full. Weights
+//! work as in Envoy's `MaglevTable`: a backend with half the maximum weight takes every second turn.
 
-use crate::hashing::place;
+use crate::hashing::ring_position;
 
-/// The owner of each of `size` entries (a prime, greater than the number of backends): `backends` are
-/// (number, weight), in the order in which they take turns. Empty where there is no backend.
+/// A backend's progress through its preference list.
+struct Cursor {
+    backend: u32,
+    weight: u64,
+    next_entry: u64,
+    skip: u64,
+    /// The backend takes its next turn once `round * weight` exceeds this.
+    threshold: u64,
+}
+
+/// Builds a lookup table that holds the owning backend of each entry.
+///
+/// `backends` lists `(number, weight)` in turn order. `size` must be a prime greater than the number of
+/// backends. The table is empty if no backend has a positive weight.
 #[must_use]
 pub fn table(backends: &[(u32, u64)], name: impl Fn(u32) -> String, size: u32) -> Vec<u32> {
     const FREE: u32 = u32::MAX;
-    let most = backends.iter().map(|(_, weight)| *weight).max().unwrap_or(0);
-    if most == 0 {
+    let max_weight = backends.iter().map(|(_, weight)| *weight).max().unwrap_or(0);
+    if max_weight == 0 {
         return Vec::new();
     }
     let size = u64::from(size);
     let mut table = vec![FREE; size as usize];
-    // (number, weight, next place, skip, weight due before the next turn)
-    let mut all: Vec<(u32, u64, u64, u64, u64)> = backends
+    let mut cursors: Vec<Cursor> = backends
         .iter()
-        .map(|(number, weight)| {
-            let name = name(*number);
-            let (offset, skip) = (place(&format!("{name}/offset")), place(&format!("{name}/skip")));
-            (*number, *weight, offset % size, skip % (size - 1) + 1, 0)
+        .map(|&(backend, weight)| {
+            let name = name(backend);
+            let offset = ring_position(&format!("{name}/offset")) % size;
+            let skip = ring_position(&format!("{name}/skip")) % (size - 1) + 1;
+            Cursor { backend, weight, next_entry: offset, skip, threshold: 0 }
         })
         .collect();
-    let (mut filled, mut round) = (0, 0u64);
+    let mut filled = 0;
+    let mut round = 0u64;
     loop {
         round += 1;
-        for (number, weight, next, skip, due) in &mut all {
-            if round * *weight <= *due {
+        for cursor in &mut cursors {
+            if round * cursor.weight <= cursor.threshold {
                 continue;
             }
-            *due += most;
-            while table[*next as usize] != FREE {
-                // Both are below the size, so this is their sum modulo the size, without a division.
-                *next += *skip;
-                *next -= if *next >= size { size } else { 0 };
+            cursor.threshold += max_weight;
+            while table[cursor.next_entry as usize] != FREE {
+                // Add modulo `size`. Both operands are below it, so no division is needed.
+                cursor.next_entry += cursor.skip;
+                cursor.next_entry -= if cursor.next_entry >= size { size } else { 0 };
             }
-            table[*next as usize] = *number;
+            table[cursor.next_entry as usize] = cursor.backend;
             filled += 1;
             if filled == size {
                 return table;
@@ -51,46 +66,48 @@ pub fn table(backends: &[(u32, u64)], name: impl Fn(u32) -> String, size: u32) -
 mod tests {
     use super::table;
 
-    fn of(backends: impl Iterator<Item = u32>, size: u32) -> Vec<u32> {
+    fn unweighted_table(backends: impl Iterator<Item = u32>, size: u32) -> Vec<u32> {
         let backends: Vec<(u32, u64)> = backends.map(|number| (number, 1)).collect();
         table(&backends, |number| format!("b{number}"), size)
     }
 
-    fn shares(table: &[u32], count: u32) -> Vec<u32> {
-        let mut shares = vec![0; count as usize];
-        table.iter().for_each(|owner| shares[*owner as usize] += 1);
-        shares
+    fn entries_per_backend(table: &[u32], backend_count: usize) -> Vec<u32> {
+        let mut counts = vec![0; backend_count];
+        table.iter().for_each(|owner| counts[*owner as usize] += 1);
+        counts
     }
 
-    /// The paper's section 5.3: 65,537 entries for 1,000 backends.
+    /// Uses the sizes from section 5.3 of the paper: 65,537 entries for 1,000 backends.
     #[test]
     fn a_thousand_backends_own_65_or_66_entries_each() {
-        let shares = shares(&of(0..1000, 65_537), 1000);
-        assert!(shares.iter().all(|share| (65..=66).contains(share)));
+        let counts = entries_per_backend(&unweighted_table(0..1000, 65_537), 1000);
+        assert!(counts.iter().all(|count| (65..=66).contains(count)));
     }
 
     #[test]
-    fn a_departure_disturbs_few_entries_of_others() {
-        // The backend that leaves had one in `count`; of the others' entries few change their owner.
-        let disturbed = |count: u32, size: u32| {
-            let (before, after) = (of(0..count, size), of(1..count, size));
-            let moved = before.iter().zip(&after).filter(|(a, b)| a != b && **a != 0).count();
+    fn removing_a_backend_moves_few_entries_of_other_backends() {
+        // The fraction of entries that change owner when backend 0 is removed, not counting its own.
+        let disruption = |backend_count: u32, size: u32| {
+            let before = unweighted_table(0..backend_count, size);
+            let after = unweighted_table(1..backend_count, size);
+            let moved = before.iter().zip(&after).filter(|(old, new)| old != new && **old != 0).count();
             moved as f64 / f64::from(size)
         };
-        let (thousand, hundred, small) =
-            (disturbed(1000, 65_537), disturbed(100, 65_537), disturbed(100, 2039));
-        println!("entries of others that changed: {thousand:.4} {hundred:.4} {small:.4}");
-        assert!(thousand < 0.01 && hundred < 0.01 && small < 0.05 && hundred < small);
+        assert!(disruption(1000, 65_537) < 0.01);
+        let large_table = disruption(100, 65_537);
+        let small_table = disruption(100, 2039);
+        assert!(large_table < 0.01, "{large_table}");
+        assert!(large_table < small_table && small_table < 0.05, "{small_table}");
     }
 
     #[test]
-    fn weights_are_shares() {
-        let table = table(&[(0, 1), (1, 2), (2, 4)], |number| format!("b{number}"), 65_537);
-        let shares = shares(&table, 3);
-        for (share, weight) in shares.iter().zip([1.0, 2.0, 4.0]) {
+    fn entries_are_proportional_to_weights() {
+        let weighted = table(&[(0, 1), (1, 2), (2, 4)], |number| format!("b{number}"), 65_537);
+        let counts = entries_per_backend(&weighted, 3);
+        for (count, weight) in counts.iter().zip([1.0, 2.0, 4.0]) {
             let ideal = 65_537.0 * weight / 7.0;
-            assert!((f64::from(*share) / ideal - 1.0).abs() < 0.01, "{shares:?}");
+            assert!((f64::from(*count) / ideal - 1.0).abs() < 0.01, "{counts:?}");
         }
-        assert!(super::table(&[], |_| String::new(), 251).is_empty());
+        assert!(table(&[], |_| String::new(), 251).is_empty());
     }
 }

@@ -1,69 +1,80 @@
-//! Merkle trees over ranges of a ring. The leaves of a tree stand for parts of equal size, and have the hashes of all that is
-//! there, exclusive-or; what is above some of them is the hash of these.
+//! Merkle trees over ranges of a hash ring, which replicas compare to find the data on which they differ.
+//!
+//! A range is divided into [`LEAVES`] equal parts. A leaf is the XOR of the hashes of all items in its part,
+//! and an inner node is the hash of the leaves below it. A tree is stored as just its leaves.
 
 use netsplit_sim::digest;
 use netsplit_sim::view::Branch;
 
-/// Leaves of the tree of a range.
+pub use crate::compat::merkle::*;
+
+/// The number of leaves in a tree.
 pub const LEAVES: usize = 8;
-/// Levels below the root.
+/// The number of levels below the root.
 pub const DEPTH: u8 = LEAVES.trailing_zeros() as u8;
 
-/// The places after the first and up to the second one, clockwise.
-pub type Span = (u64, u64);
+/// A clockwise range `(start, end)` of ring positions that excludes `start` and includes `end`. If both are
+/// equal, it is the whole ring.
+pub type RingRange = (u64, u64);
 
-/// Whether a place is in a span. One that ends where it begins is the whole ring.
+/// Returns whether `position` lies in `range`.
 #[must_use]
-pub fn within(span: &Span, place: u64) -> bool {
-    let (from, to) = *span;
-    if from < to { from < place && place <= to } else { place > from || place <= to }
+pub fn contains(range: &RingRange, position: u64) -> bool {
+    let (start, end) = *range;
+    if start < end { start < position && position <= end } else { position > start || position <= end }
 }
 
-/// How many places a span has.
+/// Returns the number of positions in `range`.
 #[must_use]
-pub fn size(span: &Span) -> u128 {
-    match span.1.wrapping_sub(span.0) {
+pub fn size(range: &RingRange) -> u128 {
+    let (start, end) = *range;
+    match end.wrapping_sub(start) {
         0 => 1 << 64,
         size => u128::from(size),
     }
 }
 
-/// The leaf of a range's tree in which a place is.
+/// Returns the leaf that covers `position` in the tree of `range`.
 #[must_use]
-pub fn leaf(span: &Span, place: u64) -> usize {
-    let offset = u128::from(place.wrapping_sub(span.0).wrapping_sub(1));
-    (offset * LEAVES as u128 / size(span)) as usize
+pub fn leaf_index(range: &RingRange, position: u64) -> usize {
+    let (start, _) = *range;
+    let offset = u128::from(position.wrapping_sub(start).wrapping_sub(1));
+    (offset * LEAVES as u128 / size(range)) as usize
 }
 
-/// The part of a range that a leaf stands for.
+/// Returns the part of `range` that a leaf covers.
 #[must_use]
-pub fn part(span: &Span, leaf: usize) -> Span {
-    let end = |leaf: usize| (size(span) * leaf as u128 / LEAVES as u128) as u64;
-    (span.0.wrapping_add(end(leaf)), span.0.wrapping_add(end(leaf + 1)))
+pub fn leaf_range(range: &RingRange, leaf: usize) -> RingRange {
+    let (start, _) = *range;
+    let boundary = |leaf: usize| start.wrapping_add((size(range) * leaf as u128 / LEAVES as u128) as u64);
+    (boundary(leaf), boundary(leaf + 1))
 }
 
-/// Two trees, from the root down along what differs.
-pub fn branch(span: Span, depth: u8, trees: [&[u64]; 2], into: &mut Vec<Branch>) {
+/// Compares two trees for display. Appends a row for the root at `depth`, then recurses into both halves if
+/// the trees differ.
+pub fn diff_trees(range: RingRange, depth: u8, trees: [&[u64]; 2], rows: &mut Vec<Branch>) {
+    let (start, end) = range;
     let same = trees[0] == trees[1];
     let value = if same { "same" } else { "differs" };
-    let label = format!("{:04x}…{:04x}", span.0 >> 48, span.1 >> 48);
-    into.push(Branch { depth, label, value: value.to_owned(), hue: u32::from(!same) });
+    let label = format!("{:04x}…{:04x}", start >> 48, end >> 48);
+    rows.push(Branch { depth, label, value: value.to_owned(), hue: u32::from(!same) });
     let half = trees[0].len() / 2;
     if same || half == 0 {
         return;
     }
-    let middle = span.0.wrapping_add((size(&span) / 2) as u64);
-    branch((span.0, middle), depth + 1, trees.map(|tree| &tree[..half]), into);
-    branch((middle, span.1), depth + 1, trees.map(|tree| &tree[half..]), into);
+    let middle = start.wrapping_add((size(&range) / 2) as u64);
+    diff_trees((start, middle), depth + 1, trees.map(|tree| &tree[..half]), rows);
+    diff_trees((middle, end), depth + 1, trees.map(|tree| &tree[half..]), rows);
 }
 
-/// The hash of a node: the one at this place of a level, where the root is on level 0. Nothing has the hash 0.
+/// Returns the hash of the tree node at `index` on `level`, counting the root as level 0. An empty subtree
+/// hashes to 0.
 #[must_use]
-pub fn node(tree: &[u64; LEAVES], level: u8, at: u8) -> u64 {
+pub fn node_hash(tree: &[u64; LEAVES], level: u8, index: u8) -> u64 {
     let width = LEAVES >> level.min(DEPTH);
-    let first = (usize::from(at) * width).min(LEAVES - width);
-    let below = &tree[first..first + width];
-    if below.iter().all(|leaf| *leaf == 0) { 0 } else { digest::of(below) }
+    let first_leaf = (usize::from(index) * width).min(LEAVES - width);
+    let leaves = &tree[first_leaf..first_leaf + width];
+    if leaves.iter().all(|leaf| *leaf == 0) { 0 } else { digest::of(leaves) }
 }
 
 #[cfg(test)]
@@ -71,26 +82,29 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_place_has_a_leaf_and_is_in_its_part() {
-        for span in [(0, 1 << 63), (7, 7), (u64::MAX - 899, 1_100), (3, 11)] {
-            let step = (size(&span) / 97).max(1);
-            for turn in 0..(size(&span) / step).min(97) {
-                let place = span.0.wrapping_add(1).wrapping_add((turn * step) as u64);
-                assert!(within(&span, place) && within(&part(&span, leaf(&span, place)), place), "{span:?}");
+    fn a_position_lies_in_the_range_of_its_leaf() {
+        for range in [(0, 1 << 63), (7, 7), (u64::MAX - 899, 1_100), (3, 11)] {
+            let step = (size(&range) / 97).max(1);
+            for sample in 0..(size(&range) / step).min(97) {
+                let position = range.0.wrapping_add(1).wrapping_add((sample * step) as u64);
+                assert!(contains(&range, position), "{range:?}");
+                assert!(contains(&leaf_range(&range, leaf_index(&range, position)), position), "{range:?}");
             }
         }
     }
 
     #[test]
-    fn a_difference_shows_on_each_level_above_it_and_nowhere_else() {
-        let (mut one, other) = ([5; LEAVES], [5; LEAVES]);
-        one[6] = 4;
+    fn changing_a_leaf_changes_only_its_ancestors() {
+        let original = [5; LEAVES];
+        let mut changed = original;
+        changed[6] = 4;
         for level in 0..=DEPTH {
-            for at in 0..1 << level {
-                let above = at == 6 >> (DEPTH - level);
-                assert_eq!(node(&one, level, at) != node(&other, level, at), above, "{level} {at}");
+            for index in 0..1 << level {
+                let is_ancestor = index == 6 >> (DEPTH - level);
+                let differs = node_hash(&changed, level, index) != node_hash(&original, level, index);
+                assert_eq!(differs, is_ancestor, "level {level}, index {index}");
             }
         }
-        assert_eq!(node(&[0; LEAVES], 0, 0), 0);
+        assert_eq!(node_hash(&[0; LEAVES], 0, 0), 0);
     }
 }

@@ -1,119 +1,136 @@
-//! What clients ask of a system: declared once, in its record. The workload, documents, the page's console, the history and the
-//! verdict read it there.
+//! The objects that a system offers to clients, such as registers, queues or locks.
+//!
+//! A system lists its [`Object`]s in [`Algorithm::operations`](crate::record::Algorithm::operations). That
+//! list determines what the workload generates, what documents and the page's console accept, and how the
+//! history is checked.
+//!
+//! An answer that is a list travels as a handle. The server replies with `Answer::Ok(Some(ctx.keep(&list)))`,
+//! and `ctx.kept(handle)` returns the list. The test system in `crates/protocols/tests/all/shop` serves
+//! queues, logs, sets, counters, locks and lists, and is a good example to follow.
 
 use netsplit_sim::history::Function;
 
-/// What an object does when only one client exists. The answers that clients got are judged by that.
+pub use crate::compat::operations::*;
+
+/// The sequential specification of an object, against which the client history is checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Model {
-    /// Work without data: there is nothing to judge.
+    /// Requests that involve no data, so there is nothing to check.
     Work,
-    /// A value for each key.
+    /// One value per key.
     Registers,
-    /// Elements come out in the order in which they went in.
+    /// A FIFO queue.
     Queue,
-    /// A poll shows all entries, in the order in which they were appended.
+    /// An append-only list. A poll returns all entries in order.
     Log,
-    /// A poll shows all elements.
+    /// A set. A poll returns all elements.
     Set,
-    /// A read shows the sum of all that was added.
+    /// A counter. A read returns the sum of all additions.
     Counter,
-    /// One client has the lock at a time.
+    /// A lock that at most one client holds at a time.
     Lock,
-    /// Money is only moved. Each account has so much at first, and none falls below zero.
+    /// Bank accounts with this initial balance. Transfers preserve the total, and no balance becomes
+    /// negative.
     Accounts(i64),
-    /// Lists of which a transaction reads and extends several at once.
+    /// Lists that a transaction reads and appends to, several at a time.
     Lists,
-    /// Data whose copies go apart and come together again. An answer is right where it has all that the copy had seen: that is
-    /// not in the history, and so the system itself watches it.
-    Replicated(Shared),
-    /// Records with keys, which are appended and read by others than those who publish them. The system's own watch judges what
-    /// readers get; what is published and then gone is found as it is for keys with values.
+    /// A data type whose replicas diverge and converge. An answer is correct if it reflects every update that
+    /// the replica has seen. The history does not record that, so the system's watch checks it.
+    Replicated(ReplicatedType),
+    /// A log of keyed records with separate producers and consumers. The system's watch checks what consumers
+    /// receive. Lost records are detected in the same way as lost writes to registers.
     Topic,
-    /// An index that is only searched. The system's own watch knows what is in it, and judges what is found.
+    /// A read-only search index. The system's watch knows its contents and checks the results.
     Index,
 }
 
-/// Data that several copies of it change at once.
+/// A data type that several replicas update concurrently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shared {
-    /// A counter, to which somebody adds, and off which somebody takes.
+pub enum ReplicatedType {
+    /// A counter that can be incremented and decremented.
     Counter,
-    /// A set, into which things are put, and out of which they are taken.
+    /// A set that supports adding and removing elements.
     Set,
-    /// A text in which several write.
+    /// A collaboratively edited text.
     Text,
-    /// A key with a value; a poll shows all that were written at once.
+    /// A multi-value register. A poll returns all concurrently written values.
     Register,
 }
 
-/// What a system offers to clients. A key names one of several that are alike.
+/// A type of object that a system offers. An operation's key selects one instance of it.
 #[derive(Clone, Copy, Debug)]
 pub struct Object {
-    /// What it is.
+    /// The object's specification.
     pub model: Model,
-    /// What clients can ask, and how often the workload does: beside the others that read (`workload.read_share` says how many
-    /// operations do), or beside the others that change something. With 0 only a person asks for it.
+    /// The supported functions, each with its weight in the workload.
+    ///
+    /// The workload first chooses between a read and an update according to `workload.read_share`, then picks
+    /// a function of that kind by weight. A function with weight 0 can only be invoked manually.
     pub functions: &'static [(Function, u32)],
-    /// The promise that a violation breaks: its id in `Algorithm::promises`.
+    /// The id of the promise in `Algorithm::promises` that an incorrect history violates.
     pub promise: &'static str,
-    /// The system's own nodes ask, beside the workload; its clients cannot. Such operations have numbers from
-    /// [`netsplit_sim::history::Operation::ASIDE`] on.
+    /// Whether the system's own nodes invoke these functions, instead of the workload's clients. Such
+    /// operations are checked, but do not count toward latency. Their numbers start at
+    /// [`netsplit_sim::history::Operation::ASIDE`].
     pub aside: bool,
 }
 
 impl Object {
-    /// Work without data.
+    /// Calls that involve no data, as in load balancing.
     pub const WORK: Self =
         Self { model: Model::Work, functions: &[(Function::Call, 1)], promise: "linearizable", aside: false };
-    /// Keys with values, which are read and written.
+    /// Registers with read and write. [`Store`](crate::store::Store) implements these and the next two.
     pub const REGISTERS: Self = Self {
         model: Model::Registers,
         functions: &[(Function::Read, 1), (Function::Write, 1)],
         ..Self::WORK
     };
-    /// The same, and a person can have one compared and set.
-    pub const COMPARED: Self = Self {
+    /// Registers that also support a manual compare-and-set.
+    pub const CAS_REGISTERS: Self = Self {
         functions: &[(Function::Read, 1), (Function::Write, 1), (Function::Cas, 0)],
         ..Self::REGISTERS
     };
-    /// The same without that, and a person can have one deleted.
-    pub const DELETABLE: Self = Self {
+    /// Registers that also support a manual delete.
+    pub const DELETABLE_REGISTERS: Self = Self {
         functions: &[(Function::Read, 1), (Function::Write, 1), (Function::Delete, 0)],
         ..Self::REGISTERS
     };
-    /// Queues, first in, first out.
+    /// FIFO queues with enqueue and dequeue.
     pub const QUEUES: Self = Self {
         model: Model::Queue,
         functions: &[(Function::Enqueue, 1), (Function::Dequeue, 1)],
         ..Self::WORK
     };
-    /// Logs that are appended to and polled.
+    /// Logs with append and poll.
     pub const LOGS: Self =
         Self { model: Model::Log, functions: &[(Function::Append, 1), (Function::Poll, 1)], ..Self::WORK };
-    /// Sets that are added to and polled.
+    /// Grow-only sets with add and poll.
     pub const SETS: Self =
         Self { model: Model::Set, functions: &[(Function::Add, 1), (Function::Poll, 1)], ..Self::WORK };
-    /// Sets from which elements are removed as well: one change in four does that.
+    /// Shopping carts: sets in which one update in four is a removal.
     pub const CARTS: Self =
         Self { functions: &[(Function::Add, 3), (Function::Remove, 1), (Function::Poll, 1)], ..Self::SETS };
-    /// Counters.
+    /// Counters with add and read.
     pub const COUNTERS: Self =
         Self { model: Model::Counter, functions: &[(Function::Add, 1), (Function::Read, 1)], ..Self::WORK };
-    /// Locks. Who has one gives it back with the next operation.
+    /// Locks. A client that holds one releases it with its next operation.
     pub const LOCKS: Self = Self {
         model: Model::Lock,
         functions: &[(Function::Acquire, 1), (Function::Release, 0)],
         promise: "one_holder",
         ..Self::WORK
     };
-    /// Accounts with 100 each: transfers between two, and reads of all.
+    /// `workload.keys` bank accounts, numbered from 0, each with an initial balance of 100.
+    ///
+    /// `Transfer` moves the amount `value` from account `key` to account `expected`, which may be the same
+    /// account. Its answer is 1, or 0 if the funds are insufficient. The answer to `Balances` is a list that
+    /// alternates between account and balance.
     pub const ACCOUNTS: Self = Self {
         model: Model::Accounts(100),
         functions: &[(Function::Transfer, 1), (Function::Balances, 1)],
         ..Self::WORK
     };
-    /// Transactions of reads and appends. `workload.read_share` is the share of reads among their steps.
+    /// Transactions made of reads and appends. `workload.read_share` is the fraction of steps that are reads.
     pub const LISTS: Self = Self {
         model: Model::Lists,
         functions: &[(Function::Transact, 1)],
@@ -124,8 +141,8 @@ impl Object {
     /// A topic to which clients publish.
     pub const TOPIC: Self =
         Self { model: Model::Topic, functions: &[(Function::Publish, 1)], promise: "durable", aside: false };
-    /// What the system's own readers do with it.
-    pub const READERS: Self = Self {
+    /// The deliveries and offset commits of the system's own consumers of a [topic](Self::TOPIC).
+    pub const CONSUMERS: Self = Self {
         functions: &[(Function::Deliver, 1), (Function::Commit, 1)],
         promise: "reads_stay",
         aside: true,
@@ -136,21 +153,21 @@ impl Object {
     pub const SEARCH: Self =
         Self { model: Model::Index, functions: &[(Function::Search, 1)], promise: "complete", aside: false };
 
-    /// Whether it is more than work or keys with values.
+    /// Returns whether the model is anything other than [`Model::Work`] or [`Model::Registers`].
     #[must_use]
     pub fn is_special(&self) -> bool {
         !matches!(self.model, Model::Work | Model::Registers)
     }
 
-    /// Whether clients, or a person through one of them, can ask this.
+    /// Returns whether a client can invoke `function`, either in the workload or manually.
     #[must_use]
-    pub fn has(&self, function: Function) -> bool {
-        !self.aside && self.functions.iter().any(|(known, _)| *known == function)
+    pub fn offers(&self, function: Function) -> bool {
+        !self.aside && self.functions.iter().any(|(listed, _)| *listed == function)
     }
 }
 
-/// The object among these on which a function works.
+/// Returns the first of `objects` that lists `function`.
 #[must_use]
-pub fn of(objects: &'static [Object], function: Function) -> Option<&'static Object> {
-    objects.iter().find(|object| object.functions.iter().any(|(known, _)| *known == function))
+pub fn object_for(objects: &'static [Object], function: Function) -> Option<&'static Object> {
+    objects.iter().find(|object| object.functions.iter().any(|(listed, _)| *listed == function))
 }

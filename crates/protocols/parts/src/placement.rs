@@ -1,115 +1,128 @@
-//! Who has a key, by nothing but a function of the key and a list of servers: hash modulo their number, a ring with virtual
-//! nodes, rendezvous, and jump.
+//! Assigns keys to servers by hashing, without a directory.
 //!
-//! Ring: Karger et al., "Consistent Hashing and Random Trees", STOC 1997. Rendezvous, or highest random weight: Thaler and
-//! Ravishankar, 1998. Jump: Lamping and Veach, 2014; its buckets are numbers, so a server that leaves from the midst of the list
-//! renumbers those after it. Further copies are on the next servers: clockwise, by weight, or by number.
+//! - Consistent hashing with virtual nodes: Karger et al., "Consistent Hashing and Random Trees", STOC 1997.
+//! - Rendezvous, or highest random weight, hashing: Thaler and Ravishankar, 1998.
+//! - Jump consistent hashing: Lamping and Veach, 2014. Its buckets are list indices, so removing a server
+//!   from the middle of the list renumbers the servers after it.
+//! - The hash modulo the number of servers.
+//!
+//! Additional replicas go to the next servers: clockwise on the ring, by weight, or in list order.
 
 use netsplit_sim::draw;
 use netsplit_sim::small;
 
-use super::hashing::{Ring, place};
-use super::keyhash;
-use crate::choices;
+use crate::hashing::{Ring, ring_position};
+use crate::{choices, keyhash};
 
 choices! {
-    /// A way to place keys.
-    pub enum Way {
-        /// The next point clockwise on a ring.
+    /// The rule that maps a key's hash to a server.
+    pub enum Strategy {
+        /// The next point clockwise on a consistent-hashing ring.
         Ring = "ring",
         /// The hash modulo the number of servers.
         Modulo = "modulo",
-        /// The server whose name and the key have the highest hash together.
+        /// The server with the highest combined hash of its name and the key.
         Rendezvous = "rendezvous",
         /// Jump consistent hash.
         Jump = "jump",
     }
 }
 
-/// Keys on a list of servers.
+/// The assignment of keys to a fixed list of servers.
 #[derive(Clone, Debug)]
-pub struct Placing {
-    way: Way,
-    /// By number, with a word for each name.
+pub struct Placement {
+    strategy: Strategy,
+    /// Each server's number and the hash of its name.
     servers: Vec<(u32, u64)>,
-    /// Only for [`Way::Ring`].
+    /// Empty unless the strategy is [`Strategy::Ring`].
     ring: Ring,
 }
 
-impl Placing {
-    /// On these servers, named by `name`; each has so many points on a ring.
+impl Placement {
+    /// Places keys on `servers`, which are hashed by their `name`. Only [`Strategy::Ring`] uses
+    /// `points_per_server`.
     #[must_use]
-    pub fn new(way: Way, servers: &[u32], points: u32, name: impl Fn(u32) -> String + Copy) -> Self {
-        let ring = match way {
-            Way::Ring => Ring::new(servers.iter().copied(), points, name),
+    pub fn new(
+        strategy: Strategy,
+        servers: &[u32],
+        points_per_server: u32,
+        name: impl Fn(u32) -> String + Copy,
+    ) -> Self {
+        let ring = match strategy {
+            Strategy::Ring => Ring::new(servers.iter().copied(), points_per_server, name),
             _ => Ring::default(),
         };
-        let servers = servers.iter().map(|server| (*server, draw::mix(place(&name(*server)))));
-        Self { way, servers: servers.collect(), ring }
+        let servers = servers.iter().map(|server| (*server, draw::mix(ring_position(&name(*server)))));
+        Self { strategy, servers: servers.collect(), ring }
     }
 
-    /// The servers that have a key with this hash, at most so many; the first is asked first.
+    /// Returns up to `replicas` distinct servers for the key with this hash, in order of preference.
     #[must_use]
-    pub fn servers(&self, hash: u64, copies: usize) -> Vec<u32> {
+    pub fn servers(&self, hash: u64, replicas: usize) -> Vec<u32> {
         let count = self.servers.len();
-        let copies = copies.min(count);
-        let following = |first: usize| (first..first + copies).map(|at| self.servers[at % count].0).collect();
-        if copies == 0 {
+        let replicas = replicas.min(count);
+        if replicas == 0 {
             return Vec::new();
         }
-        match self.way {
-            Way::Modulo => following((hash % count as u64) as usize),
-            Way::Jump => following(keyhash::jump(hash, count as u32) as usize),
-            Way::Rendezvous => {
+        let consecutive_from =
+            |first: usize| (first..first + replicas).map(|index| self.servers[index % count].0).collect();
+        match self.strategy {
+            Strategy::Modulo => consecutive_from((hash % count as u64) as usize),
+            Strategy::Jump => consecutive_from(keyhash::jump(hash, count as u32) as usize),
+            Strategy::Rendezvous => {
                 let mut by_weight = self.servers.clone();
-                small::sort_by_key(&mut by_weight, |(_, name)| !draw::word(*name, hash));
-                by_weight.iter().take(copies).map(|(server, _)| *server).collect()
+                // Inverting the weight sorts in descending order.
+                small::sort_by_key(&mut by_weight, |(_, name_hash)| !draw::word(*name_hash, hash));
+                by_weight.iter().take(replicas).map(|(server, _)| *server).collect()
             }
-            Way::Ring => {
-                let (before, from) = self.ring.points().split_at(self.ring.arc(hash));
-                let mut found: Vec<u32> = Vec::with_capacity(copies);
-                for (_, server) in from.iter().chain(before) {
-                    if !found.contains(server) {
-                        found.push(*server);
+            Strategy::Ring => {
+                let (before_key, after_key) = self.ring.points().split_at(self.ring.successor_index(hash));
+                let mut owners: Vec<u32> = Vec::with_capacity(replicas);
+                for (_, server) in after_key.iter().chain(before_key) {
+                    if !owners.contains(server) {
+                        owners.push(*server);
                     }
-                    if found.len() == copies {
+                    if owners.len() == replicas {
                         break;
                     }
                 }
-                found
+                owners
             }
         }
     }
 
-    /// The ring, where that is the way.
+    /// Returns the ring, which is empty unless the strategy is [`Strategy::Ring`].
     #[must_use]
     pub fn ring(&self) -> &Ring {
         &self.ring
     }
 
-    /// The share of the keys with these hashes that another list puts elsewhere.
+    /// Returns the fraction of `hashes` whose first server is different in `other`.
     #[must_use]
-    pub fn moved(&self, other: &Self, hashes: impl Iterator<Item = u64>) -> f64 {
-        let (mut moved, mut all) = (0u32, 0u32);
+    pub fn moved_fraction(&self, other: &Self, hashes: impl Iterator<Item = u64>) -> f64 {
+        let (mut moved, mut total) = (0u32, 0u32);
         for hash in hashes {
             moved += u32::from(self.servers(hash, 1) != other.servers(hash, 1));
-            all += 1;
+            total += 1;
         }
-        f64::from(moved) / f64::from(all.max(1))
+        f64::from(moved) / f64::from(total.max(1))
     }
 }
 
-/// The share of keys that hash modulo N puts elsewhere when there are `to` servers instead of `from`.
+/// Returns the fraction of keys that [`Strategy::Modulo`] moves when the number of servers changes.
 #[must_use]
-pub fn modulo_moves(from: usize, to: usize) -> f64 {
-    let (mut a, mut b) = (from.max(1), to.max(1));
-    // Of as many keys as the least common multiple only the first few stay.
-    let stay = a.min(b);
-    let whole = a * b;
+pub fn modulo_moved_fraction(old_count: usize, new_count: usize) -> f64 {
+    let (old, new) = (old_count.max(1), new_count.max(1));
+    // The assignment repeats every lcm(old, new) = old * new / gcd(old, new) hashes. In each period, only the
+    // first min(old, new) hashes keep their server.
+    1.0 - (old.min(new) * gcd(old, new)) as f64 / (old * new) as f64
+}
+
+fn gcd(mut a: usize, mut b: usize) -> usize {
     while b > 0 {
         (a, b) = (b, a % b);
     }
-    1.0 - (stay * a) as f64 / whole as f64
+    a
 }
 
 #[cfg(test)]
@@ -118,72 +131,85 @@ mod tests {
 
     const KEYS: u64 = 20_000;
 
-    fn on(way: Way, servers: u32, points: u32) -> Placing {
-        let list: Vec<u32> = (0..servers).collect();
-        Placing::new(way, &list, points, |server| format!("n{}", server + 1))
+    fn placement(strategy: Strategy, server_count: u32, points_per_server: u32) -> Placement {
+        let servers: Vec<u32> = (0..server_count).collect();
+        Placement::new(strategy, &servers, points_per_server, |server| format!("n{}", server + 1))
     }
 
     fn hashes() -> impl Iterator<Item = u64> + Clone {
-        (0..KEYS).map(|key| place(&format!("k{key}")))
+        (0..KEYS).map(|key| ring_position(&format!("k{key}")))
+    }
+
+    /// The standard deviation divided by the mean.
+    fn relative_deviation(loads: &[f64]) -> f64 {
+        let count = loads.len() as f64;
+        let mean = loads.iter().sum::<f64>() / count;
+        let variance = loads.iter().map(|load| (load - mean) * (load - mean)).sum::<f64>() / count;
+        variance.sqrt() / mean
     }
 
     #[test]
-    fn a_new_server_moves_one_key_in_n_and_modulo_all_others() {
+    fn adding_a_server_moves_only_its_share_except_with_modulo() {
         for servers in [4u32, 9, 20] {
             let share = 1.0 / f64::from(servers + 1);
-            let error = (share * (1.0 - share) / KEYS as f64).sqrt();
-            for (way, expected, bound) in [
-                (Way::Rendezvous, share, 3.0 * error),
-                (Way::Jump, share, 3.0 * error),
-                (Way::Ring, share, 3.0 * share / 10.0),
-                (Way::Modulo, 1.0 - share, 3.0 * error),
+            let standard_error = (share * (1.0 - share) / KEYS as f64).sqrt();
+            for (strategy, expected, tolerance) in [
+                (Strategy::Rendezvous, share, 3.0 * standard_error),
+                (Strategy::Jump, share, 3.0 * standard_error),
+                (Strategy::Ring, share, 3.0 * share / 10.0),
+                (Strategy::Modulo, 1.0 - share, 3.0 * standard_error),
             ] {
-                let moved = on(way, servers, 100).moved(&on(way, servers + 1, 100), hashes());
-                assert!((moved - expected).abs() < bound, "{way:?} {servers}: {moved}, not {expected}");
+                let grown = placement(strategy, servers + 1, 100);
+                let moved = placement(strategy, servers, 100).moved_fraction(&grown, hashes());
+                assert!(
+                    (moved - expected).abs() < tolerance,
+                    "{strategy:?} {servers}: {moved}, not {expected}"
+                );
             }
-            assert!((modulo_moves(servers as usize, servers as usize + 1) - (1.0 - share)).abs() < 1e-9);
+            let predicted = modulo_moved_fraction(servers as usize, servers as usize + 1);
+            assert!((predicted - (1.0 - share)).abs() < 1e-9);
         }
-        assert!((modulo_moves(8, 16) - 0.5).abs() < 1e-9 && modulo_moves(5, 5).abs() < 1e-9);
+        assert!((modulo_moved_fraction(8, 16) - 0.5).abs() < 1e-9);
+        assert!(modulo_moved_fraction(5, 5).abs() < 1e-9);
     }
 
     #[test]
-    fn copies_are_on_different_servers_and_loads_are_as_even_as_published() {
-        for way in [Way::Ring, Way::Modulo, Way::Rendezvous, Way::Jump] {
-            let placing = on(way, 10, 100);
-            let mut counts = [0u64; 10];
+    fn replicas_are_distinct_and_load_is_balanced() {
+        for strategy in [Strategy::Ring, Strategy::Modulo, Strategy::Rendezvous, Strategy::Jump] {
+            let placement = placement(strategy, 10, 100);
+            let mut loads = [0.0; 10];
             for hash in hashes() {
-                let copies = placing.servers(hash, 3);
-                assert!(copies.len() == 3 && copies[0] != copies[1] && copies[1] != copies[2]);
-                assert!(copies[0] != copies[2]);
-                counts[copies[0] as usize] += 1;
+                let [first, second, third] = placement.servers(hash, 3)[..] else {
+                    panic!("expected three replicas")
+                };
+                assert!(first != second && second != third && first != third);
+                loads[first as usize] += 1.0;
             }
-            let mean = KEYS as f64 / 10.0;
-            let spread =
-                counts.iter().map(|count| (*count as f64 - mean) * (*count as f64 - mean)).sum::<f64>()
-                    / 10.0;
-            let spread = spread.sqrt() / mean;
-            // A ring: about sqrt((N - 1) / (N V + 1)), here 0.095; all others only by chance.
-            let bound = if way == Way::Ring { 0.2 } else { 0.04 };
-            assert!(spread < bound, "{way:?}: {spread}");
+            // A ring of N servers with V points each deviates by about sqrt((N - 1) / (N V + 1)), here 0.095.
+            // The other strategies have only sampling noise.
+            let limit = if strategy == Strategy::Ring { 0.2 } else { 0.04 };
+            let deviation = relative_deviation(&loads);
+            assert!(deviation < limit, "{strategy:?}: {deviation}");
         }
-        assert!(
-            on(Way::Ring, 0, 10).servers(7, 2).is_empty() && on(Way::Jump, 2, 10).servers(7, 5).len() == 2
-        );
     }
 
-    /// Lamping and Veach 2014, figure 2: 0.0997 with 100 points.
     #[test]
-    fn rings_are_as_uneven_as_published() {
-        let (nodes, points) = (1000, 100);
-        let placing = on(Way::Ring, nodes, points);
-        let mut shares = vec![0.0; nodes as usize];
-        let all = placing.ring().points();
-        for (at, (point, node)) in all.iter().enumerate() {
-            let before = all[(at + all.len() - 1) % all.len()].0;
-            shares[*node as usize] += point.wrapping_sub(before) as f64 / u64::MAX as f64 * f64::from(nodes);
+    fn replicas_are_limited_to_the_number_of_servers() {
+        assert!(placement(Strategy::Ring, 0, 10).servers(7, 2).is_empty());
+        assert_eq!(placement(Strategy::Jump, 2, 10).servers(7, 5).len(), 2);
+    }
+
+    /// Lamping and Veach 2014, figure 2, gives 0.0997 for 100 points per server.
+    #[test]
+    fn ring_imbalance_matches_the_published_figure() {
+        let placement = placement(Strategy::Ring, 1000, 100);
+        let points = placement.ring().points();
+        let mut arc_lengths = vec![0.0; 1000];
+        for (index, (position, server)) in points.iter().enumerate() {
+            let (previous, _) = points[(index + points.len() - 1) % points.len()];
+            arc_lengths[*server as usize] += position.wrapping_sub(previous) as f64;
         }
-        let spread =
-            (shares.iter().map(|share| (share - 1.0) * (share - 1.0)).sum::<f64>() / f64::from(nodes)).sqrt();
-        assert!((spread / 0.0997 - 1.0).abs() < 0.09, "{spread}");
+        let deviation = relative_deviation(&arc_lengths);
+        assert!((deviation / 0.0997 - 1.0).abs() < 0.09, "{deviation}");
     }
 }

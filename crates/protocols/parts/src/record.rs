@@ -1,4 +1,7 @@
-//! What a system says about itself: the types of its record. `netsplit_protocols::systems` lists all records.
+//! The [`Algorithm`] record, in which a system describes itself, and the [`Setup`] from which it builds a
+//! simulation.
+//!
+//! `netsplit_protocols::systems` lists the records of all systems.
 
 use netsplit_sim::Simulation;
 use netsplit_sim::core::NodeMeta;
@@ -9,112 +12,128 @@ use netsplit_sim::network::{Network, Transport};
 use netsplit_sim::view::Text;
 
 use crate::aliases::Alias;
-use crate::declared::{CLIENT, SERVER};
+use crate::node_roles::{CLIENT, SERVER};
 use crate::operations::Object;
 use crate::workload::Workload;
 
-/// The record of a system: all that every face needs to know of it, and how to build a run of it. What it does not say is as
-/// in [`Algorithm::PLAIN`].
+/// A system's record: everything that frontends need in order to present, configure and run it.
+///
+/// Set the fields that apply and end with `..Algorithm::DEFAULTS`. Most systems set `id`, `pattern`, `nodes`,
+/// `params`, `roles`, `messages`, `series`, `lanes`, `promises`, `invariants` and `build`.
 pub struct Algorithm {
-    /// Name in documents ("raft").
+    /// The name used in documents, such as `raft`.
     pub id: &'static str,
-    /// Its home: documents name it with the algorithm.
+    /// The pattern under which documents name this algorithm, such as [`SHARDING`].
     pub pattern: &'static Pattern,
-    /// Further patterns of which it is an example.
+    /// Other patterns that it illustrates.
     pub also: &'static [&'static Pattern],
-    /// The name by which its words are found in its Fluent file, where several records share them; otherwise "", for `id`.
+    /// The prefix of its Fluent ids, if several records share their texts. Empty to use `id`.
     pub words: &'static str,
-    /// The algorithm of the same pattern that is offered in its place. Documents and links that name this one open for ever, but
-    /// nobody is offered it any more. "" where it is offered itself.
+    /// The id of the algorithm that supersedes this one within the same pattern, or empty if none does. A
+    /// superseded algorithm is no longer offered, but documents and links that name it still open.
     pub instead: &'static str,
-    /// Raised whenever a run of the same scenario changes.
+    /// The version of its behavior. Increase it whenever the same scenario produces a different run.
     pub semantics: u32,
-    /// Number of servers: least, most, default.
+    /// The number of servers, as `(min, max, default)`.
     pub nodes: (u32, u32, u32),
-    /// How many nodes beyond that an action may add while it runs.
+    /// The number of additional nodes that actions may add during a run.
     pub spares: u32,
-    /// Parameters.
+    /// Its parameters, usually the `TABLE` that [`parameters!`](crate::parameters) generates.
     pub params: &'static [Param],
-    /// Values of them that belong together: the defaults of products.
+    /// Named sets of parameter values, such as a product's defaults.
     pub presets: &'static [Preset],
     /// The products' own names for its parameters.
     pub aliases: &'static [Alias],
-    /// Products that a document may name instead of the algorithm, each with the id of its preset, or "" if it needs none.
+    /// Products that a document may name instead of the algorithm, each with the id of its preset, or "" if
+    /// it needs none.
     pub products: &'static [(&'static str, &'static str)],
-    /// Which node a fault on `"leader"` hits.
+    /// How to find the node that a fault on `"leader"` targets.
     pub leader: Leader,
-    /// Kinds of node, by [`NodeMeta::role`].
+    /// Its kinds of node, indexed by [`NodeMeta::role`]; see [`crate::node_roles`]. The server count in
+    /// `nodes` applies to the role with the highest `tier`.
     pub roles: &'static [NodeRole],
-    /// What clients ask of it, and what judges the answers.
+    /// The objects that it offers to clients.
     pub operations: &'static [Object],
-    /// Kinds of message, by `Message::kind`.
+    /// Its kinds of message, indexed by `Message::kind`. A system with clients starts with
+    /// [`REQUESTS`](crate::client::REQUESTS) or [`JOBS`](crate::client::JOBS).
     pub messages: &'static [MessageKind],
-    /// Names of them that documents may still have: before, and now; "" where nothing took its place.
+    /// Renamed kinds of message that documents may still use, as `(old name, new name)`. The new name is
+    /// empty if the kind was removed.
     pub former: &'static [(&'static str, &'static str)],
-    /// Where nodes stand.
+    /// How the page arranges its nodes.
     pub layout: Layout,
-    /// What the hues of nodes, cells and bands tell apart.
+    /// The meaning of the colors of nodes, cells and bands.
     pub hues: Hues,
-    /// The links that it assumes.
+    /// The transport that it assumes.
     pub transport: Transport,
-    /// What it uses under these settings: a fault of anything else does nothing.
+    /// Returns the resources that it uses with these settings. A fault on any other resource is a no-op.
     pub uses: fn(&Settings) -> Uses,
-    /// The load under which a new scenario shows something.
+    /// The load and parameters of a new scenario, chosen so that it shows something interesting.
     pub start: Start,
-    /// Series beyond the common metrics (from `overview().values`).
+    /// Its series in addition to the common metrics. Their values come from `overview().values`.
     pub series: &'static [Series],
-    /// Lanes of the time line beyond faults: (id, label), fed by `overview().bands`.
+    /// Its timeline lanes in addition to the fault lane, as `(id, label)`. Their contents come from
+    /// `overview().bands`.
     pub lanes: &'static [(&'static str, &'static str)],
-    /// Series that stand on the time line as well: how much there was of something.
+    /// The ids of series that are also drawn on the timeline.
     pub amounts: &'static [&'static str],
-    /// Series that are drawn against each other.
+    /// Plots of one series against another.
     pub plots: &'static [Plot],
-    /// Actions that it accepts.
+    /// The actions that the user can trigger.
     pub actions: &'static [ActionKind],
-    /// What it promises under these settings.
+    /// Returns the guarantees that clients can rely on with these settings, each with the
+    /// [conditions](netsplit_sim::declare::Condition) that it assumes. Also list guarantees that a learner
+    /// might wrongly expect, with `promised: false`. [`crate::elections`] has common ones.
+    ///
+    /// The client history decides `linearizable` (also for accounts), `live`, and, for keys with values,
+    /// `durable`. Any other promise stays undecided unless it has an [`Invariant::equivalent_to`].
     pub promises: fn(&Settings) -> Vec<Promise>,
-    /// The invariants that say something about a promise. Any other that its watch looks at holds whatever happens.
+    /// The invariants that depend on a promise. Any other invariant that the watch checks must hold under all
+    /// faults.
     pub invariants: &'static [Invariant],
-    /// Settings that are valid one by one but make no sense together. The run still opens.
+    /// Returns warnings about settings that are valid individually but make no sense together. The run still
+    /// opens.
     pub warnings: fn(&Setup) -> Vec<Text>,
-    /// Builds a run. The setup has been validated against the declarations.
+    /// Builds a simulation from a setup that has been validated against this record.
     pub build: fn(&Setup) -> Box<dyn Simulation>,
 }
 
-/// Two series against each other, beside what theory says: how one depends on the other, whenever that was.
+/// A plot of one series against another, next to the curve that theory predicts.
 pub struct Plot {
-    /// Its words are by this id: `plot-…`, with `.along` and `.theory`.
+    /// The suffix of its Fluent id, `plot-…`, which has the attributes `.along` and `.theory`.
     pub id: &'static str,
-    /// The series that is drawn to the right.
+    /// The id of the series on the x-axis.
     pub along: &'static str,
-    /// The series that is drawn upwards, and the share of 1 that is made of its value.
+    /// The id of the series on the y-axis, and a function that maps its value to a fraction from 0 to 1.
     pub up: (&'static str, fn(f64) -> f64),
-    /// The share that theory expects.
+    /// Returns the fraction that theory predicts for a value on the x-axis.
     pub theory: fn(f64) -> f64,
 }
 
-/// Parameters as a product has them by default.
+/// A product's default settings, expressed as parameter values.
 pub struct Preset {
-    /// Name in reports ("nginx").
+    /// The name used in reports, such as `nginx`.
     pub id: &'static str,
-    /// What differs from our own defaults, or is the same for a reason that is worth a source.
+    /// The values that differ from the system's defaults, and any others that are worth citing a source for.
     pub values: &'static [PresetValue],
 }
 
 /// One value of a preset.
 pub struct PresetValue {
-    /// Id of the parameter.
+    /// The parameter's id.
     pub param: &'static str,
-    /// Its value.
+    /// The product's default.
     pub value: Value,
-    /// The product's own name for it and the page that gives its default.
+    /// The product's name for the setting, and the page that documents its default.
     pub source: &'static str,
 }
 
 impl Algorithm {
-    /// What a record need not say: servers on a circle and clients around them, connected by streams, who keep data by keys
-    /// on disks, read and write that, and read no wall clock.
-    pub const PLAIN: Self = Self {
+    /// Defaults for the fields that a record omits.
+    ///
+    /// They describe a replication system with 1 to 15 servers in a circle, connected by streams. Clients
+    /// read and write keys, servers store them on disk, and no decision depends on a wall clock.
+    pub const DEFAULTS: Self = Self {
         id: "",
         pattern: REPLICATION,
         also: &[],
@@ -145,11 +164,12 @@ impl Algorithm {
         promises: |_| Vec::new(),
         invariants: &[],
         warnings: |_| Vec::new(),
-        build: |_| unreachable!("every record says how its system is built"),
+        build: |_| unreachable!("every record must set `build`"),
     };
 }
 
-/// How to find a system's leader. If several nodes qualify, the one with the highest term wins, or the one of the first shard.
+/// How to find a system's leader. If several nodes qualify, the one with the highest term wins, or the one of
+/// the first shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Leader {
     /// The system never has one.
@@ -158,82 +178,82 @@ pub enum Leader {
     Marked(&'static str),
     /// A node whose view has one of these states, such as `role-leader`.
     InState(&'static [&'static str]),
-    /// Each partition has a leader, and the owner of the workload's first key counts.
+    /// The leader of the partition that holds the workload's first key.
     OfKey,
 }
 
-/// What hues tell apart.
+/// The meaning of a system's colors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hues {
-    /// Terms, epochs, versions: what follows one another.
+    /// Things that succeed one another, such as terms, epochs or versions.
     Terms,
-    /// Shards: what is there at the same time.
+    /// Things that exist side by side, such as shards.
     Shards,
 }
 
-/// What a system uses of its clients and machines.
+/// The resources that a system uses, which determine the faults that can affect it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Uses {
-    /// Clients ask for something.
+    /// Whether clients send requests.
     pub clients: bool,
-    /// It matters which key they ask for.
+    /// Whether a request's key matters.
     pub keys: bool,
-    /// Messages cost processor time.
+    /// Whether any message costs CPU time (`Node::demand`).
     pub work: bool,
-    /// Something is kept on disk.
+    /// Whether any node writes to its disk.
     pub disk: bool,
-    /// Somebody reads a wall clock for more than to show it.
+    /// Whether any decision depends on a wall clock. Merely displaying the time does not count.
     pub clock: bool,
 }
 
 impl Uses {
-    /// Data by keys, on disks.
+    /// A system that stores keyed data on disk.
     pub const DATA: Self = Self { clients: true, keys: true, work: true, disk: true, clock: false };
-    /// Work for clients, without data.
+    /// A system that serves requests but stores no data.
     pub const WORK: Self = Self { keys: false, disk: false, ..Self::DATA };
 }
 
-/// What a new scenario of a system begins with.
+/// The initial load and parameters of a new scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Start {
-    /// Requests a second of all clients together, whoever waits. With 0 each client asks again some time after an answer.
+    /// The open-loop request rate of all clients together, per second. Use 0 for a closed loop.
     pub rate: f64,
     /// Parameters that differ from their defaults.
     pub params: &'static [(&'static str, Value)],
 }
 
-/// An invariant that says something about a promise: it holds where that does, under its conditions.
+/// Links an invariant to a promise, so that it only has to hold under that promise's conditions.
 pub struct Invariant {
-    /// The invariant's id, as in its breaches.
+    /// The id under which the watch reports violations.
     pub id: &'static str,
     /// The promise's id.
     pub promise: &'static str,
-    /// Whether the promise says no more than that, so that it is judged by the invariant.
+    /// Whether the invariant is the entire promise, so that checking it decides the promise.
     pub whole: bool,
 }
 
 impl Invariant {
-    /// An invariant that follows from a promise.
+    /// Declares that the invariant `id` follows from `promise`.
     #[must_use]
-    pub const fn of(promise: &'static str, id: &'static str) -> Self {
+    pub const fn implied_by(promise: &'static str, id: &'static str) -> Self {
         Self { id, promise, whole: false }
     }
 
-    /// An invariant that is all that a promise says.
+    /// Declares that `promise` holds exactly if the invariant `id` does.
     #[must_use]
-    pub const fn all_of(promise: &'static str, id: &'static str) -> Self {
+    pub const fn equivalent_to(promise: &'static str, id: &'static str) -> Self {
         Self { id, promise, whole: true }
     }
 }
 
-/// A pattern of the handout.
+/// A family of algorithms that solve the same problem, such as sharding.
 #[derive(Debug)]
 pub struct Pattern {
-    /// Name in documents ("leader_election").
+    /// The name used in documents, such as `leader_election`.
     pub id: &'static str,
 }
 
-/// All patterns, in the order of the page.
+/// All patterns, in the order in which the page lists them.
 pub static PATTERNS: [Pattern; 6] = [
     Pattern { id: "load_balancing" },
     Pattern { id: "sharding" },
@@ -243,48 +263,49 @@ pub static PATTERNS: [Pattern; 6] = [
     Pattern { id: "time" },
 ];
 
-/// Load balancing.
+/// Spreading requests over servers.
 pub const LOAD_BALANCING: &Pattern = &PATTERNS[0];
-/// Sharding.
+/// Spreading data over servers.
 pub const SHARDING: &Pattern = &PATTERNS[1];
-/// Replication.
+/// Keeping copies of data on several servers.
 pub const REPLICATION: &Pattern = &PATTERNS[2];
-/// Leader election.
+/// Choosing one node to coordinate the others.
 pub const LEADER_ELECTION: &Pattern = &PATTERNS[3];
-/// Eventual consistency.
+/// Letting replicas diverge and reconciling them later.
 pub const EVENTUAL_CONSISTENCY: &Pattern = &PATTERNS[4];
-/// Clocks.
+/// Physical and logical clocks.
 pub const TIME: &Pattern = &PATTERNS[5];
 
-/// What a run is built from.
+/// The inputs from which a simulation is built.
 #[derive(Clone, Debug)]
 pub struct Setup {
-    /// Seed of every draw.
+    /// The seed of all random draws.
     pub seed: u64,
-    /// Number of servers (for load balancing: backends).
+    /// The number of servers, or of backends in load balancing.
     pub nodes: u32,
-    /// Servers beyond them that start absent, for actions that add one.
+    /// The number of additional servers that are absent until an action adds them.
     pub spares: u32,
-    /// Parameters.
+    /// The parameter values.
     pub settings: Settings,
-    /// Parameters of single nodes, by name; each is complete.
+    /// Settings for individual nodes, by node name. Each contains all parameters.
     pub overrides: Vec<(String, Settings)>,
-    /// The network. Node zones are looked up by name with [`Setup::meta`].
+    /// The latency, loss and transport of each link.
     pub network: Network,
-    /// Zone of each node that has one: (name, index of the zone).
+    /// `(node name, zone index)` for each node that is assigned to a zone.
     pub zones: Vec<(String, u16)>,
-    /// What clients do.
+    /// The load that clients generate.
     pub workload: Workload,
 }
 
 impl Setup {
-    /// The settings of the node with this name.
+    /// Returns the named node's override, or the common settings if it has none.
     #[must_use]
     pub fn settings_of(&self, name: &str) -> &Settings {
-        self.overrides.iter().find(|(node, _)| node == name).map_or(&self.settings, |(_, own)| own)
+        self.overrides.iter().find(|(node, _)| node == name).map_or(&self.settings, |(_, settings)| settings)
     }
 
-    /// Metadata for a node of this role: name, zone, one unlimited processor, a fast disk.
+    /// Returns metadata for a node with its assigned zone and the default CPU and disk. `role` is an index
+    /// into [`Algorithm::roles`].
     #[must_use]
     pub fn meta(&self, name: String, role: u8) -> NodeMeta {
         let zone = self.zones.iter().find(|(node, _)| *node == name).map_or(0, |(_, zone)| *zone);

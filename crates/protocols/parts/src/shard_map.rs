@@ -1,26 +1,32 @@
-//! How a system shows that its keys are split over servers: what its part of the view has to say, and what helps to say it.
+//! Helpers for displaying how a sharded system distributes its keys.
 //!
-//! - **The map**, as nobody alone knows it: [`ClusterView::ring`] for a circle of hashes (with `Layout::Ring` it lies around the
-//!   nodes on the stage), or [`Split::map`] for ranges and slots in a row. What is on its way to somebody else has `moving_from`, or
-//!   is not `solid`. Where a server has a map of its own, which may be old, that is an `Item::Ring` or `Item::Strip` of its view.
-//! - **Who has how much**: a [`Share`] for each server with keys of its own. Requests are counted from the start of its life; faces
-//!   make the load of the last seconds of them, and put the ideal beside it.
-//! - **What a change costs**: [`Moved`] and [`Split::misrouted`].
-//! - **Where a key is**: `Overview::find` (or `Node::find`, without clients) gets what somebody typed and answers what is computed
-//!   of it, who has it, and how a request gets there. [`words::keyed`] is the number by which the servers know that key, and
-//!   [`words::key`] its name, which is what a system hashes that hashes names.
+//! A sharded system reports these things in [`Overview::overview`](crate::host::Overview::overview):
 //!
-//! All of it goes into `Overview::overview`:
+//! - **The global shard map.** Use [`ClusterView::ring`] for a hash ring, which `Layout::Ring` draws around
+//!   the nodes, or [`Split::map`] for ranges or slots in a row. A migrating shard has `moving_from` set on a
+//!   ring, and is not `solid` in a row. A server's own, possibly stale, copy of the map belongs in its node
+//!   view, as an `Item::Ring` or `Item::Strip`.
+//! - **The load.** Add a [`Share`] for each server that owns keys. Count requests from the server's last
+//!   start. Frontends derive the recent load from that count and compare it with an even distribution.
+//! - **The cost of rebalancing,** in [`Moved`] and [`Split::misrouted`].
+//!
+//! It also implements [`Overview::find`](crate::host::Overview::find), or `Node::find` if it has no clients.
+//! Given the text that the user typed, `find` explains how the key is hashed, which server owns it and how a
+//! request gets there. [`parse_key`] turns that text into the number that servers use. A system that hashes
+//! key names hashes the result of [`format_key`].
 //!
 //! ```
-//! use netsplit_parts::split;
+//! use netsplit_parts::shard_map;
 //! use netsplit_sim::view::{ClusterView, Share};
 //!
-//! // Of eight slots n1 (node 0) has five, one of them on its way from n2, n2 has two, and nobody has the last.
-//! let (own, taken, other) = (Some((0, None)), Some((0, Some(1))), Some((1, None)));
+//! // Of eight slots, n1 (node 0) owns five, one of which is still migrating from n2. The last slot is unassigned.
+//! let n1 = Some((0, None));
+//! let n2 = Some((1, None));
+//! let migrating = Some((0, Some(1)));
 //! let mut view = ClusterView::default();
-//! view.ring = split::arcs(&[own, own, own, own, taken, other, other, None]);
+//! view.ring = shard_map::arcs(&[n1, n1, n1, n1, migrating, n2, n2, None]);
 //! view.split.shares = vec![Share { node: 0, keys: 50, requests: 7 }, Share { node: 1, keys: 20, requests: 9 }];
+//!
 //! let owners: Vec<(u32, Option<u32>)> = view.ring.iter().map(|arc| (arc.owner, arc.moving_from)).collect();
 //! assert_eq!(owners, [(0, None), (0, Some(1)), (1, None)]);
 //! assert_eq!((view.ring[1].from, view.ring[1].to), (1 << 31, 5 << 29));
@@ -31,34 +37,35 @@
 //! [`Split::misrouted`]: netsplit_sim::view::Split::misrouted
 //! [`Share`]: netsplit_sim::view::Share
 //! [`Moved`]: netsplit_sim::view::Moved
-//! [`words::keyed`]: crate::words::keyed
-//! [`words::key`]: crate::words::key
+//! [`parse_key`]: crate::names::parse_key
+//! [`format_key`]: crate::names::format_key
 
 use netsplit_sim::view::Arc;
 
-/// Where the slot of this number begins on a circle of so many, as a fraction of it times 2^32.
+/// Returns where `slot` starts on a ring of `slot_count` equal slots, in units of 2^-32 of a full turn.
 #[must_use]
-pub fn place(slot: usize, slots: usize) -> u32 {
-    (((slot as u64) << 32) / slots.max(1) as u64) as u32
+pub fn slot_start(slot: usize, slot_count: usize) -> u32 {
+    (((slot as u64) << 32) / slot_count.max(1) as u64) as u32
 }
 
-/// Arcs of a circle that is cut into equal slots. Of each slot it takes the owner and, while it moves, who had it before;
-/// nothing where it has no owner. Neighbours with the same owner are one arc.
+/// Converts a ring of equal slots to arcs, merging identical neighbors.
+///
+/// Each slot is `Some((owner, moving_from))`, or `None` if it is unassigned. `moving_from` is the previous
+/// owner of a slot that is migrating.
 #[must_use]
 pub fn arcs(slots: &[Option<(u32, Option<u32>)>]) -> Vec<Arc> {
-    let count = slots.len();
     let mut arcs: Vec<Arc> = Vec::new();
-    let mut before = None;
-    for (at, slot) in slots.iter().copied().enumerate() {
-        let end = place(at + 1, count);
+    let mut previous_slot = None;
+    for (index, slot) in slots.iter().copied().enumerate() {
+        let end = slot_start(index + 1, slots.len());
         match (slot, arcs.last_mut()) {
-            (Some(_), Some(last)) if slot == before => last.to = end,
+            (Some(_), Some(last_arc)) if slot == previous_slot => last_arc.to = end,
             (Some((owner, moving_from)), _) => {
-                arcs.push(Arc { from: place(at, count), to: end, owner, moving_from });
+                arcs.push(Arc { from: slot_start(index, slots.len()), to: end, owner, moving_from });
             }
             (None, _) => {}
         }
-        before = slot;
+        previous_slot = slot;
     }
     arcs
 }

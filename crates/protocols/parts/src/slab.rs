@@ -1,79 +1,96 @@
-//! What is under way, found by number in one step however it comes and goes.
+//! A collection with constant-time insertion, lookup and removal, for requests in flight.
+//!
+//! The slab chooses each value's id. The low bits of an id are the index of a slot, and the high bits are a
+//! serial number from the caller, so a stale id never matches a value that reuses the slot.
 
-/// Bits of a number that say the place.
-const PLACE: u32 = 20;
+/// The number of low bits of an id that hold the slot index.
+const INDEX_BITS: u32 = 20;
 
-/// Values by number; at most 2^20 at once.
+#[derive(Clone, Debug)]
+struct Slot<V> {
+    /// The value's id plus one, or 0 if the slot is free.
+    tag: u64,
+    value: Option<V>,
+}
+
+/// Holds up to 2^20 values, each under a unique id.
 #[derive(Clone, Debug)]
 pub struct Slab<V> {
-    /// Number + 1, or 0 where the place is free, and the value.
-    places: Vec<(u64, Option<V>)>,
-    free: Vec<u32>,
-    count: u32,
+    slots: Vec<Slot<V>>,
+    free_indices: Vec<u32>,
+    len: u32,
 }
 
 impl<V> Default for Slab<V> {
     fn default() -> Self {
-        Self { places: Vec::new(), free: Vec::new(), count: 0 }
+        Self { slots: Vec::new(), free_indices: Vec::new(), len: 0 }
     }
 }
 
 impl<V> Slab<V> {
-    /// How many there are.
+    /// Returns the number of values.
     #[must_use]
     pub fn len(&self) -> u32 {
-        self.count
+        self.len
     }
-    /// There is none.
+
+    /// Returns whether the slab has no values.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.count == 0
+        self.len == 0
     }
-    /// Adds one under a number made of `serial` (36 bits, new each time); `None` where it is full.
+
+    /// Inserts a value and returns its id, or `None` if the slab is full. `serial` must fit in 36 bits and
+    /// differ on every call.
     pub fn add(&mut self, serial: u64, value: V) -> Option<u64> {
-        let place = match self.free.pop() {
-            Some(place) => place,
-            None if self.places.len() < 1 << PLACE => {
-                self.places.push((0, None));
-                self.places.len() as u32 - 1
+        let index = match self.free_indices.pop() {
+            Some(index) => index,
+            None if self.slots.len() < 1 << INDEX_BITS => {
+                self.slots.push(Slot { tag: 0, value: None });
+                self.slots.len() as u32 - 1
             }
             None => return None,
         };
-        let number = (serial << PLACE) | u64::from(place);
-        self.places[place as usize] = (number + 1, Some(value));
-        self.count += 1;
-        Some(number)
+        let id = (serial << INDEX_BITS) | u64::from(index);
+        self.slots[index as usize] = Slot { tag: id + 1, value: Some(value) };
+        self.len += 1;
+        Some(id)
     }
-    fn place(number: u64) -> usize {
-        (number & ((1 << PLACE) - 1)) as usize
+
+    fn slot_index(id: u64) -> usize {
+        (id & ((1 << INDEX_BITS) - 1)) as usize
     }
-    /// The one with this number.
+
+    /// Returns the value with this id, unless it has been removed.
     #[must_use]
-    pub fn get(&self, number: u64) -> Option<&V> {
-        self.places.get(Self::place(number)).filter(|place| place.0 == number + 1)?.1.as_ref()
+    pub fn get(&self, id: u64) -> Option<&V> {
+        self.slots.get(Self::slot_index(id)).filter(|slot| slot.tag == id + 1)?.value.as_ref()
     }
-    /// The one with this number, to change it.
-    pub fn get_mut(&mut self, number: u64) -> Option<&mut V> {
-        self.places.get_mut(Self::place(number)).filter(|place| place.0 == number + 1)?.1.as_mut()
+
+    /// Returns the value with this id mutably, unless it has been removed.
+    pub fn get_mut(&mut self, id: u64) -> Option<&mut V> {
+        self.slots.get_mut(Self::slot_index(id)).filter(|slot| slot.tag == id + 1)?.value.as_mut()
     }
-    /// Takes one out.
-    pub fn remove(&mut self, number: u64) -> Option<V> {
-        let place = Self::place(number);
-        let entry = self.places.get_mut(place).filter(|entry| entry.0 == number + 1)?;
-        entry.0 = 0;
-        let value = entry.1.take();
-        self.free.push(place as u32);
-        self.count -= 1;
-        value
+
+    /// Removes and returns the value with this id.
+    pub fn remove(&mut self, id: u64) -> Option<V> {
+        let index = Self::slot_index(id);
+        let slot = self.slots.get_mut(index).filter(|slot| slot.tag == id + 1)?;
+        slot.tag = 0;
+        self.free_indices.push(index as u32);
+        self.len -= 1;
+        slot.value.take()
     }
-    /// About how many bytes a copy takes beyond its own size.
+
+    /// Estimates the heap bytes that a clone allocates.
     #[must_use]
     pub fn heap(&self) -> usize {
-        size_of_val(&self.places[..]) + size_of_val(&self.free[..])
+        size_of_val(&self.slots[..]) + size_of_val(&self.free_indices[..])
     }
-    /// All, by place.
+
+    /// Iterates over ids and values in slot order, which may differ from insertion order.
     pub fn iter(&self) -> impl Iterator<Item = (u64, &V)> {
-        self.places.iter().filter_map(|(number, value)| Some((number.wrapping_sub(1), value.as_ref()?)))
+        self.slots.iter().filter_map(|slot| Some((slot.tag.wrapping_sub(1), slot.value.as_ref()?)))
     }
 }
 
@@ -82,7 +99,7 @@ mod tests {
     use super::Slab;
 
     #[test]
-    fn a_number_names_one_value_for_ever() {
+    fn a_stale_id_does_not_match_a_reused_slot() {
         let mut slab = Slab::default();
         let a = slab.add(1, 'a').unwrap();
         let b = slab.add(2, 'b').unwrap();
@@ -91,6 +108,6 @@ mod tests {
         assert_ne!(a, c);
         assert_eq!((slab.get(a), slab.get(b), slab.get(c)), (None, Some(&'b'), Some(&'c')));
         assert_eq!(slab.remove(a), None);
-        assert_eq!(slab.iter().map(|(_, v)| *v).collect::<String>(), "cb");
+        assert_eq!(slab.iter().map(|(_, value)| *value).collect::<String>(), "cb");
     }
 }

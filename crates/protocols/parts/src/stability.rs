@@ -1,46 +1,75 @@
-//! How long no node came or went: for observers of promises that hold only once that pauses.
+//! Detects periods in which no node crashes or starts.
+//!
+//! Some guarantees, such as "all nodes follow the highest node", only hold once the cluster has had time to
+//! settle. A watch uses a [`StabilityTracker`] to decide when to check them.
 
+use netsplit_sim::NodeId;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 use netsplit_sim::watch::Breach;
 
-/// What the observer remembers.
+/// Tracks how long the set of running nodes has been unchanged. Any crash or restart resets it.
 #[derive(Clone, Debug, Default)]
-pub struct Calm {
+pub struct StabilityTracker {
     up: Vec<bool>,
-    /// For each node that is up and has done anything since then, by its own clock: when first, and when last.
-    seen: Map<usize, (Nanos, Nanos)>,
-    /// Those that have waited long enough.
-    waited: Set<usize>,
-    told: bool,
+    /// The nodes that have handled an event since the last reset.
+    activity: Map<usize, Activity>,
+    /// The nodes whose activity spans the required duration.
+    stable_nodes: Set<usize>,
+    reported: bool,
 }
 
-impl Calm {
-    /// After one of `count` nodes, which runs, handled an event at `now` by its clock, which begins anew with each life:
-    /// whether each that is up has been so for `long` since a node came or went.
-    pub fn lasts(&mut self, count: usize, up: &[bool], (who, now): (usize, Nanos), long: Nanos) -> bool {
-        let up = &up[..count];
-        if self.up != up || self.seen.get(&who).is_some_and(|(_, last)| now < *last) {
+/// The times of a node's first and latest event, by its own clock.
+#[derive(Clone, Copy, Debug)]
+struct Activity {
+    first: Nanos,
+    latest: Nanos,
+}
+
+impl StabilityTracker {
+    /// Records that `node` handled an event, and returns whether every running node has been active for
+    /// `min_duration` since the last crash or restart.
+    ///
+    /// Only the first `node_count` entries of `up` count. `now` is the time since `node` started, so a
+    /// decrease reveals a restart.
+    pub fn check_stable(
+        &mut self,
+        node_count: usize,
+        up: &[bool],
+        (node, now): (usize, Nanos),
+        min_duration: Nanos,
+    ) -> bool {
+        let up = &up[..node_count];
+        let restarted = self.activity.get(&node).is_some_and(|activity| now < activity.latest);
+        if self.up != up || restarted {
             *self = Self { up: up.to_vec(), ..Self::default() };
         }
-        let (first, last) = self.seen.slot(who, || (now, now));
-        *last = now;
-        if now - *first >= long {
-            self.waited.add(who);
+        let activity = self.activity.slot(node, || Activity { first: now, latest: now });
+        activity.latest = now;
+        if now - activity.first >= min_duration {
+            self.stable_nodes.add(node);
         }
-        self.waited.len() == up.iter().filter(|up| **up).count()
+        self.stable_nodes.len() == up.iter().filter(|up| **up).count()
     }
 
-    /// Whether there is something to tell that was not told yet: once until a node comes or goes.
-    pub fn tells(&mut self) -> bool {
-        !std::mem::replace(&mut self.told, true)
+    /// Returns true on the first call after each reset, so that a lasting violation is reported only once.
+    pub fn should_report(&mut self) -> bool {
+        !std::mem::replace(&mut self.reported, true)
     }
 
-    /// `all_follow`: all follow the highest. Told once until a node comes or goes.
-    pub fn breach(&mut self, id: &'static str, who: usize, highest: usize) -> Option<Breach> {
-        let name = |node: usize| netsplit_sim::NodeId(node as u32);
-        let text = || Text::new(id).with("node", name(who)).with("highest", name(highest));
-        self.tells().then(|| Breach::new("all_follow", &[who, highest], text()))
+    /// Reports that `node` does not follow `highest`, which violates the invariant `all_follow`. Returns
+    /// `None` if a violation has already been reported since the last reset.
+    pub fn all_follow_violation(
+        &mut self,
+        text_id: &'static str,
+        node: usize,
+        highest: usize,
+    ) -> Option<Breach> {
+        self.should_report().then(|| {
+            let text =
+                Text::new(text_id).with("node", NodeId(node as u32)).with("highest", NodeId(highest as u32));
+            Breach::new("all_follow", &[node, highest], text)
+        })
     }
 }

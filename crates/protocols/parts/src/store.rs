@@ -1,5 +1,7 @@
-//! A key-value state machine with a session table: a command that a client sends twice is applied once (dissertation,
-//! chapter 6). A client's lives and lanes of operations are sessions of their own.
+//! A key-value state machine that applies each command at most once, however often a client retries it.
+//!
+//! A session table caches recent answers (Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter
+//! 6).
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function, Operation};
@@ -7,35 +9,44 @@ use netsplit_sim::small::Map;
 
 use crate::client::Answer;
 
-/// Answers kept in a session for commands that come again.
-const KEPT: usize = 256;
+/// The number of answers that a session keeps for retries.
+const MAX_CACHED_ANSWERS: usize = 256;
 
-/// What a client's commands came to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Session {
+    /// Recent answers by operation number.
     answers: Map<u64, Option<u64>>,
-    /// Commands up to this number whose answers are not kept any more are never applied.
-    floor: Option<u64>,
+    /// The highest operation number whose answer has been evicted. Commands up to it may be duplicates, so
+    /// they are never applied.
+    last_evicted: Option<u64>,
 }
 
-/// The session of a client's operation: its lives and lanes begin sessions of their own.
-fn session(client: u32, number: u64) -> u64 {
+impl Session {
+    fn is_expired(&self, number: u64) -> bool {
+        self.last_evicted.is_some_and(|evicted| number <= evicted)
+    }
+}
+
+/// Identifies the session of an operation. The bits of `number` above the lowest 24 encode the client's
+/// incarnation and the operation's source (workload, spike or manual), so each combination gets its own
+/// session.
+fn session_id(client: u32, number: u64) -> u64 {
     u64::from(client) << 32 | number >> 24
 }
 
-/// What came of a command.
+/// The result of [`Store::apply`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Applied {
-    /// It took effect, with this answer.
+    /// The command was applied and produced this answer.
     Fresh(Option<u64>),
-    /// It had taken effect before, with this answer.
+    /// The command is a duplicate, and this is its original answer.
     Known(Option<u64>),
-    /// Whether it has taken effect is not known any more: it does not take effect now.
+    /// The command was ignored, because it is too old to tell whether it is a duplicate.
     Expired,
 }
 
 impl Applied {
-    /// What its client is told.
+    /// Converts the result to the answer for the client.
     pub fn answer(self) -> Answer {
         match self {
             Self::Fresh(answer) | Self::Known(answer) => Answer::Ok(answer),
@@ -44,26 +55,26 @@ impl Applied {
     }
 }
 
-/// The state machine.
+/// A map from keys to values, with a session table. It supports read, write, delete and compare-and-set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Store {
     values: Map<u64, u64>,
     sessions: Map<u64, Session>,
-    applied: u64,
+    applied_count: u64,
 }
 
 impl Store {
-    /// Applies a client's command, or finds the answer that it had before.
+    /// Applies a command from the client with this node number, unless it is a duplicate or has expired.
     pub fn apply(&mut self, client: u32, operation: &Operation) -> Applied {
         let number = operation.number;
-        let session = self.sessions.slot(session(client, number), Session::default);
+        let session = self.sessions.slot(session_id(client, number), Session::default);
         if let Some(answer) = session.answers.get(&number) {
             return Applied::Known(*answer);
         }
-        if session.floor.is_some_and(|floor| number <= floor) {
+        if session.is_expired(number) {
             return Applied::Expired;
         }
-        self.applied += 1;
+        self.applied_count += 1;
         let answer = match operation.function {
             Function::Read => self.values.get(&operation.key).copied(),
             Function::Write => {
@@ -75,73 +86,77 @@ impl Store {
                 None
             }
             Function::Cas => {
-                let held = self.values.get(&operation.key).copied().unwrap_or(0) == operation.expected;
-                if held {
+                let matches = self.values.get(&operation.key).copied().unwrap_or(0) == operation.expected;
+                if matches {
                     self.values.insert(operation.key, operation.value);
                 }
-                Some(u64::from(held))
+                Some(u64::from(matches))
             }
             _ => None,
         };
         session.answers.insert(number, answer);
-        if session.answers.len() > KEPT {
-            session.floor = session.answers.pop_first().map(|(number, _)| number).max(session.floor);
+        if session.answers.len() > MAX_CACHED_ANSWERS {
+            session.last_evicted =
+                session.answers.pop_first().map(|(number, _)| number).max(session.last_evicted);
         }
         Applied::Fresh(answer)
     }
 
-    /// The answer that a client's command had, where it has been applied and that is remembered.
+    /// Returns a command's answer if the command has been applied and the answer is still cached.
     #[must_use]
-    pub fn known(&self, client: u32, number: u64) -> Option<Option<u64>> {
-        self.sessions.get(&session(client, number))?.answers.get(&number).copied()
+    pub fn cached_answer(&self, client: u32, number: u64) -> Option<Option<u64>> {
+        self.sessions.get(&session_id(client, number))?.answers.get(&number).copied()
     }
 
-    /// Whether a command is older than all that its session remembers, so that [`Store::apply`] would ignore it.
+    /// Whether a command is older than all that its session remembers, so that [`Store::apply`] would ignore
+    /// it.
     #[must_use]
     pub fn is_expired(&self, client: u32, number: u64) -> bool {
-        let floor = self.sessions.get(&session(client, number)).and_then(|session| session.floor);
-        floor.is_some_and(|floor| number <= floor)
+        self.sessions.get(&session_id(client, number)).is_some_and(|session| session.is_expired(number))
     }
 
-    /// Forgets which commands have been applied.
-    pub fn forget_sessions(&mut self) {
+    /// Clears the session table, so that duplicates of earlier commands are applied again.
+    pub fn clear_sessions(&mut self) {
         self.sessions.clear();
     }
 
-    /// What a key holds.
+    /// Returns the value of `key`.
     #[must_use]
     pub fn get(&self, key: u64) -> Option<u64> {
         self.values.get(&key).copied()
     }
 
-    /// Keys and values, in order of the keys.
+    /// Iterates over `(key, value)` pairs in key order.
     pub fn iter(&self) -> impl Iterator<Item = (u64, u64)> + '_ {
         self.values.iter().map(|(key, value)| (*key, *value))
     }
 
-    /// How many sessions there are.
+    /// Returns the number of sessions.
     #[must_use]
-    pub fn sessions(&self) -> usize {
+    pub fn session_count(&self) -> usize {
         self.sessions.len()
     }
 
-    /// Size of a snapshot: a word for each key, value, session and kept answer.
+    /// Returns the simulated size of a snapshot: 16 bytes per key, session and cached answer.
     #[must_use]
     pub fn bytes(&self) -> u32 {
         let answers: usize = self.sessions.values().map(|session| session.answers.len() + 1).sum();
         16 * (self.values.len() + answers) as u32
     }
 
-    /// About how many bytes a copy takes.
+    /// Estimates the heap bytes that a clone allocates.
     #[must_use]
     pub fn heap(&self) -> usize {
         let answers: usize = self.sessions.values().map(|session| 24 * session.answers.len() + 64).sum();
         16 * self.values.len() + answers
     }
 
-    /// Digest of the whole state.
+    /// Hashes the data and the number of applied commands.
     #[must_use]
     pub fn digest(&self) -> u64 {
-        Digest::new().add(self.applied).all(self.values.iter().flat_map(|(k, v)| [*k, *v])).end()
+        Digest::new()
+            .add(self.applied_count)
+            .all(self.values.iter().flat_map(|(key, value)| [*key, *value]))
+            .end()
     }
 }

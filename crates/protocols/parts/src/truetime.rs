@@ -1,56 +1,59 @@
-//! A clock that says how wrong it may be.
+//! TrueTime: a clock that reports its own uncertainty (Corbett et al., "Spanner: Google's Globally
+//! Distributed Database", ACM TOCS 31(3), 2013, section 3).
 //!
-//! Corbett et al., "Spanner: Google's Globally Distributed Database", ACM TOCS 31(3), 2013, section 3. A daemon asks time masters
-//! now and then. Just after that a clock is wrong by no more than the way to a master takes, and from then on by as much more as
-//! the worst clock drifts: a sawtooth. How wrong the clock of a node really is, within that, is drawn anew for each answer of a
-//! master. Faults come on top of it: with them a clock can be further off than it says. A [`Daemon`] corrects jumps and drift at its
-//! next poll. The masters are not nodes of the run.
+//! Each machine polls time masters periodically. Right after a poll, the uncertainty is the communication
+//! delay to a master. It then grows at the worst-case drift rate until the next poll, which makes a sawtooth.
+//! The clock's actual error within that bound is drawn at random for each poll. The masters are not simulated
+//! as nodes.
+//!
+//! Clock faults add to this error, so they can push the true time outside the reported interval. A [`Daemon`]
+//! corrects injected jumps and drift at its next poll.
 
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::node::{Context, Message};
 use netsplit_sim::time::Nanos;
 
-const PHASE: Purpose = Purpose::named("truetime.phase");
-const LEFT: Purpose = Purpose::named("truetime.left");
-const DRIFT: Purpose = Purpose::named("truetime.drift");
+const POLL_PHASE: Purpose = Purpose::named("truetime.phase");
+const RESIDUAL_ERROR: Purpose = Purpose::named("truetime.left");
+const DRIFT_ERROR: Purpose = Purpose::named("truetime.drift");
 
-/// What a clock says: the true time is in here, ends included.
+/// A clock reading: an inclusive interval that should contain the true time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Interval {
-    /// It is not earlier.
+    /// The lower bound on the true time.
     pub earliest: Nanos,
-    /// It is not later.
+    /// The upper bound on the true time.
     pub latest: Nanos,
 }
 
 impl Interval {
-    /// Whether this instant has surely come.
+    /// Returns whether `time` has definitely arrived, like the paper's `TT.after`.
     #[must_use]
-    pub fn after(self, instant: Nanos) -> bool {
-        self.earliest >= instant
+    pub fn after(self, time: Nanos) -> bool {
+        self.earliest >= time
     }
 
-    /// Whether this instant has surely not come yet.
+    /// Returns whether `time` has definitely not arrived, like the paper's `TT.before`.
     #[must_use]
-    pub fn before(self, instant: Nanos) -> bool {
-        self.latest < instant
+    pub fn before(self, time: Nanos) -> bool {
+        self.latest < time
     }
 }
 
-/// How good clocks are.
+/// The settings that determine clock uncertainty.
 #[derive(Clone, Copy, Debug)]
 pub struct TrueTime {
-    /// How often masters are asked (ns).
+    /// The interval between polls of the time masters.
     pub poll: Nanos,
-    /// How much a clock may drift (ppm).
+    /// The worst-case drift rate, in parts per million.
     pub drift: u64,
-    /// How wrong it may be just after an answer (ns).
+    /// The uncertainty right after a poll.
     pub master: Nanos,
-    /// A mistake on purpose: it says half of that.
+    /// A planted bug: report only half of the real uncertainty.
     pub halved: bool,
 }
 
-/// A machine's time daemon, which sets the clock right each time it polls the masters (section 3).
+/// A machine's time daemon, which corrects the clock each time it polls the masters.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Daemon {
     /// The number of the latest poll, and the clock error that it found (ns).
@@ -61,55 +64,61 @@ impl Daemon {
     /// Reads the corrected clock. A poll that came due since the last call happens now.
     pub fn now<M: Message, T: Copy, W>(&mut self, time: &TrueTime, ctx: &Context<'_, M, T, W>) -> Interval {
         let corrected = |error: i64| ctx.clock().saturating_add_signed(-error);
-        let poll = (corrected(ctx.clock_error()) + ctx.draw(PHASE, 0) % time.poll) / time.poll;
-        let latest = self.last_poll.filter(|(number, _)| *number == poll);
-        let (_, error) = *self.last_poll.insert(latest.unwrap_or((poll, ctx.clock_error())));
-        time.around(corrected(error), ctx)
+        let poll_number = (corrected(ctx.clock_error()) + ctx.draw(POLL_PHASE, 0) % time.poll) / time.poll;
+        let error = match self.last_poll {
+            Some((number, error)) if number == poll_number => error,
+            _ => ctx.clock_error(),
+        };
+        self.last_poll = Some((poll_number, error));
+        time.interval_around(corrected(error), ctx)
     }
 }
 
-/// A part of a span, from all of it backwards to all of it forwards.
-fn part(word: u64, span: Nanos) -> i64 {
-    ((i128::from(word as i64) * i128::from(span)) >> 63) as i64
+/// Maps a random `u64` uniformly to `-bound..bound`.
+fn signed_error(random: u64, bound: Nanos) -> i64 {
+    ((i128::from(random as i64) * i128::from(bound)) >> 63) as i64
 }
 
 impl TrueTime {
-    /// How far the true time may be from what the clock says, so long after an answer (ns).
-    fn width(&self, since: Nanos) -> Nanos {
-        self.master + self.drifted(since)
+    /// Returns the paper's ε, which is half the width of the interval.
+    fn uncertainty(&self, since_poll: Nanos) -> Nanos {
+        self.master + self.max_drift(since_poll)
     }
 
-    fn drifted(&self, span: Nanos) -> Nanos {
-        (u128::from(span) * u128::from(self.drift) / 1_000_000) as Nanos
+    fn max_drift(&self, duration: Nanos) -> Nanos {
+        (u128::from(duration) * u128::from(self.drift) / 1_000_000) as Nanos
     }
 
-    /// The most that a clock may be wrong (ns).
+    /// Returns the uncertainty at its peak, just before a poll.
     #[must_use]
-    pub fn widest(&self) -> Nanos {
-        self.width(self.poll)
+    pub fn max_uncertainty(&self) -> Nanos {
+        self.uncertainty(self.poll)
     }
 
-    /// What this node's clock says. The scope of the context counts: a node asks in the same one always.
+    /// Reads this node's clock without correcting faults. Random draws depend on the context's scope, so a
+    /// node must always read from the same scope.
     #[must_use]
     pub fn now<M: Message, T: Copy, W>(&self, ctx: &Context<'_, M, T, W>) -> Interval {
-        self.around(ctx.clock(), ctx)
+        self.interval_around(ctx.clock(), ctx)
     }
 
-    /// The interval around a reading of this node's clock.
-    fn around<M: Message, T: Copy, W>(&self, clock: Nanos, ctx: &Context<'_, M, T, W>) -> Interval {
-        let shifted = clock + ctx.draw(PHASE, 0) % self.poll;
-        let (answer, since) = (shifted / self.poll, shifted % self.poll);
-        let wrong =
-            part(ctx.draw(LEFT, answer), self.master) + part(ctx.draw(DRIFT, answer), self.drifted(since));
-        let (says, width) = (clock.saturating_add_signed(wrong), self.width(since) >> u32::from(self.halved));
-        Interval { earliest: says.saturating_sub(width), latest: says + width }
+    fn interval_around<M: Message, T: Copy, W>(&self, clock: Nanos, ctx: &Context<'_, M, T, W>) -> Interval {
+        // The random phase keeps nodes from polling at the same time.
+        let shifted = clock + ctx.draw(POLL_PHASE, 0) % self.poll;
+        let poll_number = shifted / self.poll;
+        let since_poll = shifted % self.poll;
+        let residual_error = signed_error(ctx.draw(RESIDUAL_ERROR, poll_number), self.master);
+        let drift_error = signed_error(ctx.draw(DRIFT_ERROR, poll_number), self.max_drift(since_poll));
+        let reading = clock.saturating_add_signed(residual_error + drift_error);
+        let uncertainty = self.uncertainty(since_poll) >> u32::from(self.halved);
+        Interval { earliest: reading.saturating_sub(uncertainty), latest: reading + uncertainty }
     }
 
-    /// How long a node waits by its own clock, when an interval's end is so far from where it has to be (ns): the ends move more
-    /// slowly than time does, or faster.
+    /// Returns how long a node must wait for an end of the interval to advance by `distance`. This can exceed
+    /// `distance`, because drift and growing uncertainty can each slow that end down.
     #[must_use]
-    pub fn until(&self, missing: Nanos) -> Nanos {
-        missing + self.drifted(2 * missing) + Nanos::from(self.drift > 0)
+    pub fn wait_time(&self, distance: Nanos) -> Nanos {
+        distance + self.max_drift(2 * distance) + Nanos::from(self.drift > 0)
     }
 }
 
@@ -118,10 +127,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_part_of_a_span_goes_both_ways() {
-        assert_eq!((part(0, 1000), part(u64::MAX >> 1, 1000), part(1 << 63, 1000)), (0, 999, -1000));
+    fn errors_cover_both_signs() {
+        assert_eq!([0, u64::MAX >> 1, 1 << 63].map(|random| signed_error(random, 1000)), [0, 999, -1000]);
+    }
+
+    #[test]
+    fn uncertainty_and_waits_grow_with_drift() {
         let time = TrueTime { poll: 30_000_000_000, drift: 200, master: 1_000_000, halved: false };
-        assert_eq!((time.width(0), time.widest()), (1_000_000, 7_000_000));
-        assert_eq!((time.until(0), time.until(5_000_000)), (1, 5_002_001));
+        assert_eq!((time.uncertainty(0), time.max_uncertainty()), (1_000_000, 7_000_000));
+        assert_eq!((time.wait_time(0), time.wait_time(5_000_000)), (1, 5_002_001));
     }
 }

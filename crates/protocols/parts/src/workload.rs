@@ -1,53 +1,54 @@
-//! What clients do: the load of a run, the same for every algorithm. Bounds, units and help of each part are
-//! declared once, with the scenario document.
+//! The load that clients generate, which is independent of the system under test.
+//!
+//! The scenario document in `netsplit-lab` declares the bounds, units and help text of these settings.
 
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-/// When clients send.
+/// How clients decide when to start an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrivals {
-    /// A Poisson process; nobody waits.
+    /// Open loop: operations arrive as a Poisson process, regardless of how many are in flight.
     Open,
-    /// One operation at a time; the next one after the answer and a pause.
+    /// Closed loop: a client waits for each answer, then for a think time.
     Closed,
-    /// The open loop's arrivals, but one operation at a time: whoever is late sends at once. What a load generator
-    /// with a fixed number of connections does.
+    /// Poisson arrivals, but with one operation in flight per client, like a load generator with a fixed
+    /// number of connections. A client that is behind schedule sends immediately.
     Paced,
 }
 
 /// The workload of a run.
 #[derive(Clone, Debug)]
 pub struct Workload {
-    /// Number of clients.
+    /// The number of clients.
     pub clients: u32,
-    /// When they send.
+    /// The arrival process.
     pub arrivals: Arrivals,
-    /// Operations per second of all clients together.
+    /// The operations per second of all clients together. A closed loop ignores it.
     pub rate: f64,
-    /// Think time of closed-loop clients.
+    /// The pause between operations in a closed loop.
     pub think: Distribution,
-    /// Share of reads, 0 to 1.
+    /// The fraction of operations that are reads, from 0 to 1.
     pub read_share: f64,
-    /// Number of keys.
+    /// The number of distinct keys.
     pub keys: u64,
-    /// Zipf exponent.
+    /// The Zipf exponent of key popularity. With 0, all keys are equally likely.
     pub skew: f64,
-    /// Timeout of one attempt (ns).
+    /// The timeout of each attempt, or 0 for none.
     pub timeout: Nanos,
-    /// Further attempts.
+    /// The maximum number of attempts after the first.
     pub retries: u32,
-    /// Pause before the first retry (ns); doubles.
+    /// The pause before the first retry. It doubles with each further retry.
     pub backoff: Nanos,
-    /// Retries allowed for each request on average, in thousandths; 0 for no limit.
+    /// The retry budget, in retries per 1,000 operations, or 0 for no limit.
     pub retry_permille: u32,
-    /// Zipf exponent of the clients' shares of `rate`; 0 gives all the same.
+    /// The Zipf exponent of the clients' shares of `rate`. With 0, all shares are equal.
     pub client_skew: f64,
-    /// Stay with one server.
+    /// Whether each client keeps using the same server.
     pub sticky: bool,
-    /// First arrival not before (ns).
+    /// The time before which no operation arrives.
     pub start: Nanos,
-    /// No arrival after (ns).
+    /// The time after which no operation arrives.
     pub stop: Nanos,
 }
 

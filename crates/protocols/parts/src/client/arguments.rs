@@ -1,159 +1,184 @@
-//! What clients ask of objects that are more than keys with values: which function, and what goes in.
+//! Generates the arguments of operations on objects other than registers: sets, accounts, transactions and so
+//! on.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Function, Operation, Step};
 
 use super::config::ClientConfig;
 use super::driver::ClientCtx;
-use super::operations::value;
-use crate::operations::{self, Model, Shared};
-use crate::{corpus, words};
+use super::generator::{sequence_of, unique_value};
+use crate::operations::{self, Model, ReplicatedType};
+use crate::{corpus, names};
 
-const MORE: Purpose = Purpose::named("client.more");
+const ARGUMENT: Purpose = Purpose::named("client.more");
 
-/// Most steps of a transaction.
-const STEPS: u32 = 4;
-/// Most that a transfer moves.
-const MOST: u32 = 5;
-/// Whoever reads a log, a set or a list reads all of it: the workload goes on with new ones after about so many operations on
-/// each.
-const LONG: u64 = 200;
-/// What is put into sets out of which things are taken again.
-const GOODS: [&str; 8] = ["milk", "eggs", "rice", "tea", "salt", "figs", "oats", "beans"];
-/// What is typed into texts, and how far from their beginnings.
+const MAX_TRANSACTION_STEPS: u32 = 4;
+const MAX_TRANSFER_AMOUNT: u32 = 5;
+/// A read returns a whole log, set, list or text, so these must not grow forever. The workload moves on to
+/// fresh keys after about this many operations per key.
+const OPERATIONS_PER_KEY: u64 = 200;
+/// The elements of replicated sets.
+const GROCERIES: [&str; 8] = ["milk", "eggs", "rice", "tea", "salt", "figs", "oats", "beans"];
+/// The characters that are inserted into texts.
 const LETTERS: &[u8] = b"abcdefghijklmnopqrstuvwxyz";
-const PLACES: u32 = 12;
-/// So many operations back a client knows what it put in.
-const MEMORY: u64 = 60;
-/// In the place of an element by hand: one of its own.
-pub const OWN: u64 = u64::MAX;
+/// Texts are edited within this many characters of their start.
+const TEXT_POSITIONS: u32 = 12;
+/// The number of its own operations that a client searches for an element to remove.
+const REMOVE_LOOKBACK: u64 = 60;
+
+/// A placeholder for the element in a step of a manual transaction. The client replaces it with a unique
+/// value.
+pub const UNIQUE_ELEMENT: u64 = u64::MAX;
+
+/// Returns one of an operation's eight random draws for arguments.
+fn argument_draw(number: u64, index: u64, ctx: &ClientCtx<'_>) -> u64 {
+    ctx.draw(ARGUMENT, number << 3 | index)
+}
 
 impl ClientConfig {
-    /// What the workload asks for, by a word: something that reads, or something that changes.
+    /// Fills in the arguments that `operation` still lacks. `manual_steps` is `Some` for every manual
+    /// operation, and is empty unless that is a transaction.
     #[inline(never)]
-    pub(super) fn asked(&self, reads: bool, word: u64) -> Function {
-        let offered = || {
-            let all = self.objects.iter().filter(|object| !object.aside).flat_map(|object| object.functions);
-            all.copied().filter(|(_, often)| *often > 0)
-        };
-        // Who takes something out of a queue wants to know what it was.
-        let alike = |function: Function| (!function.changes() || function == Function::Dequeue) == reads;
-        let some = offered().any(|(function, _)| alike(function));
-        let among = || offered().filter(|(function, _)| !some || alike(*function));
-        let mut place = draw::below(word, among().map(|(_, often)| often).sum());
-        for (function, often) in among() {
-            match place.checked_sub(often) {
-                Some(rest) => place = rest,
-                None => return function,
-            }
-        }
-        Function::Read
-    }
-
-    /// What this client added last to a set and has not removed since, as far as it remembers.
-    fn put_in(&self, index: u32, number: u64, key: u64, ctx: &ClientCtx<'_>) -> Option<u64> {
-        let mut gone = 0;
-        for back in 1..=MEMORY.min(number & 0xff_ffff) {
-            let earlier = self.operation(index, number - back, ctx);
-            match earlier.function {
-                _ if earlier.key != key => {}
-                Function::Remove => gone += 1,
-                Function::Add if gone == 0 => return Some(value(index, number - back)),
-                Function::Add => gone -= 1,
-                _ => {}
-            }
-        }
-        None
-    }
-
-    /// Says what goes in with an operation, where nobody has said so; `steps` are those of a transaction by hand.
-    #[inline(never)]
-    pub(super) fn fill(
+    pub(super) fn fill_arguments(
         &self,
-        index: u32,
+        client_index: u32,
         operation: &mut Operation,
-        by_hand: bool,
-        steps: &[u64],
+        manual_steps: Option<&[u64]>,
         ctx: &mut ClientCtx<'_>,
     ) {
         if operation.function == Function::Search {
             operation.key = corpus::query(operation.key);
             return;
         }
-        let (number, keys) = (operation.number, self.workload.keys.max(1));
-        let own = value(index, number);
-        let model = operations::of(self.objects, operation.function).map(|object| object.model);
-        let renewed = (number & 0xff_ffff) * u64::from(self.workload.clients) / (LONG * keys) * keys;
-        let text = Model::Replicated(Shared::Text);
-        let grows = matches!(model, Some(Model::Log | Model::Set | Model::Lists)) || model == Some(text);
-        if grows && !by_hand {
-            operation.key += renewed;
+        let is_manual = manual_steps.is_some();
+        let number = operation.number;
+        let model = operations::object_for(self.objects, operation.function).map(|object| object.model);
+        let grows = matches!(
+            model,
+            Some(Model::Log | Model::Set | Model::Lists | Model::Replicated(ReplicatedType::Text))
+        );
+        if grows && !is_manual {
+            operation.key += self.key_offset(number);
         }
-        let said = operation.value;
-        if let Some(Model::Replicated(data)) = model {
-            match by_hand {
-                true if data == Shared::Counter => operation.value = said.max(1),
-                true => {}
-                false => drawn(data, operation, ctx.draw(MORE, number << 3)),
+        if let Some(Model::Replicated(data_type)) = model {
+            if !is_manual {
+                fill_replicated_arguments(data_type, operation, argument_draw(number, 0, ctx));
+            } else if data_type == ReplicatedType::Counter {
+                operation.value = operation.value.max(1);
             }
             return;
         }
-        if operation.function == Function::Remove && !by_hand {
-            match self.put_in(index, number, operation.key - renewed, ctx) {
-                Some(element) => {
-                    operation.value = element;
-                    return;
-                }
-                // Who has put nothing in does that first.
-                None => operation.function = Function::Add,
+        if operation.function == Function::Remove && !is_manual {
+            let base_key = operation.key - self.key_offset(number);
+            if let Some(element) = self.last_added_element(client_index, number, base_key, ctx) {
+                operation.value = element;
+                return;
             }
+            // The client has nothing to remove yet.
+            operation.function = Function::Add;
         }
         operation.value = match operation.function {
-            Function::Add if model == Some(Model::Counter) => said.max(1),
-            Function::Enqueue | Function::Append | Function::Add | Function::Publish if said == 0 => own,
-            Function::Transfer if !by_hand => {
-                let word = ctx.draw(MORE, number << 3);
-                let others = u32::try_from(keys - 1).unwrap_or(u32::MAX);
-                operation.expected = (operation.key + 1 + u64::from(draw::below(word, others.max(1)))) % keys;
-                u64::from(1 + draw::below(draw::mix(word), MOST))
+            Function::Add if model == Some(Model::Counter) => operation.value.max(1),
+            Function::Enqueue | Function::Append | Function::Add | Function::Publish
+                if operation.value == 0 =>
+            {
+                unique_value(client_index, number)
             }
-            Function::Transfer => said.max(1),
+            Function::Transfer if is_manual => operation.value.max(1),
+            Function::Transfer => {
+                let random = argument_draw(number, 0, ctx);
+                operation.expected = self.other_account(operation.key, random);
+                u64::from(1 + draw::below(draw::mix(random), MAX_TRANSFER_AMOUNT))
+            }
             Function::Transact => {
-                let given = Step::of(steps).zip(0..).map(|(step, at)| match step.append {
-                    OWN => Step { append: own | at << 44, ..step },
-                    _ => step,
-                });
-                let mut all: Vec<Step> = given.collect();
-                if !by_hand {
-                    let traffic = ctx.traffic();
-                    let count = 1 + draw::below(ctx.draw(MORE, number << 3), STEPS);
-                    all.extend((0..u64::from(count)).map(|at| {
-                        let word = ctx.draw(MORE, number << 3 | (at + 1));
-                        let reads = draw::chance(draw::mix(word), self.workload.read_share);
-                        let hot = draw::below(draw::mix(!word), 1000) < traffic.hot_permille;
-                        let key = if hot { traffic.hot_key } else { self.key(word) };
-                        Step { key: key + renewed, append: if reads { 0 } else { own | at << 44 } }
-                    }));
-                }
-                ctx.keep(&Step::list(&all))
+                let steps = self.transaction_steps(client_index, number, manual_steps, ctx);
+                ctx.keep(&Step::list(&steps))
             }
-            _ => said,
+            _ => operation.value,
         };
+    }
+
+    /// Returns the first key of the range that growing objects currently use; see [`OPERATIONS_PER_KEY`].
+    fn key_offset(&self, number: u64) -> u64 {
+        let keys = self.workload.keys.max(1);
+        let estimated_total_operations = sequence_of(number) * u64::from(self.workload.clients);
+        estimated_total_operations / (OPERATIONS_PER_KEY * keys) * keys
+    }
+
+    /// Picks an account other than `source`, unless that is the only one.
+    fn other_account(&self, source: u64, random: u64) -> u64 {
+        let accounts = self.workload.keys.max(1);
+        let others = u32::try_from(accounts - 1).unwrap_or(u32::MAX);
+        (source + 1 + u64::from(draw::below(random, others.max(1)))) % accounts
+    }
+
+    /// Finds the latest element that the client added to a set and has not removed. It regenerates the
+    /// client's earlier operations, so nothing has to be stored.
+    fn last_added_element(
+        &self,
+        client_index: u32,
+        number: u64,
+        key: u64,
+        ctx: &ClientCtx<'_>,
+    ) -> Option<u64> {
+        let mut removals = 0;
+        for distance in 1..=REMOVE_LOOKBACK.min(sequence_of(number)) {
+            let earlier = self.generate(client_index, number - distance, ctx);
+            match earlier.function {
+                _ if earlier.key != key => {}
+                Function::Remove => removals += 1,
+                Function::Add if removals == 0 => return Some(unique_value(client_index, earlier.number)),
+                Function::Add => removals -= 1,
+                _ => {}
+            }
+        }
+        None
+    }
+
+    fn transaction_steps(
+        &self,
+        client_index: u32,
+        number: u64,
+        manual_steps: Option<&[u64]>,
+        ctx: &ClientCtx<'_>,
+    ) -> Vec<Step> {
+        // The step's index goes in the bits above the client's, which makes each appended element unique.
+        let element = |index: u64| unique_value(client_index, number) | index << 44;
+        if let Some(encoded) = manual_steps {
+            let resolve = |(step, index): (Step, u64)| match step.append {
+                UNIQUE_ELEMENT => Step { append: element(index), ..step },
+                _ => step,
+            };
+            return Step::of(encoded).zip(0..).map(resolve).collect();
+        }
+        let traffic = ctx.traffic();
+        let step_count = 1 + draw::below(argument_draw(number, 0, ctx), MAX_TRANSACTION_STEPS);
+        let generate_step = |index: u64| {
+            let random = argument_draw(number, index + 1, ctx);
+            let is_read = draw::chance(draw::mix(random), self.workload.read_share);
+            let is_hot = draw::below(draw::mix(!random), 1000) < traffic.hot_permille;
+            let key = if is_hot { traffic.hot_key } else { self.sample_key(random) };
+            Step { key: key + self.key_offset(number), append: if is_read { 0 } else { element(index) } }
+        };
+        (0..u64::from(step_count)).map(generate_step).collect()
     }
 }
 
-/// What the workload does to data of which there are several copies, by a word.
-fn drawn(data: Shared, operation: &mut Operation, word: u64) {
-    let one_of = |count: usize| draw::below(draw::mix(word), count as u32) as usize;
-    match (data, operation.function) {
+fn fill_replicated_arguments(data_type: ReplicatedType, operation: &mut Operation, random: u64) {
+    let random_index = |count: usize| draw::below(draw::mix(random), count as u32) as usize;
+    match (data_type, operation.function) {
         (_, Function::Read | Function::Poll) => {}
-        (Shared::Counter, _) => operation.value = 1,
-        (Shared::Set, _) => operation.value = words::name(GOODS[one_of(GOODS.len())]).unwrap_or(1),
-        (Shared::Text, Function::Insert) => {
-            let letter = char::from(LETTERS[one_of(LETTERS.len())]).to_string();
-            operation.value = words::name(&letter).unwrap_or(1);
-            operation.expected = u64::from(draw::below(word, PLACES));
+        (ReplicatedType::Counter, _) => operation.value = 1,
+        (ReplicatedType::Set, _) => {
+            operation.value = names::pack(GROCERIES[random_index(GROCERIES.len())]).unwrap_or(1)
         }
-        (Shared::Text | Shared::Register, _) => operation.value = u64::from(draw::below(word, PLACES)),
+        (ReplicatedType::Text, Function::Insert) => {
+            let letter = char::from(LETTERS[random_index(LETTERS.len())]).to_string();
+            operation.value = names::pack(&letter).unwrap_or(1);
+            operation.expected = u64::from(draw::below(random, TEXT_POSITIONS));
+        }
+        (ReplicatedType::Text | ReplicatedType::Register, _) => {
+            operation.value = u64::from(draw::below(random, TEXT_POSITIONS));
+        }
     }
 }

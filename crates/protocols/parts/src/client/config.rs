@@ -1,4 +1,4 @@
-//! What all clients of a run share: the load, whom to ask, and the law of the keys.
+//! The configuration that all clients of a run share: workload, routing and driver behavior.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::draw;
@@ -11,96 +11,102 @@ use super::readers::Readers;
 use crate::operations::Object;
 use crate::workload::{Arrivals, Workload};
 
-/// Whom a client asks.
+/// How a client chooses a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Route {
-    /// Always the same server.
+    /// Always use the same server.
     Sticky,
-    /// One drawn anew for each attempt; a retry never asks the one that has just failed.
+    /// Draw a server for each attempt. A retry avoids the server that just failed.
     Any,
-    /// As the workload's session setting says: sticky or any.
+    /// Use `Sticky` or `Any`, depending on [`Workload::sticky`].
     Session,
-    /// The part of the system in its own process ([`crate::host::Hosted::Library`]).
+    /// Use the library in the client's own process ([`crate::host::Hosted::Library`]).
     Own,
-    /// The same server until it redirects, breaks the connection or times out; then the one that it named, or
-    /// the next one.
+    /// Stay with one server until it redirects, resets the connection or times out. Then switch to the server
+    /// that it named, or to the next one.
     Leader,
-    /// For each slot of keys the server that was named last ([`ClientConfig::slot`]): a map that is learnt by redirects and
-    /// grows old. What is not known, or has broken or timed out, is asked of the next one.
+    /// Like `Leader`, but separately for each [slot](ClientConfig::slot) of keys. The client learns the
+    /// owners of slots from redirects, so its map can be stale.
     Map,
 }
 
-/// Shared by the clients of a run (behind an `Arc`).
+/// The settings that all clients of a run share.
+///
+/// Create it with [`Self::new`], then set the fields that describe the product's driver.
 #[derive(Clone, Debug)]
 pub struct ClientConfig {
-    /// The load.
+    /// The load to generate.
     pub workload: Workload,
-    /// Servers that a client may ask.
+    /// The servers that clients may contact.
     pub targets: Vec<NodeId>,
-    /// Which of them it asks.
+    /// How a client chooses among the targets.
     pub route: Route,
-    /// What they ask of the system.
+    /// The objects that clients operate on. Set it with [`Self::with_objects`].
     pub objects: &'static [Object],
-    /// That is work without data (load balancing).
-    pub(super) calls: bool,
-    /// The slot of a key, for [`Route::Map`]; each key has its own unless the system says otherwise.
+    /// Whether every operation is a [`Function::Call`], as in load balancing.
+    pub(super) calls_only: bool,
+    /// Maps a key to its slot, for [`Route::Map`]. By default, each key is its own slot.
     pub slot: fn(u64) -> u64,
-    /// Messages arrive at most once, so that a refused write surely has no effect. Over datagrams a second
-    /// copy of the refused request may still arrive at a server that then accepts it.
+    /// Whether messages arrive at most once, so that a refused write definitely had no effect. With
+    /// datagrams, a duplicate of the refused request may still arrive and be accepted.
     pub exact: bool,
-    /// A client that gives up an attempt tells the server ([`super::ClientMessage::Cancel`]).
+    /// Whether a client sends [`super::ClientMessage::Cancel`] when an attempt times out.
     pub cancels: bool,
-    /// A request says how long its client will wait.
+    /// Whether requests carry the client's timeout, in [`super::Request::patience`].
     pub tells_patience: bool,
-    /// Another node than the one asked may answer.
+    /// Whether the reply may come from a different node than the one that received the request.
     pub relayed: bool,
-    /// A write whose outcome is not known is not sent again: servers remember no requests.
+    /// Whether to give up on a write whose outcome is unknown, instead of retrying it. Set this if servers do
+    /// not deduplicate requests.
     pub careful: bool,
-    /// The driver skips servers that refuse connections, and waits until its timeout if all of them do (gRPC's wait-for-ready).
+    /// Whether to skip servers that refuse connections, and to keep trying until the timeout if all of them
+    /// do (gRPC's wait-for-ready).
     pub waits_for_ready: bool,
-    /// Who is sent somewhere only once says so there ([`super::ASKING`]).
+    /// Whether a request that follows [`super::Answer::Once`] is marked with [`super::ASKING`].
     pub says_once: bool,
-    /// The client gives each operation a timestamp from its own clock, and sends it as [`super::Request::session`].
+    /// Whether the client gives each operation a timestamp from its own clock, and sends it as
+    /// [`super::Request::session`].
     pub timestamps: bool,
-    /// Keys rise with time: every tenth of a second has one of its own. What is read was written lately.
+    /// Whether keys increase with time, like timestamps. Writes move to a new key every 100 ms, and reads go
+    /// to recent keys.
     pub rising: bool,
-    /// What a session has seen is a word for servers, not a number for people.
+    /// Whether the session token is meaningless to people, so that the client's view hides it.
     pub opaque: bool,
-    /// Who answers reads, where that need not be whom writes go to.
+    /// The servers that serve reads, or `None` to route reads like writes.
     pub readers: Option<Readers>,
-    /// How long an attempt keeps looking for a server that can serve it (ns), within the workload's timeout. With 0 it fails as
-    /// soon as a connection breaks or a server is unavailable.
+    /// How long an attempt keeps looking for a server that can serve it, within the workload's timeout. With
+    /// 0, it fails as soon as a connection is reset or a server is unavailable.
     pub selection_timeout: Nanos,
     /// The server that every client contacts first. By default clients are spread over the targets.
     pub first_target: Option<NodeId>,
-    /// Cumulative probabilities of the keys, by Zipf's law; empty where all are equally likely.
-    cdf: Vec<f64>,
-    /// Mean gap between the arrivals of the client with the mean share of the rate (ns); infinite without arrivals.
-    gap: f64,
-    /// Mean of the clients' weights; client k has the weight 1/k^`client_skew`.
+    /// The cumulative Zipf distribution of keys. Empty if keys are uniform.
+    key_cdf: Vec<f64>,
+    /// The mean time between arrivals for a client of average weight. Infinite if the rate is 0.
+    mean_gap: f64,
+    /// The mean of [`client_weight`] over all clients.
     mean_weight: f64,
 }
 
 impl ClientConfig {
-    /// For reads and writes ([`Self::asking`] for anything else), over exact transport.
+    /// Creates a configuration for reading and writing registers over streams.
     #[must_use]
     pub fn new(workload: Workload, targets: Vec<NodeId>, route: Route) -> Self {
-        let cdf = if workload.skew > 0.0 { zipf(workload.keys, workload.skew) } else { Vec::new() };
+        let key_cdf = if workload.skew > 0.0 { zipf_cdf(workload.keys, workload.skew) } else { Vec::new() };
         let route = match route {
             Route::Session if workload.sticky => Route::Sticky,
             Route::Session => Route::Any,
             other => other,
         };
         let clients = workload.clients.max(1);
-        let gap = f64::from(clients) / workload.rate * 1e9;
-        let sum: f64 = (0..clients).map(|index| weight(index, workload.client_skew)).sum();
-        let mean_weight = sum / f64::from(clients);
+        let mean_gap = f64::from(clients) / workload.rate * 1e9;
+        let total_weight: f64 = (0..clients).map(|index| client_weight(index, workload.client_skew)).sum();
+        let mean_weight = total_weight / f64::from(clients);
         Self {
             workload,
             targets,
             route,
             objects: &[Object::REGISTERS],
-            calls: false,
+            calls_only: false,
             slot: |key| key,
             exact: true,
             cancels: false,
@@ -115,17 +121,18 @@ impl ClientConfig {
             readers: None,
             selection_timeout: 0,
             first_target: None,
-            cdf,
-            gap,
+            key_cdf,
+            mean_gap,
             mean_weight,
         }
     }
 
-    /// For these objects: `operations` of the system's record. Where clients get locks, each does one thing at a time.
+    /// Sets the objects to operate on, which should be the record's `operations`. If they include locks, an
+    /// open loop becomes [`Arrivals::Paced`], so that each client has one operation in flight.
     #[must_use]
-    pub fn asking(mut self, objects: &'static [Object]) -> Self {
-        let offers = |function| objects.iter().any(|object| object.has(function));
-        self.calls = offers(Function::Call);
+    pub fn with_objects(mut self, objects: &'static [Object]) -> Self {
+        let offers = |function| objects.iter().any(|object| object.offers(function));
+        self.calls_only = offers(Function::Call);
         if offers(Function::Acquire) && self.workload.arrivals == Arrivals::Open {
             self.workload.arrivals = Arrivals::Paced;
         }
@@ -133,52 +140,55 @@ impl ClientConfig {
         self
     }
 
-    /// Over this network.
+    /// Sets [`Self::exact`] according to whether all of the network's links are streams.
     #[must_use]
-    pub fn over(mut self, network: &Network) -> Self {
+    pub fn with_network(mut self, network: &Network) -> Self {
         self.exact = network.profiles.iter().all(|profile| profile.transport == Transport::Stream);
         self
     }
 
-    /// The key that a word stands for; 0 is the most popular one.
+    /// Maps a random `u64` to a key, following the workload's key distribution. Key 0 is the most popular.
     #[must_use]
-    pub fn key(&self, word: u64) -> u64 {
-        if self.cdf.is_empty() {
-            return u64::from(draw::below(word, u32::try_from(self.workload.keys).unwrap_or(u32::MAX)));
+    pub fn sample_key(&self, random: u64) -> u64 {
+        if self.key_cdf.is_empty() {
+            return u64::from(draw::below(random, u32::try_from(self.workload.keys).unwrap_or(u32::MAX)));
         }
-        let at = draw::unit(word);
-        (self.cdf.partition_point(|p| *p < at) as u64).min(self.workload.keys - 1)
+        let quantile = draw::unit(random);
+        (self.key_cdf.partition_point(|probability| *probability < quantile) as u64)
+            .min(self.workload.keys - 1)
     }
 
-    /// Mean gap between the arrivals of the client with this index (ns).
-    pub(super) fn gap_of(&self, index: u32) -> f64 {
-        self.gap * (self.mean_weight / weight(index, self.workload.client_skew))
+    /// Returns the mean time between the arrivals of the client with this index.
+    pub(super) fn mean_gap_of(&self, index: u32) -> f64 {
+        self.mean_gap * (self.mean_weight / client_weight(index, self.workload.client_skew))
     }
 
-    /// The target after this one; the first where it is none of them.
-    pub(super) fn after(&self, target: NodeId) -> NodeId {
-        let next = self.targets.iter().position(|t| *t == target).map_or(0, |at| at + 1);
+    /// Returns the target after `target`, wrapping around. Returns the first target if `target` is not in the
+    /// list.
+    pub(super) fn next_target(&self, target: NodeId) -> NodeId {
+        let next = self.targets.iter().position(|node| *node == target).map_or(0, |index| index + 1);
         self.targets.get(next).or(self.targets.first()).copied().unwrap_or(target)
     }
 }
 
-/// Weight of the client with this index (c1 has 0). Exactly 1 without a skew: old runs stay as they are.
-fn weight(index: u32, skew: f64) -> f64 {
+/// Returns the Zipf weight of the client with this zero-based index. Without a skew it is exactly 1, so that
+/// rounding cannot change released runs.
+fn client_weight(index: u32, skew: f64) -> f64 {
     if skew > 0.0 { math::pow(f64::from(index) + 1.0, -skew) } else { 1.0 }
 }
 
-fn zipf(keys: u64, skew: f64) -> Vec<f64> {
+fn zipf_cdf(keys: u64, skew: f64) -> Vec<f64> {
     let mut sum = 0.0;
-    let mut cdf: Vec<f64> = (1..=keys)
+    let mut key_cdf: Vec<f64> = (1..=keys)
         .map(|rank| {
             sum += math::pow(rank as f64, -skew);
             sum
         })
         .collect();
-    for p in &mut cdf {
-        *p /= sum;
+    for probability in &mut key_cdf {
+        *probability /= sum;
     }
-    cdf
+    key_cdf
 }
 
 #[cfg(test)]
@@ -190,7 +200,7 @@ mod tests {
         let shares = |clients, skew| -> Vec<f64> {
             let workload = Workload { clients, client_skew: skew, rate: 110.0, ..Workload::default() };
             let config = ClientConfig::new(workload, Vec::new(), Route::Sticky);
-            (0..clients).map(|index| 1e9 / config.gap_of(index)).collect()
+            (0..clients).map(|index| 1e9 / config.mean_gap_of(index)).collect()
         };
         for (share, expected) in shares(3, 1.0).iter().zip([60.0, 30.0, 20.0]) {
             assert!((share - expected).abs() < 1e-9, "{share} is not {expected}");
@@ -204,12 +214,12 @@ mod tests {
     }
 
     #[test]
-    fn without_a_skew_the_gap_is_bit_for_bit_what_it_was() {
+    fn no_skew_introduces_no_rounding_error() {
         for clients in [1, 3, 999] {
             let config =
                 ClientConfig::new(Workload { clients, ..Workload::default() }, Vec::new(), Route::Any);
-            let gap = f64::from(clients) / config.workload.rate * 1e9;
-            assert_eq!(config.gap_of(clients - 1).to_bits(), gap.to_bits());
+            let mean_gap = f64::from(clients) / config.workload.rate * 1e9;
+            assert_eq!(config.mean_gap_of(clients - 1).to_bits(), mean_gap.to_bits());
         }
     }
 
@@ -218,10 +228,10 @@ mod tests {
         let workload = Workload { keys: 3, skew: 1.0, ..Workload::default() };
         let config = ClientConfig::new(workload, Vec::new(), Route::Sticky);
         let mut counts = [0u32; 3];
-        for n in 0..110_000 {
-            counts[config.key(draw::word(7, n)) as usize] += 1;
+        for sample in 0..110_000 {
+            counts[config.sample_key(draw::word(7, sample)) as usize] += 1;
         }
-        // 1 : 1/2 : 1/3 is 6 : 3 : 2 elevenths.
+        // The weights 1, 1/2 and 1/3 give shares of 6/11, 3/11 and 2/11.
         for (count, expected) in counts.iter().zip([60_000u32, 30_000, 20_000]) {
             assert!(count.abs_diff(expected) < 600, "{counts:?}");
         }

@@ -1,12 +1,12 @@
-//! The client: when it asks, whom, how long it waits, and what it makes of the answers.
+//! The client's state machine: it starts operations, sends attempts, and handles replies and timeouts.
 //!
-//! Open loop: Poisson arrivals, many operations under way at once. Closed loop: one at a time (Schroeder,
-//! Wierman, Harchol-Balter, "Open versus closed: a cautionary tale", NSDI 2006). An operation that was due
-//! earlier than it began keeps its intended start, so that latency hides no waiting ("coordinated omission").
+//! An open-loop client has many operations in flight, and a closed-loop client has one (Schroeder, Wierman
+//! and Harchol-Balter, "Open Versus Closed: A Cautionary Tale", NSDI 2006). An operation that starts late
+//! keeps its intended start time, so its latency includes the wait. This avoids coordinated omission.
 
+mod inspect;
+mod routing;
 mod selection;
-mod shown;
-mod whom;
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -14,498 +14,593 @@ use std::sync::Arc;
 use netsplit_sim::NodeId;
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::node::{Action, Context};
-use netsplit_sim::small::Window;
+use netsplit_sim::small::{Map, Window};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::config::{ClientConfig, Route};
-use super::operations::{self, Lane};
+use super::generator::{self, Source};
 use super::readers::Readers;
 use super::{ASKING, Answer, ClientMessage, Reply, Request};
 use crate::deadlines::Deadlines;
 use crate::workload::Arrivals;
-use whom::Memory;
+use routing::Redirect;
 
-/// The context of a client: its own messages and timers, no disk.
+/// A client's context, which has no disk.
 pub type ClientCtx<'a> = Context<'a, ClientMessage, ClientTimer, Infallible>;
 
 /// A client's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientTimer {
-    /// The next operation of the workload is due.
+    /// The workload's next operation is due.
     Arrival,
-    /// The next operation of the spike with this stamp is due.
+    /// The next operation of a traffic spike is due. The number identifies the spike, so that stale timers
+    /// are ignored.
     Spike(u32),
-    /// The oldest attempt under way has waited long enough.
+    /// The oldest attempt in flight may have timed out.
     Deadline,
-    /// The pause before this attempt of an operation is over.
+    /// The backoff before a retry has ended: `(operation number, attempt)`.
     Retry(u64, u32),
-    /// The pause after a round of redirects is over: (operation, attempt, redirects so far).
+    /// The pause after a round of redirects has ended: `(operation number, attempt, redirects so far)`.
     Again(u64, u32, u32),
 }
 
-/// Retries that may be saved up, in thousandths.
-const RESERVE: u64 = 10_000;
+/// The tokens that one retry takes from the retry budget. Each new operation adds `Workload::retry_permille`
+/// tokens.
+const RETRY_COST: u64 = 1000;
+/// The initial size of the retry budget, and normally its maximum.
+const RETRY_RESERVE: u64 = 10 * RETRY_COST;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
-    /// An attempt is under way.
-    Asked,
-    /// An attempt is under way, but pauses between two servers.
+    /// The request has been sent.
+    AwaitingReply,
+    /// The attempt is pausing before it tries another server. Its deadline still applies.
     Pausing,
-    /// The last attempt failed; the next one follows.
+    /// The attempt has failed, and the next one has not started yet.
     BackingOff,
 }
 
-/// An operation that was given by hand.
-struct Given<'a> {
+/// The possible effect of a request that did not succeed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Execution {
+    /// The server rejected it.
+    NotExecuted,
+    /// The server may have executed it, or may still do so.
+    Unknown,
+}
+
+/// An operation that the user or a scenario specified.
+struct ManualOperation<'a> {
     function: Function,
     key: u64,
     value: u64,
     expected: u64,
-    /// Steps of a transaction, as a list.
+    /// A transaction's steps, encoded as a list.
     steps: &'a [u64],
-    /// Whom it is sent to first.
+    /// The server for the first attempt, if it overrides the route.
     target: Option<NodeId>,
 }
 
+/// An operation in flight.
 #[derive(Clone, Debug)]
-struct Open {
+struct Pending {
     operation: Operation,
     attempt: u32,
+    /// The number of times that the current attempt has moved to another server.
     redirects: u32,
     target: NodeId,
     phase: Phase,
-    /// It was sent to its target only for this time.
-    once: bool,
-    /// Some attempt may have taken effect or may still do so.
-    doubtful: bool,
+    /// Whether the request carries the [`ASKING`] marker.
+    asking: bool,
+    /// Whether any attempt may have taken effect, or may still do so.
+    maybe_executed: bool,
     /// The client's timestamp (µs), which all attempts share, or 0 if the client sends none.
     timestamp: u64,
-    /// When the current attempt began (own elapsed time).
-    began: Nanos,
+    attempt_started: Nanos,
 }
 
-/// One client.
+/// State that only some systems' clients need. It is boxed to keep the other clients small.
+#[derive(Clone, Debug, Default)]
+struct ExtraState {
+    /// The cached owner of each slot, for [`Route::Map`].
+    slot_owners: Map<u64, NodeId>,
+    /// The key of the lock that the client holds or is acquiring.
+    lock: Option<u64>,
+    /// The number of times that the client has moved its reads to another follower.
+    read_failovers: u32,
+}
+
+/// A client that runs its share of the workload.
 #[derive(Clone, Debug)]
 pub struct Client {
     config: Arc<ClientConfig>,
     index: u32,
-    /// Mean gap between its arrivals (ns).
-    gap: f64,
-    /// Numbers of the next operations, by lane.
-    next: [u64; 3],
-    /// When the next one is due (own elapsed time).
-    arrival: Nanos,
-    spike: Nanos,
-    spike_stamp: u32,
-    extra_permille: u32,
-    stop: Nanos,
-    current: NodeId,
-    memory: Option<Box<Memory>>,
+    /// The mean time between this client's arrivals.
+    mean_gap: f64,
+    /// The number of operations started so far, indexed by [`Source`].
+    issued: [u64; 3],
+    /// When the workload's next operation is due. All times here are elapsed time since the client started.
+    next_arrival: Nanos,
+    next_spike_arrival: Nanos,
+    spike_id: u32,
+    /// The spike's additional load, in thousandths of the base rate.
+    spike_permille: u32,
+    stop_time: Nanos,
+    /// The default target. With a leader-based route, this is the presumed leader.
+    server: NodeId,
+    extra: Option<Box<ExtraState>>,
+    /// The highest [`Reply::session`] received.
     session: u64,
     /// The timestamp of the latest operation (µs). Timestamps increase even if the clock jumps back.
     last_timestamp: u64,
-    open: Window<Open>,
+    pending: Window<Pending>,
     deadlines: Deadlines,
-    budget: u64,
-    answered: u64,
-    failed: u64,
-    unknown: u64,
+    retry_budget: u64,
+    ok_count: u64,
+    failed_count: u64,
+    unknown_count: u64,
 }
 
 impl Client {
-    /// The client with this index (c1 has 0).
+    /// Creates the client with this zero-based index, so c1 has index 0.
     #[must_use]
     pub fn new(index: u32, config: Arc<ClientConfig>) -> Self {
-        let count = config.targets.len().max(1);
-        // Who reads elsewhere knows where to write: the first one leads at first.
-        let at = if matches!(config.readers, Some(Readers::Others)) { 0 } else { index as usize % count };
-        let current = config.first_target.or(config.targets.get(at).copied()).unwrap_or_default();
+        // Clients spread over the targets, unless they read from followers. Those start at the initial
+        // leader.
+        let target_index = match config.readers {
+            Some(Readers::Others) => 0,
+            _ => index as usize % config.targets.len().max(1),
+        };
+        let server = config.first_target.or(config.targets.get(target_index).copied()).unwrap_or_default();
         Self {
-            gap: config.gap_of(index),
+            mean_gap: config.mean_gap_of(index),
             config,
             index,
-            next: [0; 3],
-            arrival: 0,
-            spike: 0,
-            spike_stamp: 0,
-            extra_permille: 0,
-            stop: 0,
-            current,
-            memory: None,
+            issued: [0; 3],
+            next_arrival: 0,
+            next_spike_arrival: 0,
+            spike_id: 0,
+            spike_permille: 0,
+            stop_time: 0,
+            server,
+            extra: None,
             session: 0,
             last_timestamp: 0,
-            open: Window::default(),
+            pending: Window::default(),
             deadlines: Deadlines::default(),
-            budget: RESERVE,
-            answered: 0,
-            failed: 0,
-            unknown: 0,
+            retry_budget: RETRY_RESERVE,
+            ok_count: 0,
+            failed_count: 0,
+            unknown_count: 0,
         }
     }
 
-    /// Operations answered and not answered so far, in this life.
+    /// Returns the numbers of `(successful, unsuccessful)` operations since the client started. An unknown
+    /// outcome counts as unsuccessful.
     #[must_use]
     pub fn counts(&self) -> (u64, u64) {
-        (self.answered, self.failed + self.unknown)
+        (self.ok_count, self.failed_count + self.unknown_count)
     }
 
-    /// Operations under way.
+    /// Returns the number of operations in flight.
     #[must_use]
     pub fn in_flight(&self) -> usize {
-        self.open.len()
+        self.pending.len()
     }
 
-    /// A life begins.
+    /// Starts or restarts the client and schedules its first operation.
     pub fn start(&mut self, ctx: &mut ClientCtx<'_>) {
-        // The workload speaks of the run's time; this client knows its wall clock.
-        let (now, wall) = (ctx.elapsed(), ctx.clock());
-        self.arrival = now.saturating_add(self.config.workload.start.saturating_sub(wall));
-        self.stop = now.saturating_add(self.config.workload.stop.saturating_sub(wall));
-        self.plan(ctx);
+        // The workload's start and stop are simulation times, which the client can only estimate from its
+        // wall clock.
+        let to_elapsed = |time: Nanos| ctx.elapsed().saturating_add(time.saturating_sub(ctx.clock()));
+        self.next_arrival = to_elapsed(self.config.workload.start);
+        self.stop_time = to_elapsed(self.config.workload.stop);
+        self.schedule_arrival(ctx);
         self.environment(ctx);
     }
 
-    /// Schedules the workload's next operation.
-    fn plan(&mut self, ctx: &mut ClientCtx<'_>) {
-        let n = self.next[Lane::Base as usize];
+    fn schedule_arrival(&mut self, ctx: &mut ClientCtx<'_>) {
+        let sequence = self.issued[Source::Workload as usize];
         let now = ctx.elapsed();
-        if self.config.workload.arrivals == Arrivals::Closed {
-            self.arrival = self.arrival.max(now).saturating_add(self.config.think(n, ctx));
+        self.next_arrival = if self.config.workload.arrivals == Arrivals::Closed {
+            self.next_arrival.max(now).saturating_add(self.config.think_time(sequence, ctx))
         } else {
-            self.arrival = self.arrival.saturating_add(ClientConfig::arrival_gap(self.gap, n, ctx));
-        }
-        if self.arrival <= self.stop {
-            ctx.set_timer(self.arrival.saturating_sub(now), ClientTimer::Arrival);
-        }
-    }
-
-    fn plan_spike(&mut self, ctx: &mut ClientCtx<'_>) {
-        let n = self.next[Lane::Spike as usize];
-        self.spike =
-            self.spike.saturating_add(ClientConfig::spike_gap(self.gap, n, self.extra_permille, ctx));
-        if self.spike <= self.stop {
-            ctx.set_timer(self.spike.saturating_sub(ctx.elapsed()), ClientTimer::Spike(self.spike_stamp));
+            self.next_arrival.saturating_add(generator::arrival_gap(self.mean_gap, sequence, ctx))
+        };
+        if self.next_arrival <= self.stop_time {
+            ctx.set_timer(self.next_arrival.saturating_sub(now), ClientTimer::Arrival);
         }
     }
 
-    /// Traffic faults began or ended. The workload's own arrivals stay as they are; a spike adds others.
+    fn schedule_spike_arrival(&mut self, ctx: &mut ClientCtx<'_>) {
+        let sequence = self.issued[Source::Spike as usize];
+        let gap = generator::spike_gap(self.mean_gap, sequence, self.spike_permille, ctx);
+        self.next_spike_arrival = self.next_spike_arrival.saturating_add(gap);
+        if self.next_spike_arrival <= self.stop_time {
+            ctx.set_timer(
+                self.next_spike_arrival.saturating_sub(ctx.elapsed()),
+                ClientTimer::Spike(self.spike_id),
+            );
+        }
+    }
+
+    /// Handles the start or end of a traffic fault. A spike adds arrivals and leaves the workload's own
+    /// unchanged.
     pub fn environment(&mut self, ctx: &mut ClientCtx<'_>) {
-        let extra = ctx.traffic().extra_permille;
-        if extra != self.extra_permille && self.config.workload.arrivals == Arrivals::Open {
-            self.extra_permille = extra;
-            self.spike_stamp += 1;
-            if extra > 0 {
-                let begins = self.config.workload.start.saturating_sub(ctx.clock());
-                self.spike = ctx.elapsed().saturating_add(begins);
-                self.plan_spike(ctx);
+        let spike_permille = ctx.traffic().extra_permille;
+        if spike_permille != self.spike_permille && self.config.workload.arrivals == Arrivals::Open {
+            self.spike_permille = spike_permille;
+            self.spike_id += 1;
+            if spike_permille > 0 {
+                let until_start = self.config.workload.start.saturating_sub(ctx.clock());
+                self.next_spike_arrival = ctx.elapsed().saturating_add(until_start);
+                self.schedule_spike_arrival(ctx);
             }
         }
     }
 
-    /// A timer fired.
+    /// Handles a timer.
     pub fn timer(&mut self, timer: ClientTimer, ctx: &mut ClientCtx<'_>) {
         match timer {
             ClientTimer::Arrival => {
-                let intended = self.arrival;
-                self.issue(Lane::Base, intended, None, ctx);
+                self.start_operation(Source::Workload, self.next_arrival, None, ctx);
                 if self.config.workload.arrivals == Arrivals::Open {
-                    self.plan(ctx);
+                    self.schedule_arrival(ctx);
                 }
             }
-            ClientTimer::Spike(stamp) => {
-                if stamp == self.spike_stamp {
-                    let intended = self.spike;
-                    self.issue(Lane::Spike, intended, None, ctx);
-                    self.plan_spike(ctx);
+            ClientTimer::Spike(spike_id) => {
+                if spike_id == self.spike_id {
+                    self.start_operation(Source::Spike, self.next_spike_arrival, None, ctx);
+                    self.schedule_spike_arrival(ctx);
                 }
             }
-            ClientTimer::Deadline => {
-                self.deadlines.fired();
-                let now = ctx.elapsed();
-                while let Some((number, _)) = {
-                    let open = &self.open;
-                    self.deadlines.due(now, |number, attempt| awaits(open, number, attempt))
-                } {
-                    self.cancel(number, ctx);
-                    self.attempt_failed(number, Cause::Timeout, true, ctx);
-                }
-                self.arm(ctx);
-            }
+            ClientTimer::Deadline => self.expire_attempts(ctx),
             ClientTimer::Retry(number, attempt) => {
-                if self.is_in(number, attempt, Phase::BackingOff) {
-                    self.ask(number, ctx);
+                if self.is_in_phase(number, attempt, Phase::BackingOff) {
+                    self.start_attempt(number, ctx);
                 }
             }
             ClientTimer::Again(number, attempt, redirects) => {
-                let same = self.open.get(number).is_some_and(|open| open.redirects == redirects);
-                if same && self.is_in(number, attempt, Phase::Pausing) {
+                let same_pause =
+                    self.pending.get(number).is_some_and(|pending| pending.redirects == redirects);
+                if same_pause && self.is_in_phase(number, attempt, Phase::Pausing) {
                     self.send(number, ctx);
                 }
             }
         }
     }
 
-    fn is_in(&self, number: u64, attempt: u32, phase: Phase) -> bool {
-        self.open.get(number).is_some_and(|open| open.attempt == attempt && open.phase == phase)
+    fn expire_attempts(&mut self, ctx: &mut ClientCtx<'_>) {
+        self.deadlines.timer_fired();
+        let now = ctx.elapsed();
+        while let Some((number, _)) =
+            self.deadlines.pop_due(now, |number, attempt| is_attempt_active(&self.pending, number, attempt))
+        {
+            self.send_cancel(number, ctx);
+            self.attempt_failed(number, Cause::Timeout, Execution::Unknown, ctx);
+        }
+        self.arm_deadline_timer(ctx);
     }
 
-    /// Begins an operation: the one that the workload has next, or the one given.
-    fn issue(&mut self, lane: Lane, intended: Nanos, given: Option<Given<'_>>, ctx: &mut ClientCtx<'_>) {
-        let n = self.next[lane as usize];
-        self.next[lane as usize] += 1;
-        let number = operations::number(lane, ctx.life(), n);
-        let mut operation = self.config.operation(self.index, number, ctx);
-        if let Some(given) = &given {
-            operation.function = given.function;
-            operation.key = given.key;
-            operation.expected = given.expected;
-            operation.value = match given.function {
-                Function::Write | Function::Cas if given.value == 0 => operations::value(self.index, number),
-                Function::Read | Function::Call => 0,
-                _ => given.value,
-            };
-        }
-        if operation.function > Function::Call {
-            let steps = given.as_ref().map_or(&[][..], |given| given.steps);
-            self.config.fill(self.index, &mut operation, given.is_some(), steps, ctx);
-            self.locks(&mut operation, given.is_some());
-        }
-        ctx.invoke(operation, intended);
-        let permille = u64::from(self.config.workload.retry_permille);
-        self.budget = (self.budget + permille).min(RESERVE.max(permille));
+    fn is_in_phase(&self, number: u64, attempt: u32, phase: Phase) -> bool {
+        self.pending.get(number).is_some_and(|pending| pending.attempt == attempt && pending.phase == phase)
+    }
+
+    /// Starts the `manual` operation if there is one, and otherwise a generated one.
+    fn start_operation(
+        &mut self,
+        source: Source,
+        intended_start: Nanos,
+        manual: Option<ManualOperation<'_>>,
+        ctx: &mut ClientCtx<'_>,
+    ) {
+        let number = generator::operation_number(source, ctx.life(), self.issued[source as usize]);
+        self.issued[source as usize] += 1;
+        let operation = self.build_operation(number, manual.as_ref(), ctx);
+        ctx.invoke(operation, intended_start);
+
+        let earned = u64::from(self.config.workload.retry_permille);
+        self.retry_budget = (self.retry_budget + earned).min(RETRY_RESERVE.max(earned));
         if self.config.timestamps {
             self.last_timestamp = (ctx.clock() / 1_000).max(self.last_timestamp + 1);
         }
-        let addressed = given.and_then(|given| given.target);
-        let open = Open {
+        let manual_target = manual.and_then(|manual| manual.target);
+        let pending = Pending {
             operation,
             attempt: 0,
             redirects: 0,
-            target: addressed.unwrap_or_else(|| self.whom(&operation, None, 0, ctx)),
-            phase: Phase::Asked,
-            once: addressed.is_some() && self.waits_for_server(),
-            doubtful: false,
+            target: manual_target.unwrap_or_else(|| self.choose_target(&operation, None, 0, ctx)),
+            phase: Phase::AwaitingReply,
+            asking: manual_target.is_some() && self.waits_for_server(),
+            maybe_executed: false,
             timestamp: self.last_timestamp,
-            began: 0,
+            attempt_started: 0,
         };
-        self.open.add(number, open);
+        self.pending.add(number, pending);
         if self.config.targets.is_empty() {
             self.finish(number, Outcome::Fail(Cause::Unavailable), ctx);
         } else {
-            self.ask(number, ctx);
+            self.start_attempt(number, ctx);
         }
     }
 
-    /// Begins an attempt.
-    fn ask(&mut self, number: u64, ctx: &mut ClientCtx<'_>) {
-        let Some(open) = self.open.get(number) else { return };
-        let target = match open.attempt {
-            0 => open.target,
-            attempt => self.whom(&open.operation, Some(open.target), attempt, ctx),
+    fn build_operation(
+        &mut self,
+        number: u64,
+        manual: Option<&ManualOperation<'_>>,
+        ctx: &mut ClientCtx<'_>,
+    ) -> Operation {
+        let mut operation = self.config.generate(self.index, number, ctx);
+        if let Some(manual) = manual {
+            operation.function = manual.function;
+            operation.key = manual.key;
+            operation.expected = manual.expected;
+            operation.value = match manual.function {
+                Function::Write | Function::Cas if manual.value == 0 => {
+                    generator::unique_value(self.index, number)
+                }
+                Function::Read | Function::Call => 0,
+                _ => manual.value,
+            };
+        }
+        // The functions declared after `Call` may need further arguments.
+        if operation.function > Function::Call {
+            self.config.fill_arguments(self.index, &mut operation, manual.map(|manual| manual.steps), ctx);
+            self.track_lock(&mut operation);
+        }
+        operation
+    }
+
+    /// Records which lock the client has. If it already has one, a generated acquire becomes a release of
+    /// that lock.
+    fn track_lock(&mut self, operation: &mut Operation) {
+        if !matches!(operation.function, Function::Acquire | Function::Release) {
+            return;
+        }
+        let lock = &mut self.extra.get_or_insert_default().lock;
+        match (operation.function, *lock) {
+            (Function::Acquire, Some(key)) if !generator::is_manual(operation.number) => {
+                operation.function = Function::Release;
+                operation.key = key;
+                *lock = None;
+            }
+            (Function::Acquire, _) => *lock = Some(operation.key),
+            _ => *lock = None,
+        }
+    }
+
+    fn start_attempt(&mut self, number: u64, ctx: &mut ClientCtx<'_>) {
+        let Some(pending) = self.pending.get(number) else { return };
+        let attempt = pending.attempt;
+        let target = match attempt {
+            0 => pending.target,
+            _ => self.choose_target(&pending.operation, Some(pending.target), attempt, ctx),
         };
-        let Some(open) = self.open.get_mut(number) else { return };
-        (open.target, open.once) = (target, open.once && open.attempt == 0);
-        (open.redirects, open.began) = (0, ctx.elapsed());
-        let attempt = open.attempt;
+        let Some(pending) = self.pending.get_mut(number) else { return };
+        pending.target = target;
+        pending.asking &= attempt == 0;
+        pending.redirects = 0;
+        pending.attempt_started = ctx.elapsed();
         self.send(number, ctx);
         if self.config.workload.timeout > 0 {
-            let at = ctx.elapsed().saturating_add(self.config.workload.timeout);
-            self.deadlines.push(at, number, attempt);
-            self.arm(ctx);
+            let deadline = ctx.elapsed().saturating_add(self.config.workload.timeout);
+            self.deadlines.push(deadline, number, attempt);
+            self.arm_deadline_timer(ctx);
         }
     }
 
-    /// Sends the attempt under way to its target.
+    /// Sends the current attempt to its target.
     fn send(&mut self, number: u64, ctx: &mut ClientCtx<'_>) {
-        let Some(open) = self.open.get_mut(number) else { return };
-        open.phase = Phase::Asked;
-        if self.config.waits_for_ready && ctx.is_refused_by(open.target) {
-            return self.redirect(number, None, true, ctx);
+        let Some(pending) = self.pending.get_mut(number) else { return };
+        pending.phase = Phase::AwaitingReply;
+        if self.config.waits_for_ready && ctx.is_refused_by(pending.target) {
+            return self.redirect(number, None, Redirect::Permanent, ctx);
         }
-        if self.config.selection_timeout > 0 && ctx.is_refused_by(open.target) {
-            return self.select_next(number, None, false, ctx);
+        if self.config.selection_timeout > 0 && ctx.is_refused_by(pending.target) {
+            return self.select_next(number, None, Execution::NotExecuted, ctx);
         }
+        let timeout = self.config.workload.timeout;
         let request = Request {
             client: ctx.me(),
-            operation: open.operation,
-            attempt: open.attempt,
-            work: ClientConfig::work(number, open.attempt, ctx),
-            session: match open.timestamp {
-                0 if open.once => ASKING,
+            operation: pending.operation,
+            attempt: pending.attempt,
+            work: generator::work_draw(number, pending.attempt, ctx),
+            session: match pending.timestamp {
+                0 if pending.asking => ASKING,
                 0 => self.session,
                 timestamp => timestamp,
             },
-            patience: if self.config.tells_patience { self.config.workload.timeout } else { 0 },
+            patience: if self.config.tells_patience { timeout } else { 0 },
         };
-        let (target, timeout) = (open.target, self.config.workload.timeout);
-        if self.config.calls && timeout > 0 {
-            ctx.send_within(target, ClientMessage::Request(request), timeout);
+        if self.config.calls_only && timeout > 0 {
+            ctx.send_within(pending.target, ClientMessage::Request(request), timeout);
         } else {
-            ctx.send(target, ClientMessage::Request(request));
+            ctx.send(pending.target, ClientMessage::Request(request));
         }
     }
 
-    /// Tells the server that the attempt under way is given up.
-    fn cancel(&mut self, number: u64, ctx: &mut ClientCtx<'_>) {
-        if let (true, Some(open)) = (self.config.cancels, self.open.get(number)) {
-            ctx.send(open.target, ClientMessage::Cancel(ctx.me(), number, open.attempt));
+    /// Tells the server that the client has abandoned the current attempt, if the system supports that.
+    fn send_cancel(&mut self, number: u64, ctx: &mut ClientCtx<'_>) {
+        if self.config.cancels
+            && let Some(pending) = self.pending.get(number)
+        {
+            ctx.send(pending.target, ClientMessage::Cancel(ctx.me(), number, pending.attempt));
         }
     }
 
-    fn arm(&mut self, ctx: &mut ClientCtx<'_>) {
+    fn arm_deadline_timer(&mut self, ctx: &mut ClientCtx<'_>) {
         if let Some(delay) = self.deadlines.arm(ctx.elapsed()) {
             ctx.set_timer(delay, ClientTimer::Deadline);
         }
     }
 
-    /// A message arrived.
+    /// Handles a reply. Other messages are ignored.
     pub fn receive(&mut self, from: NodeId, message: ClientMessage, ctx: &mut ClientCtx<'_>) {
         if let ClientMessage::Reply(reply) = message {
-            self.reply(from, reply, ctx);
+            self.handle_reply(from, reply, ctx);
         }
     }
 
-    fn reply(&mut self, from: NodeId, reply: Reply, ctx: &mut ClientCtx<'_>) {
+    fn handle_reply(&mut self, from: NodeId, reply: Reply, ctx: &mut ClientCtx<'_>) {
         self.session = self.session.max(reply.session);
-        let Some(open) = self.open.get(reply.number) else { return };
-        // A late success of an earlier attempt is a success; other late answers have been given up on.
-        let asked = open.target == from || self.config.relayed;
-        let current = open.attempt == reply.attempt && open.phase == Phase::Asked && asked;
-        if current && self.waits_for_server() && self.continue_selection(&reply, ctx) {
+        let number = reply.number;
+        let Some(pending) = self.pending.get(number) else { return };
+        let from_target = pending.target == from || self.config.relayed;
+        let is_current =
+            pending.attempt == reply.attempt && pending.phase == Phase::AwaitingReply && from_target;
+        if is_current && self.waits_for_server() && self.continue_selection(&reply, ctx) {
             return;
         }
         match reply.answer {
-            Answer::Ok(value) => self.finish(reply.number, Outcome::Ok(value), ctx),
-            Answer::Refused(cause) if current => self.attempt_failed(reply.number, cause, false, ctx),
-            Answer::Redirect(hint) if current => self.redirect(reply.number, hint, true, ctx),
-            Answer::Once(node) if current => self.redirect(reply.number, Some(node), false, ctx),
-            Answer::Unsure(cause) if current => {
-                if let Some(open) = self.open.get_mut(reply.number) {
-                    open.doubtful = true;
+            // A success completes the operation even if it answers an earlier attempt. Other late replies are
+            // ignored.
+            Answer::Ok(value) => self.finish(number, Outcome::Ok(value), ctx),
+            _ if !is_current => {}
+            Answer::Refused(cause) => self.attempt_failed(number, cause, Execution::NotExecuted, ctx),
+            Answer::Redirect(hint) => self.redirect(number, hint, Redirect::Permanent, ctx),
+            Answer::Once(node) => self.redirect(number, Some(node), Redirect::Temporary, ctx),
+            Answer::Unsure(cause) => {
+                if let Some(pending) = self.pending.get_mut(number) {
+                    pending.maybe_executed = true;
                 }
-                self.attempt_failed(reply.number, cause, false, ctx);
+                // The doubt is recorded above. Passing `Unknown` would also steer away from a server that did
+                // respond.
+                self.attempt_failed(number, cause, Execution::NotExecuted, ctx);
             }
-            Answer::Refused(_) | Answer::Redirect(_) | Answer::Once(_) | Answer::Unsure(_) => {}
         }
     }
 
-    /// The connection to a server broke: whether it received what was under way is not known.
+    /// Handles a reset connection. The server may or may not have received the requests that were in flight.
     pub fn connection_lost(&mut self, peer: NodeId, ctx: &mut ClientCtx<'_>) {
-        let lost: Vec<u64> = self
-            .open
+        let interrupted: Vec<u64> = self
+            .pending
             .iter()
-            .filter(|(_, open)| open.target == peer && open.phase == Phase::Asked)
+            .filter(|(_, pending)| pending.target == peer && pending.phase == Phase::AwaitingReply)
             .map(|(number, _)| number)
             .collect();
-        for number in lost {
+        for number in interrupted {
             if self.waits_for_server() && self.can_repeat(number) {
-                self.select_next(number, None, true, ctx);
+                self.select_next(number, None, Execution::Unknown, ctx);
             } else {
-                self.attempt_failed(number, Cause::Refused, true, ctx);
+                self.attempt_failed(number, Cause::Refused, Execution::Unknown, ctx);
             }
         }
     }
 
-    /// The attempt under way failed: try again, or give up.
-    fn attempt_failed(&mut self, number: u64, cause: Cause, doubtful: bool, ctx: &mut ClientCtx<'_>) {
-        let limited = self.config.workload.retry_permille > 0;
-        let Some(open) = self.open.get_mut(number) else { return };
-        open.doubtful |= doubtful;
-        // Who is silent, or knows no leader, is not asked again before the others were.
-        let elsewhere = doubtful || cause == Cause::Unavailable;
-        let (Operation { key, function, .. }, target) = (open.operation, open.target);
-        if elsewhere && (self.current == target || self.config.route == Route::Map) {
-            self.remember(key, self.config.after(target));
-        } else if elsewhere && matches!(self.config.readers, Some(Readers::Others)) && !function.changes() {
-            self.memory.get_or_insert_default().turned += 1;
+    /// Retries the operation after its current attempt has failed, or gives up.
+    fn attempt_failed(&mut self, number: u64, cause: Cause, execution: Execution, ctx: &mut ClientCtx<'_>) {
+        let Some(pending) = self.pending.get_mut(number) else { return };
+        pending.maybe_executed |= execution == Execution::Unknown;
+        let (key, target) = (pending.operation.key, pending.target);
+        let is_update = pending.operation.function.changes();
+
+        // If the server is unresponsive or knows no leader, try the other servers before returning to it.
+        if execution == Execution::Unknown || cause == Cause::Unavailable {
+            if self.server == target || self.config.route == Route::Map {
+                self.update_route(key, self.config.next_target(target));
+            } else if matches!(self.config.readers, Some(Readers::Others)) && !is_update {
+                self.extra.get_or_insert_default().read_failovers += 1;
+            }
         }
-        let Some(open) = self.open.get_mut(number) else { return };
-        let data = function.changes();
-        let careful = self.config.careful && data && open.doubtful;
-        if careful || open.attempt >= self.config.workload.retries || (limited && self.budget < 1000) {
-            let unknown = data && (open.doubtful || !self.config.exact);
-            let outcome = if unknown { Outcome::Unknown(cause) } else { Outcome::Fail(cause) };
+
+        let Some(pending) = self.pending.get_mut(number) else { return };
+        let workload = &self.config.workload;
+        let has_budget = workload.retry_permille > 0;
+        let could_duplicate = self.config.careful && is_update && pending.maybe_executed;
+        let out_of_retries =
+            pending.attempt >= workload.retries || (has_budget && self.retry_budget < RETRY_COST);
+        if could_duplicate || out_of_retries {
+            let is_unknown = is_update && (pending.maybe_executed || !self.config.exact);
+            let outcome = if is_unknown { Outcome::Unknown(cause) } else { Outcome::Fail(cause) };
             self.finish(number, outcome, ctx);
             return;
         }
-        if limited {
-            self.budget -= 1000;
+        if has_budget {
+            self.retry_budget -= RETRY_COST;
         }
-        let pause = self.config.workload.backoff.saturating_mul(1 << open.attempt.min(20));
-        open.attempt += 1;
-        open.phase = Phase::BackingOff;
-        if pause == 0 {
-            self.ask(number, ctx);
+        let backoff = workload.backoff.saturating_mul(1 << pending.attempt.min(20));
+        pending.attempt += 1;
+        pending.phase = Phase::BackingOff;
+        if backoff == 0 {
+            self.start_attempt(number, ctx);
         } else {
-            ctx.set_timer(pause, ClientTimer::Retry(number, open.attempt));
+            ctx.set_timer(backoff, ClientTimer::Retry(number, pending.attempt));
         }
     }
 
+    /// Records an operation's outcome in the history.
     fn finish(&mut self, number: u64, outcome: Outcome, ctx: &mut ClientCtx<'_>) {
-        let Some(open) = self.open.remove(number) else { return };
-        let still = &self.open;
-        self.deadlines.trim(|number, attempt| awaits(still, number, attempt));
-        ctx.complete(number, outcome, open.attempt + 1);
-        let failed = open.operation.function == Function::Acquire && !matches!(outcome, Outcome::Ok(_));
-        if let (true, Some(own)) = (failed, &mut self.memory) {
-            own.lock = None;
+        let Some(finished) = self.pending.remove(number) else { return };
+        self.deadlines.trim(|number, attempt| is_attempt_active(&self.pending, number, attempt));
+        let attempts = finished.attempt + 1;
+        ctx.complete(number, outcome, attempts);
+        match outcome {
+            Outcome::Ok(_) => self.ok_count += 1,
+            Outcome::Fail(_) => self.failed_count += 1,
+            Outcome::Unknown(_) => self.unknown_count += 1,
         }
-        let cause = match outcome {
-            Outcome::Ok(_) => {
-                self.answered += 1;
-                None
+        if let Outcome::Fail(cause) | Outcome::Unknown(cause) = outcome {
+            if finished.operation.function == Function::Acquire
+                && let Some(extra) = &mut self.extra
+            {
+                extra.lock = None;
             }
-            Outcome::Fail(cause) => {
-                self.failed += 1;
-                Some(cause)
-            }
-            Outcome::Unknown(cause) => {
-                self.unknown += 1;
-                Some(cause)
-            }
-        };
-        if let Some(cause) = cause {
             ctx.note(|| {
-                let text = Text::new(sentence(cause)).with("number", number + 1).with("server", open.target);
-                text.with("attempts", open.attempt + 1)
+                let text = Text::new(failure_text_id(cause)).with("number", number + 1);
+                text.with("server", finished.target).with("attempts", attempts)
             });
         }
-        if self.config.workload.arrivals != Arrivals::Open && operations::is_base(number) {
-            self.plan(ctx);
+        if self.config.workload.arrivals != Arrivals::Open && generator::is_from_workload(number) {
+            self.schedule_arrival(ctx);
         }
     }
 
-    /// An operation by hand: function (its place in [`Function::ALL`]), key, value (0 for a unique one), what is expected, one
-    /// more than the number of the node that is asked first (0: whom the client would ask), and the steps of a transaction.
+    /// Handles the action `operation`, which starts a manual operation. Returns false for any other action,
+    /// and for a function that the system does not offer.
+    ///
+    /// | Argument | Meaning |
+    /// | --- | --- |
+    /// | 0 | The function's index in [`Function::ALL`] |
+    /// | 1 | The key |
+    /// | 2 | The value, or 0 to generate a unique one |
+    /// | 3 | The expected value |
+    /// | 4 | The node number of the first server plus one, or 0 to use the client's route |
+    /// | 5 and up | A transaction's steps |
     pub fn act(&mut self, action: &Action, ctx: &mut ClientCtx<'_>) -> bool {
         if action.id != "operation" {
             return false;
         }
-        let argument = |at: usize| action.args.get(at).copied().unwrap_or(0);
-        let asked = Function::ALL.get(argument(0) as usize).copied();
-        let offered = |function: &Function| self.config.objects.iter().any(|object| object.has(*function));
-        let function = match asked.filter(offered) {
-            _ if self.config.calls => Function::Call,
+        let argument = |index: usize| action.args.get(index).copied().unwrap_or(0);
+        let requested = Function::ALL.get(argument(0) as usize).copied();
+        let is_offered =
+            |function: &Function| self.config.objects.iter().any(|object| object.offers(*function));
+        let function = match requested.filter(is_offered) {
+            _ if self.config.calls_only => Function::Call,
             Some(function) => function,
             None => return false,
         };
-        let now = ctx.elapsed();
-        let target = argument(4).checked_sub(1).map(|node| NodeId(node as u32));
-        let expected = if function.changes() { argument(3) } else { 0 };
-        let steps = action.args.get(5..).unwrap_or_default();
-        let given = Given { function, key: argument(1), value: argument(2), expected, steps, target };
-        self.issue(Lane::Hand, now, Some(given), ctx);
+        let manual = ManualOperation {
+            function,
+            key: argument(1),
+            value: argument(2),
+            expected: if function.changes() { argument(3) } else { 0 },
+            target: argument(4).checked_sub(1).map(|node| NodeId(node as u32)),
+            steps: action.args.get(5..).unwrap_or_default(),
+        };
+        self.start_operation(Source::Manual, ctx.elapsed(), Some(manual), ctx);
         true
     }
 }
 
-fn awaits(open: &Window<Open>, number: u64, attempt: u32) -> bool {
-    open.get(number).is_some_and(|open| open.attempt == attempt && open.phase != Phase::BackingOff)
+/// Returns whether an attempt is still running, so that its deadline applies.
+fn is_attempt_active(operations: &Window<Pending>, number: u64, attempt: u32) -> bool {
+    operations
+        .get(number)
+        .is_some_and(|pending| pending.attempt == attempt && pending.phase != Phase::BackingOff)
 }
 
-fn sentence(cause: Cause) -> &'static str {
+fn failure_text_id(cause: Cause) -> &'static str {
     match cause {
         Cause::Timeout => "client-timeout",
         Cause::Refused => "client-refused",

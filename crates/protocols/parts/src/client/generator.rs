@@ -1,6 +1,9 @@
-//! What a client asks next: every draw is keyed by the operation's own number, so that nothing that happens to
-//! the run shifts the traffic.
+//! Generates a client's operations and arrival times.
+//!
+//! Every random draw is keyed by the operation's number, so faults and retries never change which operations
+//! the workload generates.
 
+use netsplit_sim::NodeId;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::math;
@@ -8,139 +11,176 @@ use netsplit_sim::time::{MILLISECOND, Nanos, nanos_from_f64};
 
 use super::config::{ClientConfig, Route};
 use super::driver::ClientCtx;
-use netsplit_sim::NodeId;
 
 const ARRIVAL: Purpose = Purpose::named("client.arrival");
 const SPIKE: Purpose = Purpose::named("client.spike");
 const THINK: Purpose = Purpose::named("client.think");
-const FUNCTION: Purpose = Purpose::named("client.function");
-const WHICH: Purpose = Purpose::named("client.which");
+const READ_OR_UPDATE: Purpose = Purpose::named("client.function");
+const FUNCTION: Purpose = Purpose::named("client.which");
 const KEY: Purpose = Purpose::named("client.key");
-const HOT: Purpose = Purpose::named("client.hot");
+const HOT_KEY: Purpose = Purpose::named("client.hot");
 const WORK: Purpose = Purpose::named("client.work");
 const ROUTE: Purpose = Purpose::named("client.route");
 
-/// How long a key is the newest one, where keys rise with time.
-const RISE: Nanos = 100 * MILLISECOND;
-/// So many of the last keys are read.
-const RECENT: u32 = 20;
+/// With [`ClientConfig::rising`], the time after which writes move on to the next key.
+const RISING_KEY_PERIOD: Nanos = 100 * MILLISECOND;
+/// With [`ClientConfig::rising`], the number of most recent keys that reads choose from.
+const RECENT_KEYS: u32 = 20;
 
-/// Where an operation comes from. Each lane counts its own operations, so that an additional one in a lane
-/// leaves the others as they are.
+/// The origin of an operation. Each source numbers its operations separately, so a spike or a manual
+/// operation does not change the workload's random draws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Lane {
-    /// The workload.
-    Base = 0,
-    /// Additional traffic of a spike.
+pub(super) enum Source {
+    Workload = 0,
     Spike = 1,
-    /// A person.
-    Hand = 2,
+    Manual = 2,
 }
 
-/// The 32-bit number of a lane's n-th operation in this incarnation. Servers deduplicate by it, so a restarted client must not
-/// reuse one. There is room for 16 million operations in each of 64 incarnations, or for 262,144 in each of 4,096.
-pub(super) fn number(lane: Lane, life: u32, n: u64) -> u64 {
-    let first = u64::from(life >> 6 & 63) << 18;
-    ((lane as u64) << 30) | (u64::from(life & 63) << 24) | (first + n)
+const SOURCE_SHIFT: u32 = 30;
+
+/// Returns the 32-bit number of a source's operation. Servers deduplicate by it, so a restarted client must
+/// not reuse one.
+///
+/// From the top, it has 2 bits of source, the low 6 bits of the incarnation, and 24 bits of sequence number.
+/// The next 6 bits of the incarnation offset the sequence number. That leaves room for 16 million operations
+/// in each of 64 incarnations, or for 262,144 in each of 4,096.
+pub(super) fn operation_number(source: Source, incarnation: u32, sequence: u64) -> u64 {
+    let offset = u64::from(incarnation >> 6 & 63) << 18;
+    ((source as u64) << SOURCE_SHIFT) | (u64::from(incarnation & 63) << 24) | (offset + sequence)
 }
 
-/// The request number after `last` for a node that sends requests of its own, such as a router. Each incarnation has its own
-/// range, so servers do not take a new request for a duplicate, and a late reply matches no new request.
+/// Extracts the 24-bit sequence number from an operation number.
+pub(super) fn sequence_of(number: u64) -> u64 {
+    number & 0xff_ffff
+}
+
+/// Returns the request number after `last` for a node that sends requests of its own, such as a router. Each
+/// incarnation has its own range, so servers do not mistake a new request for a duplicate, and a late reply
+/// matches no new request.
 #[must_use]
-pub fn next_number(last: u64, life: u32) -> u64 {
-    last.max(u64::from(life) << 32) + 1
+pub fn next_number(last: u64, incarnation: u32) -> u64 {
+    last.max(u64::from(incarnation) << 32) + 1
 }
 
-/// Whether a person gave the operation of this number.
+/// Returns whether the user or a scenario specified the operation with this number.
 #[must_use]
-pub fn is_by_hand(number: u64) -> bool {
-    number >> 30 == Lane::Hand as u64
+pub fn is_manual(number: u64) -> bool {
+    number >> SOURCE_SHIFT == Source::Manual as u64
 }
 
-/// The lane of an operation's number.
-pub(super) fn is_base(number: u64) -> bool {
-    number >> 30 == 0
+pub(super) fn is_from_workload(number: u64) -> bool {
+    number >> SOURCE_SHIFT == Source::Workload as u64
 }
 
-/// The unique value that this operation writes.
-pub(super) fn value(index: u32, number: u64) -> u64 {
-    ((u64::from(index) + 1) << 32) | (number + 1)
+/// Returns a value that no other operation writes. [`crate::names::format_value`] decodes it.
+pub(super) fn unique_value(client_index: u32, number: u64) -> u64 {
+    ((u64::from(client_index) + 1) << 32) | (number + 1)
+}
+
+/// Returns a draw key that differs for each attempt of an operation.
+pub(super) fn attempt_key(number: u64, attempt: u32) -> u64 {
+    (number << 8) | u64::from(attempt & 0xff)
+}
+
+/// Draws the time between the workload's previous arrival and this one.
+pub(super) fn arrival_gap(mean_gap: f64, sequence: u64, ctx: &ClientCtx<'_>) -> Nanos {
+    exponential(mean_gap, ctx.draw(ARRIVAL, sequence))
+}
+
+/// Draws the time between a spike's previous arrival and this one.
+pub(super) fn spike_gap(mean_gap: f64, sequence: u64, spike_permille: u32, ctx: &ClientCtx<'_>) -> Nanos {
+    exponential(mean_gap * 1000.0 / f64::from(spike_permille), ctx.draw(SPIKE, sequence))
+}
+
+/// Draws [`Request::work`](super::Request::work) for an attempt.
+pub(super) fn work_draw(number: u64, attempt: u32, ctx: &ClientCtx<'_>) -> u64 {
+    ctx.draw(WORK, attempt_key(number, attempt))
+}
+
+/// Draws the index of one of `count` servers for an attempt.
+pub(super) fn route_draw(number: u64, attempt: u32, count: usize, ctx: &ClientCtx<'_>) -> usize {
+    draw::below(ctx.draw(ROUTE, attempt_key(number, attempt)), count as u32) as usize
+}
+
+fn exponential(mean: f64, random: u64) -> Nanos {
+    nanos_from_f64(-mean * math::ln(draw::unit(random)))
 }
 
 impl ClientConfig {
-    /// From one arrival of the open loop to the n-th, for a client with this mean gap.
-    pub(super) fn arrival_gap(gap: f64, n: u64, ctx: &ClientCtx<'_>) -> Nanos {
-        exponential(gap, ctx.draw(ARRIVAL, n))
+    /// Draws the pause before an operation of a closed loop.
+    pub(super) fn think_time(&self, sequence: u64, ctx: &ClientCtx<'_>) -> Nanos {
+        self.workload.think.sample(ctx.draw(THINK, sequence))
     }
 
-    /// From one arrival of a spike to its n-th.
-    pub(super) fn spike_gap(gap: f64, n: u64, extra_permille: u32, ctx: &ClientCtx<'_>) -> Nanos {
-        exponential(gap * 1000.0 / f64::from(extra_permille), ctx.draw(SPIKE, n))
-    }
-
-    /// Pause before the n-th operation of the closed loop.
-    pub(super) fn think(&self, n: u64, ctx: &ClientCtx<'_>) -> Nanos {
-        self.workload.think.sample(ctx.draw(THINK, n))
-    }
-
-    /// The operation with this number.
-    pub(super) fn operation(&self, index: u32, number: u64, ctx: &ClientCtx<'_>) -> Operation {
-        let function = if self.calls {
+    /// Generates an operation's function and key, and the value if it is a write.
+    pub(super) fn generate(&self, client_index: u32, number: u64, ctx: &ClientCtx<'_>) -> Operation {
+        let function = if self.calls_only {
             Function::Call
         } else {
-            let reads = draw::chance(ctx.draw(FUNCTION, number), self.workload.read_share);
-            self.asked(reads, ctx.draw(WHICH, number))
+            let is_read = draw::chance(ctx.draw(READ_OR_UPDATE, number), self.workload.read_share);
+            self.sample_function(is_read, ctx.draw(FUNCTION, number))
         };
         let traffic = ctx.traffic();
-        let hot = traffic.hot_permille > 0 && draw::below(ctx.draw(HOT, number), 1000) < traffic.hot_permille;
-        let key = match ctx.draw(KEY, number) {
-            _ if hot => traffic.hot_key,
-            word if self.rising => {
-                let back = if function.changes() { 0 } else { u64::from(draw::below(word, RECENT)) };
-                (ctx.clock() / RISE).saturating_sub(back)
-            }
-            word => self.key(word),
+        let is_hot =
+            traffic.hot_permille > 0 && draw::below(ctx.draw(HOT_KEY, number), 1000) < traffic.hot_permille;
+        let random = ctx.draw(KEY, number);
+        let key = if is_hot {
+            traffic.hot_key
+        } else if self.rising {
+            let age = if function.changes() { 0 } else { u64::from(draw::below(random, RECENT_KEYS)) };
+            (ctx.clock() / RISING_KEY_PERIOD).saturating_sub(age)
+        } else {
+            self.sample_key(random)
         };
-        let value = if function == Function::Write { value(index, number) } else { 0 };
+        let value = if function == Function::Write { unique_value(client_index, number) } else { 0 };
         Operation { number, function, key, value, expected: 0 }
     }
 
-    /// The quantile word of the service demand of an attempt.
-    pub(super) fn work(number: u64, attempt: u32, ctx: &ClientCtx<'_>) -> u64 {
-        ctx.draw(WORK, (number << 8) | u64::from(attempt & 0xff))
+    /// Picks a read or an update by weight. If the system offers no function of that kind, picks from all
+    /// functions.
+    #[inline(never)]
+    fn sample_function(&self, is_read: bool, random: u64) -> Function {
+        let offered = || {
+            let objects = self.objects.iter().filter(|object| !object.aside);
+            objects.flat_map(|object| object.functions).copied().filter(|(_, weight)| *weight > 0)
+        };
+        // A dequeue counts as a read, because it is how clients observe a queue.
+        let matches_kind =
+            |function: Function| (!function.changes() || function == Function::Dequeue) == is_read;
+        let kind_is_offered = offered().any(|(function, _)| matches_kind(function));
+        let candidates = || offered().filter(|(function, _)| !kind_is_offered || matches_kind(*function));
+        let mut remaining = draw::below(random, candidates().map(|(_, weight)| weight).sum());
+        for (function, weight) in candidates() {
+            if remaining < weight {
+                return function;
+            }
+            remaining -= weight;
+        }
+        Function::Read
     }
 
-    /// One of so many, drawn anew for each attempt.
-    pub(super) fn drawn(&self, number: u64, attempt: u32, count: u32, ctx: &ClientCtx<'_>) -> u32 {
-        draw::below(ctx.draw(ROUTE, (number << 8) | u64::from(attempt & 0xff)), count)
-    }
-
-    /// Whom to ask: `current` unless the route draws anew, and then never `not` if there is another.
-    pub(super) fn target(
+    /// With [`Route::Any`], draws a server, skipping `avoid` if there is another. Otherwise returns
+    /// `default`.
+    pub(super) fn choose_target(
         &self,
-        current: NodeId,
-        not: Option<NodeId>,
+        default: NodeId,
+        avoid: Option<NodeId>,
         number: u64,
         attempt: u32,
         ctx: &ClientCtx<'_>,
     ) -> NodeId {
         if self.route != Route::Any || self.targets.is_empty() {
-            return current;
+            return default;
         }
-        let word = ctx.draw(ROUTE, (number << 8) | u64::from(attempt & 0xff));
-        let avoid = not.and_then(|node| self.targets.iter().position(|t| *t == node));
-        match avoid {
-            Some(avoid) if self.targets.len() > 1 => {
-                let at = draw::below(word, self.targets.len() as u32 - 1) as usize;
-                self.targets[if at >= avoid { at + 1 } else { at }]
+        let count = self.targets.len();
+        match avoid.and_then(|node| self.targets.iter().position(|target| *target == node)) {
+            Some(skipped) if count > 1 => {
+                let index = route_draw(number, attempt, count - 1, ctx);
+                self.targets[if index >= skipped { index + 1 } else { index }]
             }
-            _ => self.targets[draw::below(word, self.targets.len() as u32) as usize],
+            _ => self.targets[route_draw(number, attempt, count, ctx)],
         }
     }
-}
-
-fn exponential(mean: f64, word: u64) -> Nanos {
-    nanos_from_f64(-mean * math::ln(draw::unit(word)))
 }
 
 #[cfg(test)]
@@ -151,9 +191,11 @@ mod tests {
 
     #[test]
     fn a_client_that_restarts_often_reuses_no_number() {
-        let numbers = (0..4096).flat_map(|life| [0, 1, 262_143].map(|n| number(Lane::Base, life, n)));
-        let numbers: BTreeSet<u64> = numbers.collect();
+        let numbers_of = |incarnation| {
+            [0, 1, 262_143].map(|sequence| operation_number(Source::Workload, incarnation, sequence))
+        };
+        let numbers: BTreeSet<u64> = (0..4096).flat_map(numbers_of).collect();
         assert_eq!(numbers.len(), 3 * 4096);
-        assert!(numbers.into_iter().all(is_base));
+        assert!(numbers.into_iter().all(is_from_workload));
     }
 }

@@ -1,73 +1,84 @@
-//! A lock that a node of the system's own waits for and holds, beside the load: what the history says of it.
+//! Records in the history how one of the system's own nodes acquires and releases a lock.
+//!
+//! The lock checker can then verify mutual exclusion among servers. The system must list a lock object with
+//! [`aside`](crate::operations::Object::aside) set.
 
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::node::{Context, Message};
 
-use crate::words;
+pub use crate::compat::client_lock::*;
+use crate::names;
 
-/// What its holder believes.
+/// A node's own belief about its lock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Hold {
-    /// It does not have the lock and does not want it.
+pub enum LockState {
+    /// The node neither holds nor wants the lock.
     #[default]
     Free,
-    /// It waits for it.
+    /// The node is acquiring the lock.
     Wants,
-    /// It has it.
+    /// The node holds the lock.
     Has,
-    /// It gives it back, and does not rely on it any more.
+    /// The node is releasing the lock and no longer relies on it.
     Returns,
 }
 
-/// The lock, as its client tells of it.
+/// Translates changes of a node's [`LockState`] into acquire and release operations in the history.
 #[derive(Clone, Debug, Default)]
 pub struct Lock {
-    hold: Hold,
-    count: u32,
+    state: LockState,
+    operation_count: u32,
 }
 
 impl Lock {
-    /// What the client believes.
+    /// Returns the node's current belief.
     #[must_use]
-    pub fn hold(&self) -> Hold {
-        self.hold
+    pub fn state(&self) -> LockState {
+        self.state
     }
 
-    /// The client believes something else now: whatever it asked for to come there is in the history. One that loses the lock
-    /// gives it back in the moment in which it learns that.
-    pub fn becomes<M: Message, T: Copy, W>(&mut self, hold: Hold, ctx: &mut Context<'_, M, T, W>) {
-        let before = std::mem::replace(&mut self.hold, hold);
-        let done = Outcome::Ok(None);
-        match (before, hold) {
-            (Hold::Wants, Hold::Has) | (Hold::Returns, Hold::Free | Hold::Wants) => self.ends(done, ctx),
-            // It had not been given back after all.
-            (Hold::Returns, Hold::Has) => self.ends(Outcome::Fail(Cause::Refused), ctx),
-            (Hold::Wants, Hold::Free) => self.ends(Outcome::Unknown(Cause::Refused), ctx),
-            (Hold::Has, Hold::Free | Hold::Wants) => {
-                self.begins(Function::Release, ctx);
-                self.ends(done, ctx);
+    /// Changes the state, and records the operations that the change implies. Losing the lock is recorded as
+    /// an immediate release at the time when the node finds out.
+    pub fn transition<M: Message, T: Copy, W>(&mut self, state: LockState, ctx: &mut Context<'_, M, T, W>) {
+        let previous = std::mem::replace(&mut self.state, state);
+        let success = Outcome::Ok(None);
+        // Complete the operation that was in flight.
+        match (previous, state) {
+            (LockState::Wants, LockState::Has) | (LockState::Returns, LockState::Free | LockState::Wants) => {
+                self.complete(success, ctx)
+            }
+            // The release failed, so the node still holds the lock.
+            (LockState::Returns, LockState::Has) => self.complete(Outcome::Fail(Cause::Refused), ctx),
+            (LockState::Wants, LockState::Free) => self.complete(Outcome::Unknown(Cause::Refused), ctx),
+            (LockState::Has, LockState::Free | LockState::Wants) => {
+                self.invoke(Function::Release, ctx);
+                self.complete(success, ctx);
             }
             _ => {}
         }
-        match (before, hold) {
-            (Hold::Free | Hold::Has | Hold::Returns, Hold::Wants) => self.begins(Function::Acquire, ctx),
-            (Hold::Has, Hold::Returns) => self.begins(Function::Release, ctx),
+        // Start the operation that the new state waits for.
+        match (previous, state) {
+            (LockState::Free | LockState::Has | LockState::Returns, LockState::Wants) => {
+                self.invoke(Function::Acquire, ctx)
+            }
+            (LockState::Has, LockState::Returns) => self.invoke(Function::Release, ctx),
             _ => {}
         }
     }
 
-    fn number<M: Message, T: Copy, W>(&self, ctx: &Context<'_, M, T, W>) -> u64 {
-        Operation::ASIDE | u64::from(ctx.life() & 0xff) << 32 | u64::from(self.count)
+    fn operation_number<M: Message, T: Copy, W>(&self, ctx: &Context<'_, M, T, W>) -> u64 {
+        Operation::ASIDE | u64::from(ctx.life() & 0xff) << 32 | u64::from(self.operation_count)
     }
 
-    fn begins<M: Message, T: Copy, W>(&mut self, function: Function, ctx: &mut Context<'_, M, T, W>) {
-        self.count += 1;
-        let key = words::name("lock").unwrap_or_default();
-        let operation = Operation { number: self.number(ctx), function, key, value: 0, expected: 0 };
+    fn invoke<M: Message, T: Copy, W>(&mut self, function: Function, ctx: &mut Context<'_, M, T, W>) {
+        self.operation_count += 1;
+        let key = names::pack("lock").unwrap_or_default();
+        let operation =
+            Operation { number: self.operation_number(ctx), function, key, value: 0, expected: 0 };
         ctx.invoke(operation, ctx.elapsed());
     }
 
-    fn ends<M: Message, T: Copy, W>(&self, outcome: Outcome, ctx: &mut Context<'_, M, T, W>) {
-        ctx.complete(self.number(ctx), outcome, 1);
+    fn complete<M: Message, T: Copy, W>(&self, outcome: Outcome, ctx: &mut Context<'_, M, T, W>) {
+        ctx.complete(self.operation_number(ctx), outcome, 1);
     }
 }

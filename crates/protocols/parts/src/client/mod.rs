@@ -1,19 +1,25 @@
-//! Clients: arrivals, operations, timeouts, retries, sessions. Hosted as a part by each algorithm's client node.
+//! The simulated client that runs the workload against every system, and the messages that it exchanges with
+//! servers.
 //!
-//! The messages are here; [`Client`] is the state machine, [`ClientConfig`] what all clients of a run share.
+//! An *operation* is one entry in the history, such as a write. The client makes one or more *attempts* at
+//! it, each with its own timeout. Within an attempt, it may follow redirects from server to server.
+//!
+//! A server receives a [`Request`] and sends back a [`Reply`] with the same operation number and attempt.
+//! [`Client`] is the state machine, [`ClientConfig`] adapts it to a product's driver, and [`crate::host`]
+//! adds clients to a cluster.
 
+mod arguments;
 mod config;
 mod driver;
+mod generator;
 pub mod lock;
-mod operations;
 mod readers;
-mod special;
 
+pub use arguments::UNIQUE_ELEMENT;
 pub use config::{ClientConfig, Route};
 pub use driver::{Client, ClientCtx, ClientTimer};
-pub use operations::{is_by_hand, next_number};
-pub use readers::{Near, Readers};
-pub use special::OWN;
+pub use generator::{is_manual, next_number};
+pub use readers::{NearestServers, Readers};
 
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{MessageKind, Role, Shape};
@@ -22,86 +28,95 @@ use netsplit_sim::history::{Cause, Function, Operation};
 use netsplit_sim::node::Message;
 use netsplit_sim::time::Nanos;
 
-use crate::declare::looks;
+pub use crate::compat::client::*;
+use crate::declare::message_kind;
 
-/// A client's request. `work` is the operation's own quantile word of service demand: whichever server
-/// handles it applies its own distribution to the same word.
+/// One attempt of a client's operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
-    /// Who asks.
+    /// The client that expects the reply.
     pub client: NodeId,
-    /// The operation; its number and the client name it.
+    /// The operation. Its number and the client identify it across attempts.
     pub operation: Operation,
-    /// 0 for the first attempt.
+    /// The number of earlier attempts.
     pub attempt: u32,
-    /// Quantile word of the service demand.
+    /// A random draw for sampling the service time. Each server applies its own distribution to it, so an
+    /// expensive request is expensive on any server.
     pub work: u64,
-    /// Highest version this session has seen (0 where the algorithm has none); sent with reads. Or [`ASKING`]. With
-    /// [`ClientConfig::timestamps`] it is the operation's timestamp instead (µs).
+    /// The highest [`Reply::session`] that the client has received, or 0. It may instead be [`ASKING`], or,
+    /// with [`ClientConfig::timestamps`], the operation's timestamp (µs).
     pub session: u64,
-    /// How long the client will wait for the answer (ns); 0 where it does not say.
+    /// The client's timeout, or 0 unless [`ClientConfig::tells_patience`] is set.
     pub patience: Nanos,
 }
 
-/// What stands in the place of a session where a client asks because of [`Answer::Once`], and says so
-/// ([`ClientConfig::says_once`]). With a [`ClientConfig::selection_timeout`] it marks a request that a person addressed to
-/// this very server.
+/// A value of [`Request::session`] that marks a request as deliberately sent to this server, like Redis
+/// Cluster's `ASKING` command.
+///
+/// With [`ClientConfig::says_once`], the client sets it when following [`Answer::Once`]. With a
+/// [`ClientConfig::selection_timeout`], it sets it on a manual operation that names its server.
 pub const ASKING: u64 = u64::MAX;
 
-/// What a server answers.
+/// The result of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// Done, with the answer that the function has ([`Function`]); a list goes by its name ([`netsplit_sim::Context::keep`]).
+    /// The operation succeeded, with the result that its [`Function`] defines. A list is passed as a handle
+    /// from [`netsplit_sim::Context::keep`].
     Ok(Option<u64>),
-    /// Not done, for this reason; surely without effect.
+    /// The request failed and definitely had no effect.
     Refused(Cause),
-    /// Not here: ask this node (or, without one, another), from now on.
+    /// The client should send this and later requests to the given node, or to any other node if there is
+    /// none.
     Redirect(Option<NodeId>),
-    /// Ask this node, but only this time: the key is on its way there.
+    /// The client should send only this request to the given node, because the key is migrating there.
     Once(NodeId),
-    /// Perhaps done, now or later: the server stopped waiting to know it.
+    /// The server stopped waiting for the result. The operation may have taken effect, or may still do so.
     Unsure(Cause),
 }
 
 /// A server's reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Reply {
-    /// Number of the operation.
+    /// The number of the request's operation.
     pub number: u64,
-    /// Attempt that it answers.
+    /// The request's attempt.
     pub attempt: u32,
-    /// The answer.
+    /// The result.
     pub answer: Answer,
-    /// Version that the session has now seen, or 0.
+    /// The version that the client has now seen, for session guarantees, or 0 if the system has none.
     pub session: u64,
 }
 
-/// What clients and servers exchange; an algorithm wraps it into its own message type.
+/// A message between a client and a server. Systems usually wrap it in an
+/// [`Envelope`](crate::host::Envelope).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientMessage {
-    /// To a server.
+    /// A request to a server.
     Request(Request),
-    /// To a client.
+    /// A reply to a client.
     Reply(Reply),
-    /// To a server: this client no longer waits for this attempt of its operation of this number.
+    /// Tells a server that the client has stopped waiting: `(client, operation number, attempt)`.
     Cancel(NodeId, u64, u32),
 }
 
-/// Index of [`ClientMessage::Request`] in every algorithm's table of message kinds.
+/// The index of [`ClientMessage::Request`] in every system's table of message kinds.
 pub const REQUEST_KIND: u8 = 0;
-/// Index of [`ClientMessage::Reply`] in every algorithm's table of message kinds.
+/// The index of [`ClientMessage::Reply`] in every system's table of message kinds.
 pub const REPLY_KIND: u8 = 1;
-/// Index of [`ClientMessage::Cancel`], in the tables of those algorithms whose clients cancel: the servers' own first.
+/// The index of [`ClientMessage::Cancel`] if a system's clients cancel. It takes the first of the servers'
+/// kinds.
 pub const CANCEL_KIND: u8 = 2;
 
-/// How the clients' messages look where they ask for data: the first rows of every table of message kinds.
+/// The request and reply kinds, which start the message table of a system that stores data.
 pub const REQUESTS: &[MessageKind] = &[
-    looks("Client request", Role::Client, Shape::Circle),
-    looks("Reply", Role::Client, Shape::HollowCircle),
+    message_kind("Client request", Role::Client, Shape::Circle),
+    message_kind("Reply", Role::Client, Shape::HollowCircle),
 ];
-/// The same where they ask for work.
-pub const JOBS: &[MessageKind] =
-    &[looks("Job", Role::Client, Shape::Circle), looks("Reply", Role::Client, Shape::HollowCircle)];
+/// Like [`REQUESTS`], for a system whose clients submit jobs.
+pub const JOBS: &[MessageKind] = &[
+    message_kind("Job", Role::Client, Shape::Circle),
+    message_kind("Reply", Role::Client, Shape::HollowCircle),
+];
 
 impl Message for ClientMessage {
     fn kind(&self) -> u8 {
@@ -116,37 +131,39 @@ impl Message for ClientMessage {
             Self::Cancel(client, number, attempt) => {
                 digest::of(&[3, u64::from(client.0), *number, u64::from(*attempt)])
             }
-            Self::Request(r) if r.patience > 0 => {
-                digest::of(&[4, r.patience, Self::Request(Request { patience: 0, ..*r }).digest()])
-            }
-            Self::Request(r) => digest::of(&[
-                1,
-                u64::from(r.client.0),
-                r.operation.number,
-                function_word(r.operation.function),
-                r.operation.key,
-                r.operation.value,
-                r.operation.expected,
-                u64::from(r.attempt),
-                r.session,
+            Self::Request(request) if request.patience > 0 => digest::of(&[
+                4,
+                request.patience,
+                Self::Request(Request { patience: 0, ..*request }).digest(),
             ]),
-            Self::Reply(r) => {
-                let (tag, value) = match r.answer {
+            Self::Request(request) => digest::of(&[
+                1,
+                u64::from(request.client.0),
+                request.operation.number,
+                function_code(request.operation.function),
+                request.operation.key,
+                request.operation.value,
+                request.operation.expected,
+                u64::from(request.attempt),
+                request.session,
+            ]),
+            Self::Reply(reply) => {
+                let (tag, value) = match reply.answer {
                     Answer::Ok(None) => (1, 0),
                     Answer::Ok(Some(value)) => (2, value),
                     Answer::Refused(cause) => (3, cause as u64),
-                    Answer::Redirect(node) => (4, node.map_or(0, |n| u64::from(n.0) + 1)),
+                    Answer::Redirect(node) => (4, node.map_or(0, |node| u64::from(node.0) + 1)),
                     Answer::Once(node) => (5, u64::from(node.0)),
                     Answer::Unsure(cause) => (6, cause as u64),
                 };
-                digest::of(&[2, r.number, u64::from(r.attempt), tag, value, r.session])
+                digest::of(&[2, reply.number, u64::from(reply.attempt), tag, value, reply.session])
             }
         }
     }
 }
 
-/// A function as a word for digests.
+/// Returns the number that represents `function` in digests.
 #[must_use]
-pub fn function_word(function: Function) -> u64 {
+pub fn function_code(function: Function) -> u64 {
     function as u64
 }

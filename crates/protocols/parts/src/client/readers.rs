@@ -1,64 +1,87 @@
-//! Reads that need not go where writes go.
+//! Routes reads to servers other than the one that takes writes.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::time::Nanos;
 
 use super::driver::ClientCtx;
+use super::generator::attempt_key;
 use crate::record::Setup;
 
 const READER: Purpose = Purpose::named("client.reader");
 
-/// Who answers reads.
+/// The draw at which a distribution yields its median.
+const MEDIAN: u64 = 1 << 63;
+
+/// The servers to which a client sends reads.
 #[derive(Clone, Debug)]
 pub enum Readers {
-    /// Anybody but whom the client writes to: always the same one, or one drawn anew each time where clients keep no session.
+    /// Any server except the one that takes its writes. A sticky client keeps using the same one, and any
+    /// other client draws one for each attempt.
     Others,
-    /// One of the nearest.
-    Near(Near),
+    /// A random one of the nearest servers.
+    Near(NearestServers),
 }
 
-/// Servers, and how near they are to each client.
+/// Chooses servers for reads by their round-trip time from the client.
 #[derive(Clone, Debug)]
-pub struct Near {
-    /// For each client the servers with their round trips (ns).
-    near: Vec<Vec<(NodeId, Nanos)>>,
-    /// So does whoever takes the writes.
-    writer: bool,
-    /// Who is further than the nearest by less is as good (ns).
-    window: Nanos,
+pub struct NearestServers {
+    /// For each client, every server and its round-trip time.
+    round_trips: Vec<Vec<(NodeId, Nanos)>>,
+    include_writer: bool,
+    latency_window: Nanos,
 }
 
-impl Near {
-    /// These servers, for clients whose nodes begin at number `first`. Round trips are those of the network as it is set up.
+impl NearestServers {
+    /// Computes median round-trip times on the setup's network, ignoring faults.
+    ///
+    /// `first_client` is the node number of c1. `include_writer` allows reads from the server that takes
+    /// writes. A server is eligible if its round trip is at most `latency_window` longer than the shortest.
     #[must_use]
-    pub fn new(setup: &Setup, first: u32, servers: &[NodeId], writer: bool, window: Nanos) -> Self {
-        let zone = |name: String| setup.meta(name, 0).zone;
-        let trip = |client: u32, server: NodeId| {
-            let (mine, its) = (zone(format!("c{}", client + 1)), zone(format!("n{}", server.0 + 1)));
-            let there = setup.network.profile(first + client, server.0, mine, its);
-            let back = setup.network.profile(server.0, first + client, its, mine);
-            there.latency.sample(1 << 63).saturating_add(back.latency.sample(1 << 63))
+    pub fn new(
+        setup: &Setup,
+        first_client: u32,
+        servers: &[NodeId],
+        include_writer: bool,
+        latency_window: Nanos,
+    ) -> Self {
+        let zone_of = |name: String| setup.meta(name, 0).zone;
+        let round_trip = |client: u32, server: NodeId| {
+            let client_zone = zone_of(format!("c{}", client + 1));
+            let server_zone = zone_of(format!("n{}", server.0 + 1));
+            let outbound = setup.network.profile(first_client + client, server.0, client_zone, server_zone);
+            let inbound = setup.network.profile(server.0, first_client + client, server_zone, client_zone);
+            outbound.latency.sample(MEDIAN).saturating_add(inbound.latency.sample(MEDIAN))
         };
-        let of = |client| servers.iter().map(|server| (*server, trip(client, *server))).collect();
-        Self { near: (0..setup.workload.clients).map(of).collect(), writer, window }
+        let round_trips_of =
+            |client| servers.iter().map(|server| (*server, round_trip(client, *server))).collect();
+        Self {
+            round_trips: (0..setup.workload.clients).map(round_trips_of).collect(),
+            include_writer,
+            latency_window,
+        }
     }
 
-    /// Whom this client asks for a read of this number at this attempt; not `not`, if there is another.
-    pub(super) fn pick(
+    /// Chooses the server for one attempt of a read, skipping `avoid`. Falls back to `writer` if no server is
+    /// eligible.
+    pub(super) fn choose(
         &self,
-        client: u32,
-        writes_to: NodeId,
-        not: Option<NodeId>,
-        (number, attempt): (u64, u32),
+        client_index: u32,
+        writer: NodeId,
+        avoid: Option<NodeId>,
+        number: u64,
+        attempt: u32,
         ctx: &ClientCtx<'_>,
     ) -> NodeId {
-        let all = self.near.get(client as usize).map_or(&[][..], Vec::as_slice);
-        let may = |node: NodeId| Some(node) != not && (self.writer || node != writes_to);
-        let least = all.iter().filter(|(node, _)| may(*node)).map(|(_, trip)| *trip).min().unwrap_or(0);
-        let near = |(node, trip): &&(NodeId, Nanos)| may(*node) && *trip <= least.saturating_add(self.window);
-        let count = all.iter().filter(near).count() as u32;
-        let place = draw::below(ctx.draw(READER, number << 8 | u64::from(attempt & 0xff)), count.max(1));
-        all.iter().filter(near).nth(place as usize).map_or(writes_to, |(node, _)| *node)
+        let servers = self.round_trips.get(client_index as usize).map_or(&[][..], Vec::as_slice);
+        let allowed = servers
+            .iter()
+            .filter(|(node, _)| Some(*node) != avoid && (self.include_writer || *node != writer));
+        let shortest = allowed.clone().map(|(_, round_trip)| *round_trip).min().unwrap_or(0);
+        let mut eligible =
+            allowed.filter(|(_, round_trip)| *round_trip <= shortest.saturating_add(self.latency_window));
+        let count = eligible.clone().count() as u32;
+        let index = draw::below(ctx.draw(READER, attempt_key(number, attempt)), count.max(1));
+        eligible.nth(index as usize).map_or(writer, |(node, _)| *node)
     }
 }

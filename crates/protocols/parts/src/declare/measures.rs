@@ -1,38 +1,40 @@
-//! What is measured of all nodes together: a series, and the field that feeds it, are one line.
+//! The [`measures!`](crate::measures) macro, which declares cluster-wide metrics.
 
 use netsplit_sim::declare::Series;
 
-/// What is so at each instant.
+/// Declares a series whose current value is charted.
 #[must_use]
 pub const fn gauge() -> Series {
     Series { id: "", chart: "", counts: false }
 }
 
-/// A running total from the start of the run; charts show its growth per second.
+/// Declares a running total since the start of the run, which is charted as a rate per second.
 #[must_use]
 pub const fn total() -> Series {
     Series { counts: true, ..gauge() }
 }
 
-/// Declares a struct with a field for each series, in the order of the charts; `SERIES` is the table that every face reads. Who
-/// fills the struct in (`Overview::overview`) can forget none of them: `values` hands them on, but for what is `NAN` as long as
-/// nobody knows it.
+/// Declares a system's metrics as a struct with one `f64` field per series, in chart order.
+///
+/// Put the generated `SERIES` in [`Algorithm::series`](crate::record::Algorithm::series). In
+/// [`Overview::overview`](crate::host::Overview::overview), fill in the struct and report its `values()`. Use
+/// `f64::NAN` for a value that is not known yet.
 ///
 /// ```
 /// use netsplit_parts::declare::{gauge, total};
 ///
 /// netsplit_parts::measures! {
-///     /// What is measured of all nodes.
-///     struct Measured {
+///     /// Cluster-wide metrics.
+///     struct Metrics {
 ///         coordinators: gauge(),
 ///         jobs: total().on("work"),
 ///     }
 /// }
 ///
-/// let measured = Measured { coordinators: 1.0, jobs: 17.0 };
-/// assert_eq!(measured.values(), [("coordinators", 1.0), ("jobs", 17.0)]);
-/// assert_eq!(Measured { jobs: f64::NAN, ..measured }.values(), [("coordinators", 1.0)]);
-/// assert_eq!(Measured::SERIES[1].chart, "work");
+/// let metrics = Metrics { coordinators: 1.0, jobs: 17.0 };
+/// assert_eq!(metrics.values(), [("coordinators", 1.0), ("jobs", 17.0)]);
+/// assert_eq!(Metrics { jobs: f64::NAN, ..metrics }.values(), [("coordinators", 1.0)]);
+/// assert_eq!(Metrics::SERIES[1].chart, "work");
 /// ```
 #[macro_export]
 macro_rules! measures {
@@ -46,11 +48,11 @@ macro_rules! measures {
         }
 
         impl $name {
-            /// The series, for every face.
+            /// The declared series, for `Algorithm::series`.
             pub const SERIES: &'static [::netsplit_sim::declare::Series] =
                 &[$(::netsplit_sim::declare::Series { id: stringify!($field), ..$series }),*];
 
-            /// The values that are known, each with its series' id.
+            /// Returns `(series id, value)` for each field that is not NaN.
             #[must_use]
             pub fn values(&self) -> Vec<(&'static str, f64)> {
                 let all = [$((stringify!($field), self.$field)),*];

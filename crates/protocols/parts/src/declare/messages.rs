@@ -1,79 +1,88 @@
-//! Messages with their looks: a variant, its number, its digest and its row in the legend are one line.
+//! The [`messages!`](crate::messages) macro, and helpers for building tables of message kinds at compile
+//! time.
 
 use netsplit_sim::declare::{MessageKind, Role, Shape};
 
-use super::chained;
+use super::concat;
 
-/// How a kind of message looks.
+/// Describes one kind of message: its display name, color and shape.
 #[must_use]
-pub const fn looks(name: &'static str, role: Role, shape: Shape) -> MessageKind {
-    MessageKind { label: name, role, shape }
+pub const fn message_kind(label: &'static str, role: Role, shape: Shape) -> MessageKind {
+    MessageKind { label, role, shape }
 }
 
-/// How many rows some tables of messages have together.
+/// Returns the total number of kinds in `tables`.
 #[must_use]
-pub const fn rows(tables: &[&[MessageKind]]) -> usize {
-    let (mut sum, mut table) = (0, 0);
+pub const fn kind_count(tables: &[&[MessageKind]]) -> usize {
+    let mut count = 0;
+    let mut table = 0;
     while table < tables.len() {
-        (sum, table) = (sum + tables[table].len(), table + 1);
+        count += tables[table].len();
+        table += 1;
     }
-    sum
+    count
 }
 
-/// Tables of messages, one after the other: the clients' kinds, then those of each part, then the system's own.
+/// Concatenates tables of message kinds. The usual order is the clients' kinds, those of each hosted part,
+/// then the system's own.
 ///
 /// # Panics
-/// When it is compiled, where `N` is not their length together.
+/// If `N` differs from [`kind_count`] or is 0. In a constant, this is a compile error.
 #[must_use]
-pub const fn joined<const N: usize>(tables: &[&[MessageKind]]) -> [MessageKind; N] {
-    chained(tables)
+pub const fn concat_kinds<const N: usize>(tables: &[&[MessageKind]]) -> [MessageKind; N] {
+    concat(tables)
 }
 
-/// Declares what nodes say to each other: an enum, and for each variant its hue ([`Role`]) and shape ([`Shape`]). A variant's
-/// name is the protocol's own for the message; where that has a space, it follows as a text. `KINDS` is the table for every
-/// face.
+/// Declares a message enum together with the appearance of each variant, and implements `Message` for it.
 ///
-/// A variant whose last part is a message of its own has that one's kinds: `[Paxos]` instead of hue and shape. All that it
-/// takes are `Paxos::KINDS` and `Paxos::place`. Where a message's look hangs on its content, a second enum without content
-/// declares the looks, and `place` picks one of them.
+/// Each variant is followed by a colon, a color ([`Role`]) and a [`Shape`]. Name variants as the protocol
+/// does. If the display name contains a space, add it as a string.
 ///
-/// The digest is that of the whole content. Where a message has a size of its own, or a digest that older runs have, the list
-/// ends in `by hand`: then `impl Message` is written beside it, with `place` for `Message::kind`.
+/// The macro generates `KINDS`, the table for [`Algorithm::messages`](crate::record::Algorithm::messages),
+/// and `place()`, which returns a message's index in that table. The digest hashes the whole message.
+///
+/// - **Nested messages.** If a tuple variant's last field is itself a message, write `[Inner]` instead of a
+///   color and a shape. The variant then has all the kinds of `Inner`, which must provide `KINDS` and
+///   `place()`.
+/// - **Custom size or digest.** Put `by hand` after the closing brace and implement `Message` yourself,
+///   returning `place()` from `kind()`. This is also how to preserve the digests of a released system.
+/// - **Appearance that depends on content.** Declare the kinds in a second enum without fields, and write a
+///   `place()` that selects one, as [`Raft`](crate::raft::Raft) does.
 ///
 /// ```
 /// use netsplit_sim::node::{Message, NodeId};
 ///
 /// netsplit_parts::messages! {
-///     /// Between servers.
+///     /// Messages between servers.
 ///     pub enum Bully {
-///         /// To every higher node: is anybody up?
+///         /// Asks whether a higher node is up.
 ///         Election: VoteRequest Diamond,
-///         /// Whom this node follows.
-///         Follows(Option<NodeId>): Append TickSquare "Whom I follow",
+///         /// Names the sender's leader.
+///         Follows(Option<NodeId>): Append TickSquare "Current leader",
 ///     }
 /// }
 ///
 /// netsplit_parts::messages! {
-///     /// Between all nodes.
+///     /// All messages of the system.
 ///     pub enum Service {
-///         /// Please.
+///         /// A request.
 ///         Ask: Client Circle,
-///         /// Among servers, with the number of their vote.
+///         /// A message of the election with this number.
 ///         Vote(u64, Bully): [Bully],
-///         /// Done.
+///         /// A reply.
 ///         Done: Client HollowCircle,
 ///     }
 /// }
 ///
-/// assert_eq!((Bully::Follows(None).kind(), Bully::KINDS[1].label), (1, "Whom I follow"));
+/// assert_eq!((Bully::Follows(None).kind(), Bully::KINDS[1].label), (1, "Current leader"));
 /// assert_ne!(Bully::Follows(None).digest(), Bully::Follows(Some(NodeId(0))).digest());
-/// assert_eq!((Service::Vote(7, Bully::Follows(None)).kind(), Service::KINDS[2].label), (2, "Whom I follow"));
+/// assert_eq!((Service::Vote(7, Bully::Follows(None)).kind(), Service::KINDS[2].label), (2, "Current leader"));
 /// assert_eq!((Service::Done.kind(), Service::KINDS[3].label), (3, "Done"));
 /// ```
 #[macro_export]
 macro_rules! messages {
-    ($(#[$about:meta])* $vis:vis enum $name:ident { $($rows:tt)* }) => {
-        $crate::messages! { $(#[$about])* #[derive(PartialEq, Eq, Hash)] $vis enum $name { $($rows)* } by hand }
+    ($(#[$about:meta])* $vis:vis enum $name:ident { $($variants:tt)* }) => {
+        $crate::messages! { $(#[$about])* #[derive(PartialEq, Eq, Hash)] $vis enum $name { $($variants)* } by hand }
 
         impl ::netsplit_sim::node::Message for $name {
             fn kind(&self) -> u8 {
@@ -104,16 +113,16 @@ macro_rules! messages {
             const TABLES: &'static [&'static [::netsplit_sim::declare::MessageKind]] =
                 &[$($crate::messages!(@kinds $kind $([$inner])? $($role $shape $($label)?)?)),*];
 
-            /// How each kind looks, in order.
+            /// The name and appearance of each kind of message.
             pub const KINDS: &'static [::netsplit_sim::declare::MessageKind] =
-                &$crate::declare::joined::<{ $crate::declare::rows($name::TABLES) }>($name::TABLES);
+                &$crate::declare::concat_kinds::<{ $crate::declare::kind_count($name::TABLES) }>($name::TABLES);
 
-            /// Its place in [`Self::KINDS`].
+            /// Returns this message's index in [`Self::KINDS`].
             #[must_use]
             pub fn place(&self) -> u8 {
                 enum Place { $($kind),* }
-                /// Place of each variant's first kind.
-                const FIRST: [u8; $name::TABLES.len()] = $crate::declare::firsts($name::TABLES);
+                /// The index of each variant's first kind.
+                const FIRST: [u8; $name::TABLES.len()] = $crate::declare::kind_offsets($name::TABLES);
                 $($(if let Self::$kind(.., inner) = self {
                     return FIRST[Place::$kind as usize] + <$inner>::place(inner);
                 })?)*
@@ -126,7 +135,7 @@ macro_rules! messages {
         $crate::messages!(@kinds $kind $role $shape (stringify!($kind)))
     };
     (@kinds $kind:ident $role:ident $shape:ident $label:expr) => {
-        &[$crate::declare::looks(
+        &[$crate::declare::message_kind(
             $label,
             ::netsplit_sim::declare::Role::$role,
             ::netsplit_sim::declare::Shape::$shape,
@@ -134,14 +143,14 @@ macro_rules! messages {
     };
 }
 
-/// The place of each table's first row, once they are joined.
+/// Returns the index at which each table starts in the result of [`concat_kinds`].
 #[must_use]
-pub const fn firsts<const N: usize>(tables: &[&[MessageKind]]) -> [u8; N] {
-    let mut all = [0; N];
+pub const fn kind_offsets<const N: usize>(tables: &[&[MessageKind]]) -> [u8; N] {
+    let mut offsets = [0; N];
     let mut table = 1;
     while table < N {
-        all[table] = all[table - 1] + tables[table - 1].len() as u8;
+        offsets[table] = offsets[table - 1] + tables[table - 1].len() as u8;
         table += 1;
     }
-    all
+    offsets
 }

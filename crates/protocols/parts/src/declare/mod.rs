@@ -1,11 +1,13 @@
-//! How a system declares what it has: each thing once, as plain Rust that a small macro turns into the tables that every face
-//! reads and the types that the protocol uses. None of it has words: those are in the system's `en.ftl`.
+//! Macros that declare a system's parameters, messages, metrics and kinds of node.
 //!
-//! - [`parameters!`](crate::parameters): its parameters, and the struct with their values; [`choices!`](crate::choices) for a
-//!   choice among named settings
-//! - [`messages!`](crate::messages): what its nodes say to each other, and how that looks
-//! - [`measures!`](crate::measures): what is measured of all nodes, and the series that charts show
-//! - [`roles!`](crate::roles): the kinds of node in one system
+//! Each macro generates both the Rust type that the protocol uses and the table that frontends read, so the
+//! two cannot get out of sync. Labels and help texts belong in the system's `en.ftl`.
+//!
+//! - [`parameters!`](crate::parameters) declares the parameters and a struct that holds their values.
+//! - [`choices!`](crate::choices) declares an enum for a parameter with named options.
+//! - [`messages!`](crate::messages) declares the messages and how they are drawn.
+//! - [`measures!`](crate::measures) declares the cluster-wide metrics.
+//! - [`roles!`](crate::roles) combines several kinds of node into one node type.
 
 mod measures;
 mod messages;
@@ -13,30 +15,36 @@ mod parameters;
 mod roles;
 
 pub use measures::{gauge, total};
-pub use messages::{firsts, joined, looks, rows};
-pub use parameters::{Parameter, Setting, Whole, choice, count, integer, law, real, span, switch};
+pub use messages::{concat_kinds, kind_count, kind_offsets, message_kind};
+pub use parameters::{
+    Parameter, Setting, Unsigned, choice, count, distribution, duration, integer, real, switch,
+};
 pub use roles::Role;
 
-/// Tables one after the other, as one.
+pub use crate::compat::declare::*;
+
+/// Concatenates slices at compile time.
 ///
 /// # Panics
-/// When it is compiled, where `N` is not their length together, or nothing is in them.
+/// If `N` is not their total length, or if all of them are empty. In a constant, this is a compile error.
 #[must_use]
-pub const fn chained<T: Copy, const N: usize>(tables: &[&[T]]) -> [T; N] {
+pub const fn concat<T: Copy, const N: usize>(tables: &[&[T]]) -> [T; N] {
     let mut table = 0;
     while tables[table].is_empty() {
         table += 1;
     }
-    let mut all = [tables[table][0]; N];
-    let mut at = 0;
+    // A `const fn` needs some element to initialize the array with.
+    let mut result = [tables[table][0]; N];
+    let mut filled = 0;
     while table < tables.len() {
         let mut row = 0;
         while row < tables[table].len() {
-            all[at] = tables[table][row];
-            (at, row) = (at + 1, row + 1);
+            result[filled] = tables[table][row];
+            filled += 1;
+            row += 1;
         }
         table += 1;
     }
-    assert!(at == N, "a table has another length");
-    all
+    assert!(filled == N, "N must be the total length of the tables");
+    result
 }

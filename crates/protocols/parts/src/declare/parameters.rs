@@ -1,4 +1,5 @@
-//! Parameters with their types: a row of the table and the field that holds its value are one line.
+//! The [`parameters!`](crate::parameters) and [`choices!`](crate::choices) macros, and the typed parameters
+//! that they use.
 
 use std::marker::PhantomData;
 
@@ -6,16 +7,16 @@ use netsplit_sim::declare::{Kind, Law, Param, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::Nanos;
 
-/// A value that a parameter can have.
+/// A type that can hold a parameter's value.
 pub trait Setting: Sized {
-    /// The value, where it is of this type.
+    /// Converts `value`, or returns `None` if it has a different type.
     fn read(value: &Value) -> Option<Self>;
 }
 
 impl Setting for u64 {
     fn read(value: &Value) -> Option<Self> {
         match value {
-            Value::Duration(span) => Some(*span),
+            Value::Duration(nanos) => Some(*nanos),
             Value::Int(number) => Some((*number).max(0) as Self),
             _ => None,
         }
@@ -38,11 +39,11 @@ impl Setting for i64 {
     }
 }
 
-/// A type for whole numbers from 0 on.
-pub trait Whole: Setting {}
+/// An unsigned integer type that can hold a [`count`].
+pub trait Unsigned: Setting {}
 
-impl Whole for u32 {}
-impl Whole for u64 {}
+impl Unsigned for u32 {}
+impl Unsigned for u64 {}
 
 impl Setting for f64 {
     fn read(value: &Value) -> Option<Self> {
@@ -52,17 +53,17 @@ impl Setting for f64 {
 
 impl Setting for bool {
     fn read(value: &Value) -> Option<Self> {
-        if let Value::Bool(on) = value { Some(*on) } else { None }
+        if let Value::Bool(flag) = value { Some(*flag) } else { None }
     }
 }
 
 impl Setting for Distribution {
     fn read(value: &Value) -> Option<Self> {
-        if let Value::Law(law) = value { Some(law.clone()) } else { None }
+        if let Value::Law(distribution) = value { Some(distribution.clone()) } else { None }
     }
 }
 
-/// A parameter whose value is a `T`.
+/// The declaration of a parameter of type `T`: its default, its bounds and its group.
 #[derive(Clone, Copy, Debug)]
 pub struct Parameter<T> {
     kind: Kind,
@@ -75,85 +76,92 @@ impl<T: Setting> Parameter<T> {
         Self { kind, group: "", value: PhantomData }
     }
 
-    /// The same, shown under a heading: `group-…` in the locale.
+    /// Displays the parameter under the heading with the Fluent id `group-…`.
     #[must_use]
-    pub const fn under(self, group: &'static str) -> Self {
+    pub const fn in_group(self, group: &'static str) -> Self {
         Self { group, ..self }
     }
 
-    /// Its row in the table that every face reads.
+    /// Returns the untyped declaration that frontends read.
     #[must_use]
-    pub const fn row(&self, id: &'static str) -> Param {
+    pub const fn param(&self, id: &'static str) -> Param {
         Param { id, label: "", unit: "", group: self.group, kind: self.kind, help: "" }
     }
 
-    /// What was chosen; without a choice the default.
+    /// Returns the configured value, or the default if it is missing or has the wrong type.
     ///
     /// # Panics
-    /// Never: a parameter's default is of its own type.
+    /// If the default is not a `T`, which requires passing the wrong options to [`choice`].
     #[must_use]
-    pub fn value(&self, chosen: Option<&Value>) -> T {
-        let value = chosen.and_then(T::read).or_else(|| T::read(&self.kind.default()));
-        value.expect("a default is of its parameter's type")
+    pub fn value(&self, configured: Option<&Value>) -> T {
+        let value = configured.and_then(T::read).or_else(|| T::read(&self.kind.default()));
+        value.expect("a default has its parameter's type")
     }
 }
 
-/// A span of time: default, least, most (ns).
+/// Declares a duration in nanoseconds.
 #[must_use]
-pub const fn span(default: Nanos, least: Nanos, most: Nanos) -> Parameter<Nanos> {
-    Parameter::new(Kind::Duration(default, least, most))
+pub const fn duration(default: Nanos, min: Nanos, max: Nanos) -> Parameter<Nanos> {
+    Parameter::new(Kind::Duration(default, min, max))
 }
 
-/// A whole number from 0 on: default, least, most.
+/// Declares a nonnegative integer.
 #[must_use]
-pub const fn count<T: Whole>(default: u64, least: u64, most: u64) -> Parameter<T> {
-    Parameter::new(Kind::Int(default as i64, least as i64, most as i64))
+pub const fn count<T: Unsigned>(default: u64, min: u64, max: u64) -> Parameter<T> {
+    Parameter::new(Kind::Int(default as i64, min as i64, max as i64))
 }
 
-/// An integer that may be negative: default, minimum, maximum.
+/// Declares an integer that may be negative.
 #[must_use]
-pub const fn integer(default: i64, least: i64, most: i64) -> Parameter<i64> {
-    Parameter::new(Kind::Int(default, least, most))
+pub const fn integer(default: i64, min: i64, max: i64) -> Parameter<i64> {
+    Parameter::new(Kind::Int(default, min, max))
 }
 
-/// A real number: default, least, most.
+/// Declares a floating-point number.
 #[must_use]
-pub const fn real(default: f64, least: f64, most: f64) -> Parameter<f64> {
-    Parameter::new(Kind::Real(default, least, most))
+pub const fn real(default: f64, min: f64, max: f64) -> Parameter<f64> {
+    Parameter::new(Kind::Real(default, min, max))
 }
 
-/// On or off.
+/// Declares an on/off switch.
 #[must_use]
 pub const fn switch(default: bool) -> Parameter<bool> {
     Parameter::new(Kind::Bool(default))
 }
 
-/// A law for spans: the default, and the greatest parameter that one may have (ns).
+/// Declares a distribution of durations. `max` limits each of the distribution's own parameters.
 #[must_use]
-pub const fn law(default: Law, most: Nanos) -> Parameter<Distribution> {
-    Parameter::new(Kind::Law(default, most))
+pub const fn distribution(default: Law, max: Nanos) -> Parameter<Distribution> {
+    Parameter::new(Kind::Law(default, max))
 }
 
-/// One of the options of a type that [`choices!`](crate::choices) declares, the first unless another is chosen.
+/// Declares a choice among `(id, label)` options of a [`choices!`](crate::choices) enum. The first is the
+/// default.
 #[must_use]
 pub const fn choice<T: Setting>(options: &'static [(&'static str, &'static str)]) -> Parameter<T> {
     Parameter::new(Kind::Choice(options))
 }
 
-/// Declares a struct with a system's settings, and from the same lines the table of its parameters, `TABLE`. A field's name
-/// is the parameter's id. `of` reads the values that were chosen.
+/// Declares a system's parameters as a struct with one field per parameter. The field's name is the
+/// parameter's id.
+///
+/// The macro generates `TABLE`, for [`Algorithm::params`](crate::record::Algorithm::params), and
+/// `of(&settings)`, which reads a scenario's values. Each field is declared with [`duration`], [`count`],
+/// [`integer`], [`real`], [`switch`], [`distribution`], the `OPTION` of a [`choices!`](crate::choices) enum,
+/// or a constant from [`common_params`](crate::common_params). A test changes a parameter by passing a
+/// [`Value`] of the matching variant to `Settings::set`.
 ///
 /// ```
-/// use netsplit_parts::declare::{span, switch};
+/// use netsplit_parts::declare::{duration, switch};
 /// use netsplit_sim::declare::Settings;
 /// use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 ///
 /// netsplit_parts::parameters! {
-///     /// What a server is set to.
+///     /// A server's settings.
 ///     pub struct Config {
-///         /// How often a leader tells that it lives (ns).
-///         heartbeat: Nanos = span(50 * MILLISECOND, MILLISECOND, 10 * SECOND),
-///         /// Whether a server asks before it stands for election.
+///         /// The interval between heartbeats.
+///         heartbeat: Nanos = duration(50 * MILLISECOND, MILLISECOND, 10 * SECOND),
+///         /// Whether a server runs a pre-vote before an election.
 ///         pre_vote: bool = switch(false),
 ///     }
 /// }
@@ -174,13 +182,13 @@ macro_rules! parameters {
         }
 
         impl $name {
-            /// The parameters, for every face.
+            /// The declared parameters, for `Algorithm::params`.
             pub const TABLE: &'static [::netsplit_sim::declare::Param] = &[$({
                 const DECLARED: $crate::declare::Parameter<$type> = $declared;
-                DECLARED.row(stringify!($field))
+                DECLARED.param(stringify!($field))
             }),*];
 
-            /// The values that were chosen.
+            /// Reads the parameters from `settings`, using the default for any that are missing.
             #[must_use]
             pub fn of(settings: &::netsplit_sim::declare::Settings) -> Self {
                 Self {
@@ -194,17 +202,19 @@ macro_rules! parameters {
     };
 }
 
-/// Declares an enum whose variants are the options of a parameter, with their names in documents; the first is the default.
-/// `OPTION` is the parameter: `reads: Reads = Reads::OPTION`. Mistakes on purpose are such a parameter, named `broken`:
-/// `Mistake::OPTION.under("broken")`.
+/// Declares an enum whose variants are the options of a parameter. Each string is the option's name in
+/// documents, and the first option is the default.
+///
+/// Use the generated `OPTION` in [`parameters!`](crate::parameters): `reads: Reads = Reads::OPTION`. Planted
+/// bugs are declared as `broken: PlantedBug = PlantedBug::OPTION.in_group("broken")`.
 ///
 /// ```
 /// netsplit_parts::choices! {
 ///     /// How a read is served.
 ///     pub enum Reads {
-///         /// By an entry in the log.
+///         /// Append an entry to the log.
 ///         Log = "log",
-///         /// By a round of heartbeats.
+///         /// Confirm leadership with a round of heartbeats.
 ///         ReadIndex = "read_index",
 ///     }
 /// }
@@ -221,11 +231,11 @@ macro_rules! choices {
         }
 
         impl $name {
-            /// The parameter that chooses one of them.
-            #[allow(dead_code, reason = "a parameter may offer only some of them")]
+            /// A parameter that selects one of the variants.
+            #[allow(dead_code, reason = "a parameter may offer only some of the options")]
             pub const OPTION: $crate::declare::Parameter<Self> = $crate::declare::choice(&[$(($id, "")),*]);
 
-            /// The option of this name.
+            /// Returns the option that documents call `id`.
             #[must_use]
             pub fn named(id: &str) -> Option<Self> {
                 match id {
@@ -254,22 +264,22 @@ mod tests {
 
     parameters! {
         struct Config {
-            ttl: Nanos = span(5, 1, 9),
+            ttl: Nanos = duration(5, 1, 9),
             servers: u64 = count(3, 1, 9),
-            share: f64 = real(0.5, 0.0, 1.0).under("machine"),
+            share: f64 = real(0.5, 0.0, 1.0).in_group("machine"),
             guard: Guard = Guard::OPTION,
-            sync: Distribution = law(Law::Constant(7), 100),
+            sync: Distribution = distribution(Law::Constant(7), 100),
         }
     }
 
     #[test]
-    fn what_is_chosen_is_read_and_all_else_is_the_default() {
+    fn unset_parameters_use_their_defaults() {
         let ids: Vec<&str> = Config::TABLE.iter().map(|param| param.id).collect();
         assert_eq!(ids, ["ttl", "servers", "share", "guard", "sync"]);
         assert_eq!(Config::TABLE[2].group, "machine");
         let mut settings = Settings::defaults(Config::TABLE);
-        settings.set("guard", Value::Choice("none")).expect("declared");
-        settings.set("servers", Value::Int(8)).expect("declared");
+        settings.set("guard", Value::Choice("none")).expect("the parameter exists");
+        settings.set("servers", Value::Int(8)).expect("the parameter exists");
         let config = Config::of(&settings);
         assert_eq!((config.ttl, config.servers, config.guard), (5, 8, Guard::Nothing));
         assert_eq!((config.share.to_bits(), config.sync), (0.5_f64.to_bits(), Distribution::Constant(7)));

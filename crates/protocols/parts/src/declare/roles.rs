@@ -1,41 +1,43 @@
-//! The kinds of node in one system: servers, lock servers, routers, a store … as one type of node.
+//! The [`roles!`](crate::roles) macro, which combines several kinds of node, such as servers and routers,
+//! into one type.
 
 use netsplit_sim::node::{Action, Ctx, Look, Node, NodeId};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 
-/// One kind of node in a system whose nodes are `N`s: what [`Node`] asks of a node, in the system's own context. Everything
-/// but the first four may stay as it is.
+/// One kind of node in a system whose combined node type is `N`.
+///
+/// The methods mirror those of [`Node`], but take the context of `N`. Only the first four are required.
 pub trait Role<N: Node> {
-    /// A message arrived; see [`Node::receive`].
+    /// Handles a message; see [`Node::receive`].
     fn receive(&mut self, from: NodeId, message: N::Message, ctx: &mut Ctx<'_, N>);
-    /// A timer fired; see [`Node::timer`].
+    /// Handles a timer; see [`Node::timer`].
     fn timer(&mut self, timer: N::Timer, ctx: &mut Ctx<'_, N>);
-    /// A digest of the whole state.
+    /// Hashes the node's state; see [`Node::digest`].
     fn digest(&self) -> u64;
-    /// How it wants to be seen.
+    /// Describes the node for display; see [`Node::observe`].
     fn observe(&self, look: &Look, detail: Detail) -> NodeView;
-    /// A life begins; see [`Node::start`].
+    /// Starts or restarts the node; see [`Node::start`].
     fn start(&mut self, _disk: &N::Disk, _ctx: &mut Ctx<'_, N>) {}
-    /// What is left of it on its disk; see [`Node::recall`].
+    /// Loads the state that is on disk; see [`Node::recall`].
     fn recall(&mut self, _disk: &N::Disk) -> bool {
         false
     }
-    /// Writes are durable; see [`Node::synced`].
+    /// Handles a completed disk sync; see [`Node::synced`].
     fn synced(&mut self, _ticket: u64, _ctx: &mut Ctx<'_, N>) {}
-    /// What a message costs (ns); see [`Node::demand`].
+    /// Returns the CPU time that a message needs; see [`Node::demand`].
     fn demand(&self, _from: NodeId, _message: &N::Message) -> Nanos {
         0
     }
-    /// Its queue was full; see [`Node::overflow`].
+    /// Handles a message that did not fit in the node's queue; see [`Node::overflow`].
     fn overflow(&mut self, _from: NodeId, _message: N::Message, _ctx: &mut Ctx<'_, N>) {}
-    /// A stream broke; see [`Node::connection_lost`].
+    /// Handles a reset connection; see [`Node::connection_lost`].
     fn connection_lost(&mut self, _peer: NodeId, _ctx: &mut Ctx<'_, N>) {}
-    /// An action by hand; see [`Node::act`].
+    /// Handles an action by the user; see [`Node::act`].
     fn act(&mut self, _action: &Action, _ctx: &mut Ctx<'_, N>) -> bool {
         false
     }
-    /// Bytes that a copy takes beyond its own size; see [`Node::heap`].
+    /// Estimates the heap bytes that a clone allocates; see [`Node::heap`].
     fn heap(&self) -> usize {
         2_048
     }
@@ -80,17 +82,20 @@ impl<N: Node, R: Role<N> + ?Sized> Role<N> for Box<R> {
     }
 }
 
-/// Declares the node type of a system with several kinds of node, each a [`Role`]. The four types that [`Node`] asks for are
-/// the system's, the same for all of them. For each kind there is a method that gives it, where a node is one. A kind that is much
-/// larger than the others is `boxed`.
+/// Declares an enum with one variant per kind of node, and implements [`Node`] for it by dispatching to each
+/// kind's [`Role`].
+///
+/// All kinds share the message, timer, disk and watch types. The name before each variant becomes an
+/// accessor, so `member.worker()` below returns `Option<&Worker>`. Mark a kind `boxed` if it is much larger
+/// than the others. List the kinds in [`Algorithm::roles`](crate::record::Algorithm::roles) as well.
 ///
 /// ```text
 /// roles! {
 ///     /// A node of the lock service.
 ///     pub enum Member(message: Envelope<Lease>, timer: Timer, disk: Disk, watch: Watch) {
-///         /// Works for clients.
+///         /// Runs the clients' jobs.
 ///         worker: Worker(Worker),
-///         /// Keeps the document.
+///         /// Stores the shared document.
 ///         store: Store(Store) boxed,
 ///     }
 /// }
@@ -105,12 +110,12 @@ macro_rules! roles {
         $(#[$about])*
         #[derive(Clone, Debug)]
         $vis enum $name {
-            $($(#[$doc])* $role($crate::roles!(@held $type $(, $boxed)?)),)*
+            $($(#[$doc])* $role($crate::roles!(@field_type $type $(, $boxed)?)),)*
         }
 
         impl $name {
             $(
-                /// The node, where it is of this kind.
+                /// Returns the inner node if it is of this kind.
                 #[must_use]
                 pub fn $getter(&self) -> Option<&$type> {
                     match self {
@@ -188,6 +193,6 @@ macro_rules! roles {
             }
         }
     };
-    (@held $type:ty) => { $type };
-    (@held $type:ty, boxed) => { Box<$type> };
+    (@field_type $type:ty) => { $type };
+    (@field_type $type:ty, boxed) => { Box<$type> };
 }

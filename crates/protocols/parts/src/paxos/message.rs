@@ -1,4 +1,4 @@
-//! What Paxos nodes say to each other, and what they keep on disk.
+//! Ballots, values, messages and the acceptor's on-disk state.
 
 use std::sync::Arc;
 
@@ -8,122 +8,127 @@ use netsplit_sim::node::{Message, NodeId, Storage};
 use netsplit_sim::small::Map;
 
 use crate::chunked::Chunked;
-use crate::client::function_word;
+use crate::client::function_code;
 use crate::messages;
 
-/// A ballot's number: the round above, its proposer below, so that no two proposers share one. 0 is none.
+/// A ballot (proposal) number, or 0 for none. The low 8 bits identify the proposer, which makes ballots
+/// unique, and the other bits are the round.
 pub type Ballot = u64;
-/// The ballot of a value that is known to be chosen: above all others.
+/// A pseudo-ballot, higher than all others, that marks a value as chosen.
 pub const CHOSEN: Ballot = Ballot::MAX;
 
-/// The ballot of a round and a proposer.
+/// Returns the ballot of `proposer` in `round`.
 #[must_use]
 pub fn ballot(round: u64, proposer: NodeId) -> Ballot {
     round << 8 | u64::from(proposer.0)
 }
 
-/// As people read it: round and proposer.
-#[must_use]
-pub fn ballot_name(ballot: Ballot) -> String {
-    if ballot == 0 { "none".to_owned() } else { format!("{}.{}", ballot >> 8, (ballot & 0xff) + 1) }
+pub(super) fn round_of(ballot: Ballot) -> u64 {
+    ballot >> 8
 }
 
-/// What can be chosen.
+/// Formats a ballot as round and proposer, such as "3.2" for round 3 of n2.
+#[must_use]
+pub fn ballot_name(ballot: Ballot) -> String {
+    if ballot == 0 { "none".to_owned() } else { format!("{}.{}", round_of(ballot), (ballot & 0xff) + 1) }
+}
+
+/// A command in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Fills a gap.
+    /// Fills a gap that an earlier leader left.
     Noop,
-    /// A client's operation.
+    /// An operation and the client that sent it.
     Client(NodeId, Operation),
-    /// From the next slot on these nodes keep the log: a bit for each.
+    /// The bit set of voters for all later slots.
     Members(u32),
 }
 
 /// A value for a slot of the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Value {
-    /// The ballot in which it was first proposed; whoever proposes it again leaves that as it is.
+    /// The ballot in which the value was first proposed. Later leaders do not change it.
     pub origin: Ballot,
-    /// Counts the clients' commands of that ballot, from 1.
+    /// The command's position among those first proposed in that ballot, from 1. A no-op has 0.
     pub serial: u64,
-    /// The command.
+    /// The command to apply.
     pub command: Command,
 }
 
 impl Value {
-    /// As a word for digests.
+    /// Hashes the value.
     #[must_use]
-    pub fn word(&self) -> u64 {
+    pub fn digest(&self) -> u64 {
         match &self.command {
             Command::Noop => digest::of(&[self.origin]),
             Command::Members(members) => digest::of(&[self.origin, self.serial, u64::from(*members)]),
-            Command::Client(client, op) => digest::of(&[
+            Command::Client(client, operation) => digest::of(&[
                 self.origin,
                 self.serial,
                 u64::from(client.0),
-                op.number,
-                function_word(op.function),
-                op.key,
-                op.value,
-                op.expected,
+                operation.number,
+                function_code(operation.function),
+                operation.key,
+                operation.value,
+                operation.expected,
             ]),
         }
     }
 }
 
-/// What was accepted for a slot, and in which ballot.
+/// An accepted proposal: `(slot, ballot, value)`.
 pub type Accepted = (u64, Ballot, Value);
 
 messages! {
-    /// Between nodes.
+    /// The messages between Paxos nodes.
     pub enum Paxos {
-        /// Phase 1a, for all slots from one on at once.
+        /// Phase 1a: asks for a promise that covers many slots at once.
         Prepare {
-            /// The ballot.
+            /// The proposer's new ballot.
             ballot: Ballot,
-            /// The first slot that its proposer does not know to be decided.
+            /// The first slot that the proposer does not know to be decided.
             from: u64,
         }: VoteRequest Diamond,
-        /// Phase 1b: nothing below this ballot will be accepted; what was accepted so far.
+        /// Phase 1b: promises to reject all lower ballots.
         Promise {
-            /// The ballot.
+            /// The promised ballot.
             ballot: Ballot,
-            /// What this acceptor accepted from that slot on.
+            /// The proposals that the acceptor has accepted in the requested slots.
             accepted: Arc<[Accepted]>,
         }: Vote Triangle,
-        /// Phase 2a.
+        /// Phase 2a: asks acceptors to accept a value.
         Accept {
-            /// The ballot.
+            /// The leader's ballot.
             ballot: Ballot,
-            /// The slot.
+            /// The slot to fill.
             slot: u64,
-            /// The value.
+            /// The proposed value.
             value: Value,
-            /// Slots up to here are decided.
+            /// The slot up to which the log is decided.
             chosen: u64,
         }: Append Square,
-        /// Phase 2b, to the proposer.
+        /// Phase 2b: tells the leader that the acceptor has accepted its value.
         Accepted {
-            /// The ballot.
+            /// The proposal's ballot.
             ballot: Ballot,
-            /// The slot.
+            /// The proposal's slot.
             slot: u64,
         }: Append TickSquare,
-        /// A higher ballot was promised.
+        /// Rejects a message because the acceptor has promised a higher ballot.
         Refused {
-            /// That ballot.
+            /// The promised ballot.
             promised: Ballot,
         }: Vote HollowTriangle,
-        /// The leader lives.
+        /// Tells other nodes that the leader is alive.
         Heartbeat {
-            /// Its ballot.
+            /// The leader's ballot.
             ballot: Ballot,
-            /// Slots up to here are decided.
+            /// The slot up to which the log is decided.
             chosen: u64,
         }: Append HollowSquare,
-        /// What was decided from this slot on?
+        /// Requests the decided values from this slot on.
         Learn(u64): Data Hexagon,
-        /// Decided values from this slot on.
+        /// The reply to `Learn`: `(first slot, consecutive decided values)`.
         Chosen(u64, Arc<[Value]>): Data Pill,
     } by hand
 }
@@ -138,48 +143,48 @@ impl Message for Paxos {
             Self::Prepare { ballot, from } => digest.add(*ballot).add(*from),
             Self::Promise { ballot, accepted } => digest
                 .add(*ballot)
-                .all(accepted.iter().flat_map(|(slot, ballot, value)| [*slot, *ballot, value.word()])),
+                .all(accepted.iter().flat_map(|(slot, ballot, value)| [*slot, *ballot, value.digest()])),
             Self::Accept { ballot, slot, value, chosen } => {
-                digest.add(*ballot).add(*slot).add(value.word()).add(*chosen)
+                digest.add(*ballot).add(*slot).add(value.digest()).add(*chosen)
             }
             Self::Accepted { ballot, slot } => digest.add(*ballot).add(*slot),
             Self::Refused { promised } => digest.add(*promised),
             Self::Heartbeat { ballot, chosen } => digest.add(*ballot).add(*chosen),
             Self::Learn(from) => digest.add(*from),
-            Self::Chosen(from, values) => digest.add(*from).all(values.iter().map(Value::word)),
+            Self::Chosen(from, values) => digest.add(*from).all(values.iter().map(Value::digest)),
         }
         .end()
     }
     fn bytes(&self) -> u32 {
-        let values = match self {
+        let value_count = match self {
             Self::Promise { accepted, .. } => accepted.len(),
             Self::Chosen(_, values) => values.len(),
             Self::Accept { .. } => 1,
             _ => 0,
         };
-        64 + 64 * values as u32
+        64 + 64 * value_count as u32
     }
 }
 
-/// What an acceptor keeps on disk.
+/// An acceptor's persistent state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// It accepts nothing below this ballot.
+    /// The highest ballot promised.
     pub promised: Ballot,
-    /// The decided values of the slots from 1 on, without a gap.
+    /// The gap-free prefix of decided values, starting at slot 1.
     pub chosen: Chunked<Value>,
-    /// What it accepted after them.
+    /// The accepted values in later slots, with their ballots.
     pub accepted: Map<u64, (Ballot, Value)>,
 }
 
-/// One write to disk.
+/// A write to the [`Disk`].
 #[derive(Clone, Copy, Debug)]
 pub enum Write {
-    /// A promise.
+    /// Promises a ballot.
     Promise(Ballot),
-    /// A value was accepted for a slot, and with it its ballot promised.
+    /// Accepts `(slot, ballot, value)`, which also promises the ballot.
     Accept(u64, Ballot, Value),
-    /// What is accepted up to this slot is what was chosen.
+    /// Marks the accepted values up to this slot as chosen.
     Chosen(u64),
 }
 

@@ -1,27 +1,34 @@
-//! Paxos as a part: the messages and disks of acceptors, and the replicated log, which whoever needs an order on which a
-//! majority agrees hosts.
+//! Multi-Paxos, as a component that a system's nodes embed (Lamport, "Paxos Made Simple", ACM SIGACT News
+//! 32(4), 2001).
 //!
-//! Lamport, "Paxos Made Simple", ACM SIGACT News 32(4), 2001.
+//! The log is a sequence of *slots*, numbered from 1. Each slot is one instance of consensus. A leader runs
+//! phase 1 once for all slots, and then phase 2 for each value.
+//!
+//! The node that embeds a [`Replica`] is its *host*. The host forwards messages, timers and completed syncs
+//! through [`Context::scoped`](netsplit_sim::node::Context::scoped), and then applies the values from
+//! [`Replica::next_decided`]. Single-decree Paxos reuses the messages and the disk format.
 
-mod core;
 mod message;
-pub mod show;
+mod replica;
+pub mod views;
 mod watch;
 
-pub use self::core::{Config, Core, PaxosCtx, Role, Timer, nodes_in, set_of};
 pub use message::{Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name};
-pub use watch::{Chosen, Watch};
+pub use replica::{Config, PaxosCtx, Replica, Role, Timer, nodes_in, set_of};
+pub use watch::{ChosenValues, Watch};
 
 use crate::choices;
+pub use crate::compat::paxos::*;
 
 choices! {
-    /// A mistake to find, in the log and in the single decree.
-    pub enum Mistake {
-        /// None.
+    /// Bugs that learners can enable in both Multi-Paxos and single-decree Paxos.
+    pub enum PlantedBug {
+        /// No bug.
         Nothing = "none",
-        /// The acceptor keeps nothing on disk.
+        /// Acceptors write nothing to disk.
         AcceptorForgets = "acceptor_forgets",
-        /// A proposer adopts the first accepted value that it hears of instead of that of the highest ballot.
+        /// A proposer adopts the first accepted value that is reported, instead of the one with the highest
+        /// ballot.
         AdoptsAny = "adopts_any",
     }
 }

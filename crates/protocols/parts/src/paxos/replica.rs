@@ -1,9 +1,8 @@
-//! The replicated log: proposer, acceptor and learner in one, hosted by whoever needs an order on which a majority
-//! agrees.
+//! One node of the replicated log, which acts as proposer, acceptor and learner.
 
-mod members;
+mod membership;
 
-pub use members::{nodes_in, set_of};
+pub use membership::{nodes_in, set_of};
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -16,111 +15,128 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::Mistake;
-use super::message::{Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name};
+use super::PlantedBug;
+use super::message::{Ballot, CHOSEN, Command, Disk, Paxos, Value, Write, ballot, ballot_name, round_of};
 use crate::chunked::Chunked;
 use crate::durable::Durable;
 
 const ELECTION: Purpose = Purpose::named("paxos.election");
-/// Most values in one message to a learner.
-const BATCH: usize = 64;
+/// The maximum number of values in one [`Paxos::Chosen`] message.
+const MAX_LEARN_BATCH: usize = 64;
 
 /// Settings that all nodes share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Least and greatest time without a leader after which a node proposes itself (ns). With 0 it never does: its host says
-    /// when ([`Core::prepare`]).
+    /// The `(min, max)` election timeout. With a maximum of 0, a replica only campaigns when its host calls
+    /// [`Replica::prepare`].
     pub election: (Nanos, Nanos),
-    /// Interval of heartbeats (ns).
+    /// The interval between heartbeats.
     pub heartbeat: Nanos,
-    /// Most slots that a leader has proposed and does not know to be decided.
+    /// The maximum number of undecided slots that a leader may have in flight.
     pub window: u64,
-    /// A mistake on purpose.
-    pub broken: Mistake,
+    /// The planted bug, if any.
+    pub broken: PlantedBug,
 }
 
-/// A node's timers.
+/// A replica's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// No leader was heard.
+    /// The election timeout has passed without contact from a leader.
     Election,
-    /// Time for heartbeats in this ballot.
+    /// The next heartbeats of this ballot are due.
     Heartbeat(Ballot),
 }
 
-/// What a node is as a proposer.
+/// A replica's state as a proposer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// It proposes nothing.
+    /// It is not proposing.
     Follower,
-    /// It has asked for promises.
+    /// It is collecting promises in phase 1.
     Preparing,
-    /// A majority promised: it proposes.
+    /// It has promises from a majority, and runs phase 2 for each new value.
     Leading,
 }
 
-/// What waits until the writes before it are durable.
+/// An action that must wait until earlier writes are durable.
 #[derive(Clone, Debug)]
 enum Effect {
     Send(NodeId, Paxos),
+    /// Send Prepare, and count the proposer's own promise.
     OwnPromise(Ballot),
-    OwnAccept(Ballot, u64),
+    /// Count the leader's own vote.
+    OwnAccept {
+        ballot: Ballot,
+        slot: u64,
+    },
 }
 
-/// A part's context.
+/// The context that a host passes to its replica.
 pub type PaxosCtx<'a> = Context<'a, Paxos, Timer, Write>;
 
-/// The log of one node.
+/// One node's Multi-Paxos state. The [module documentation](super) explains how to host it.
 #[derive(Clone, Debug)]
-pub struct Core {
+pub struct Replica {
     config: Arc<Config>,
     me: NodeId,
+    /// The voting members other than this node.
     peers: Arc<[NodeId]>,
-    /// As an acceptor: nothing below this ballot is accepted.
+    /// The highest ballot promised. The acceptor rejects all lower ones.
     pub promised: Ballot,
-    /// The highest ballot in which it has answered: promised or accepted. No restart may undo that.
+    /// The highest ballot for which this acceptor has sent a promise or a vote. The watch checks that no
+    /// restart takes `promised` below it.
     pub answered: Ballot,
-    /// The ballot of its last answer that it had accepted, for slots that are not decided.
+    /// For each undecided slot, the ballot of the last vote that this acceptor sent.
     pub voted: Map<u64, Ballot>,
-    /// The decided values, without a gap; the value at place i is that of slot i + 1.
+    /// The gap-free prefix of decided values. Index `i` holds slot `i + 1`.
     pub chosen: Chunked<Value>,
-    /// What it accepted after them, by slot.
+    /// The accepted values in later slots, with their ballots. The ballot is [`CHOSEN`] if the value is known
+    /// to be chosen.
     pub accepted: Map<u64, (Ballot, Value)>,
-    /// As a proposer.
+    /// The proposer's state.
     pub role: Role,
-    /// Its own latest ballot.
+    /// The latest ballot that this node started.
     pub ballot: Ballot,
-    /// Who leads, as far as it knows.
+    /// The current leader, if known.
     pub leader: Option<NodeId>,
-    highest: Ballot,
-    next: u64,
-    serial: u64,
+    highest_seen: Ballot,
+    next_slot: u64,
+    /// The [`Value::serial`] of the latest command proposed in this ballot.
+    last_serial: u64,
+    /// The set of nodes that have promised this ballot.
     promises: u32,
+    /// For each slot, the value with the highest ballot in the promises so far.
     reported: Map<u64, (Ballot, Value)>,
+    /// For each undecided slot, the set of nodes that have accepted the proposal.
     votes: Map<u64, u32>,
-    /// Slots below this one were proposed a heartbeat ago: what is open of them is sent again.
-    again: u64,
+    /// Undecided slots below this one are at least a heartbeat old, so the next heartbeat resends them.
+    resend_before: u64,
+    /// Commands that are waiting for room in the window.
     queue: VecDeque<Command>,
-    applied: u64,
-    /// The last command of each ballot that was applied.
-    last: Map<Ballot, u64>,
-    /// Commands that were skipped: their proposer's later ones were decided, they never will be.
+    applied_slots: u64,
+    /// For each ballot, the serial number of its last applied command.
+    last_applied_serial: Map<Ballot, u64>,
+    /// The number of commands that were skipped, because later commands from the same ballot were decided
+    /// without them.
     pub order_lost: u64,
-    election: Option<TimerId>,
-    elections: u64,
-    /// When the election timer was set, and for how long (ns of elapsed time).
+    election_timer: Option<TimerId>,
+    /// The number of election timeouts drawn, which keys the next draw.
+    election_timer_count: u64,
+    /// The election timer, as `(elapsed time when it was set, timeout)`.
     pub armed: (Nanos, Nanos),
-    /// A leader tells nobody that slots from this one on are decided, though they may be.
+    /// The first slot whose decision the leader withholds from other nodes, or `u64::MAX`. The host sets it,
+    /// for example during a commit wait.
     pub hushed: u64,
-    /// Nodes without a vote that a leader tells what is decided.
+    /// Non-voting nodes to which the leader also announces decisions.
     pub learners: Vec<NodeId>,
-    member: bool,
-    halted: bool,
+    is_member: bool,
+    /// Whether an undecided membership change blocks further proposals.
+    change_pending: bool,
     durable: Durable<Effect, Write>,
 }
 
-impl Core {
-    /// A node that knows its peers.
+impl Replica {
+    /// Creates a voting replica. `peers` lists the other voters.
     #[must_use]
     pub fn new(config: Arc<Config>, me: NodeId, peers: Arc<[NodeId]>) -> Self {
         Self {
@@ -135,87 +151,87 @@ impl Core {
             role: Role::Follower,
             ballot: 0,
             leader: None,
-            highest: 0,
-            next: 1,
-            serial: 0,
+            highest_seen: 0,
+            next_slot: 1,
+            last_serial: 0,
             promises: 0,
             reported: Map::new(),
             votes: Map::new(),
-            again: 0,
+            resend_before: 0,
             queue: VecDeque::new(),
-            applied: 0,
-            last: Map::new(),
+            applied_slots: 0,
+            last_applied_serial: Map::new(),
             order_lost: 0,
-            election: None,
-            elections: 0,
+            election_timer: None,
+            election_timer_count: 0,
             armed: (0, 0),
             hushed: u64::MAX,
             learners: Vec::new(),
-            member: true,
-            halted: false,
+            is_member: true,
+            change_pending: false,
             durable: Durable::default(),
         }
     }
 
-    /// The same as the log of one of several groups: this number tells its syncs from those of the others on the same node.
-    /// The host hands every finished sync to all of them.
+    /// Makes this one of several replicas on the same node. Each `group` has its own range of sync tickets,
+    /// so the host can pass every completed sync to all of them.
     #[must_use]
-    pub fn in_group(self, number: u32) -> Self {
-        Self { durable: Durable::in_group(number), ..self }
+    pub fn in_group(self, group: u32) -> Self {
+        Self { durable: Durable::in_group(group), ..self }
     }
 
-    /// Slots up to this one are decided, as far as it knows.
+    /// Returns the last slot of the gap-free prefix that this replica knows to be decided.
     #[must_use]
     pub fn decided(&self) -> u64 {
         self.chosen.len() as u64
     }
 
-    /// The last slot in which a leader has proposed something.
+    /// Returns the last slot in which this leader has proposed a value.
     #[must_use]
     pub fn proposed(&self) -> u64 {
-        self.next - 1
+        self.next_slot - 1
     }
 
-    /// Up to which slot a leader tells others what is decided.
+    /// Returns the last slot that a leader reports as decided; see [`Self::hushed`].
     #[must_use]
-    pub fn told(&self) -> u64 {
+    pub fn announced(&self) -> u64 {
         self.decided().min(self.hushed - 1)
     }
 
-    /// How many nodes have a vote.
+    /// Returns the number of voting members.
     #[must_use]
-    pub fn nodes(&self) -> usize {
-        self.peers.len() + usize::from(self.member)
+    pub fn member_count(&self) -> usize {
+        self.peers.len() + usize::from(self.is_member)
     }
 
-    /// A majority of all nodes, of which `set` has a bit for each.
+    /// Returns whether the bit set `set` contains a majority of the members.
     fn is_majority(&self, set: u32) -> bool {
-        set.count_ones() as usize * 2 > self.nodes()
+        set.count_ones() as usize * 2 > self.member_count()
     }
 
     fn bit(node: NodeId) -> u32 {
         1 << (node.0 & 31)
     }
 
-    fn tell(&self, message: &Paxos, ctx: &mut PaxosCtx<'_>) {
+    fn broadcast(&self, message: &Paxos, ctx: &mut PaxosCtx<'_>) {
         ctx.send_all(self.peers.iter().copied(), message);
     }
 
-    // ---- disk ----
+    // Persistence
 
     fn write(&mut self, write: Write, ctx: &mut PaxosCtx<'_>) {
-        if self.config.broken != Mistake::AcceptorForgets {
+        if self.config.broken != PlantedBug::AcceptorForgets {
             self.durable.write(write, ctx);
         }
     }
 
     fn when_durable(&mut self, effect: Effect, ctx: &mut PaxosCtx<'_>) {
-        if let Some(effect) = self.durable.after(effect, ctx) {
-            self.run(effect, ctx);
+        if let Some(effect) = self.durable.when_durable(effect, ctx) {
+            self.run_effect(effect, ctx);
         }
     }
 
-    fn run(&mut self, effect: Effect, ctx: &mut PaxosCtx<'_>) {
+    fn run_effect(&mut self, effect: Effect, ctx: &mut PaxosCtx<'_>) {
         match effect {
             Effect::Send(to, message) => {
                 if let Paxos::Promise { ballot, .. } | Paxos::Accepted { ballot, .. } = message {
@@ -226,218 +242,227 @@ impl Core {
                 }
                 ctx.send(to, message);
             }
-            // Only now: a ballot that a crash forgets might be used again, for something else.
+            // Prepare waits until the ballot is durable. Otherwise a restarted proposer could reuse it for
+            // other values.
             Effect::OwnPromise(ballot) if ballot == self.ballot && self.role == Role::Preparing => {
                 self.answered = self.answered.max(ballot);
-                // What it accepted itself is the first report.
+                // Start with the values that this node has accepted itself.
                 self.reported = self.accepted.clone();
-                self.tell(&Paxos::Prepare { ballot, from: self.decided() + 1 }, ctx);
-                self.promise(self.me, ballot, &[], ctx);
+                self.broadcast(&Paxos::Prepare { ballot, from: self.decided() + 1 }, ctx);
+                self.handle_promise(self.me, ballot, &[], ctx);
             }
             Effect::OwnPromise(_) => {}
-            Effect::OwnAccept(ballot, slot) => {
+            Effect::OwnAccept { ballot, slot } => {
                 self.answered = self.answered.max(ballot);
                 self.voted.insert(slot, ballot);
-                self.vote(self.me, ballot, slot, ctx);
+                self.count_vote(self.me, ballot, slot, ctx);
             }
         }
     }
 
-    /// All writes before the sync with this ticket are durable.
+    /// Handles a completed sync by running the effects that waited for it.
     pub fn synced(&mut self, ticket: u64, ctx: &mut PaxosCtx<'_>) {
         for effect in self.durable.synced(ticket) {
-            self.run(effect, ctx);
+            self.run_effect(effect, ctx);
         }
     }
 
-    // ---- lives and timers ----
+    // Startup and timers
 
-    /// A life begins with what the disk holds.
+    /// Starts or restarts the replica from the state on `disk`.
     pub fn start(&mut self, disk: &Disk, ctx: &mut PaxosCtx<'_>) {
         self.recall(disk);
-        self.highest = self.promised;
-        self.wait(ctx);
+        self.highest_seen = self.promised;
+        self.reset_election_timer(ctx);
     }
 
-    /// Takes what the disk holds.
+    /// Loads the persistent state from `disk`, without starting the replica.
     pub fn recall(&mut self, disk: &Disk) {
-        (self.promised, self.chosen, self.accepted) =
-            (disk.promised, disk.chosen.clone(), disk.accepted.clone());
+        self.promised = disk.promised;
+        self.chosen = disk.chosen.clone();
+        self.accepted = disk.accepted.clone();
     }
 
-    fn wait(&mut self, ctx: &mut PaxosCtx<'_>) {
-        if let Some(timer) = self.election.take() {
+    fn reset_election_timer(&mut self, ctx: &mut PaxosCtx<'_>) {
+        if let Some(timer) = self.election_timer.take() {
             ctx.cancel(timer);
         }
-        if self.config.election.1 == 0 {
+        let (min, max) = self.config.election;
+        if max == 0 {
             return;
         }
-        self.elections += 1;
-        let (min, max) = self.config.election;
-        let span = Distribution::Uniform { min, max }.sample(ctx.draw(ELECTION, self.elections));
-        self.armed = (ctx.elapsed(), span);
-        self.election = Some(ctx.set_timer(span, Timer::Election));
+        self.election_timer_count += 1;
+        let timeout =
+            Distribution::Uniform { min, max }.sample(ctx.draw(ELECTION, self.election_timer_count));
+        self.armed = (ctx.elapsed(), timeout);
+        self.election_timer = Some(ctx.set_timer(timeout, Timer::Election));
     }
 
-    /// A timer fired.
+    /// Handles a timer.
     pub fn timer(&mut self, timer: Timer, ctx: &mut PaxosCtx<'_>) {
         self.durable.retry(ctx);
         match timer {
             Timer::Election => {
-                self.election = None;
+                self.election_timer = None;
                 self.prepare(ctx);
             }
             Timer::Heartbeat(ballot) if ballot == self.ballot && self.role == Role::Leading => {
-                self.announce(ctx);
-                for slot in self.decided() + 1..self.again {
-                    self.accept(slot, ctx);
+                self.send_heartbeats(ctx);
+                for slot in self.decided() + 1..self.resend_before {
+                    self.send_accept(slot, ctx);
                 }
-                self.again = self.next;
+                self.resend_before = self.next_slot;
                 ctx.set_timer(self.config.heartbeat, timer);
             }
             Timer::Heartbeat(_) => {}
         }
     }
 
-    // ---- the proposer ----
+    // Proposer
 
-    /// Asks for promises in a ballot above all that it knows.
+    /// Starts phase 1 with a ballot higher than any that this replica has seen.
     pub fn prepare(&mut self, ctx: &mut PaxosCtx<'_>) {
-        self.ballot = ballot((self.highest >> 8) + 1, self.me);
-        (self.highest, self.promised) = (self.ballot, self.ballot);
+        self.ballot = ballot(round_of(self.highest_seen) + 1, self.me);
+        self.highest_seen = self.ballot;
+        self.promised = self.ballot;
         self.role = Role::Preparing;
         self.leader = None;
-        self.halted = false;
+        self.change_pending = false;
         self.promises = 0;
         let ballot = self.ballot;
         ctx.note(|| Text::new("paxos-prepares").with("ballot", ballot_name(ballot)));
         self.write(Write::Promise(ballot), ctx);
-        self.wait(ctx);
+        self.reset_election_timer(ctx);
         self.when_durable(Effect::OwnPromise(ballot), ctx);
     }
 
-    /// Another proposer's ballot is higher.
-    fn give_way(&mut self, seen: Ballot, ctx: &mut PaxosCtx<'_>) {
-        self.highest = self.highest.max(seen);
+    /// Records another proposer's ballot, and stops proposing if it is higher than this node's.
+    fn step_down_if_outbid(&mut self, seen: Ballot, ctx: &mut PaxosCtx<'_>) {
+        self.highest_seen = self.highest_seen.max(seen);
         if seen > self.ballot && self.role != Role::Follower {
             ctx.notable(|| Text::new("paxos-gives-way").with("ballot", ballot_name(seen)));
-            self.resign(ctx);
+            self.step_down(ctx);
         }
     }
 
-    /// It proposes nothing any more.
-    pub fn resign(&mut self, ctx: &mut PaxosCtx<'_>) {
+    /// Stops proposing, and drops any queued commands.
+    pub fn step_down(&mut self, ctx: &mut PaxosCtx<'_>) {
         self.role = Role::Follower;
         self.leader = None;
-        self.halted = false;
+        self.change_pending = false;
         self.queue.clear();
         self.votes.clear();
-        self.wait(ctx);
+        self.reset_election_timer(ctx);
     }
 
-    fn promise(
+    fn handle_promise(
         &mut self,
         from: NodeId,
         ballot: Ballot,
         accepted: &[(u64, Ballot, Value)],
         ctx: &mut PaxosCtx<'_>,
     ) {
-        if self.role != Role::Preparing || ballot != self.ballot || !self.counts(from) {
+        if self.role != Role::Preparing || ballot != self.ballot || !self.is_voter(from) {
             return;
         }
         for (slot, ballot, value) in accepted {
-            let known = self.reported.get(slot).map(|(known, _)| *known);
-            // P2c: the value of the highest ballot below this one, whatever the others say.
-            let any = self.config.broken == Mistake::AdoptsAny;
-            if known.is_none_or(|known| known < *ballot && !any) {
+            let highest_reported = self.reported.get(slot).map(|(reported, _)| *reported);
+            // P2c: adopt the value that was accepted in the highest ballot.
+            let keeps_first = self.config.broken == PlantedBug::AdoptsAny;
+            if highest_reported.is_none_or(|reported| reported < *ballot && !keeps_first) {
                 self.reported.insert(*slot, (*ballot, *value));
             }
         }
         self.promises |= Self::bit(from);
         if self.is_majority(self.promises) {
-            self.lead(ctx);
+            self.become_leader(ctx);
         }
     }
 
-    fn lead(&mut self, ctx: &mut PaxosCtx<'_>) {
+    /// Completes phase 1. Proposes the values that acceptors reported, and fills the gaps between them with
+    /// no-ops.
+    fn become_leader(&mut self, ctx: &mut PaxosCtx<'_>) {
         self.role = Role::Leading;
         self.leader = Some(self.me);
-        if let Some(timer) = self.election.take() {
+        if let Some(timer) = self.election_timer.take() {
             ctx.cancel(timer);
         }
         let (ballot, promises) = (self.ballot, self.promises.count_ones());
         ctx.notable(|| {
             Text::new("paxos-leads").with("ballot", ballot_name(ballot)).with("promises", promises)
         });
-        self.serial = 0;
+        self.last_serial = 0;
         self.votes.clear();
         let reported = std::mem::take(&mut self.reported);
         let first = self.decided() + 1;
         let last = reported.keys().last().copied().unwrap_or(0).max(self.decided());
-        // Behind a change of the members others vote.
-        let change = Self::change_in(&reported, first);
-        self.halted = change.is_some();
-        let last = change.unwrap_or(last);
-        self.next = last + 1;
+        // Stop at the first membership change, because different members vote on the slots after it.
+        let change_slot = Self::first_change_slot(&reported, first);
+        self.change_pending = change_slot.is_some();
+        let last = change_slot.unwrap_or(last);
+        self.next_slot = last + 1;
         for slot in first..=last {
             match reported.get(&slot) {
                 Some((CHOSEN, value)) => self.learn(slot, *value, ctx),
-                Some((_, value)) => self.propose_in(slot, *value, ctx),
+                Some((_, value)) => self.propose_in_slot(slot, *value, ctx),
                 None => {
                     ctx.note(|| Text::new("paxos-fills").with("slot", slot));
                     let noop = Value { origin: ballot, serial: 0, command: Command::Noop };
-                    self.propose_in(slot, noop, ctx);
+                    self.propose_in_slot(slot, noop, ctx);
                 }
             }
         }
-        self.advance(ctx);
+        self.advance_decided(ctx);
         if self.role != Role::Leading {
             return;
         }
-        self.again = self.next;
-        self.announce(ctx);
+        self.resend_before = self.next_slot;
+        self.send_heartbeats(ctx);
         ctx.set_timer(self.config.heartbeat, Timer::Heartbeat(ballot));
     }
 
-    /// Proposes a command, at once or when the window has room; false where this node does not lead.
+    /// Proposes a command as soon as the window has room. Returns false if this replica is not the leader.
     pub fn propose(&mut self, command: Command, ctx: &mut PaxosCtx<'_>) -> bool {
         if self.role != Role::Leading {
             return false;
         }
         self.queue.push_back(command);
-        self.propose_more(ctx);
+        self.propose_queued(ctx);
         true
     }
 
-    fn propose_more(&mut self, ctx: &mut PaxosCtx<'_>) {
-        while self.role == Role::Leading && !self.halted && self.next <= self.decided() + self.config.window {
+    fn propose_queued(&mut self, ctx: &mut PaxosCtx<'_>) {
+        while self.role == Role::Leading
+            && !self.change_pending
+            && self.next_slot <= self.decided() + self.config.window
+        {
             let Some(command) = self.queue.pop_front() else { return };
-            self.serial += 1;
-            let value = Value { origin: self.ballot, serial: self.serial, command };
-            self.next += 1;
-            self.propose_in(self.next - 1, value, ctx);
+            self.last_serial += 1;
+            let value = Value { origin: self.ballot, serial: self.last_serial, command };
+            self.next_slot += 1;
+            self.propose_in_slot(self.next_slot - 1, value, ctx);
         }
     }
 
-    fn propose_in(&mut self, slot: u64, value: Value, ctx: &mut PaxosCtx<'_>) {
+    fn propose_in_slot(&mut self, slot: u64, value: Value, ctx: &mut PaxosCtx<'_>) {
         let ballot = self.ballot;
         self.accepted.insert(slot, (ballot, value));
         self.votes.insert(slot, 0);
         self.write(Write::Accept(slot, ballot, value), ctx);
-        self.accept(slot, ctx);
-        self.when_durable(Effect::OwnAccept(ballot, slot), ctx);
+        self.send_accept(slot, ctx);
+        self.when_durable(Effect::OwnAccept { ballot, slot }, ctx);
     }
 
-    /// Sends phase 2a for a slot that is open.
-    fn accept(&self, slot: u64, ctx: &mut PaxosCtx<'_>) {
+    /// Broadcasts phase 2a for a slot, unless its value is already chosen.
+    fn send_accept(&self, slot: u64, ctx: &mut PaxosCtx<'_>) {
         if let Some((ballot, value)) = self.accepted.get(&slot).filter(|(ballot, _)| *ballot != CHOSEN) {
-            let message = Paxos::Accept { ballot: *ballot, slot, value: *value, chosen: self.told() };
-            self.tell(&message, ctx);
+            let message = Paxos::Accept { ballot: *ballot, slot, value: *value, chosen: self.announced() };
+            self.broadcast(&message, ctx);
         }
     }
 
-    fn vote(&mut self, from: NodeId, ballot: Ballot, slot: u64, ctx: &mut PaxosCtx<'_>) {
-        if self.role != Role::Leading || ballot != self.ballot || !self.counts(from) {
+    fn count_vote(&mut self, from: NodeId, ballot: Ballot, slot: u64, ctx: &mut PaxosCtx<'_>) {
+        if self.role != Role::Leading || ballot != self.ballot || !self.is_voter(from) {
             return;
         }
         let Some(votes) = self.votes.get_mut(&slot) else { return };
@@ -445,15 +470,15 @@ impl Core {
         let votes = *votes;
         if self.is_majority(votes) {
             self.votes.remove(&slot);
-            if let Some(entry) = self.accepted.get_mut(&slot) {
-                entry.0 = CHOSEN;
+            if let Some((accepted_ballot, _)) = self.accepted.get_mut(&slot) {
+                *accepted_ballot = CHOSEN;
             }
-            self.advance(ctx);
-            self.propose_more(ctx);
+            self.advance_decided(ctx);
+            self.propose_queued(ctx);
         }
     }
 
-    // ---- the learner ----
+    // Learner
 
     fn learn(&mut self, slot: u64, value: Value, ctx: &mut PaxosCtx<'_>) {
         if slot > self.decided() && self.accepted.get(&slot).is_none_or(|(ballot, _)| *ballot != CHOSEN) {
@@ -462,62 +487,64 @@ impl Core {
         }
     }
 
-    /// Moves what is known to be chosen and has no gap before it.
-    fn advance(&mut self, ctx: &mut PaxosCtx<'_>) {
-        let before = self.decided();
-        let mut change = None;
+    /// Moves chosen values from `accepted` to `chosen`, up to the first gap.
+    fn advance_decided(&mut self, ctx: &mut PaxosCtx<'_>) {
+        let previously_decided = self.decided();
+        // `Some` if the membership changed, and true if this node proposed every change in its current
+        // ballot.
+        let mut own_change = None;
         while let Some((CHOSEN, value)) = self.accepted.get(&(self.decided() + 1)).copied() {
             self.accepted.remove(&(self.decided() + 1));
             self.chosen.push(value);
             if let Command::Members(members) = value.command {
-                self.take_members(members);
-                change = Some(change.unwrap_or(true) && value.origin == self.ballot);
+                self.set_members(members);
+                own_change = Some(own_change.unwrap_or(true) && value.origin == self.ballot);
             }
         }
-        if self.decided() > before {
+        if self.decided() > previously_decided {
             self.write(Write::Chosen(self.decided()), ctx);
             self.voted = self.voted.split_off(&(self.decided() + 1));
         }
-        if let Some(own) = change {
-            self.changed(own, ctx);
+        if let Some(is_own) = own_change {
+            self.members_changed(is_own, ctx);
         }
     }
 
-    /// The leader of this ballot says that slots up to here are decided.
-    fn follow(&mut self, from: NodeId, ballot: Ballot, chosen: u64, ctx: &mut PaxosCtx<'_>) {
-        self.give_way(ballot, ctx);
-        if self.leader != Some(from) {
-            self.leader = Some(from);
-        }
-        self.wait(ctx);
+    /// Handles a leader's report that all slots up to `chosen` are decided, and requests any missing values.
+    fn follow_leader(&mut self, from: NodeId, ballot: Ballot, chosen: u64, ctx: &mut PaxosCtx<'_>) {
+        self.step_down_if_outbid(ballot, ctx);
+        self.leader = Some(from);
+        self.reset_election_timer(ctx);
         for slot in self.decided() + 1..=chosen {
-            // What was accepted in that very ballot is what its leader proposed.
+            // A value accepted in this leader's ballot must be the one that it reports as chosen.
             match self.accepted.get_mut(&slot) {
-                Some(entry) if entry.0 == ballot || entry.0 == CHOSEN => entry.0 = CHOSEN,
+                Some((accepted_ballot, _)) if *accepted_ballot == ballot || *accepted_ballot == CHOSEN => {
+                    *accepted_ballot = CHOSEN
+                }
                 _ => break,
             }
         }
-        self.advance(ctx);
+        self.advance_decided(ctx);
         if self.decided() < chosen {
             ctx.send(from, Paxos::Learn(self.decided() + 1));
         }
     }
 
-    /// The next decided value that has not been applied, in order.
+    /// Returns the next decided value for the host to apply, in slot order.
     pub fn next_decided(&mut self) -> Option<Value> {
-        let value = *self.chosen.get(self.applied as usize)?;
-        self.applied += 1;
+        let value = *self.chosen.get(self.applied_slots as usize)?;
+        self.applied_slots += 1;
         if value.serial > 0 {
-            let last = self.last.slot(value.origin, || 0);
-            self.order_lost += value.serial.saturating_sub(*last + 1);
-            *last = value.serial;
+            let last_serial = self.last_applied_serial.slot(value.origin, || 0);
+            self.order_lost += value.serial.saturating_sub(*last_serial + 1);
+            *last_serial = value.serial;
         }
         Some(value)
     }
 
-    // ---- messages ----
+    // Message dispatch and acceptor
 
-    /// A message arrived.
+    /// Handles a message.
     pub fn receive(&mut self, from: NodeId, message: Paxos, ctx: &mut PaxosCtx<'_>) {
         self.durable.retry(ctx);
         match message {
@@ -529,36 +556,38 @@ impl Core {
                 ctx.send(from, Paxos::Refused { promised: self.promised });
             }
             Paxos::Prepare { ballot, from: first } => {
-                self.give_way(ballot, ctx);
+                self.step_down_if_outbid(ballot, ctx);
                 self.promised = ballot;
                 self.write(Write::Promise(ballot), ctx);
                 let decided = (first..=self.decided())
                     .filter_map(|slot| Some((slot, CHOSEN, *self.chosen.get(slot as usize - 1)?)));
-                let open = self.accepted.from(&first).map(|(slot, (ballot, value))| (*slot, *ballot, *value));
-                let accepted = decided.chain(open).collect();
-                // Whoever asks gets its time.
-                self.wait(ctx);
+                let undecided =
+                    self.accepted.from(&first).map(|(slot, (ballot, value))| (*slot, *ballot, *value));
+                let accepted = decided.chain(undecided).collect();
+                // Give the proposer time to finish before competing with it.
+                self.reset_election_timer(ctx);
                 self.when_durable(Effect::Send(from, Paxos::Promise { ballot, accepted }), ctx);
             }
-            Paxos::Promise { ballot, accepted } => self.promise(from, ballot, &accepted, ctx),
+            Paxos::Promise { ballot, accepted } => self.handle_promise(from, ballot, &accepted, ctx),
             Paxos::Accept { ballot, slot, value, chosen } => {
                 if ballot > self.promised {
                     self.promised = ballot;
                     self.write(Write::Promise(ballot), ctx);
                 }
-                let open = self.accepted.get(&slot).map(|(ballot, _)| *ballot);
-                if slot > self.decided() && open != Some(CHOSEN) && open != Some(ballot) {
+                let accepted_ballot = self.accepted.get(&slot).map(|(ballot, _)| *ballot);
+                if slot > self.decided() && accepted_ballot != Some(CHOSEN) && accepted_ballot != Some(ballot)
+                {
                     self.accepted.insert(slot, (ballot, value));
                     self.write(Write::Accept(slot, ballot, value), ctx);
                 }
-                self.follow(from, ballot, chosen, ctx);
+                self.follow_leader(from, ballot, chosen, ctx);
                 self.when_durable(Effect::Send(from, Paxos::Accepted { ballot, slot }), ctx);
             }
-            Paxos::Accepted { ballot, slot } => self.vote(from, ballot, slot, ctx),
-            Paxos::Refused { promised } => self.give_way(promised, ctx),
-            Paxos::Heartbeat { ballot, chosen } => self.follow(from, ballot, chosen, ctx),
+            Paxos::Accepted { ballot, slot } => self.count_vote(from, ballot, slot, ctx),
+            Paxos::Refused { promised } => self.step_down_if_outbid(promised, ctx),
+            Paxos::Heartbeat { ballot, chosen } => self.follow_leader(from, ballot, chosen, ctx),
             Paxos::Learn(first) => {
-                let last = (first as usize - 1 + BATCH).min(self.told() as usize);
+                let last = (first as usize - 1 + MAX_LEARN_BATCH).min(self.announced() as usize);
                 let values = self.chosen.slice(first as usize - 1, last);
                 ctx.send(from, Paxos::Chosen(first, values.into()));
             }
@@ -566,21 +595,21 @@ impl Core {
                 for (slot, value) in (first..).zip(values.iter()) {
                     self.learn(slot, *value, ctx);
                 }
-                self.advance(ctx);
-                if values.len() == BATCH {
+                self.advance_decided(ctx);
+                if values.len() == MAX_LEARN_BATCH {
                     ctx.send(from, Paxos::Learn(self.decided() + 1));
                 }
             }
         }
     }
 
-    /// Writes that a full disk refused and that wait for room.
+    /// Returns the number of writes that are waiting for space on a full disk.
     #[must_use]
-    pub fn refused(&self) -> usize {
-        self.durable.refused()
+    pub fn refused_writes(&self) -> usize {
+        self.durable.refused_writes()
     }
 
-    /// Digest of the state.
+    /// Hashes the replica's state, including only the last 64 decided values.
     #[must_use]
     pub fn digest(&self) -> u64 {
         Digest::new()
@@ -588,8 +617,8 @@ impl Core {
             .add(self.ballot)
             .add(self.role as u64)
             .add(self.decided())
-            .all(self.chosen.iter().rev().take(64).map(Value::word))
-            .all(self.accepted.iter().flat_map(|(slot, (ballot, value))| [*slot, *ballot, value.word()]))
+            .all(self.chosen.iter().rev().take(64).map(Value::digest))
+            .all(self.accepted.iter().flat_map(|(slot, (ballot, value))| [*slot, *ballot, value.digest()]))
             .end()
     }
 }

@@ -1,89 +1,91 @@
-//! How a node of the log wants to be seen, whatever its host keeps.
+//! Views of a Paxos replica, which a host extends with its own state.
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::Look;
 use netsplit_sim::view::{Body, Cell, Data, Detail, Item, Mark, NodeView};
 
-use super::core::{Core, Role};
-use super::message::{CHOSEN, Command, Value, ballot_name};
+use super::message::{CHOSEN, Command, Value, ballot_name, round_of};
+use super::replica::{Replica, Role};
+use crate::names;
 use crate::store::{Applied, Store};
-use crate::words;
 
-/// Cells of the log shown.
-const CELLS: u64 = 8;
+const VISIBLE_SLOTS: u64 = 8;
 
-/// Writes that a full disk refused, where there are any: nothing that is to follow them leaves the node.
+/// Returns a fact with the number of writes that a full disk is blocking, or `None` if there are none.
 #[must_use]
-pub fn refused(count: usize) -> Option<Item> {
+pub fn refused_writes_fact(count: usize) -> Option<Item> {
     (count > 0).then(|| Item::Fact("paxos-refused-writes", count.to_string()))
 }
 
-/// How a node of the log wants to be seen.
+/// Describes a replica's role, election timer and most recent slots.
 #[must_use]
-pub fn log_view(core: &Core, look: &Look, detail: Detail) -> NodeView {
-    let (role, mark) = match core.role {
+pub fn log_view(replica: &Replica, look: &Look, detail: Detail) -> NodeView {
+    let (role, mark) = match replica.role {
         Role::Follower => ("role-acceptor", Mark::None),
         Role::Preparing => ("role-proposer", Mark::Candidate),
         Role::Leading => ("role-leader", Mark::Leader),
     };
     let mut view = NodeView::new(Body::Ring, role);
     view.mark = mark;
-    view.hue = (core.promised >> 8) as u32;
+    view.hue = round_of(replica.promised) as u32;
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("ballot {}", ballot_name(core.promised));
-    if look.up && core.role != Role::Leading && core.armed.1 > 0 {
-        let left = core.armed.1.saturating_sub(look.elapsed.saturating_sub(core.armed.0));
-        view.items.push(Item::Timer("paxos-timer", left, core.armed.1));
+    view.caption = format!("ballot {}", ballot_name(replica.promised));
+    let (timer_started, timeout) = replica.armed;
+    if look.up && replica.role != Role::Leading && timeout > 0 {
+        let remaining = timeout.saturating_sub(look.elapsed.saturating_sub(timer_started));
+        view.items.push(Item::Timer("paxos-timer", remaining, timeout));
     }
-    let last = core.accepted.keys().last().copied().unwrap_or(0).max(core.decided());
-    let at = |slot: u64| in_slot(core, slot);
-    let shown = (last + 1).saturating_sub(CELLS).max(1)..=last;
-    let cells = shown.clone().map(|slot| {
-        let (ballot, label, hue) = at(slot).map_or((0, "–".to_owned(), 0), |(ballot, value)| {
-            let noop = value.command == Command::Noop;
-            let round = value.origin >> 8;
-            (ballot, if noop { "×".to_owned() } else { round.to_string() }, round as u32)
-        });
-        Cell { label, hue, solid: ballot == CHOSEN }
+    let last = replica.accepted.keys().last().copied().unwrap_or(0).max(replica.decided());
+    let visible_slots = (last + 1).saturating_sub(VISIBLE_SLOTS).max(1)..=last;
+    let cells = visible_slots.clone().map(|slot| {
+        let Some((ballot, value)) = slot_value(replica, slot) else {
+            return Cell { label: "–".to_owned(), hue: 0, solid: false };
+        };
+        let round = round_of(value.origin);
+        let label = if value.command == Command::Noop { "×".to_owned() } else { round.to_string() };
+        Cell { label, hue: round as u32, solid: ballot == CHOSEN }
     });
     view.items.push(Item::Cells("paxos-log", cells.collect()));
-    view.items.push(Item::Fact("paxos-decided", format!("{} of {last}", core.decided())));
+    view.items.push(Item::Fact("paxos-decided", format!("{} of {last}", replica.decided())));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("paxos-promised", ballot_name(core.promised)));
+        view.items.push(Item::Fact("paxos-promised", ballot_name(replica.promised)));
         if look.up {
-            view.items.push(Item::Fact("paxos-order-lost", core.order_lost.to_string()));
-            view.items.extend(refused(core.refused()));
+            view.items.push(Item::Fact("paxos-order-lost", replica.order_lost.to_string()));
+            view.items.extend(refused_writes_fact(replica.refused_writes()));
         }
-        let rows = shown.filter_map(|slot| {
-            let (ballot, value) = at(slot)?;
-            let what = match value.command {
+        let rows = visible_slots.filter_map(|slot| {
+            let (ballot, value) = slot_value(replica, slot)?;
+            let description = match value.command {
                 Command::Noop => "no-op".to_owned(),
                 Command::Members(_) => "other members".to_owned(),
-                Command::Client(_, op) if op.function == Function::Read => {
-                    format!("read {}", words::key(op.key))
+                Command::Client(_, operation) if operation.function == Function::Read => {
+                    format!("read {}", names::format_key(operation.key))
                 }
-                Command::Client(_, op) => format!("{} = {}", words::key(op.key), words::value(op.value)),
+                Command::Client(_, operation) => {
+                    format!("{} = {}", names::format_key(operation.key), names::format_value(operation.value))
+                }
             };
             let state = if ballot == CHOSEN { "chosen".to_owned() } else { ballot_name(ballot) };
-            Some((slot.to_string(), format!("{what} ({state})"), (value.origin >> 8) as u32))
+            Some((slot.to_string(), format!("{description} ({state})"), round_of(value.origin) as u32))
         });
         view.items.push(Item::Table("paxos-log", rows.collect()));
     }
     view
 }
 
-/// What a node has in a slot: the value that it knows to be chosen, or else what it has accepted, with its ballot.
+/// Returns the ballot and value that a replica has in `slot`. The ballot is [`CHOSEN`] if the slot is
+/// decided.
 #[must_use]
-pub fn in_slot(core: &Core, slot: u64) -> Option<(u64, Value)> {
-    match core.chosen.get(slot as usize - 1) {
+pub fn slot_value(replica: &Replica, slot: u64) -> Option<(u64, Value)> {
+    match replica.chosen.get(slot as usize - 1) {
         Some(value) => Some((CHOSEN, *value)),
-        None => core.accepted.get(&slot).copied(),
+        None => replica.accepted.get(&slot).copied(),
     }
 }
 
-/// The writes that take effect when these values are applied in order.
+/// Returns the writes that take effect when `values` are applied in order.
 pub fn written_data(values: impl Iterator<Item = Value>) -> Data {
     let mut store = Store::default();
     let mut writes = Vec::new();

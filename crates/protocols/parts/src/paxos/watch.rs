@@ -1,64 +1,77 @@
-//! What always holds, checked by an observer who sees every node.
+//! Checks Paxos's safety invariants from a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::Text;
 use netsplit_sim::watch::Breach;
 
-use super::core::{Core, Role};
 use super::message::{Ballot, CHOSEN, Command, Value, ballot_name};
+use super::replica::{Replica, Role};
 
-/// What a majority of acceptors has accepted in one ballot: it is chosen, whoever knows.
+/// Tracks which values are chosen. A value is chosen once a majority has accepted it in one ballot, even if
+/// no node knows that yet.
 #[derive(Clone, Debug, Default)]
-pub struct Chosen {
+pub struct ChosenValues {
+    /// The set of acceptors that have voted, by slot and ballot.
     votes: Map<(u64, Ballot), u32>,
+    /// The chosen value of each slot, and the ballot in which it was chosen.
     values: Map<u64, (Ballot, Value)>,
-    /// What was proposed in each ballot, by slot.
+    /// The proposed value, by slot and ballot.
     proposed: Map<(u64, Ballot), Value>,
 }
 
-impl Chosen {
-    /// What acceptor `who` has accepted: slot, ballot, value, and whether it has said so.
-    pub fn after(
+impl ChosenValues {
+    /// Records an acceptor's state, and returns a violation of `paxos_validity` or `paxos_chosen` if it finds
+    /// one.
+    ///
+    /// Each item of `accepted` is `(slot, ballot, value, acknowledged)`. A vote only counts once the acceptor
+    /// has acknowledged it.
+    pub fn observe(
         &mut self,
-        nodes: usize,
-        who: NodeId,
+        member_count: usize,
+        node: NodeId,
         accepted: impl Iterator<Item = (u64, Ballot, Value, bool)>,
     ) -> Option<Breach> {
-        let mut found = None;
-        for (slot, ballot, value, said) in accepted {
+        let mut violation = None;
+        for (slot, ballot, value, acknowledged) in accepted {
             if *self.proposed.slot((slot, ballot), || value) != value {
                 let text = Text::new("breach-paxos-ballot").with("slot", slot);
                 let text = text.with("ballot", ballot_name(ballot));
-                found = found.or(Some(Breach::new("paxos_validity", &[who.index()], text)));
+                violation = violation.or(Some(Breach::new("paxos_validity", &[node.index()], text)));
             }
             match self.values.get(&slot) {
-                Some((chosen, known)) if ballot > *chosen && known.command != value.command => {
-                    let text = Text::new("breach-paxos-chosen").with("slot", slot).with("node", who);
-                    let text = text.with("ballot", ballot_name(ballot)).with("chosen", ballot_name(*chosen));
-                    found = found.or(Some(Breach::new("paxos_chosen", &[who.index()], text)));
+                Some((chosen_ballot, chosen_value))
+                    if ballot > *chosen_ballot && chosen_value.command != value.command =>
+                {
+                    let text = Text::new("breach-paxos-chosen").with("slot", slot).with("node", node);
+                    let text =
+                        text.with("ballot", ballot_name(ballot)).with("chosen", ballot_name(*chosen_ballot));
+                    violation = violation.or(Some(Breach::new("paxos_chosen", &[node.index()], text)));
                 }
-                None if said => {
+                None if acknowledged => {
                     let votes = self.votes.slot((slot, ballot), || 0);
-                    *votes |= 1 << (who.0 & 31);
-                    if votes.count_ones() as usize * 2 > nodes {
+                    *votes |= 1 << (node.0 & 31);
+                    if votes.count_ones() as usize * 2 > member_count {
                         self.values.insert(slot, (ballot, value));
                     }
                 }
                 _ => {}
             }
         }
-        found
+        violation
     }
 
-    /// Whether some acceptor accepted this value for a slot.
+    /// Returns whether any acceptor has accepted `value` in `slot`.
     fn was_proposed(&self, slot: u64, value: &Value) -> bool {
-        let first = (slot, 0);
-        self.proposed.from(&first).take_while(|((at, _), _)| *at == slot).any(|(_, known)| known == value)
+        let first_key = (slot, 0);
+        let mut proposals =
+            self.proposed.from(&first_key).take_while(|((other_slot, _), _)| *other_slot == slot);
+        proposals.any(|(_, proposed)| proposed == value)
     }
 
-    /// This slot is decided: what was decided long before is of no more use.
-    pub fn forget(&mut self, decided: u64) {
+    /// Call this for each newly decided slot. Every 512 slots, it drops the records that are more than 256
+    /// slots old.
+    pub fn prune(&mut self, decided: u64) {
         if decided.is_multiple_of(512) && decided > 0 {
             self.votes = self.votes.split_off(&(decided - 256, 0));
             self.values = self.values.split_off(&(decided - 256));
@@ -67,121 +80,151 @@ impl Chosen {
     }
 }
 
-/// Watches the nodes of one log, event by event.
+/// The watch's progress in checking one node.
+#[derive(Clone, Copy, Debug, Default)]
+struct NodeProgress {
+    checked_slots: u64,
+    /// The highest ballot that the node has answered in any incarnation.
+    highest_answered: Ballot,
+}
+
+/// A command that was decided in `slot` although `missing` earlier commands of its `ballot` were not.
+#[derive(Clone, Copy, Debug)]
+struct OrderGap {
+    ballot: Ballot,
+    slot: u64,
+    missing: u64,
+}
+
+/// Checks the invariants of one replicated log after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// The first value that anybody knew to be decided, by slot.
+    /// For each slot, the value that was first decided by any node. Index `i` holds slot `i + 1`.
     pub decided: Vec<Value>,
-    /// Who knew it first.
-    first: Vec<u32>,
-    /// For each node: how much of its log has been compared, and the highest ballot in which it answered.
-    seen: Vec<(u64, Ballot)>,
-    chosen: Chosen,
-    /// Decided values that were compared with what another node, or an earlier life, had known.
+    /// For each slot, the number of the node that first decided it.
+    first_decider: Vec<u32>,
+    nodes: Vec<NodeProgress>,
+    chosen: ChosenValues,
+    /// The number of decided values that were compared with those of another node or an earlier incarnation.
     pub compared: u64,
-    /// Ballots in which a node came to lead.
+    /// The number of times that a leader emerged with a higher ballot than all leaders before it.
     pub ballots: u64,
-    leading: Ballot,
-    /// For each ballot: the last of its leader's own commands that is known to be decided.
-    last: Map<Ballot, u64>,
-    /// The latest that was decided without one before it: what is decided, its slot, and how many are missing.
-    lost: Option<(Value, u64, u64)>,
-    /// What was told of each node: once is enough.
-    told: Set<(u32, &'static str)>,
+    highest_leader_ballot: Ballot,
+    /// For each ballot, the serial number of its last decided command.
+    last_serial: Map<Ballot, u64>,
+    /// The latest gap, until [`Self::check_primary_order`] reports it.
+    order_gap: Option<OrderGap>,
+    /// The `(node, invariant)` pairs that have been reported. Each is reported only once.
+    reported: Set<(u32, &'static str)>,
 }
 
 impl Watch {
-    /// After `who` handled an event. `core` gives the log of a node, if it has one and is up.
+    /// Checks these invariants after `node` has handled an event. `replica_of` returns a node's replica if
+    /// the node has one and is up.
     ///
-    /// - `paxos_chosen`: once a majority has accepted a value in one ballot, no acceptor accepts another one in a
-    ///   higher ballot (P2b).
-    /// - `paxos_agreement`: no two nodes know different values to be decided for one slot.
-    /// - `paxos_validity`: what is decided was proposed, and in one ballot one value alone is proposed for a slot.
-    /// - `paxos_promise`: an acceptor never promises less than the highest ballot in which it has answered.
-    pub fn look<'a>(
+    /// - `paxos_chosen`: once a value is chosen, no acceptor accepts a different one in a higher ballot
+    ///   (P2b).
+    /// - `paxos_agreement`: no two nodes decide different values for the same slot.
+    /// - `paxos_validity`: every decided value was proposed, and a ballot proposes only one value per slot.
+    /// - `paxos_promise`: an acceptor's promise never falls below a ballot that it has answered.
+    pub fn check<'a>(
         &mut self,
-        count: usize,
-        core: impl Fn(usize) -> Option<&'a Core>,
-        who: NodeId,
+        node_count: usize,
+        replica_of: impl Fn(usize) -> Option<&'a Replica>,
+        node: NodeId,
     ) -> Option<Breach> {
-        self.seen.resize(count.max(self.seen.len()), (0, 0));
-        let me = who.index();
-        if me >= count {
+        self.nodes.resize(node_count.max(self.nodes.len()), NodeProgress::default());
+        let index = node.index();
+        if index >= node_count {
             return None;
         }
-        let core = core(me)?;
-        if core.role == Role::Leading {
-            self.ballots += u64::from(core.ballot > self.leading);
-            self.leading = self.leading.max(core.ballot);
+        let replica = replica_of(index)?;
+        if replica.role == Role::Leading {
+            self.ballots += u64::from(replica.ballot > self.highest_leader_ballot);
+            self.highest_leader_ballot = self.highest_leader_ballot.max(replica.ballot);
         }
-        let open = core.accepted.iter().filter(|(_, (ballot, _))| *ballot != CHOSEN);
-        let votes = open
-            .map(|(slot, (ballot, value))| (*slot, *ballot, *value, core.voted.get(slot) == Some(ballot)));
-        // All of them, for each keeps its own accounts; what is told is the first that is new.
-        [self.promises(who, core), self.chosen.after(core.nodes(), who, votes), self.decisions(who, core)]
-            .into_iter()
-            .flatten()
-            .find(|breach| self.told.add((who.0, breach.invariant)))
+        let undecided = replica.accepted.iter().filter(|(_, (ballot, _))| *ballot != CHOSEN);
+        let votes = undecided
+            .map(|(slot, (ballot, value))| (*slot, *ballot, *value, replica.voted.get(slot) == Some(ballot)));
+        // Run every check, because each updates its own state. Report the first violation that is new.
+        [
+            self.check_promises(node, replica),
+            self.chosen.observe(replica.member_count(), node, votes),
+            self.check_decisions(node, replica),
+        ]
+        .into_iter()
+        .flatten()
+        .find(|breach| self.reported.add((node.0, breach.invariant)))
     }
 
-    fn promises(&mut self, who: NodeId, core: &Core) -> Option<Breach> {
-        let answered = &mut self.seen[who.index()].1;
-        let before = std::mem::replace(answered, core.answered.max(*answered));
-        (core.promised < before).then(|| {
-            let text = Text::new("breach-paxos-promise").with("node", who);
-            let text = text.with("ballot", ballot_name(before)).with("now", ballot_name(core.promised));
-            Breach::new("paxos_promise", &[who.index()], text)
+    fn check_promises(&mut self, node: NodeId, replica: &Replica) -> Option<Breach> {
+        let answered = &mut self.nodes[node.index()].highest_answered;
+        let highest_answered = std::mem::replace(answered, replica.answered.max(*answered));
+        (replica.promised < highest_answered).then(|| {
+            let text = Text::new("breach-paxos-promise").with("node", node);
+            let text =
+                text.with("ballot", ballot_name(highest_answered)).with("now", ballot_name(replica.promised));
+            Breach::new("paxos_promise", &[node.index()], text)
         })
     }
 
-    fn decisions(&mut self, who: NodeId, core: &Core) -> Option<Breach> {
-        let me = who.index();
-        // A new life knows less, and is compared anew.
-        let from = self.seen[me].0.min(core.decided());
-        self.seen[me].0 = core.decided();
-        let mut found = None;
-        for slot in from + 1..=core.decided() {
-            let Some(value) = core.chosen.get(slot as usize - 1) else { break };
-            let Some(known) = self.decided.get(slot as usize - 1) else {
+    fn check_decisions(&mut self, node: NodeId, replica: &Replica) -> Option<Breach> {
+        let index = node.index();
+        // A restarted node may know fewer slots than it did earlier. They are checked again as it relearns
+        // them.
+        let already_checked = self.nodes[index].checked_slots.min(replica.decided());
+        self.nodes[index].checked_slots = replica.decided();
+        let mut violation = None;
+        for slot in already_checked + 1..=replica.decided() {
+            let Some(value) = replica.chosen.get(slot as usize - 1) else { break };
+            let Some(agreed) = self.decided.get(slot as usize - 1) else {
                 if value.command != Command::Noop && !self.chosen.was_proposed(slot, value) {
-                    let text = Text::new("breach-paxos-validity").with("slot", slot).with("node", who);
-                    found = found.or(Some(Breach::new("paxos_validity", &[me], text)));
+                    let text = Text::new("breach-paxos-validity").with("slot", slot).with("node", node);
+                    violation = violation.or(Some(Breach::new("paxos_validity", &[index], text)));
                 }
                 if value.serial > 0 {
-                    let last = self.last.slot(value.origin, || 0);
-                    if value.serial > *last + 1 {
-                        self.lost = Some((*value, slot, value.serial - *last - 1));
+                    let last_serial = self.last_serial.slot(value.origin, || 0);
+                    if value.serial > *last_serial + 1 {
+                        self.order_gap = Some(OrderGap {
+                            ballot: value.origin,
+                            slot,
+                            missing: value.serial - *last_serial - 1,
+                        });
                     }
-                    *last = value.serial;
+                    *last_serial = value.serial;
                 }
                 self.decided.push(*value);
-                self.first.push(who.0);
-                self.chosen.forget(slot);
+                self.first_decider.push(node.0);
+                self.chosen.prune(slot);
                 continue;
             };
             self.compared += 1;
-            if known != value {
-                let other = self.first[slot as usize - 1];
+            if agreed != value {
+                let other = self.first_decider[slot as usize - 1];
                 let text = Text::new("breach-paxos-agreement").with("slot", slot);
-                let text = text.with("node", who).with("other", NodeId(other));
-                found = found.or(Some(Breach::new("paxos_agreement", &[me, other as usize], text)));
+                let text = text.with("node", node).with("other", NodeId(other));
+                violation =
+                    violation.or(Some(Breach::new("paxos_agreement", &[index, other as usize], text)));
             }
         }
-        found
+        violation
     }
 
-    /// What the last event decided without all that its leader had proposed before it, where there is any: `primary_order`
-    /// (local primary order; Junqueira, Reed, Serafini 2011). Paxos has it only while no more than one proposal is open.
-    pub fn order(&mut self, who: NodeId) -> Option<Breach> {
-        let (value, slot, count) = self.lost.take()?;
-        let text = Text::new("breach-paxos-order").with("slot", slot).with("count", count);
-        Some(Breach::new("primary_order", &[who.index()], text.with("ballot", ballot_name(value.origin))))
+    /// Reports a violation of `primary_order` if a command was decided without all earlier commands from the
+    /// same ballot.
+    ///
+    /// This is local primary order (Junqueira, Reed and Serafini, 2011). Paxos only guarantees it with at
+    /// most one proposal in flight.
+    pub fn check_primary_order(&mut self, node: NodeId) -> Option<Breach> {
+        let OrderGap { ballot, slot, missing } = self.order_gap.take()?;
+        let text = Text::new("breach-paxos-order").with("slot", slot).with("count", missing);
+        Some(Breach::new("primary_order", &[node.index()], text.with("ballot", ballot_name(ballot))))
     }
 
-    /// About how many bytes a copy takes beyond its own size.
+    /// Estimates the heap bytes that a clone allocates.
     #[must_use]
     pub fn heap(&self) -> usize {
-        let value = size_of::<Value>();
-        (value + 4) * self.decided.len() + (value + 24) * self.chosen.proposed.len()
+        let value_size = size_of::<Value>();
+        (value_size + 4) * self.decided.len() + (value_size + 24) * self.chosen.proposed.len()
     }
 }

@@ -1,61 +1,68 @@
-//! Commitment: what a majority stores, counted for entries of the leader's own term only (paper, 5.3 and 5.4.2).
+//! Advances the commit index (paper, sections 5.3 and 5.4.2).
+//!
+//! A leader commits an entry once a majority stores it, but only counts replicas for entries of its own term.
+//! Earlier entries are committed along with those.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::small;
 
+use super::config::PlantedBug;
 use super::replica::{Progress, RaftCtx, Replica};
-use super::rules::Broken;
 
 impl Replica {
-    /// The greatest value that a quorum has reached.
-    pub(super) fn reached(&self, value: impl Fn(NodeId) -> u64) -> u64 {
-        let part = |set: u128| {
-            let mut values: Vec<u64> = self.seats.nodes(set).map(&value).collect();
+    /// Returns the highest value that a quorum of voters has reached.
+    pub(super) fn quorum_value(&self, value: impl Fn(NodeId) -> u64) -> u64 {
+        let majority_value = |voters: u128| {
+            let mut values: Vec<u64> = self.roster.nodes(voters).map(&value).collect();
             small::sort(&mut values);
-            values[values.len() - super::members::most(set) as usize]
+            values[values.len() - super::members::majority(voters) as usize]
         };
-        let new = part(self.members.new);
-        if self.members.joint() { new.min(part(self.members.old)) } else { new }
+        let in_new = majority_value(self.members.new);
+        if self.members.is_joint() { in_new.min(majority_value(self.members.old)) } else { in_new }
     }
 
-    /// Whether a quorum has reached a value. Each answer asks this, so that only one that changes something costs a
-    /// leader of a hundred the sorting of [`Replica::reached`].
-    pub(super) fn have_reached(&self, least: u64, mine: u64, value: impl Fn(&Progress) -> u64) -> bool {
-        let there = self.progress.iter().filter(|(_, progress)| value(progress) >= least);
-        let set = there.fold(0, |set, (node, _)| set | self.seats.bit(NodeId(*node)));
-        self.members.quorum(if mine >= least {
-            set | self.seats.bit(self.me)
-        } else {
-            set & !self.seats.bit(self.me)
-        })
+    /// Returns whether a quorum has reached `threshold`. This check runs on every reply and avoids the sort
+    /// in [`Self::quorum_value`], which is expensive in a large cluster.
+    pub(super) fn quorum_has_reached(
+        &self,
+        threshold: u64,
+        own_value: u64,
+        value: impl Fn(&Progress) -> u64,
+    ) -> bool {
+        let peers = self.progress.iter().filter(|(_, progress)| value(progress) >= threshold);
+        let peers = peers.fold(0, |set, (node, _)| set | self.roster.bit(NodeId(*node)));
+        let me = self.roster.bit(self.me);
+        self.members.is_quorum(if own_value >= threshold { peers | me } else { peers & !me })
     }
 
+    /// Commits the highest entry of the leader's term that a quorum stores.
     pub(super) fn advance_commit(&mut self, ctx: &mut RaftCtx<'_>) {
-        if !self.have_reached(self.commit + 1, self.durable, |progress| progress.matched) {
+        if !self.quorum_has_reached(self.commit + 1, self.own_match_index, |progress| progress.matched) {
             return;
         }
-        let index = self.reached(|node| {
+        let index = self.quorum_value(|node| {
             if node == self.me {
-                self.durable
+                self.own_match_index
             } else {
                 self.progress.get(&node.0).map_or(0, |progress| progress.matched)
             }
         });
-        let own = self.log.term_at(index) == self.term || self.rules.broken == Broken::CommitByCounting;
-        if index > self.commit && own {
-            let settled = self.settled();
+        let can_commit =
+            self.log.term_at(index) == self.term || self.config.broken == PlantedBug::CommitByCounting;
+        if index > self.commit && can_commit {
+            let had_committed_in_term = self.has_committed_in_term();
             self.commit_to(index, ctx);
-            if !settled {
-                self.release_reads(ctx);
+            if !had_committed_in_term {
+                self.start_deferred_reads(ctx);
             }
-            self.advance_changes(ctx);
-            if self.rules.announce {
-                if self.detector {
-                    // Who does not answer this is told again.
-                    self.new_round(ctx);
+            self.advance_membership_changes(ctx);
+            if self.config.announce {
+                if self.uses_detector {
+                    // Heartbeats continue to any follower that has not acknowledged the new round.
+                    self.start_heartbeat_round(ctx);
                 }
-                for peer in self.others() {
-                    self.replicate(peer, true, ctx);
+                for peer in self.peers() {
+                    self.replicate_or_heartbeat(peer, ctx);
                 }
             }
         }
@@ -65,10 +72,10 @@ impl Replica {
         if index <= self.commit {
             return;
         }
-        let known = self.members_index <= self.commit && !self.members.joint();
+        let members_were_final = self.members_index <= self.commit && !self.members.is_joint();
         self.commit = index;
-        if !known && self.members_index <= index {
-            self.joined(ctx);
+        if !members_were_final && self.members_index <= index {
+            self.members_committed(ctx);
         }
     }
 }

@@ -1,87 +1,97 @@
-//! What a replica is told: spans, switches, and the mistakes that it can be asked to make.
+//! A replica's settings, and the bugs that can be planted in it.
 
 use netsplit_sim::time::Nanos;
 
 use crate::choices;
 
-/// Settings of a replica.
+/// A replica's settings. Section numbers refer to the dissertation unless noted otherwise.
 #[derive(Clone, Debug)]
-pub struct Rules {
-    /// Least election timeout (ns).
+pub struct RaftConfig {
+    /// The minimum election timeout.
     pub election_min: Nanos,
-    /// Greatest election timeout (ns).
+    /// The maximum election timeout.
     pub election_max: Nanos,
-    /// Interval of heartbeats (ns).
+    /// The interval between heartbeats.
     pub heartbeat: Nanos,
-    /// Ask whether one would be elected before standing (dissertation, 9.6).
+    /// Whether to run a pre-vote before each election (section 9.6).
     pub pre_vote: bool,
-    /// A leader that has not heard from a majority for an election timeout steps down (dissertation, 6.2).
+    /// Whether a leader steps down if it has not heard from a majority for an election timeout (section 6.2).
     pub check_quorum: bool,
-    /// No vote within the least election timeout of hearing a leader (dissertation, 4.2.3).
+    /// Whether to reject candidates within the minimum election timeout of hearing from a leader (section
+    /// 4.2.3).
     pub refuse: bool,
-    /// How long a heartbeat that a majority has answered lets the leader read without asking, counted from its sending
-    /// (ns); 0 where reads do not rest on time (dissertation, 6.4.1).
+    /// The duration of a read lease, or 0 to disable leases (section 6.4.1). It starts when the leader sends
+    /// a heartbeat that a majority then acknowledges.
     pub lease: Nanos,
-    /// Membership changes by joint consensus (paper, section 6) instead of one server at a time (dissertation, 4.1).
+    /// Whether membership changes use joint consensus (paper, section 6) instead of changing one server at a
+    /// time (section 4.1).
     pub joint: bool,
-    /// Most entries in one AppendEntries.
+    /// The maximum number of entries in one AppendEntries.
     pub max_entries: usize,
-    /// Most AppendEntries with entries under way to one follower; 1 is no pipelining (dissertation, 10.2.1).
+    /// The maximum number of nonempty AppendEntries in flight to one follower. 1 disables pipelining (section
+    /// 10.2.1).
     pub inflight: u32,
-    /// How long a leader collects before it writes and sends (ns; dissertation, 10.2.2).
+    /// How long a leader collects entries before writing and sending them (section 10.2.2).
     pub batch: Nanos,
-    /// What commits is told to all at once, and not with the next heartbeat or entry.
+    /// Whether a leader broadcasts a new commit index immediately, instead of with the next heartbeat or
+    /// entry.
     pub announce: bool,
-    /// It saves before it sends, but for a leader, who sends first: one loop does both, and its host keeps to it.
+    /// Whether candidates persist their state before requesting votes. This models a host with a single loop
+    /// in which every role except the leader writes first and sends afterward.
     pub in_turn: bool,
-    /// A snapshot is taken after so many entries; 0: never.
+    /// The number of entries between snapshots, or 0 to never take one.
     pub compact: u64,
-    /// So many entries before it are kept for followers that lag.
+    /// The number of entries before a snapshot that stay in the log for lagging followers.
     pub keep: u64,
-    /// Most bytes of a snapshot in one InstallSnapshot.
+    /// The maximum number of bytes in one InstallSnapshot chunk.
     pub chunk: u32,
-    /// Time without a leader counts from this instant of the wall clock (ns); 0: from the last heartbeat that a voter heard.
+    /// The earliest wall-clock time that counts toward
+    /// [`Replica::without_leader`](super::Replica::without_leader). With 0, it counts from the last heartbeat
+    /// that a voter received.
     pub measure_from: Nanos,
-    /// A deliberate mistake.
-    pub broken: Broken,
+    /// The planted bug, if any.
+    pub broken: PlantedBug,
 }
 
 choices! {
-    /// Deliberate mistakes, each of which somebody has made.
-    pub enum Broken {
-        /// Raft as published.
+    /// Bugs seen in real Raft implementations, which learners can enable and then track down.
+    ///
+    /// Each variant needs a row in `crates/protocols/tests/all/raft.rs` with the settings that expose it.
+    pub enum PlantedBug {
+        /// No bug.
         Nothing = "none",
         /// Term and vote are kept in memory only.
         VoteNotPersisted = "vote_not_persisted",
         /// Entries are kept in memory only.
         LogNotPersisted = "log_not_persisted",
-        /// Votes and acknowledgements do not wait for the disk.
+        /// Votes and acknowledgments are sent before the disk has synced.
         AckBeforeSync = "ack_before_sync",
-        /// A majority commits an entry of an earlier term.
+        /// A leader commits an entry from an earlier term by counting replicas (paper, figure 8).
         CommitByCounting = "commit_by_counting",
-        /// A vote is granted whatever the candidate's log.
+        /// Voters do not check that the candidate's log is up to date.
         NoLogCheck = "no_log_check",
-        /// A follower cuts its log at every AppendEntries, not only on conflict.
+        /// A follower truncates its log on every AppendEntries, even without a conflict.
         TruncateAlways = "truncate_always",
-        /// A follower takes the leader's commit index though the message verified less of its log.
+        /// A follower advances its commit index past the entries that the message verified.
         LeaderCommit = "leader_commit",
-        /// Replies of an older term count.
+        /// Replies from earlier terms are counted.
         StaleReplies = "stale_replies",
-        /// ReadIndex before the leader has committed in its own term.
+        /// A leader serves ReadIndex reads before it has committed an entry in its term.
         EarlyReadIndex = "early_read_index",
-        /// The lease begins when the acknowledgement arrives.
+        /// The lease starts when the acknowledgment arrives, instead of when the heartbeat was sent.
         LeaseFromAck = "lease_from_ack",
         /// The lease outlives a leadership transfer.
         LeaseKept = "lease_kept",
-        /// The lease is as long as the greatest election timeout.
+        /// The lease lasts for the maximum election timeout.
         LeaseTooLong = "lease_too_long",
         /// The session table is left out of snapshots.
         SnapshotWithoutSessions = "snapshot_without_sessions",
-        /// A command that comes again is applied again.
+        /// Duplicate commands are applied again.
         NoSessions = "no_sessions",
-        /// A membership change before a commit in the leader's own term (the bug of 2015).
+        /// A leader changes the membership before it has committed an entry in its term (the bug found in
+        /// 2015).
         EarlyChange = "early_change",
-        /// A membership change while another is under way.
+        /// A leader starts a membership change before the previous one is committed.
         TwoAtOnce = "two_at_once",
     }
 }

@@ -1,5 +1,7 @@
-//! A failure detector of the host's in the place of heartbeats: a follower that has a leader waits for nothing until its host
-//! suspects that leader, and a leader that has nothing new to say is silent.
+//! Lets the host's failure detector replace Raft's heartbeats.
+//!
+//! In this mode, a follower that knows a leader has no election timer until the host suspects that leader.
+//! The leader sends heartbeats only to followers that are behind.
 
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
@@ -7,45 +9,45 @@ use netsplit_sim::node::NodeId;
 use super::replica::{Progress, RaftCtx, Replica, Role};
 
 impl Replica {
-    /// The same with a failure detector of its host's.
+    /// Makes the replica rely on its host's failure detector instead of periodic heartbeats.
     #[must_use]
     pub fn with_detector(mut self) -> Self {
-        self.detector = true;
+        self.uses_detector = true;
         self
     }
 
-    /// The host takes its leader for dead: it asks for votes after a time by this law, unless it has heard the leader by then, or is
-    /// to trust it.
-    pub fn suspect(&mut self, law: &Distribution, ctx: &mut RaftCtx<'_>) {
-        if self.role == Role::Follower && self.election.is_none() {
-            self.wait_for(law, ctx);
+    /// Reports that the host suspects the leader. The replica campaigns after a delay drawn from
+    /// `distribution`, unless it hears from the leader or the host calls [`Self::trust`] first.
+    pub fn suspect(&mut self, distribution: &Distribution, ctx: &mut RaftCtx<'_>) {
+        if self.role == Role::Follower && self.election_timer.is_none() {
+            self.set_election_timer(distribution, ctx);
         }
     }
 
-    /// Its leader lives after all.
+    /// Reports that the leader is alive after all, which cancels the pending election.
     pub fn trust(&mut self, ctx: &mut RaftCtx<'_>) {
         if self.role == Role::Follower && self.leader.is_some() {
-            self.rest(ctx);
+            self.cancel_election_timer(ctx);
         }
     }
 
-    /// A leader says to another replica that it leads, whatever else there is to say.
-    pub fn greet(&mut self, to: NodeId, ctx: &mut RaftCtx<'_>) {
+    /// Sends AppendEntries to one replica, even if there are no new entries. Does nothing unless this replica
+    /// is the leader.
+    pub fn send_heartbeat(&mut self, to: NodeId, ctx: &mut RaftCtx<'_>) {
         if self.role == Role::Leader {
-            self.replicate(to, true, ctx);
+            self.replicate_or_heartbeat(to, ctx);
         }
     }
 
-    /// It waits for nothing.
-    pub(super) fn rest(&mut self, ctx: &mut RaftCtx<'_>) {
-        if let Some(timer) = self.election.take() {
+    pub(super) fn cancel_election_timer(&mut self, ctx: &mut RaftCtx<'_>) {
+        if let Some(timer) = self.election_timer.take() {
             ctx.cancel(timer);
         }
         self.election_span = 0;
     }
 
-    /// Whether a leader's heartbeat has something to say to another replica: it may lack an entry, or not know what is committed.
-    pub(super) fn owes(&self, progress: &Progress) -> bool {
-        progress.matched < self.log.last() || progress.round < self.round
+    /// Returns whether a follower may lack an entry or the latest commit index.
+    pub(super) fn is_behind(&self, progress: &Progress) -> bool {
+        progress.matched < self.log.last_index() || progress.round < self.round
     }
 }

@@ -1,5 +1,7 @@
-//! Elections: timeouts, votes, terms (paper, 5.2 and 5.4.1), the question before (dissertation, 9.6), the refusal while
-//! a leader is heard (4.2.3), and leadership transfer (3.10).
+//! Leader election (paper, sections 5.2 and 5.4.1).
+//!
+//! It includes three extensions from the dissertation: pre-vote (section 9.6), rejecting candidates while a
+//! leader is active (section 4.2.3), and leadership transfer (section 3.10).
 
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
@@ -7,80 +9,104 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::disk::Effect;
-use super::message::{Led, Payload, Raft};
+use super::config::PlantedBug;
+use super::message::{LastLeader, Payload, Raft};
+use super::persistence::Effect;
 use super::replica::{Progress, RaftCtx, Replica, Role, Timer};
-use super::rules::Broken;
 
 const ELECTION: Purpose = Purpose::named("raft.election");
 
+/// The fields of [`Raft::RequestVote`].
+#[derive(Clone, Copy)]
+pub(super) struct VoteRequest {
+    pub term: u64,
+    pub last_index: u64,
+    pub last_term: u64,
+    pub pre: bool,
+    pub transfer: bool,
+}
+
+/// The reason for requesting votes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Campaign {
+    /// A poll that tests whether an election would succeed.
+    PreVote,
+    /// A regular election.
+    Election,
+    /// An election that the leader asked for with TimeoutNow.
+    Transfer,
+}
+
 impl Replica {
-    pub(super) fn reset_election(&mut self, ctx: &mut RaftCtx<'_>) {
-        let law = Distribution::Uniform { min: self.rules.election_min, max: self.rules.election_max };
-        self.wait_for(&law, ctx);
+    pub(super) fn reset_election_timer(&mut self, ctx: &mut RaftCtx<'_>) {
+        let distribution =
+            Distribution::Uniform { min: self.config.election_min, max: self.config.election_max };
+        self.set_election_timer(&distribution, ctx);
     }
 
-    /// It asks for votes after a time by this law.
-    pub(super) fn wait_for(&mut self, law: &Distribution, ctx: &mut RaftCtx<'_>) {
-        if let Some(timer) = self.election.take() {
-            ctx.cancel(timer);
-        }
-        self.elections += 1;
-        let span = law.sample(ctx.draw(ELECTION, self.elections));
+    /// Restarts the election timer with a timeout drawn from `distribution`.
+    pub(super) fn set_election_timer(&mut self, distribution: &Distribution, ctx: &mut RaftCtx<'_>) {
+        self.cancel_election_timer(ctx);
+        self.election_timer_count += 1;
+        let timeout = distribution.sample(ctx.draw(ELECTION, self.election_timer_count));
         self.election_started = ctx.elapsed();
-        self.election_span = span;
-        self.election = Some(ctx.set_timer(span, Timer::Election));
+        self.election_span = timeout;
+        self.election_timer = Some(ctx.set_timer(timeout, Timer::Election));
     }
 
     pub(super) fn election_timeout(&mut self, ctx: &mut RaftCtx<'_>) {
-        self.election = None;
+        self.election_timer = None;
         if self.role == Role::Leader {
             return;
         }
         self.leader = None;
-        if !self.may_stand() {
-            // Who has no vote does not stand; who waits to be let in asks again.
+        if !self.can_campaign() {
+            // A non-voter cannot campaign. If it is waiting to join, it repeats its request.
             self.step_down(ctx);
-            if self.election.is_none() {
-                self.reset_election(ctx);
+            if self.election_timer.is_none() {
+                self.reset_election_timer(ctx);
             }
-            self.ask(ctx);
-        } else if self.rules.pre_vote {
+            self.request_membership_change(ctx);
+        } else if self.config.pre_vote {
             self.role = Role::PreCandidate;
             self.votes = 0;
-            self.reset_election(ctx);
+            self.reset_election_timer(ctx);
             let term = self.term;
             ctx.note(|| Text::new("raft-asks").with("term", term + 1));
-            self.request_votes(term + 1, true, false, ctx);
+            self.request_votes(term + 1, Campaign::PreVote, ctx);
             self.count_vote(self.me, ctx);
         } else {
-            self.stand(false, ctx);
+            self.become_candidate(Campaign::Election, ctx);
         }
     }
 
-    pub(super) fn stand(&mut self, transfer: bool, ctx: &mut RaftCtx<'_>) {
+    pub(super) fn become_candidate(&mut self, campaign: Campaign, ctx: &mut RaftCtx<'_>) {
         self.term += 1;
         self.vote = Some(self.me);
         self.role = Role::Candidate;
         self.leader = None;
         self.votes = 0;
-        self.led_before = self.led;
-        self.term_unsaved = true;
-        self.reset_election(ctx);
+        self.voters_last_leader = self.last_leader;
+        self.term_dirty = true;
+        self.reset_election_timer(ctx);
         let term = self.term;
         ctx.note(|| Text::new("raft-stands").with("term", term));
         self.when_durable(Effect::OwnVote(term), ctx);
-        self.request_votes(term, false, transfer, ctx);
+        self.request_votes(term, campaign, ctx);
     }
 
-    fn request_votes(&mut self, term: u64, pre: bool, transfer: bool, ctx: &mut RaftCtx<'_>) {
-        let (last, last_term) = (self.log.last(), self.log.last_term());
+    fn request_votes(&mut self, term: u64, campaign: Campaign, ctx: &mut RaftCtx<'_>) {
+        let pre = campaign == Campaign::PreVote;
+        let transfer = campaign == Campaign::Transfer;
+        let (last, last_term) = (self.log.last_index(), self.log.last_term());
         let request = Raft::RequestVote { term, last, last_term, pre, transfer };
-        // The candidate's own vote is made durable beside asking for the others' (figure 2 wants it before answers only),
-        // but not what they judge by: a log whose end a crash could take back must not have won votes.
-        let now = pre || (!self.rules.in_turn && self.unsaved == u64::MAX && self.stable >= last);
-        for peer in self.seats.nodes(self.members.all() & !self.seats.bit(self.me)) {
-            if now {
+        // The requests may go out before the candidate's own vote is durable, because figure 2 only requires
+        // that before replies. Its log must be durable, though, or it could win votes with entries that a
+        // crash then erases.
+        let log_is_durable = self.log_dirty_after == u64::MAX && self.stable >= last;
+        let send_now = pre || (!self.config.in_turn && log_is_durable);
+        for peer in self.roster.nodes(self.members.voters() & !self.roster.bit(self.me)) {
+            if send_now {
                 ctx.send(peer, request.clone());
             } else {
                 self.when_durable(Effect::Send(peer, request.clone()), ctx);
@@ -89,58 +115,59 @@ impl Replica {
     }
 
     pub(super) fn count_vote(&mut self, from: NodeId, ctx: &mut RaftCtx<'_>) {
-        self.votes |= self.seats.bit(from);
-        // A candidate whose own vote is not durable yet could, after a crash, give it to another.
-        let own = self.role == Role::PreCandidate || self.votes & self.seats.bit(self.me) != 0;
-        if !own || !self.members.quorum(self.votes) {
+        self.votes |= self.roster.bit(from);
+        // A candidate must wait until its own vote is durable. Otherwise it could crash and vote again in
+        // this term.
+        let has_own_vote = self.role == Role::PreCandidate || self.votes & self.roster.bit(self.me) != 0;
+        if !has_own_vote || !self.members.is_quorum(self.votes) {
             return;
         }
         match self.role {
-            Role::PreCandidate => self.stand(false, ctx),
-            Role::Candidate => self.lead(ctx),
+            Role::PreCandidate => self.become_candidate(Campaign::Election, ctx),
+            Role::Candidate => self.become_leader(ctx),
             Role::Follower | Role::Leader => {}
         }
     }
 
-    fn lead(&mut self, ctx: &mut RaftCtx<'_>) {
+    fn become_leader(&mut self, ctx: &mut RaftCtx<'_>) {
         self.role = Role::Leader;
         self.leader = Some(self.me);
-        self.durable = 0;
-        self.count_gap(ctx.clock());
-        if let Some(timer) = self.election.take() {
+        self.own_match_index = 0;
+        self.measure_leaderless_gap(ctx.clock());
+        if let Some(timer) = self.election_timer.take() {
             ctx.cancel(timer);
         }
-        let fresh = Progress::new(self.log.last(), ctx.elapsed());
-        let known = self.members.all() | self.members_before().all();
-        let others = self.seats.nodes(known).filter(|node| *node != self.me);
-        self.progress = others.map(|node| (node.0, fresh)).collect();
-        self.rounds.clear();
+        let initial_progress = Progress::new(self.log.last_index(), ctx.elapsed());
+        let replicas = self.members.voters() | self.previous_members().voters();
+        let peers = self.roster.nodes(replicas).filter(|node| *node != self.me);
+        self.progress = peers.map(|node| (node.0, initial_progress)).collect();
+        self.unconfirmed_rounds.clear();
         self.lease_until = 0;
-        self.transferred = false;
+        self.timeout_now_sent = false;
         let (term, votes) = (self.term, u64::from(self.votes.count_ones()));
         ctx.notable(|| Text::new("raft-leads").with("term", term).with("votes", votes));
-        self.new_round(ctx);
+        self.start_heartbeat_round(ctx);
         self.append(Payload::Noop, ctx);
         self.flush(ctx);
-        self.beat = Some(ctx.set_timer(self.rules.heartbeat, Timer::Heartbeat));
+        self.heartbeat_timer = Some(ctx.set_timer(self.config.heartbeat, Timer::Heartbeat));
     }
 
     pub(super) fn step_down(&mut self, ctx: &mut RaftCtx<'_>) {
         if self.role == Role::Leader {
-            // Until now there was one.
-            self.led.until = ctx.clock();
+            // This replica was the leader until now.
+            self.last_leader.until = ctx.clock();
             self.progress.clear();
-            self.reads.clear();
-            self.changes.clear();
+            self.pending_reads.clear();
+            self.pending_changes.clear();
             self.transfer = None;
             self.lease_until = 0;
-            if let Some(timer) = self.beat.take() {
+            if let Some(timer) = self.heartbeat_timer.take() {
                 ctx.cancel(timer);
             }
-            self.save(ctx);
+            self.persist(ctx);
         }
-        if self.role != Role::Follower || self.detector && self.election.is_none() {
-            self.reset_election(ctx);
+        if self.role != Role::Follower || (self.uses_detector && self.election_timer.is_none()) {
+            self.reset_election_timer(ctx);
         }
         self.role = Role::Follower;
         self.leader = None;
@@ -148,143 +175,170 @@ impl Replica {
         self.votes = 0;
     }
 
-    /// It leads: for how long, and for how many terms, did nobody? One server that heard nobody does not know, but whoever
-    /// led could be heard by a majority, and so by one of the voters.
-    fn count_gap(&mut self, clock: Nanos) {
-        let (before, from) = (self.led_before, self.rules.measure_from);
-        let known = before.term > 0 || from > 0;
-        self.without_leader = if known { clock.saturating_sub(before.until.max(from)) } else { 0 };
-        self.split_terms = if before.term > 0 { (self.term - before.term).saturating_sub(1) } else { 0 };
+    /// Records, for metrics, how long and for how many terms the cluster had no leader before this one.
+    ///
+    /// The new leader may have missed its predecessor. But the predecessor reached a majority, so at least
+    /// one voter heard it.
+    fn measure_leaderless_gap(&mut self, clock: Nanos) {
+        let previous = self.voters_last_leader;
+        let measure_from = self.config.measure_from;
+        let has_start = previous.term > 0 || measure_from > 0;
+        self.without_leader =
+            if has_start { clock.saturating_sub(previous.until.max(measure_from)) } else { 0 };
+        self.split_terms = if previous.term > 0 { (self.term - previous.term).saturating_sub(1) } else { 0 };
         self.elected = self.term;
-        self.led = Led { term: self.term, until: clock };
+        self.last_leader = LastLeader { term: self.term, until: clock };
     }
 
-    /// A leader of its own term was heard.
-    pub(super) fn follow(&mut self, from: NodeId, ctx: &mut RaftCtx<'_>) {
+    /// Handles contact from the leader of the current term.
+    pub(super) fn follow_leader(&mut self, from: NodeId, ctx: &mut RaftCtx<'_>) {
         if self.role == Role::Leader {
             self.step_down(ctx);
         }
         self.role = Role::Follower;
         self.removed = false;
         self.leader = Some(from);
-        self.heard = Some(ctx.elapsed());
-        self.led = Led { term: self.term, until: ctx.clock() };
-        if self.detector {
-            self.rest(ctx);
+        self.leader_heard_at = Some(ctx.elapsed());
+        self.last_leader = LastLeader { term: self.term, until: ctx.clock() };
+        if self.uses_detector {
+            self.cancel_election_timer(ctx);
         } else {
-            self.reset_election(ctx);
+            self.reset_election_timer(ctx);
         }
     }
 
     /// Shortens the running election timeout, as if this much more of it had passed.
     pub fn advance_election(&mut self, by: Nanos, ctx: &mut RaftCtx<'_>) {
-        let Some(timer) = self.election.take() else { return };
+        let Some(timer) = self.election_timer.take() else { return };
         ctx.cancel(timer);
         self.election_span = self.election_span.saturating_sub(by);
-        let left = (self.election_started + self.election_span).saturating_sub(ctx.elapsed());
-        self.election = Some(ctx.set_timer(left, Timer::Election));
+        let remaining = (self.election_started + self.election_span).saturating_sub(ctx.elapsed());
+        self.election_timer = Some(ctx.set_timer(remaining, Timer::Election));
     }
 
-    /// Whether a leader was heard so recently that nobody else can have been elected. A replica that has restarted or moved on to
-    /// a newer term knows no leader. It refuses votes only if the old leader may still be serving reads under a lease.
-    fn hears_leader(&self, ctx: &RaftCtx<'_>) -> bool {
-        let recent = |heard| ctx.elapsed().saturating_sub(heard) < self.rules.election_min;
-        let is_bound = self.leader.is_some() || self.rules.lease > 0;
-        self.role == Role::Leader || !self.detector && is_bound && self.heard.is_some_and(recent)
+    /// Returns whether a leader was heard within the minimum election timeout, so that no other can have been
+    /// elected.
+    ///
+    /// A replica that has restarted or moved to a newer term knows no leader. It returns true only if the old
+    /// leader may still be serving reads under a lease.
+    fn has_recent_leader(&self, ctx: &RaftCtx<'_>) -> bool {
+        let is_recent = |heard_at| ctx.elapsed().saturating_sub(heard_at) < self.config.election_min;
+        let has_leader_or_lease = self.leader.is_some() || self.config.lease > 0;
+        self.role == Role::Leader
+            || (!self.uses_detector && has_leader_or_lease && self.leader_heard_at.is_some_and(is_recent))
     }
 
-    pub(super) fn vote_on(
+    pub(super) fn handle_request_vote(
         &mut self,
-        from: NodeId,
-        (term, last, last_term): (u64, u64, u64),
-        pre: bool,
-        transfer: bool,
+        candidate: NodeId,
+        request: VoteRequest,
         ctx: &mut RaftCtx<'_>,
     ) {
-        let refuses = (pre || self.rules.refuse || self.rules.lease > 0) && !transfer;
-        if refuses && term > self.term && self.hears_leader(ctx) {
-            let leader = self.leader;
-            ctx.note(|| {
-                let text = match leader {
-                    Some(leader) => Text::new("raft-refuses-hears").with("leader", leader),
-                    None => Text::new("raft-refuses-lease"),
-                };
-                text.with("candidate", from).with("term", term)
-            });
-            if pre {
-                ctx.send(from, Raft::Vote { term: self.term, granted: false, pre, led: self.led });
-            }
-            if self.detector {
-                self.greet(from, ctx);
-            }
-            self.tell_removed(from, ctx);
+        let VoteRequest { term, last_index, last_term, pre, transfer } = request;
+        let protects_leader = (pre || self.config.refuse || self.config.lease > 0) && !transfer;
+        if protects_leader && term > self.term && self.has_recent_leader(ctx) {
+            self.reject_disruptive_candidate(candidate, request, ctx);
             return;
         }
         if term > self.term && !pre {
-            self.adopt(term, ctx);
+            self.adopt_term(term, ctx);
         }
-        let mine = (self.log.last_term(), self.log.last());
-        let fresh = (last_term, last) >= mine || self.rules.broken == Broken::NoLogCheck;
-        let free = pre || self.vote.is_none() || self.vote == Some(from);
-        let granted = fresh
-            && if pre { term > self.term } else { term == self.term && free && self.role != Role::Leader };
+        let log_is_up_to_date = (last_term, last_index) >= (self.log.last_term(), self.log.last_index())
+            || self.config.broken == PlantedBug::NoLogCheck;
+        let can_vote = if pre {
+            term > self.term
+        } else {
+            term == self.term && self.vote.is_none_or(|vote| vote == candidate) && self.role != Role::Leader
+        };
+        let granted = log_is_up_to_date && can_vote;
         if !granted {
-            let (now, vote, role) = (self.term, self.vote, self.role);
-            ctx.note(|| {
-                let why = if term < now {
-                    Text::new("raft-refuses-old").with("now", now)
-                } else if role == Role::Leader {
-                    Text::new("raft-refuses-leads").with("now", now)
-                } else if let (false, Some(other)) = (free, vote) {
-                    Text::new("raft-refuses-voted").with("other", other)
-                } else {
-                    Text::new("raft-refuses-log").with("last", last).with("mine", mine.1)
-                };
-                why.with("candidate", from).with("term", term)
-            });
-            self.tell_removed(from, ctx);
+            ctx.note(|| self.rejection_text(candidate, request));
+            self.notify_if_removed(candidate, ctx);
         }
         if pre {
+            // A pre-vote changes no state, so the reply does not wait for the disk.
             let term = if granted { term } else { self.term };
-            ctx.send(from, Raft::Vote { term, granted, pre, led: self.led });
+            ctx.send(candidate, Raft::Vote { term, granted, pre, led: self.last_leader });
             return;
         }
         if granted {
             self.role = Role::Follower;
             if self.vote.is_none() {
-                self.vote = Some(from);
-                self.term_unsaved = true;
+                self.vote = Some(candidate);
+                self.term_dirty = true;
             }
-            self.reset_election(ctx);
+            self.reset_election_timer(ctx);
         }
-        self.when_durable(
-            Effect::Send(from, Raft::Vote { term: self.term, granted, pre, led: self.led }),
-            ctx,
-        );
+        let reply = Raft::Vote { term: self.term, granted, pre, led: self.last_leader };
+        self.when_durable(Effect::Send(candidate, reply), ctx);
     }
 
-    /// A leader hands over to the voter that has most of the log: it takes no more commands, and asks that one to stand
-    /// once it has everything. False where there is nobody.
-    pub fn transfer(&mut self, ctx: &mut RaftCtx<'_>) -> bool {
+    /// Turns down a candidate without adopting its term, because the current leader seems to be alive.
+    fn reject_disruptive_candidate(
+        &mut self,
+        candidate: NodeId,
+        request: VoteRequest,
+        ctx: &mut RaftCtx<'_>,
+    ) {
+        ctx.note(|| {
+            let text = match self.leader {
+                Some(leader) => Text::new("raft-refuses-hears").with("leader", leader),
+                None => Text::new("raft-refuses-lease"),
+            };
+            text.with("candidate", candidate).with("term", request.term)
+        });
+        if request.pre {
+            ctx.send(
+                candidate,
+                Raft::Vote { term: self.term, granted: false, pre: true, led: self.last_leader },
+            );
+        }
+        if self.uses_detector {
+            self.send_heartbeat(candidate, ctx);
+        }
+        self.notify_if_removed(candidate, ctx);
+    }
+
+    /// Explains why a vote was denied.
+    fn rejection_text(&self, candidate: NodeId, request: VoteRequest) -> Text {
+        let conflicting_vote = self.vote.filter(|vote| !request.pre && *vote != candidate);
+        let reason = if request.term < self.term {
+            Text::new("raft-refuses-old").with("now", self.term)
+        } else if self.role == Role::Leader {
+            Text::new("raft-refuses-leads").with("now", self.term)
+        } else if let Some(other) = conflicting_vote {
+            Text::new("raft-refuses-voted").with("other", other)
+        } else {
+            Text::new("raft-refuses-log").with("last", request.last_index).with("mine", self.log.last_index())
+        };
+        reason.with("candidate", candidate).with("term", request.term)
+    }
+
+    /// Starts transferring leadership to the most up-to-date voter. The host should stop proposing commands
+    /// while there is a [`Self::transfer_target`].
+    ///
+    /// Returns false if this replica is not the leader, a transfer is in progress, or there is no other
+    /// voter.
+    pub fn transfer_leadership(&mut self, ctx: &mut RaftCtx<'_>) -> bool {
         if self.role != Role::Leader || self.transfer.is_some() {
             return false;
         }
-        let voters = self.progress.iter().filter(|(peer, _)| self.votes_now(NodeId(**peer)));
-        let best = voters.max_by_key(|(_, progress)| progress.matched).map(|(peer, _)| NodeId(*peer));
-        self.transfer = best.map(|to| (to, ctx.elapsed()));
-        self.hand_over(ctx);
-        best.is_some()
+        let voters = self.progress.iter().filter(|(peer, _)| self.is_voter(NodeId(**peer)));
+        let target = voters.max_by_key(|(_, progress)| progress.matched).map(|(peer, _)| NodeId(*peer));
+        self.transfer = target.map(|to| (to, ctx.elapsed()));
+        self.advance_transfer(ctx);
+        target.is_some()
     }
 
-    /// Sends TimeoutNow once the log is there; gives up after an election timeout.
-    pub(super) fn hand_over(&mut self, ctx: &mut RaftCtx<'_>) {
-        let Some((to, since)) = self.transfer else { return };
-        if ctx.elapsed().saturating_sub(since) > self.rules.election_max {
+    /// Sends TimeoutNow once the target has the whole log. Abandons the transfer after an election timeout.
+    pub(super) fn advance_transfer(&mut self, ctx: &mut RaftCtx<'_>) {
+        let Some((to, started_at)) = self.transfer else { return };
+        if ctx.elapsed().saturating_sub(started_at) > self.config.election_max {
             self.transfer = None;
-        } else if self.progress.get(&to.0).is_some_and(|progress| progress.matched == self.log.last()) {
-            // From now on another may be elected at any time: what heartbeats promise is worth nothing any more.
-            self.transferred = true;
-            if self.rules.broken != Broken::LeaseKept {
+        } else if self.progress.get(&to.0).is_some_and(|progress| progress.matched == self.log.last_index()) {
+            // The target can now be elected at any moment, so the lease is no longer safe.
+            self.timeout_now_sent = true;
+            if self.config.broken != PlantedBug::LeaseKept {
                 self.lease_until = 0;
             }
             ctx.send(to, Raft::TimeoutNow { term: self.term });

@@ -1,9 +1,9 @@
-//! The log in memory: what a snapshot covers, and the entries after it.
+//! A replica's log, whose oldest entries may have been compacted into a snapshot.
 
 use super::message::Entry;
 use crate::chunked::Chunked;
 
-/// Entries from `base` + 1 on; those up to `base` are in a snapshot. Indices begin with 1.
+/// The entries after [`Self::base_index`]. Indices start at 1, and index 0 stands for the empty log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Log {
     base: u64,
@@ -12,70 +12,71 @@ pub struct Log {
 }
 
 impl Log {
-    /// Index of the last entry that only a snapshot has.
+    /// Returns the index of the last compacted entry, or 0 if there is none.
     #[must_use]
-    pub fn base(&self) -> u64 {
+    pub fn base_index(&self) -> u64 {
         self.base
     }
 
-    /// Index of the last entry; 0 where there is none.
+    /// Returns the index of the last entry, even if it has been compacted, or 0 if there is none.
     #[must_use]
-    pub fn last(&self) -> u64 {
+    pub fn last_index(&self) -> u64 {
         self.base + self.entries.len() as u64
     }
 
-    /// Term of the last entry.
+    /// Returns the term of the last entry.
     #[must_use]
     pub fn last_term(&self) -> u64 {
-        self.term_at(self.last())
+        self.term_at(self.last_index())
     }
 
-    /// Term of the entry at an index; 0 where it is not known.
+    /// Returns the term of the entry at `index`, or 0 if `index` is before the base or after the end.
     #[must_use]
     pub fn term_at(&self, index: u64) -> u64 {
         if index == self.base { self.base_term } else { self.get(index).map_or(0, |entry| entry.term) }
     }
 
-    /// The entry at an index.
+    /// Returns the entry at `index`, unless it is compacted or does not exist.
     #[must_use]
     pub fn get(&self, index: u64) -> Option<&Entry> {
         self.entries.get(index.checked_sub(self.base + 1)? as usize)
     }
 
-    /// The entries after `from`, up to `until`, as far as they are here.
+    /// Copies the available entries with indices in `after + 1..=through`.
     #[must_use]
-    pub fn slice(&self, from: u64, until: u64) -> Vec<Entry> {
-        let place = |index: u64| index.saturating_sub(self.base) as usize;
-        self.entries.slice(place(from), place(until))
+    pub fn slice(&self, after: u64, through: u64) -> Vec<Entry> {
+        let offset = |index: u64| index.saturating_sub(self.base) as usize;
+        self.entries.slice(offset(after), offset(through))
     }
 
-    /// All entries that are here, with their indices.
+    /// Iterates over the uncompacted entries with their indices.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (u64, &Entry)> + ExactSizeIterator {
         let base = self.base;
-        self.entries.iter().enumerate().map(move |(at, entry)| (base + 1 + at as u64, entry))
+        self.entries.iter().enumerate().map(move |(offset, entry)| (base + 1 + offset as u64, entry))
     }
 
-    /// Bytes that a copy of it does not share.
+    /// Estimates the heap bytes that a clone allocates.
     #[must_use]
     pub fn heap(&self) -> usize {
         self.entries.heap()
     }
 
-    /// Adds an entry.
+    /// Appends an entry.
     pub fn push(&mut self, entry: Entry) {
         self.entries.push(entry);
     }
 
-    /// Keeps the entries up to an index, then adds others.
+    /// Truncates the log after index `keep`, then appends `entries`.
     pub fn replace(&mut self, keep: u64, entries: &[Entry]) {
         self.entries.truncate(keep.saturating_sub(self.base) as usize);
         self.entries.extend(entries);
     }
 
-    /// Forgets the entries up to an index, which a snapshot covers; all where they do not agree with it.
-    pub fn cover(&mut self, index: u64, term: u64) {
-        let kept = if self.last() > index && self.term_at(index) == term {
-            self.slice(index, self.last())
+    /// Discards the entries up to `index`, which a snapshot covers. If the entry at `index` does not have
+    /// this `term`, discards the whole log.
+    pub fn compact(&mut self, index: u64, term: u64) {
+        let kept = if self.last_index() > index && self.term_at(index) == term {
+            self.slice(index, self.last_index())
         } else {
             Vec::new()
         };

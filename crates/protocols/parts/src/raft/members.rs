@@ -1,109 +1,116 @@
-//! Configurations: sets of voters, and what a majority of them is.
+//! Cluster configurations and their quorums. Sets of nodes are stored as `u128` bit sets.
 
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
 
-/// A configuration. While one passes into another by joint consensus, a majority of both is needed (paper, section 6).
-/// Nodes are bits, by their [`Seats`].
+/// A cluster configuration. A [`Roster`] maps its bits to nodes.
+///
+/// During joint consensus, a quorum needs a majority of both the old and the new voters (paper, section 6).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Members {
-    /// Voters.
+    /// The voters.
     pub new: u128,
-    /// Voters of the configuration before, while joint; else 0.
+    /// The previous voters during joint consensus, and 0 otherwise.
     pub old: u128,
 }
 
-/// The nodes that can be members of one group, each with its bit: all nodes of a cluster of up to 128, or up to 128 of a larger
-/// one. A node may sit in several groups.
+/// Assigns a bit to each node that can be a member of a Raft group.
+///
+/// By default, node `i` has bit `i`, which works for up to 128 nodes. In a larger cluster, each group lists
+/// up to 128 nodes of its own. A node may belong to several groups.
 #[derive(Clone, Debug, Default)]
-pub struct Seats(Option<Arc<[NodeId]>>);
+pub struct Roster(Option<Arc<[NodeId]>>);
 
-impl Seats {
-    /// The seats of these nodes.
+impl Roster {
+    /// Assigns bits to `nodes` in order.
     ///
     /// # Panics
-    /// Where there are more than 128.
+    /// If there are more than 128 nodes.
     #[must_use]
     pub fn of(nodes: &[NodeId]) -> Self {
         assert!(nodes.len() <= 128, "a group has at most 128 members");
         Self(Some(nodes.into()))
     }
 
-    /// The set of this node alone; empty for one without a seat.
+    /// Returns the set that contains only `node`, or the empty set if `node` is not on the roster.
     #[must_use]
     pub fn bit(&self, node: NodeId) -> u128 {
-        let seat = match &self.0 {
-            Some(nodes) => nodes.iter().position(|known| *known == node).map_or(128, |at| at as u32),
+        let position = match &self.0 {
+            Some(nodes) => nodes.iter().position(|member| *member == node).map_or(128, |index| index as u32),
             None => node.0,
         };
-        1_u128.checked_shl(seat).unwrap_or(0)
+        1_u128.checked_shl(position).unwrap_or(0)
     }
 
-    /// The nodes of a set, in order.
+    /// Iterates over the nodes in `set`, in roster order.
     pub fn nodes(&self, set: u128) -> impl Iterator<Item = NodeId> + use<> {
         let nodes = self.0.clone();
         (0..128_u32)
-            .filter(move |seat| set >> seat & 1 == 1)
-            .map(move |seat| nodes.as_ref().map_or(NodeId(seat), |nodes| nodes[seat as usize]))
+            .filter(move |position| set >> position & 1 == 1)
+            .map(move |position| nodes.as_ref().map_or(NodeId(position), |nodes| nodes[position as usize]))
     }
 
-    /// A configuration of these voters.
+    /// Creates a configuration with these voters.
     #[must_use]
     pub fn members(&self, voters: impl IntoIterator<Item = NodeId>) -> Members {
         Members { new: voters.into_iter().fold(0, |set, node| set | self.bit(node)), old: 0 }
     }
 }
 
-/// How many of so many are a majority.
-pub(super) fn most(set: u128) -> u32 {
+/// Returns the size of a majority of `set`.
+pub(super) fn majority(set: u128) -> u32 {
     set.count_ones() / 2 + 1
 }
 
 impl Members {
-    /// These voters, in a cluster that is one group.
+    /// Creates a configuration with these voters, using the default [`Roster`].
     #[must_use]
     pub fn of(voters: impl IntoIterator<Item = NodeId>) -> Self {
-        Seats::default().members(voters)
+        Roster::default().members(voters)
     }
 
-    /// Passing from one configuration to another.
+    /// Returns whether this is a joint configuration.
     #[must_use]
-    pub fn joint(&self) -> bool {
+    pub fn is_joint(&self) -> bool {
         self.old != 0
     }
 
-    /// All voters.
+    /// Returns the set of all old and new voters.
     #[must_use]
-    pub fn all(&self) -> u128 {
+    pub fn voters(&self) -> u128 {
         self.new | self.old
     }
 
-    /// Whether a node votes, in a cluster that is one group.
+    /// Returns whether `node` is a voter, using the default [`Roster`].
     #[must_use]
-    pub fn has(&self, node: NodeId) -> bool {
-        self.all() & Seats::default().bit(node) != 0
+    pub fn contains(&self, node: NodeId) -> bool {
+        self.voters() & Roster::default().bit(node) != 0
     }
 
-    /// Whether a set of nodes is a quorum.
+    /// Returns whether the nodes in `set` form a quorum.
     #[must_use]
-    pub fn quorum(&self, set: u128) -> bool {
-        let most = |voters: u128| (set & voters).count_ones() >= most(voters);
-        most(self.new) && (self.old == 0 || most(self.old))
+    pub fn is_quorum(&self, set: u128) -> bool {
+        let has_majority = |voters: u128| (set & voters).count_ones() >= majority(voters);
+        has_majority(self.new) && (self.old == 0 || has_majority(self.old))
     }
 
-    /// Whether each quorum of this configuration has a node in common with each of the other.
+    /// Returns whether every quorum of this configuration shares a node with every quorum of `other`.
     #[must_use]
-    pub fn meets(&self, other: &Self) -> bool {
-        let parts = |members: &Self| [members.new, if members.joint() { members.old } else { members.new }];
-        parts(self).iter().any(|a| parts(other).iter().any(|b| meet(*a, *b)))
+    pub fn quorums_intersect(&self, other: &Self) -> bool {
+        let voter_sets =
+            |members: &Self| [members.new, if members.is_joint() { members.old } else { members.new }];
+        voter_sets(self).iter().any(|a| voter_sets(other).iter().any(|b| majorities_intersect(*a, *b)))
     }
 }
 
-/// Whether any two majorities of these sets meet: each takes those whom the other lacks first.
-fn meet(a: u128, b: u128) -> bool {
-    let needs = |x: u128, y: u128| most(x).saturating_sub((x & !y).count_ones());
-    needs(a, b) + needs(b, a) > (a & b).count_ones()
+/// Returns whether every majority of `a` overlaps every majority of `b`.
+///
+/// In the worst case, each majority first uses the nodes that only its own set has. They overlap if together
+/// they then need more shared nodes than exist.
+fn majorities_intersect(a: u128, b: u128) -> bool {
+    let shared_needed = |set: u128, other: u128| majority(set).saturating_sub((set & !other).count_ones());
+    shared_needed(a, b) + shared_needed(b, a) > (a & b).count_ones()
 }
 
 #[cfg(test)]
@@ -111,29 +118,37 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nobody_sits_on_the_seat_of_another() {
-        let all = Seats::default();
-        assert_eq!((all.bit(NodeId(0)), all.bit(NodeId(127)), all.bit(NodeId(128))), (1, 1 << 127, 0));
-        let some = Seats::of(&[NodeId(700), NodeId(3), NodeId(129)]);
-        let members = some.members([NodeId(129), NodeId(700), NodeId(1)]);
-        assert_eq!((members.new, some.bit(NodeId(0))), (0b101, 0));
-        assert!(some.nodes(members.new).eq([NodeId(700), NodeId(129)]));
+    fn each_node_in_a_roster_has_its_own_bit() {
+        let cluster = Roster::default();
+        assert_eq!(
+            (cluster.bit(NodeId(0)), cluster.bit(NodeId(127)), cluster.bit(NodeId(128))),
+            (1, 1 << 127, 0)
+        );
+        let group = Roster::of(&[NodeId(700), NodeId(3), NodeId(129)]);
+        let members = group.members([NodeId(129), NodeId(700), NodeId(1)]);
+        assert_eq!((members.new, group.bit(NodeId(0))), (0b101, 0));
+        assert!(group.nodes(members.new).eq([NodeId(700), NodeId(129)]));
     }
 
     #[test]
-    fn quorums_meet_exactly_if_no_two_are_disjoint() {
-        let quorums = |m: Members| (0..64u128).filter(move |set| m.quorum(*set));
+    fn quorums_intersect_matches_brute_force() {
+        let quorums = |members: Members| (0..64u128).filter(move |set| members.is_quorum(*set));
         for a in 1..64u128 {
             for b in 1..64u128 {
                 let (x, y) = (Members { new: a, old: 0 }, Members { new: b, old: 0 });
                 let disjoint = quorums(x).any(|p| quorums(y).any(|q| p & q == 0));
-                assert_eq!(x.meets(&y), !disjoint, "{a:b} {b:b}");
+                assert_eq!(x.quorums_intersect(&y), !disjoint, "{a:b} {b:b}");
             }
         }
-        // One server more or less always meets; a joint configuration meets both of its parts.
+        // Adding one server keeps quorums intersecting, and removing two does not. A joint configuration
+        // intersects both of its halves.
         let of = |set: u128| Members { new: set, old: 0 };
-        assert!(of(0b1111).meets(&of(0b11111)) && !of(0b11111).meets(&of(0b111)));
+        assert!(of(0b1111).quorums_intersect(&of(0b11111)) && !of(0b11111).quorums_intersect(&of(0b111)));
         let joint = Members { new: 0b111, old: 0b11_1000 };
-        assert!(joint.meets(&of(0b111)) && joint.meets(&of(0b11_1000)) && !of(0b111).meets(&of(0b11_1000)));
+        assert!(
+            joint.quorums_intersect(&of(0b111))
+                && joint.quorums_intersect(&of(0b11_1000))
+                && !of(0b111).quorums_intersect(&of(0b11_1000))
+        );
     }
 }

@@ -1,256 +1,291 @@
-//! Membership changes: one server at a time (dissertation, 4.1 to 4.3, with the condition found in 2015: the leader has
-//! committed an entry of its own term first), or any number by joint consensus (paper, section 6). A new server catches
-//! up without a vote, in rounds (dissertation, 4.2.1).
+//! Membership changes.
+//!
+//! By default, a leader adds or removes one server at a time (dissertation, sections 4.1 to 4.3). It first
+//! commits an entry in its own term, which fixes a bug found in 2015. With joint consensus, it can change any
+//! number of servers at once (paper, section 6). A new server catches up as a non-voter, in rounds
+//! (dissertation, section 4.2.1).
 
 use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
+use super::config::PlantedBug;
 use super::members::Members;
 use super::message::{Payload, Raft};
 use super::replica::{Progress, RaftCtx, Replica, Role};
-use super::rules::Broken;
 
-/// Rounds of catching up after which a new server is turned away: it is too slow (dissertation, 4.2.1). It may ask again.
-const ROUNDS: u32 = 10;
+/// The number of catch-up rounds after which a new server is rejected as too slow. It may ask again.
+const MAX_CATCH_UP_ROUNDS: u32 = 10;
 
-/// A change that a leader has been asked for.
+/// A membership change that the leader has been asked for but has not started.
 #[derive(Clone, Copy, Debug)]
 pub struct Change {
     node: NodeId,
+    /// True to add the node, false to remove it.
     add: bool,
-    /// The present round of catching up: what was last when it began, when that was, and its number.
-    target: u64,
-    since: Nanos,
-    rounds: u32,
+    /// The number of the current catch-up round, from 1.
+    round: u32,
+    /// The leader's last index when the round started. The round ends when the node has that entry.
+    round_target: u64,
+    round_started: Nanos,
 }
 
 impl Replica {
-    /// The configuration at an index, from the log or what came before it.
+    /// Returns the configuration that was in effect at `index`.
     pub(super) fn members_at(&self, index: u64) -> Members {
         self.latest_members(index).0
     }
 
+    /// Returns the latest configuration at or before `until`, with the index at which it took effect.
     fn latest_members(&self, until: u64) -> (Members, u64) {
         let entries = self.log.iter().rev().filter(|(index, _)| *index <= until);
-        let found = entries.into_iter().find_map(|(index, entry)| match entry.payload {
+        let in_log = entries.into_iter().find_map(|(index, entry)| match entry.payload {
             Payload::Members(members) => Some((members, index)),
             _ => None,
         });
         let snapshot = self.snapshot.as_ref().filter(|snapshot| snapshot.index <= until);
-        let before = snapshot.map_or((self.initial, 0), |snapshot| (snapshot.members, snapshot.index));
-        found.unwrap_or(before)
+        let fallback =
+            snapshot.map_or((self.initial_members, 0), |snapshot| (snapshot.members, snapshot.index));
+        in_log.unwrap_or(fallback)
     }
 
-    /// The configuration in force as far as this server knows what is committed.
+    /// Returns the latest configuration that this replica knows to be committed.
     #[must_use]
     pub fn committed_members(&self) -> Members {
         self.members_at(self.commit)
     }
 
-    /// The configuration in force: the latest in the log.
-    pub(super) fn find_members(&mut self) {
+    /// Switches to the latest configuration in the log, whether or not it is committed.
+    pub(super) fn reload_members(&mut self) {
         (self.members, self.members_index) = self.latest_members(u64::MAX);
     }
 
-    /// The configuration before the one in force, while it is not known that the latter is committed. Whoever is out by it
-    /// goes on hearing the leader until then.
-    pub(super) fn members_before(&self) -> Members {
-        let open = self.members_index > self.commit;
-        if open { self.members_at(self.members_index - 1) } else { Members::default() }
+    /// Returns the previous configuration while the current one is uncommitted, and an empty one afterward.
+    /// The leader keeps replicating to removed servers until then.
+    pub(super) fn previous_members(&self) -> Members {
+        let is_uncommitted = self.members_index > self.commit;
+        if is_uncommitted { self.members_at(self.members_index - 1) } else { Members::default() }
     }
 
-    /// Whether it may be elected: it is a voter, or was one before an entry that is not known to be committed, and may be
-    /// the only one who can commit that (dissertation, 4.2.2).
-    pub(super) fn may_stand(&self) -> bool {
+    /// Returns whether this replica may start an election. A server whose removal is uncommitted still may,
+    /// because it might be the only one that can commit that entry (dissertation, section 4.2.2).
+    pub(super) fn can_campaign(&self) -> bool {
         !self.removed
-            && (self.votes_now(self.me) || self.members_before().all() & self.seats.bit(self.me) != 0)
+            && (self.is_voter(self.me) || self.previous_members().voters() & self.roster.bit(self.me) != 0)
     }
 
-    /// Tells a candidate that a committed configuration is without it: no leader sends it anything any more, and it would
-    /// stand for ever. (etcd's servers do the same when one that was removed connects to them.)
-    pub(super) fn tell_removed(&self, candidate: NodeId, ctx: &mut RaftCtx<'_>) {
+    /// Tells a candidate if a committed configuration excludes it. Leaders no longer contact it, so it would
+    /// otherwise campaign forever. etcd does the same when a removed server connects.
+    pub(super) fn notify_if_removed(&self, candidate: NodeId, ctx: &mut RaftCtx<'_>) {
         let index = self.members_index;
-        if index > 0 && index <= self.commit && !self.votes_now(candidate) {
+        if index > 0 && index <= self.commit && !self.is_voter(candidate) {
             ctx.send(candidate, Raft::Removed { index });
         }
     }
 
-    /// The configuration at this index is committed, and without it. Unless it knows of a later one, it stands no more
-    /// until it hears a leader.
-    pub(super) fn told_removed(&mut self, index: u64, ctx: &mut RaftCtx<'_>) {
+    /// Handles the news that the committed configuration at `index` excludes this replica. Unless it knows a
+    /// later configuration, it stops campaigning until it hears from a leader.
+    pub(super) fn handle_removed(&mut self, index: u64, ctx: &mut RaftCtx<'_>) {
         if self.role != Role::Leader && self.members_index <= index {
             self.removed = true;
             self.step_down(ctx);
         }
     }
 
-    /// A leader enters a configuration.
-    pub(super) fn enter(&mut self, members: Members, index: u64, ctx: &RaftCtx<'_>) {
+    /// Switches the leader to a configuration that it has just appended.
+    pub(super) fn activate_members(&mut self, members: Members, index: u64, ctx: &RaftCtx<'_>) {
         (self.members, self.members_index) = (members, index);
-        for node in self.seats.nodes(members.all()) {
-            self.track(node, ctx);
+        for node in self.roster.nodes(members.voters()) {
+            self.track_progress(node, ctx);
         }
     }
 
-    fn track(&mut self, node: NodeId, ctx: &RaftCtx<'_>) {
+    fn track_progress(&mut self, node: NodeId, ctx: &RaftCtx<'_>) {
         if node != self.me {
-            let fresh = Progress::new(self.log.last().saturating_sub(1), ctx.elapsed());
-            self.progress.slot(node.0, || fresh);
+            let progress = Progress::new(self.log.last_index().saturating_sub(1), ctx.elapsed());
+            self.progress.slot(node.0, || progress);
         }
     }
 
-    /// Told to leave the cluster; it goes on asking until it is no member any more.
+    /// Asks the leader to remove this replica, and keeps asking until it has. Returns false if the replica is
+    /// already leaving or is not a voter.
     pub fn leave(&mut self, ctx: &mut RaftCtx<'_>) -> bool {
-        if self.leaving || !self.votes_now(self.me) {
+        if self.leaving || !self.is_voter(self.me) {
             return false;
         }
         self.leaving = true;
-        self.term_unsaved = true;
-        self.save(ctx);
-        self.ask(ctx);
+        self.term_dirty = true;
+        self.persist(ctx);
+        self.request_membership_change(ctx);
         true
     }
 
-    /// A leader removes the voter that it has not heard for longest, and for two election timeouts at least.
+    /// Removes the voter that has been silent the longest, if that is more than two election timeouts.
+    /// Returns false if there is none or this replica is not the leader.
     pub fn remove_silent(&mut self, ctx: &mut RaftCtx<'_>) -> bool {
         let now = ctx.elapsed();
-        let voters = self.progress.iter().filter(|(node, _)| self.votes_now(NodeId(**node)));
-        let longest = voters.min_by_key(|(_, progress)| progress.heard);
-        let silent = |progress: &Progress| now.saturating_sub(progress.heard) > 2 * self.rules.election_max;
-        match longest.filter(|(_, progress)| silent(progress)).map(|(node, _)| NodeId(*node)) {
+        let voters = self.progress.iter().filter(|(node, _)| self.is_voter(NodeId(**node)));
+        let least_recent = voters.min_by_key(|(_, progress)| progress.heard);
+        let is_silent =
+            |progress: &Progress| now.saturating_sub(progress.heard) > 2 * self.config.election_max;
+        match least_recent.filter(|(_, progress)| is_silent(progress)).map(|(node, _)| NodeId(*node)) {
             Some(node) if self.role == Role::Leader => {
-                self.wish(node, false, ctx);
+                let add = false;
+                self.queue_change(node, add, ctx);
                 true
             }
             _ => false,
         }
     }
 
-    /// Asks to be let in, or out, according to what it is.
-    pub(super) fn ask(&mut self, ctx: &mut RaftCtx<'_>) {
-        let add = !self.votes_now(self.me);
+    /// Asks to join if this replica is not a voter, or to be removed if it is leaving.
+    pub(super) fn request_membership_change(&mut self, ctx: &mut RaftCtx<'_>) {
+        let add = !self.is_voter(self.me);
         if add == self.leaving {
             return;
         }
-        self.asked = ctx.elapsed();
+        self.change_requested_at = ctx.elapsed();
         if self.role == Role::Leader {
-            self.wish(self.me, add, ctx);
+            self.queue_change(self.me, add, ctx);
             return;
         }
-        let to = self.leader.map_or_else(|| self.others(), |leader| vec![leader]);
-        ctx.send_all(to, &Raft::Change { node: self.me, add });
+        let recipients = self.leader.map_or_else(|| self.peers(), |leader| vec![leader]);
+        ctx.send_all(recipients, &Raft::Change { node: self.me, add });
     }
 
-    pub(super) fn ask_to_leave(&mut self, ctx: &mut RaftCtx<'_>) {
-        let waited = ctx.elapsed().saturating_sub(self.asked);
-        if self.leaving && self.votes_now(self.me) && waited >= self.rules.election_min {
-            self.ask(ctx);
+    pub(super) fn retry_leave_request(&mut self, ctx: &mut RaftCtx<'_>) {
+        let waited = ctx.elapsed().saturating_sub(self.change_requested_at);
+        if self.leaving && self.is_voter(self.me) && waited >= self.config.election_min {
+            self.request_membership_change(ctx);
         }
     }
 
-    pub(super) fn change(&mut self, from: NodeId, node: NodeId, add: bool, ctx: &mut RaftCtx<'_>) {
+    /// Queues a change on the leader. A follower forwards it, but only if it came directly from the affected
+    /// node.
+    pub(super) fn handle_change_request(
+        &mut self,
+        from: NodeId,
+        node: NodeId,
+        add: bool,
+        ctx: &mut RaftCtx<'_>,
+    ) {
         if self.role == Role::Leader {
-            self.wish(node, add, ctx);
+            self.queue_change(node, add, ctx);
         } else if let Some(leader) = self.leader.filter(|leader| *leader != from && from == node) {
             ctx.send(leader, Raft::Change { node, add });
         }
     }
 
-    fn wish(&mut self, node: NodeId, add: bool, ctx: &mut RaftCtx<'_>) {
-        if (self.members.new & self.seats.bit(node) != 0) == add
-            || self.changes.iter().any(|change| change.node == node)
-        {
+    fn queue_change(&mut self, node: NodeId, add: bool, ctx: &mut RaftCtx<'_>) {
+        let is_member = self.members.new & self.roster.bit(node) != 0;
+        if is_member == add || self.pending_changes.iter().any(|change| change.node == node) {
             return;
         }
         if add {
-            self.track(node, ctx);
-            self.replicate(node, true, ctx);
+            self.track_progress(node, ctx);
+            self.replicate_or_heartbeat(node, ctx);
         }
-        let (target, since) = (self.log.last(), ctx.elapsed());
-        self.changes.push(Change { node, add, target, since, rounds: 1 });
-        self.advance_changes(ctx);
+        self.pending_changes.push(Change {
+            node,
+            add,
+            round: 1,
+            round_target: self.log.last_index(),
+            round_started: ctx.elapsed(),
+        });
+        self.advance_membership_changes(ctx);
     }
 
-    /// Takes the next step of a change, if there is one to take.
-    pub(super) fn advance_changes(&mut self, ctx: &mut RaftCtx<'_>) {
-        if self.role != Role::Leader || self.changes.is_empty() {
+    /// Appends a new configuration if a requested change is ready and it is safe to start one.
+    pub(super) fn advance_membership_changes(&mut self, ctx: &mut RaftCtx<'_>) {
+        if self.role != Role::Leader || self.pending_changes.is_empty() {
             return;
         }
-        let (now, last) = (ctx.elapsed(), self.log.last());
-        let quick = self.rules.election_min;
-        let mut ready = Vec::new();
-        let given_up = |change: &Change, matched: u64| {
-            change.add
-                && matched >= change.target
-                && change.rounds >= ROUNDS
-                && now.saturating_sub(change.since) >= quick
-        };
-        let progress = &mut self.progress;
-        let members = self.members;
-        self.changes.retain(|change| {
-            let matched = progress.get(&change.node.0).map_or(0, |progress| progress.matched);
-            let slow = given_up(change, matched);
-            if slow && !members.has(change.node) {
-                progress.remove(&change.node.0);
-            }
-            !slow
-        });
-        for change in &mut self.changes {
-            let matched = self.progress.get(&change.node.0).map_or(0, |progress| progress.matched);
-            if !change.add {
-                ready.push((change.node, false));
-            } else if matched >= change.target {
-                // A round that was quick enough is the last: what is missing still comes about as quickly.
-                if now.saturating_sub(change.since) < quick {
-                    ready.push((change.node, true));
-                } else {
-                    (change.target, change.since, change.rounds) = (last, now, change.rounds + 1);
-                }
-            }
-        }
-        let broken = self.rules.broken;
-        let settled = self.settled() || broken == Broken::EarlyChange;
-        let free = self.members_index <= self.commit || broken == Broken::TwoAtOnce;
-        if ready.is_empty() || !settled || !free || self.members.joint() {
+        self.reject_slow_servers(ctx.elapsed());
+        let mut ready = self.advance_catch_up(ctx.elapsed());
+        let bug = self.config.broken;
+        let committed_in_term = self.has_committed_in_term() || bug == PlantedBug::EarlyChange;
+        let previous_change_committed = self.members_index <= self.commit || bug == PlantedBug::TwoAtOnce;
+        if ready.is_empty() || !committed_in_term || !previous_change_committed || self.members.is_joint() {
             return;
         }
-        ready.truncate(if self.rules.joint { ready.len() } else { 1 });
+        if !self.config.joint {
+            ready.truncate(1);
+        }
         let mut new = self.members.new;
-        for (node, add) in &ready {
-            new = if *add { new | self.seats.bit(*node) } else { new & !self.seats.bit(*node) };
+        for change in &ready {
+            let bit = self.roster.bit(change.node);
+            new = if change.add { new | bit } else { new & !bit };
         }
-        self.changes.retain(|change| ready.iter().all(|(node, _)| *node != change.node));
+        self.pending_changes.retain(|change| ready.iter().all(|started| started.node != change.node));
         if new == 0 {
             return;
         }
-        let old = if self.rules.joint { self.members.new } else { 0 };
-        let (node, add) = ready[0];
+        let old = if self.config.joint { self.members.new } else { 0 };
+        let Change { node, add, .. } = ready[0];
         ctx.notable(|| Text::new(if add { "raft-adds" } else { "raft-removes" }).with("server", node));
         self.propose(Payload::Members(Members { new, old }), ctx);
     }
 
-    /// The latest configuration is committed.
-    pub(super) fn joined(&mut self, ctx: &mut RaftCtx<'_>) {
+    /// Drops the requests of new servers whose last allowed catch-up round was still too slow.
+    fn reject_slow_servers(&mut self, now: Nanos) {
+        self.pending_changes.retain(|change| {
+            let matched = self.progress.get(&change.node.0).map_or(0, |progress| progress.matched);
+            let too_slow = change.add
+                && matched >= change.round_target
+                && change.round >= MAX_CATCH_UP_ROUNDS
+                && now.saturating_sub(change.round_started) >= self.config.election_min;
+            if too_slow && !self.members.contains(change.node) {
+                self.progress.remove(&change.node.0);
+            }
+            !too_slow
+        });
+    }
+
+    /// Starts new catch-up rounds where needed, and returns the changes that are ready. A removal is always
+    /// ready.
+    fn advance_catch_up(&mut self, now: Nanos) -> Vec<Change> {
+        let mut ready = Vec::new();
+        for change in &mut self.pending_changes {
+            let matched = self.progress.get(&change.node.0).map_or(0, |progress| progress.matched);
+            if !change.add {
+                ready.push(*change);
+            } else if matched >= change.round_target {
+                // If a round took less than an election timeout, the remaining entries will arrive about as
+                // quickly.
+                if now.saturating_sub(change.round_started) < self.config.election_min {
+                    ready.push(*change);
+                } else {
+                    change.round += 1;
+                    change.round_target = self.log.last_index();
+                    change.round_started = now;
+                }
+            }
+        }
+        ready
+    }
+
+    /// Takes the leader's next step after the latest configuration has been committed.
+    pub(super) fn members_committed(&mut self, ctx: &mut RaftCtx<'_>) {
         if self.role != Role::Leader {
             return;
         }
-        if self.members.joint() {
-            // The leader that finishes what was begun need not be the one that began.
+        if self.members.is_joint() {
+            // Leave the joint configuration, even if an earlier leader started the change.
             self.propose(Payload::Members(Members { new: self.members.new, old: 0 }), ctx);
             return;
         }
-        // Those who are out learn it with a last heartbeat.
-        let out =
-            |node: NodeId| !self.votes_now(node) && self.changes.iter().all(|change| change.node != node);
-        let gone: Vec<NodeId> = self.others().into_iter().filter(|node| out(*node)).collect();
-        for node in gone {
-            self.replicate(node, true, ctx);
+        // A final heartbeat tells the removed servers that the change is committed.
+        let is_removed = |node: NodeId| {
+            !self.is_voter(node) && self.pending_changes.iter().all(|change| change.node != node)
+        };
+        let removed: Vec<NodeId> = self.peers().into_iter().filter(|node| is_removed(*node)).collect();
+        for node in removed {
+            self.replicate_or_heartbeat(node, ctx);
             self.progress.remove(&node.0);
         }
-        if !self.votes_now(self.me) {
-            for peer in self.others() {
-                self.replicate(peer, true, ctx);
+        if !self.is_voter(self.me) {
+            for peer in self.peers() {
+                self.replicate_or_heartbeat(peer, ctx);
             }
             let term = self.term;
             ctx.notable(|| Text::new("raft-left").with("term", term));

@@ -1,4 +1,4 @@
-//! What replicas say to each other, and what they keep on disk.
+//! Raft's log entries, messages and on-disk state.
 
 use std::any::Any;
 use std::sync::Arc;
@@ -11,215 +11,219 @@ use netsplit_sim::time::Nanos;
 
 use super::log::Log;
 use super::members::Members;
-use crate::client::function_word;
+use crate::client::function_code;
 use crate::messages;
 
 /// A command for the host's state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Command {
-    /// Whose it is.
+    /// The client that sent the command.
     pub client: NodeId,
-    /// What is asked; its number and the client name it.
+    /// The operation. Its number and the client identify the command.
     pub operation: Operation,
-    /// The host's own: a kind of command, say.
+    /// A value that the host can use freely, for example to distinguish kinds of command.
     pub tag: u64,
 }
 
-/// What an entry holds.
+/// The content of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Payload {
-    /// A new leader's first entry: with it, entries of earlier terms commit too (paper, section 8).
+    /// A new leader's first entry. Committing it also commits the entries of earlier terms (paper, section
+    /// 8).
     Noop,
-    /// A command.
+    /// A command for the state machine.
     Command(Command),
-    /// A configuration, in force from the moment that it is in a log.
+    /// A configuration, which takes effect on a replica as soon as it is in that replica's log.
     Members(Members),
 }
 
 /// A log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Term in which the leader received it.
+    /// The term in which a leader created the entry.
     pub term: u64,
-    /// What it holds.
+    /// The entry's content.
     pub payload: Payload,
 }
 
 impl Entry {
-    /// As a word for digests.
+    /// Hashes the entry.
     #[must_use]
-    pub fn word(&self) -> u64 {
+    pub fn digest(&self) -> u64 {
         match &self.payload {
             Payload::Noop => digest::of(&[self.term]),
             Payload::Command(command) => digest::of(&[
                 self.term,
                 u64::from(command.client.0),
                 command.operation.number,
-                function_word(command.operation.function),
+                function_code(command.operation.function),
                 command.operation.key,
                 command.operation.value,
                 command.operation.expected,
                 command.tag,
             ]),
-            Payload::Members(members) => digest::of(&[self.term, members.word()]),
+            Payload::Members(members) => digest::of(&[self.term, members.digest()]),
         }
     }
 
-    /// Whether it is a command that only reads.
+    /// Returns whether the entry is a read command.
     #[must_use]
-    pub fn reads(&self) -> bool {
+    pub fn is_read(&self) -> bool {
         matches!(&self.payload, Payload::Command(command) if command.operation.function == Function::Read)
     }
 }
 
 impl Members {
-    /// As a word for digests.
+    /// Hashes the configuration.
     #[must_use]
-    pub fn word(&self) -> u64 {
+    pub fn digest(&self) -> u64 {
         let halves = |set: u128| [set as u64, (set >> 64) as u64];
         digest::Digest::new().all(halves(self.new)).all(halves(self.old)).end()
     }
 }
 
-/// The state machine as it was after an entry.
+/// A copy of the state machine that replaces a prefix of the log.
 #[derive(Clone, Debug)]
 pub struct Snapshot {
-    /// Index of the last entry in it.
+    /// The index of the last included entry.
     pub index: u64,
-    /// Its term.
+    /// The term of the last included entry.
     pub term: u64,
-    /// The configuration then.
+    /// The configuration as of that entry.
     pub members: Members,
-    /// Digest of the state.
+    /// A hash of `state`.
     pub digest: u64,
-    /// Its size.
+    /// The simulated size of `state`.
     pub bytes: u32,
-    /// The host's state.
+    /// The state machine, which the host downcasts to its own type.
     pub state: Arc<dyn Any + Send + Sync>,
 }
 
-/// AppendEntries; without entries, a heartbeat.
+/// An AppendEntries request. Without entries, it is a heartbeat.
 #[derive(Clone, Debug)]
 pub struct Append {
-    /// Leader's term.
+    /// The leader's term.
     pub term: u64,
-    /// Index of the entry before the new ones (0: none).
+    /// The index of the entry before the new ones, or 0 (the paper's `prevLogIndex`).
     pub previous: u64,
-    /// Its term.
+    /// The term of that entry (`prevLogTerm`).
     pub previous_term: u64,
-    /// New entries.
+    /// The entries to append.
     pub entries: Arc<[Entry]>,
-    /// Leader's commit index.
+    /// The leader's commit index (`leaderCommit`).
     pub commit: u64,
-    /// The leader's latest round of heartbeats, which the answer repeats.
+    /// The number of the leader's latest heartbeat round, which the reply echoes.
     pub round: u64,
 }
 
-/// What a replica knows of the leaders that there were. Voters tell it to whom they elect, for observers only: no decision
-/// rests on it, and it is no part of the digest.
+/// A replica's most recent contact with a leader.
+///
+/// Voters report it to candidates so that metrics can show how long the cluster had no leader. It affects
+/// neither decisions nor digests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Led {
-    /// The last term of which it heard the leader; 0 for none.
+pub struct LastLeader {
+    /// The latest term whose leader the replica heard from, or 0.
     pub term: u64,
-    /// When it last heard one (ns of its wall clock).
+    /// The wall-clock time of that contact.
     pub until: Nanos,
 }
 
-impl Led {
-    /// What two replicas know together.
-    pub(super) fn and(self, other: Self) -> Self {
+impl LastLeader {
+    /// Combines what two replicas know.
+    pub(super) fn merge(self, other: Self) -> Self {
         Self { term: self.term.max(other.term), until: self.until.max(other.until) }
     }
 }
 
-/// Raft's remote procedure calls, requests and answers (paper, figures 2 and 13; dissertation, 3.10 and 9.6).
+/// Raft's requests and replies (paper, figures 2 and 13; dissertation, sections 3.10 and 9.6).
 #[derive(Clone, Debug)]
 pub enum Raft {
-    /// AppendEntries.
+    /// An AppendEntries request.
     Append(Append),
-    /// Answer to AppendEntries and InstallSnapshot.
+    /// The reply to AppendEntries, or to the last chunk of InstallSnapshot.
     Appended {
-        /// Follower's term.
+        /// The follower's term.
         term: u64,
-        /// Whether the entry before matched.
+        /// Whether the follower's log matched at `previous`.
         success: bool,
-        /// On success the last entry that this message verified; else where the leader should try next.
+        /// On success, the last index known to match. On failure, the index after which the leader should
+        /// retry.
         index: u64,
-        /// Round of the message that is answered.
+        /// The request's heartbeat round.
         round: u64,
-        /// Index of the entry before those of the message that is answered.
+        /// The request's [`Append::previous`].
         previous: u64,
     },
-    /// RequestVote.
+    /// A RequestVote request.
     RequestVote {
-        /// Term to be elected in; with `pre`, the one after the candidate's.
+        /// The term of the election. In a pre-vote, this is the candidate's term plus one.
         term: u64,
-        /// Index of the candidate's last entry.
+        /// The index of the candidate's last entry.
         last: u64,
-        /// Term of its last entry.
+        /// The term of the candidate's last entry.
         last_term: u64,
-        /// Only a question.
+        /// Whether this is a pre-vote, which changes no state.
         pre: bool,
-        /// The leader itself asked the candidate to stand.
+        /// Whether the leader asked for this election, so that voters must not reject it as disruptive.
         transfer: bool,
     },
-    /// Answer to RequestVote.
+    /// The reply to RequestVote.
     Vote {
-        /// Voter's term; with `pre`, the term asked for if it would be granted.
+        /// The voter's term, or the requested term if a pre-vote is granted.
         term: u64,
-        /// Whether it was granted.
+        /// Whether the vote is granted.
         granted: bool,
-        /// Answers a question only.
+        /// Whether this answers a pre-vote.
         pre: bool,
-        /// Which leaders the voter has heard.
-        led: Led,
+        /// The voter's most recent contact with a leader.
+        led: LastLeader,
     },
-    /// TimeoutNow: stand for election at once (leadership transfer).
+    /// Tells the target of a leadership transfer to start an election immediately.
     TimeoutNow {
-        /// Leader's term.
+        /// The leader's term.
         term: u64,
     },
-    /// InstallSnapshot: one chunk.
+    /// One chunk of an InstallSnapshot request.
     Install {
-        /// Leader's term.
+        /// The leader's term.
         term: u64,
-        /// The snapshot, which is there once all its bytes are.
+        /// The whole snapshot. The follower only uses it once it has received all chunks.
         snapshot: Arc<Snapshot>,
-        /// Where the chunk begins in it (bytes).
+        /// The chunk's byte offset in the snapshot.
         offset: u32,
-        /// Bytes of the chunk.
+        /// The chunk's length in bytes.
         length: u32,
-        /// As in AppendEntries.
+        /// The leader's latest heartbeat round.
         round: u64,
     },
-    /// Answer to a chunk that is not the last one.
+    /// The reply to a chunk that does not complete the snapshot.
     Received {
-        /// Follower's term.
+        /// The follower's term.
         term: u64,
-        /// Index of the snapshot.
+        /// The snapshot's last included index.
         index: u64,
-        /// So many of its bytes are there.
+        /// The number of bytes that the follower has received so far.
         offset: u32,
-        /// Round of the message that is answered.
+        /// The request's heartbeat round.
         round: u64,
     },
-    /// A server wants to become a voter, or to be one no longer.
+    /// Asks the leader to add or remove a voter.
     Change {
-        /// The server.
+        /// The server to add or remove.
         node: NodeId,
-        /// To become one.
+        /// True to add it, false to remove it.
         add: bool,
     },
-    /// To a candidate: a committed configuration is without it.
+    /// Tells a candidate that a committed configuration excludes it.
     Removed {
-        /// Index of the configuration.
+        /// The log index of that configuration.
         index: u64,
     },
 }
 
 messages! {
-    /// How the calls look.
-    enum Look {
+    /// The kinds of message that the page distinguishes.
+    enum Kind {
         AppendEntries: Append Square,
         Heartbeat: Append HollowSquare,
         Ack: Append TickSquare,
@@ -234,25 +238,26 @@ messages! {
 }
 
 impl Raft {
-    /// How each kind looks, in order.
-    pub const KINDS: &'static [MessageKind] = Look::KINDS;
+    /// The name and appearance of each kind of message.
+    pub const KINDS: &'static [MessageKind] = Kind::KINDS;
 
-    /// Its place in [`Self::KINDS`]: entries and votes are seen in the look.
+    /// Returns this message's index in [`Self::KINDS`]. Heartbeats, pre-votes and denied votes have their own
+    /// kinds.
     #[must_use]
     pub fn place(&self) -> u8 {
-        let look = match self {
-            Self::Append(append) if append.entries.is_empty() => Look::Heartbeat,
-            Self::Append(_) => Look::AppendEntries,
-            Self::Appended { .. } | Self::Received { .. } => Look::Ack,
-            Self::RequestVote { pre: false, .. } => Look::RequestVote,
-            Self::RequestVote { .. } => Look::PreVote,
-            Self::Vote { granted: true, .. } => Look::Vote,
-            Self::Vote { .. } => Look::Denied,
-            Self::TimeoutNow { .. } => Look::TimeoutNow,
-            Self::Install { .. } => Look::InstallSnapshot,
-            Self::Change { .. } | Self::Removed { .. } => Look::Membership,
+        let kind = match self {
+            Self::Append(append) if append.entries.is_empty() => Kind::Heartbeat,
+            Self::Append(_) => Kind::AppendEntries,
+            Self::Appended { .. } | Self::Received { .. } => Kind::Ack,
+            Self::RequestVote { pre: false, .. } => Kind::RequestVote,
+            Self::RequestVote { .. } => Kind::PreVote,
+            Self::Vote { granted: true, .. } => Kind::Vote,
+            Self::Vote { .. } => Kind::Denied,
+            Self::TimeoutNow { .. } => Kind::TimeoutNow,
+            Self::Install { .. } => Kind::InstallSnapshot,
+            Self::Change { .. } | Self::Removed { .. } => Kind::Membership,
         };
-        look.place()
+        kind.place()
     }
 }
 
@@ -265,7 +270,7 @@ impl Message for Raft {
         match self {
             Self::Append(append) => digest::Digest::new()
                 .all([append.term, append.previous, append.previous_term, append.commit, append.round])
-                .all(append.entries.iter().map(Entry::word))
+                .all(append.entries.iter().map(Entry::digest))
                 .end(),
             Self::Appended { term, success, index, round, previous } => {
                 digest::of(&[1, *term, u64::from(*success), *index, *round, *previous])
@@ -278,9 +283,13 @@ impl Message for Raft {
             }
             Self::TimeoutNow { term } => digest::of(&[4, *term]),
             Self::Install { term, snapshot, offset, length, round } => {
-                let whole = digest::of(&[5, *term, snapshot.index, snapshot.term, snapshot.digest, *round]);
-                let all = *length == snapshot.bytes;
-                if all { whole } else { digest::of(&[whole, u64::from(*offset), u64::from(*length)]) }
+                let header = digest::of(&[5, *term, snapshot.index, snapshot.term, snapshot.digest, *round]);
+                let is_whole_snapshot = *length == snapshot.bytes;
+                if is_whole_snapshot {
+                    header
+                } else {
+                    digest::of(&[header, u64::from(*offset), u64::from(*length)])
+                }
             }
             Self::Received { term, index, offset, round } => {
                 digest::of(&[7, *term, *index, u64::from(*offset), *round])
@@ -299,29 +308,29 @@ impl Message for Raft {
     }
 }
 
-/// What a replica keeps on disk: everything that the paper calls persistent state, and the snapshot.
+/// A replica's disk: the paper's persistent state, and the latest snapshot.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// Latest term.
+    /// The latest term seen (`currentTerm`).
     pub term: u64,
-    /// Vote in that term.
+    /// The candidate voted for in that term (`votedFor`).
     pub vote: Option<NodeId>,
-    /// It was told to leave the cluster.
+    /// Whether the replica has been told to leave the cluster.
     pub leaving: bool,
-    /// The log.
+    /// The log entries.
     pub log: Log,
     /// The latest snapshot.
     pub snapshot: Option<Arc<Snapshot>>,
 }
 
-/// One write.
+/// A write to the [`Disk`].
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// Term and vote, and whether it was told to leave.
+    /// Sets `(term, vote, leaving)`.
     Term(u64, Option<NodeId>, bool),
-    /// Keep the entries up to this index, then append these.
+    /// Truncates the log after this index, then appends these entries.
     Log(u64, Vec<Entry>),
-    /// A snapshot, and up to which entry (of which term) the log goes.
+    /// Stores a snapshot and compacts the log: `(snapshot, new base index, term at that index)`.
     Snapshot(Arc<Snapshot>, u64, u64),
 }
 
@@ -332,7 +341,7 @@ impl Storage for Disk {
             Write::Term(term, vote, leaving) => (self.term, self.vote, self.leaving) = (term, vote, leaving),
             Write::Log(keep, entries) => self.log.replace(keep, &entries),
             Write::Snapshot(snapshot, index, term) => {
-                self.log.cover(index, term);
+                self.log.compact(index, term);
                 self.snapshot = Some(snapshot);
             }
         }

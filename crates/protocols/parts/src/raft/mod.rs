@@ -1,27 +1,41 @@
-//! The replicated log of Raft, as a part that systems host: a state machine without I/O, which asks its host for
-//! nothing but a context and hands it committed entries.
+//! Raft's replicated log, as a component that a system's nodes embed.
 //!
-//! Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)", 2014 ("the paper"),
-//! and Ongaro, "Consensus: Bridging Theory and Practice", 2014 ("the dissertation"). Each file names its sections.
+//! The node that embeds a [`Replica`] is its *host*. The host owns the state machine and talks to clients. It
+//! gives the replica a context through [`Context::scoped`](netsplit_sim::node::Context::scoped), and does the
+//! following on every event:
+//!
+//! 1. Call [`Replica::begin_event`].
+//! 2. Forward the message, timer or completed sync, or call [`Replica::propose`] or [`Replica::read`] for a
+//!    client.
+//! 3. Restore the snapshot in [`Replica::restored`], if there is one.
+//! 4. Apply the entries up to [`Replica::commit`], and answer the reads in [`Replica::ready`].
+//!
+//! The `raft` system is the simplest host. `etcd` adds messages of its own, and queues messages while the
+//! replica [is syncing](Replica::is_syncing).
+//!
+//! In this module, "the paper" is Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm
+//! (Extended Version)", 2014. "The dissertation" is Ongaro, "Consensus: Bridging Theory and Practice", 2014.
 
 mod commit;
+mod config;
 mod detector;
-mod disk;
 mod election;
 mod log;
 mod members;
 mod membership;
 mod message;
+mod persistence;
 mod reads;
 mod replica;
 mod replication;
-mod rules;
-pub mod show;
 mod snapshot;
+pub mod views;
 
+pub use config::{PlantedBug, RaftConfig};
 pub use log::Log;
-pub use members::{Members, Seats};
-pub use message::{Append, Command, Disk, Entry, Led, Payload, Raft, Snapshot, Write};
-pub use replica::GROUP;
+pub use members::{Members, Roster};
+pub use message::{Append, Command, Disk, Entry, LastLeader, Payload, Raft, Snapshot, Write};
+pub use replica::TICKET_GROUP_SHIFT;
 pub use replica::{Progress, RaftCtx, Replica, Role, Timer};
-pub use rules::{Broken, Rules};
+
+pub use crate::compat::raft::*;

@@ -1,133 +1,144 @@
-//! What has to be durable before what: term, vote and entries before any answer that rests on them (paper, figure 2).
-//! A leader writes its own log beside sending it (dissertation, 10.2.1).
+//! Writes a replica's persistent state to disk.
+//!
+//! The term, the vote and log entries must be durable before any reply that depends on them (paper, figure
+//! 2). A leader writes its own log in parallel with replicating it (dissertation, section 10.2.1).
 
 use netsplit_sim::NodeId;
 
+use super::config::PlantedBug;
 use super::message::{Raft, Write};
 use super::replica::{RaftCtx, Replica, Role};
-use super::rules::Broken;
 
-/// What waits until the writes before it are durable.
+/// An action that must wait until earlier writes are durable.
 #[derive(Clone, Debug)]
 pub enum Effect {
-    /// A message.
+    /// Send a message.
     Send(NodeId, Raft),
-    /// Its own vote in this term.
+    /// Count the candidate's vote for itself in this term.
     OwnVote(u64),
-    /// A leader's own log, in this term up to this index.
-    OwnLog(u64, u64),
-    /// The log on its disk reaches to this index.
+    /// Count the leader's own log, up to `index`, toward a majority in `term`.
+    OwnLog { term: u64, index: u64 },
+    /// Record that the log is durable up to this index.
     Stable(u64),
 }
 
 impl Replica {
-    /// Whether a sync is under way.
+    /// Returns whether a disk sync is in progress.
     #[must_use]
-    pub fn saving(&self) -> bool {
-        self.synced < self.ticket
+    pub fn is_syncing(&self) -> bool {
+        self.synced_ticket < self.requested_ticket
     }
 
-    /// Whether the term, the vote, entries or a snapshot still have to be written.
+    /// Returns whether the term, the vote, entries or a snapshot still have to be written.
     #[must_use]
     pub fn has_unwritten_state(&self) -> bool {
-        self.term_unsaved || self.unsaved != u64::MAX || self.snapshot_unsaved.is_some()
+        self.term_dirty || self.log_dirty_after != u64::MAX || self.unwritten_snapshot.is_some()
     }
 
-    /// Whether this is the last sync that is under way.
+    /// Returns whether `ticket` belongs to the most recently requested sync.
     #[must_use]
-    pub fn saves_until(&self, ticket: u64) -> bool {
-        ticket == self.ticket
+    pub fn is_latest_sync(&self, ticket: u64) -> bool {
+        ticket == self.requested_ticket
     }
 
-    /// What is to be durable from now on is written together.
-    pub fn gather(&mut self) {
-        self.gathered = Some(Vec::new());
+    /// Holds back all writes, and the effects that depend on them, until [`Self::finish_batch`].
+    pub fn begin_batch(&mut self) {
+        self.batched_effects = Some(Vec::new());
     }
 
-    /// Writes what was gathered, with one sync.
-    pub fn save_gathered(&mut self, ctx: &mut RaftCtx<'_>) {
-        let effects = self.gathered.take().unwrap_or_default();
-        self.save(ctx);
+    /// Writes everything that changed since [`Self::begin_batch`], with a single sync.
+    pub fn finish_batch(&mut self, ctx: &mut RaftCtx<'_>) {
+        let effects = self.batched_effects.take().unwrap_or_default();
+        self.persist(ctx);
         for effect in effects {
             self.when_durable(effect, ctx);
         }
     }
 
-    /// Writes what is not written and asks for a sync; false where the disk is full. Then nothing that rests on it
-    /// happens, and it is tried again with the next message.
-    pub(super) fn save(&mut self, ctx: &mut RaftCtx<'_>) -> bool {
-        if self.gathered.is_some() {
+    /// Writes all changed state and requests a sync.
+    ///
+    /// Returns false if the disk is full. The caller must then drop whatever depends on the write, which is
+    /// retried on the next message.
+    pub(super) fn persist(&mut self, ctx: &mut RaftCtx<'_>) -> bool {
+        if self.batched_effects.is_some() {
             return true;
         }
-        let (mut wrote, mut logged, mut own) = (false, false, false);
-        let lost = self.rules.broken == Broken::LogNotPersisted;
-        if let (Some((index, term)), Some(snapshot)) = (self.snapshot_unsaved, &self.snapshot) {
+        let mut wrote_term = false;
+        let mut wrote_log = false;
+        let mut wrote_as_leader = false;
+        let skip_log = self.config.broken == PlantedBug::LogNotPersisted;
+        if let (Some((index, term)), Some(snapshot)) = (self.unwritten_snapshot, &self.snapshot) {
             if ctx.write(Write::Snapshot(snapshot.clone(), index, term)).is_err() {
                 return false;
             }
-            self.snapshot_unsaved = None;
-            logged = true;
+            self.unwritten_snapshot = None;
+            wrote_log = true;
         }
-        if self.unsaved != u64::MAX {
-            let keep = self.unsaved.max(self.log.base());
-            if !lost && ctx.write(Write::Log(keep, self.log.slice(keep, self.log.last()))).is_err() {
+        if self.log_dirty_after != u64::MAX {
+            let keep = self.log_dirty_after.max(self.log.base_index());
+            if !skip_log && ctx.write(Write::Log(keep, self.log.slice(keep, self.log.last_index()))).is_err()
+            {
                 return false;
             }
-            self.unsaved = u64::MAX;
-            logged |= !lost;
-            own = self.role == Role::Leader;
+            self.log_dirty_after = u64::MAX;
+            wrote_log |= !skip_log;
+            wrote_as_leader = self.role == Role::Leader;
         }
-        if self.term_unsaved {
-            let lost = self.rules.broken == Broken::VoteNotPersisted;
-            if !lost && ctx.write(Write::Term(self.term, self.vote, self.leaving)).is_err() {
+        if self.term_dirty {
+            let skip_term = self.config.broken == PlantedBug::VoteNotPersisted;
+            if !skip_term && ctx.write(Write::Term(self.term, self.vote, self.leaving)).is_err() {
                 return false;
             }
-            self.term_unsaved = false;
-            wrote = !lost;
+            self.term_dirty = false;
+            wrote_term = !skip_term;
         }
-        if wrote || logged {
-            self.ticket += 1;
-            ctx.sync(self.ticket);
-            if logged {
-                let reach = if lost { self.log.base() } else { self.log.last() };
-                self.waiting.push((self.ticket, Effect::Stable(reach)));
+        if wrote_term || wrote_log {
+            self.requested_ticket += 1;
+            ctx.sync(self.requested_ticket);
+            if wrote_log {
+                let stable_index = if skip_log { self.log.base_index() } else { self.log.last_index() };
+                self.deferred_effects.push((self.requested_ticket, Effect::Stable(stable_index)));
             }
-            if own {
-                // Whatever had it written.
-                self.waiting.push((self.ticket, Effect::OwnLog(self.term, self.log.last())));
+            if wrote_as_leader {
+                // Count the leader's own copy, no matter which event caused the write.
+                self.deferred_effects.push((
+                    self.requested_ticket,
+                    Effect::OwnLog { term: self.term, index: self.log.last_index() },
+                ));
             }
         }
         true
     }
 
-    /// The log beyond `keep` has changed.
-    pub(super) fn edit(&mut self, keep: u64) {
-        self.unsaved = self.unsaved.min(keep);
+    /// Records that the entries after index `keep` are about to change, so they are no longer durable.
+    pub(super) fn mark_log_changed(&mut self, keep: u64) {
+        self.log_dirty_after = self.log_dirty_after.min(keep);
         self.stable = self.stable.min(keep);
         self.edited = self.edited.min(keep + 1);
-        for (_, effect) in &mut self.waiting {
+        for (_, effect) in &mut self.deferred_effects {
             if let Effect::Stable(index) = effect {
                 *index = keep.min(*index);
             }
         }
     }
 
+    /// Persists any changed state, and runs `effect` once all writes are durable.
     pub(super) fn when_durable(&mut self, effect: Effect, ctx: &mut RaftCtx<'_>) {
-        if let Some(gathered) = &mut self.gathered {
-            gathered.push(effect);
+        if let Some(batched_effects) = &mut self.batched_effects {
+            batched_effects.push(effect);
             return;
         }
-        if !self.save(ctx) {
+        if !self.persist(ctx) {
             return;
         }
-        if self.synced >= self.ticket || self.rules.broken == Broken::AckBeforeSync {
-            self.run(effect, ctx);
+        if self.synced_ticket >= self.requested_ticket || self.config.broken == PlantedBug::AckBeforeSync {
+            self.run_effect(effect, ctx);
         } else {
-            self.waiting.push((self.ticket, effect));
+            self.deferred_effects.push((self.requested_ticket, effect));
         }
     }
 
-    pub(super) fn run(&mut self, effect: Effect, ctx: &mut RaftCtx<'_>) {
+    pub(super) fn run_effect(&mut self, effect: Effect, ctx: &mut RaftCtx<'_>) {
         match effect {
             Effect::Send(to, message) => ctx.send(to, message),
             Effect::OwnVote(term) => {
@@ -135,9 +146,9 @@ impl Replica {
                     self.count_vote(self.me, ctx);
                 }
             }
-            Effect::OwnLog(term, index) => {
+            Effect::OwnLog { term, index } => {
                 if term == self.term && self.role == Role::Leader {
-                    self.durable = self.durable.max(index);
+                    self.own_match_index = self.own_match_index.max(index);
                     self.advance_commit(ctx);
                 }
             }

@@ -1,104 +1,116 @@
-//! Reads that do not go through the log: ReadIndex and leases (dissertation, 6.4).
+//! Linearizable reads that bypass the log: ReadIndex and leases (dissertation, section 6.4).
 //!
-//! A leader that still leads after a read has arrived may answer it from its state, once that has reached the commit
-//! index of the arrival, and provided that it has committed an entry of its own term: before that it does not know what
-//! is committed. That it still leads a majority confirms by answering a round of heartbeats; or it is a matter of time,
-//! because whoever has answered a heartbeat elects nobody for the least election timeout.
+//! A leader can answer a read from its state machine if three conditions hold:
+//!
+//! 1. It has committed an entry in its own term. Until then, its commit index may be out of date.
+//! 2. Its state has reached the commit index that it had when the read arrived.
+//! 3. It was still the leader after the read arrived.
+//!
+//! ReadIndex confirms the last condition with a round of heartbeats that a majority acknowledges. A lease
+//! relies on time instead: a follower that acknowledges a heartbeat grants no vote for the minimum election
+//! timeout.
 
 use netsplit_sim::NodeId;
 
+use super::config::PlantedBug;
 use super::replica::{RaftCtx, Replica, Role};
-use super::rules::Broken;
 
-/// A read that waits for a round of heartbeats.
+/// A read that is waiting for the leader to confirm its leadership.
 #[derive(Clone, Copy, Debug)]
-pub struct Waiting {
-    /// The host's number for it.
-    read: u64,
-    /// Round that a majority must have answered; nothing where the leader has not committed in its own term.
+pub struct PendingRead {
+    /// The host's id for the read.
+    id: u64,
+    /// The heartbeat round that a quorum must acknowledge. `None` until the leader has committed an entry in
+    /// its term.
     round: Option<u64>,
-    /// Commit index when it arrived.
+    /// The read index: the commit index that the state must reach.
     index: u64,
 }
 
 impl Replica {
-    /// A leader is asked to read: the host finds the number in `ready` once its state is fresh enough.
-    pub fn read(&mut self, read: u64, ctx: &mut RaftCtx<'_>) {
-        let early = self.rules.broken == Broken::EarlyReadIndex;
-        if !self.settled() && !early {
-            self.reads.push(Waiting { read, round: None, index: 0 });
-        } else if self.leased(ctx) {
-            self.ready.push(read);
+    /// Starts a read on the leader. `id` appears in [`Self::ready`] once the host can safely answer it.
+    pub fn read(&mut self, id: u64, ctx: &mut RaftCtx<'_>) {
+        let skips_term_check = self.config.broken == PlantedBug::EarlyReadIndex;
+        if !self.has_committed_in_term() && !skips_term_check {
+            self.pending_reads.push(PendingRead { id, round: None, index: 0 });
+        } else if self.has_lease(ctx) {
+            self.ready.push(id);
         } else {
-            // The round that begins with the next flush.
-            self.reads.push(Waiting { read, round: Some(self.round + 1), index: self.commit });
-            self.reading = true;
-            self.flush_later(ctx);
+            // Wait for the round that the next flush starts.
+            self.pending_reads.push(PendingRead { id, round: Some(self.round + 1), index: self.commit });
+            self.needs_read_round = true;
+            self.schedule_flush(ctx);
         }
     }
 
-    /// Whether nobody else can have been elected yet.
+    /// Returns whether the leader holds a lease, so that no other leader can have been elected.
     #[must_use]
-    pub fn leased(&self, ctx: &RaftCtx<'_>) -> bool {
-        self.rules.lease > 0 && self.settled() && ctx.elapsed() < self.lease_until
+    pub fn has_lease(&self, ctx: &RaftCtx<'_>) -> bool {
+        self.config.lease > 0 && self.has_committed_in_term() && ctx.elapsed() < self.lease_until
     }
 
-    /// Heartbeats that go out from now on are told from earlier ones.
-    pub(super) fn new_round(&mut self, ctx: &RaftCtx<'_>) {
+    /// Starts a new round, so that replies to later heartbeats can be distinguished from replies to earlier
+    /// ones.
+    pub(super) fn start_heartbeat_round(&mut self, ctx: &RaftCtx<'_>) {
         self.round += 1;
-        self.rounds.push_back((self.round, ctx.elapsed()));
+        self.unconfirmed_rounds.push_back((self.round, ctx.elapsed()));
     }
 
-    /// The first entry of its own term is committed: reads that waited for it begin their round.
-    pub(super) fn release_reads(&mut self, ctx: &mut RaftCtx<'_>) {
-        if !self.settled() {
+    /// Starts a round for the reads that were waiting for the first commit in this term.
+    pub(super) fn start_deferred_reads(&mut self, ctx: &mut RaftCtx<'_>) {
+        if !self.has_committed_in_term() {
             return;
         }
-        for waiting in self.reads.iter_mut().filter(|waiting| waiting.round.is_none()) {
-            (waiting.round, waiting.index) = (Some(self.round + 1), self.commit);
-            self.reading = true;
+        for read in self.pending_reads.iter_mut().filter(|read| read.round.is_none()) {
+            read.round = Some(self.round + 1);
+            read.index = self.commit;
+            self.needs_read_round = true;
         }
-        if self.reading {
-            self.flush_later(ctx);
+        if self.needs_read_round {
+            self.schedule_flush(ctx);
         }
     }
 
-    /// Another replica may have answered a round.
-    pub(super) fn confirm(&mut self, ctx: &RaftCtx<'_>) {
+    /// Extends the lease and releases reads for every round that a quorum has now acknowledged.
+    pub(super) fn process_round_acks(&mut self, ctx: &RaftCtx<'_>) {
         if self.role != Role::Leader {
             return;
         }
-        let pending = self.reads.iter().filter_map(|waiting| waiting.round);
-        let Some(next) = pending.chain(self.rounds.front().map(|(round, _)| *round)).min() else { return };
-        if !self.have_reached(next, self.round, |progress| progress.round) {
+        let awaited_rounds = self.pending_reads.iter().filter_map(|read| read.round);
+        let oldest_unconfirmed = self.unconfirmed_rounds.front().map(|(round, _)| *round);
+        let Some(earliest) = awaited_rounds.chain(oldest_unconfirmed).min() else { return };
+        if !self.quorum_has_reached(earliest, self.round, |progress| progress.round) {
             return;
         }
-        let round = self.reached(|node: NodeId| {
+        let confirmed_round = self.quorum_value(|node: NodeId| {
             if node == self.me {
                 self.round
             } else {
                 self.progress.get(&node.0).map_or(0, |progress| progress.round)
             }
         });
-        while let Some((_, sent)) = self.rounds.front().copied().filter(|(sent, _)| *sent <= round) {
-            self.rounds.pop_front();
-            let begin = if self.rules.broken == Broken::LeaseFromAck { ctx.elapsed() } else { sent };
-            let lasts = match self.rules.broken {
-                Broken::LeaseTooLong => self.rules.election_max,
-                _ => self.rules.lease,
+        while let Some(&(round, sent_at)) = self.unconfirmed_rounds.front()
+            && round <= confirmed_round
+        {
+            self.unconfirmed_rounds.pop_front();
+            let lease_start =
+                if self.config.broken == PlantedBug::LeaseFromAck { ctx.elapsed() } else { sent_at };
+            let lease_duration = match self.config.broken {
+                PlantedBug::LeaseTooLong => self.config.election_max,
+                _ => self.config.lease,
             };
-            if !self.transferred || self.rules.broken == Broken::LeaseKept {
-                self.lease_until = self.lease_until.max(begin.saturating_add(lasts));
+            if !self.timeout_now_sent || self.config.broken == PlantedBug::LeaseKept {
+                self.lease_until = self.lease_until.max(lease_start.saturating_add(lease_duration));
             }
         }
         let commit = self.commit;
         let ready = &mut self.ready;
-        self.reads.retain(|waiting| {
-            let done = waiting.round.is_some_and(|needed| needed <= round) && waiting.index <= commit;
-            if done {
-                ready.push(waiting.read);
+        self.pending_reads.retain(|read| {
+            let is_ready = read.round.is_some_and(|needed| needed <= confirmed_round) && read.index <= commit;
+            if is_ready {
+                ready.push(read.id);
             }
-            !done
+            !is_ready
         });
     }
 }

@@ -1,4 +1,4 @@
-//! A replica of the log: its state, and which message, timer or finished sync is whose.
+//! A replica's state, and the dispatch of messages, timers and completed syncs to their handlers.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -9,182 +9,203 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::disk::Effect;
+use super::config::{PlantedBug, RaftConfig};
+use super::election::{Campaign, VoteRequest};
 use super::log::Log;
-use super::members::{Members, Seats};
+use super::members::{Members, Roster};
 use super::membership::Change;
-use super::message::{Disk, Entry, Led, Raft, Snapshot, Write};
-use super::reads::Waiting;
-use super::rules::{Broken, Rules};
+use super::message::{Disk, LastLeader, Raft, Snapshot, Write};
+use super::persistence::Effect;
+use super::reads::PendingRead;
+use super::replication::AppendResult;
+use super::snapshot::PartialSnapshot;
 
 /// A replica's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// No leader was heard for an election timeout.
+    /// The election timeout has passed without contact from a leader.
     Election,
-    /// Time for heartbeats.
+    /// The leader's next heartbeats are due.
     Heartbeat,
-    /// What was collected is written and sent.
+    /// The leader's batch of entries is due to be written and sent.
     Flush,
 }
 
-/// What a replica is.
+/// A replica's role in the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Follows.
+    /// Responds to leaders and candidates.
     Follower,
-    /// Asks whether it would be elected.
+    /// Runs a pre-vote to learn whether it could win an election.
     PreCandidate,
-    /// Stands for election.
+    /// Requests votes.
     Candidate,
-    /// Leads.
+    /// Accepts commands and replicates them.
     Leader,
 }
 
-/// What a leader knows of another replica.
+/// A leader's replication state for one follower.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Progress {
-    /// Index of the entry that it is sent next.
+    /// The index of the next entry to send (the paper's `nextIndex`).
     pub next: u64,
-    /// Up to here its log is known to agree.
+    /// The highest index known to match the leader's log (`matchIndex`).
     pub matched: u64,
-    /// The leader's round when that became known.
+    /// The leader's heartbeat round when `matched` last increased.
     pub known: u64,
-    /// `next` at the heartbeat before: what was sent by then and is not acknowledged is sent again.
+    /// The value of `next` at the previous heartbeat. Earlier entries are resent if the follower has stalled.
     pub sent: u64,
-    /// When it was last heard (ns of `elapsed`).
+    /// When the follower last replied, in the leader's elapsed time.
     pub heard: Nanos,
-    /// From here on, what was sent is under way: it has not been answered.
+    /// The start of the pipelining window. Entries after this index and before `next` are in flight.
     pub base: u64,
-    /// `matched` at the heartbeat before.
+    /// The value of `matched` at the previous heartbeat.
     pub before: u64,
-    /// `matched` when something was sent again because of a gap.
+    /// The value of `matched` when a gap was last resent, so that each gap is resent only once.
     pub again: u64,
-    /// Latest round of heartbeats that it has answered.
+    /// The latest heartbeat round that the follower has acknowledged.
     pub round: u64,
-    /// Index of the snapshot that is under way to it, or 0.
+    /// The index of the snapshot in flight, or 0.
     pub snapshot: u64,
-    /// Index of the latest snapshot that was sent to it, and how many bytes of that it has.
+    /// The latest snapshot transfer, as `(snapshot index, bytes acknowledged)`.
     pub chunk: (u64, u32),
-    /// `chunk` at the heartbeat before.
+    /// The value of `chunk` at the previous heartbeat.
     pub chunk_before: (u64, u32),
-    /// Where its log agrees is not known: one AppendEntries at a time, with what follows `base`.
+    /// Whether the leader is still searching for the point at which the logs match. It then sends one
+    /// AppendEntries at a time, starting after `base`.
     pub probing: bool,
 }
 
-/// The context of a replica.
+/// The context that a host passes to its replica.
 pub type RaftCtx<'a> = Context<'a, Raft, Timer, Write>;
 
-/// A replica of the log. Its host passes on messages, timers and finished syncs, and after each of them applies what
-/// is committed, restores what was installed and answers the reads that are ready.
+/// One server's Raft state. The [module documentation](super) explains how to host it.
+///
+/// Unless noted otherwise, times are the node's elapsed time since it started.
 #[derive(Clone, Debug)]
 pub struct Replica {
-    pub(super) rules: Arc<Rules>,
-    pub(super) initial: Members,
-    pub(super) seats: Seats,
+    pub(super) config: Arc<RaftConfig>,
+    pub(super) initial_members: Members,
+    pub(super) roster: Roster,
     pub(super) me: NodeId,
-    /// Latest term.
+    /// The latest term seen (the paper's `currentTerm`).
     pub term: u64,
-    /// Vote in that term.
+    /// The candidate voted for in that term (`votedFor`).
     pub vote: Option<NodeId>,
-    /// The log.
+    /// The log, including entries that are not durable yet.
     pub log: Log,
     /// The latest snapshot.
     pub snapshot: Option<Arc<Snapshot>>,
-    /// Configuration in force: the latest in the log, committed or not.
+    /// The configuration in effect, which is the latest in the log, whether or not it is committed.
     pub members: Members,
-    /// Index of its entry.
+    /// The log index of that configuration, or 0 for the initial one.
     pub members_index: u64,
-    /// What it is.
+    /// The current role.
     pub role: Role,
-    /// Whom it believes to lead its term.
+    /// The leader of the current term, if known.
     pub leader: Option<NodeId>,
-    /// Index of the last entry known to be committed.
+    /// The highest index known to be committed (`commitIndex`).
     pub commit: u64,
-    /// A snapshot that the host has to restore.
+    /// A snapshot that the host must take and load into its state machine.
     pub restored: Option<Arc<Snapshot>>,
-    /// Reads that the host may answer from its state now.
+    /// The ids of the reads that the host can now answer from its state machine.
     pub ready: Vec<u64>,
-    /// What a leader knows of the others, voters or not, by number.
+    /// On a leader, the progress of every other replica, including non-voters, by node number.
     pub progress: Map<u32, Progress>,
-    /// Last entry on its disk.
+    /// The index of the last durable entry.
     pub stable: u64,
-    /// Entries of its own log that it had to give up, in this life.
+    /// The number of conflicting entries discarded since the node started.
     pub truncated: u64,
-    /// Index and term of the snapshot that is on its way here, and how many bytes of it have come.
-    pub(super) incoming: Option<((u64, u64), u32)>,
-    /// Snapshots that it was sent and installed, in this life.
+    pub(super) incoming_snapshot: Option<PartialSnapshot>,
+    /// The number of snapshots installed from leaders since the node started.
     pub installed: u64,
-    /// It leads, but has lost its majority.
+    /// Whether this leader has not heard from a quorum within an election timeout.
     pub in_doubt: bool,
-    /// It was told to leave the cluster.
+    /// Whether the replica has been told to leave the cluster.
     pub leaving: bool,
-    /// A voter told it that it is none any more, and no leader has been heard since.
+    /// Whether a voter has reported this replica as removed, and no leader has contacted it since.
     pub(super) removed: bool,
-    /// Since when it waits for a leader, and how long it will (ns of `elapsed`).
+    /// When the election timer was last set.
     pub election_started: Nanos,
-    /// Its election timeout (ns).
+    /// The current election timeout, or 0 if a failure detector has suspended it.
     pub election_span: Nanos,
-    /// Until when its lease lasts (ns of `elapsed`).
+    /// When the leader's lease expires.
     pub lease_until: Nanos,
-    /// The last term that elected it, in this life; 0 for none.
+    /// The latest term in which this replica was elected since the node started, or 0.
     pub elected: u64,
-    /// How long before that none of its voters had heard a leader (ns of its wall clock).
+    /// How long its voters had been without a leader before that election, by the wall clock.
     pub without_leader: Nanos,
-    /// Terms before that of whose leader none of its voters had heard.
+    /// The number of terms just before that election in which none of its voters heard from a leader.
     pub split_terms: u64,
-    /// Lowest index that was written in the present event; for observers.
+    /// The lowest log index changed during the current event, or `u64::MAX`. Watches use it to skip unchanged
+    /// entries.
     pub edited: u64,
-    /// Its host has a failure detector.
-    pub(super) detector: bool,
+    /// Whether the host's failure detector replaces periodic heartbeats.
+    pub(super) uses_detector: bool,
+    /// The set of votes or pre-votes received.
     pub(super) votes: u128,
-    pub(super) durable: u64,
-    pub(super) election: Option<TimerId>,
-    pub(super) beat: Option<TimerId>,
-    /// When it last sent its heartbeats (ns of `elapsed`).
+    /// The index up to which the leader's own durable log counts toward a majority.
+    pub(super) own_match_index: u64,
+    pub(super) election_timer: Option<TimerId>,
+    pub(super) heartbeat_timer: Option<TimerId>,
+    /// When the leader's heartbeat timer last fired.
     pub beat_at: Nanos,
-    pub(super) elections: u64,
-    /// When a leader was last heard, or may have been (ns of `elapsed`).
-    pub(super) heard: Option<Nanos>,
-    /// Which leaders it has heard, itself included.
-    pub(super) led: Led,
-    /// The same of all that vote for it.
-    pub(super) led_before: Led,
-    pub(super) ticket: u64,
-    pub(super) synced: u64,
-    pub(super) unsaved: u64,
-    pub(super) term_unsaved: bool,
-    pub(super) snapshot_unsaved: Option<(u64, u64)>,
-    pub(super) waiting: Vec<(u64, Effect)>,
-    pub(super) gathered: Option<Vec<Effect>>,
-    pub(super) flushing: bool,
+    /// The number of election timeouts drawn, which keys the next draw.
+    pub(super) election_timer_count: u64,
+    /// When a leader last made contact, or may have.
+    pub(super) leader_heard_at: Option<Nanos>,
+    /// The latest leader that this replica knows of, which may be itself.
+    pub(super) last_leader: LastLeader,
+    /// The latest leader that any of this candidate's voters knows of.
+    pub(super) voters_last_leader: LastLeader,
+    /// The ticket of the latest sync requested.
+    pub(super) requested_ticket: u64,
+    /// The ticket of the latest sync completed.
+    pub(super) synced_ticket: u64,
+    /// The index after which the log differs from the disk, or `u64::MAX` if all of it has been written.
+    pub(super) log_dirty_after: u64,
+    /// Whether `term`, `vote` or `leaving` differs from the disk.
+    pub(super) term_dirty: bool,
+    /// The log's new base, as `(index, term)`, if `snapshot` still has to be written.
+    pub(super) unwritten_snapshot: Option<(u64, u64)>,
+    /// Effects in order, each with the ticket that it waits for.
+    pub(super) deferred_effects: Vec<(u64, Effect)>,
+    /// The effects held back by [`Self::begin_batch`], or `None` outside a batch.
+    pub(super) batched_effects: Option<Vec<Effect>>,
+    pub(super) flush_scheduled: bool,
+    /// The number of the latest heartbeat round.
     pub(super) round: u64,
-    pub(super) rounds: VecDeque<(u64, Nanos)>,
-    pub(super) reads: Vec<Waiting>,
-    pub(super) reading: bool,
+    /// The rounds that no quorum has acknowledged yet, with their start times.
+    pub(super) unconfirmed_rounds: VecDeque<(u64, Nanos)>,
+    pub(super) pending_reads: Vec<PendingRead>,
+    /// Whether the next flush must start a heartbeat round for pending reads.
+    pub(super) needs_read_round: bool,
+    /// The target and start time of a leadership transfer.
     pub(super) transfer: Option<(NodeId, Nanos)>,
-    pub(super) transferred: bool,
-    pub(super) changes: Vec<Change>,
-    pub(super) asked: Nanos,
+    pub(super) timeout_now_sent: bool,
+    pub(super) pending_changes: Vec<Change>,
+    /// When this replica last asked to join or leave.
+    pub(super) change_requested_at: Nanos,
 }
 
-/// Tickets have the group's number above this bit; no group has as many syncs.
-pub const GROUP: u32 = 40;
+/// The bit position of the group number in a sync ticket. The lower bits count the group's syncs.
+pub const TICKET_GROUP_SHIFT: u32 = 40;
 
 impl Replica {
-    /// A replica that knows the first configuration. One that is not in it asks to join when it starts.
+    /// Creates a follower with an empty log. If `initial_members` does not include it, it asks to join when
+    /// it starts.
     #[must_use]
-    pub fn new(me: NodeId, rules: Arc<Rules>, initial: Members) -> Self {
+    pub fn new(me: NodeId, config: Arc<RaftConfig>, initial_members: Members) -> Self {
         Self {
-            rules,
-            initial,
-            seats: Seats::default(),
+            config,
+            initial_members,
+            roster: Roster::default(),
             me,
             term: 0,
             vote: None,
             log: Log::default(),
             snapshot: None,
-            members: initial,
+            members: initial_members,
             members_index: 0,
             role: Role::Follower,
             leader: None,
@@ -194,7 +215,7 @@ impl Replica {
             progress: Map::new(),
             stable: 0,
             truncated: 0,
-            incoming: None,
+            incoming_snapshot: None,
             installed: 0,
             in_doubt: false,
             leaving: false,
@@ -206,102 +227,112 @@ impl Replica {
             without_leader: 0,
             split_terms: 0,
             edited: u64::MAX,
-            detector: false,
+            uses_detector: false,
             votes: 0,
-            durable: 0,
-            election: None,
-            beat: None,
+            own_match_index: 0,
+            election_timer: None,
+            heartbeat_timer: None,
             beat_at: 0,
-            elections: 0,
-            heard: None,
-            led: Led::default(),
-            led_before: Led::default(),
-            ticket: 0,
-            synced: 0,
-            unsaved: u64::MAX,
-            term_unsaved: false,
-            snapshot_unsaved: None,
-            waiting: Vec::new(),
-            gathered: None,
-            flushing: false,
+            election_timer_count: 0,
+            leader_heard_at: None,
+            last_leader: LastLeader::default(),
+            voters_last_leader: LastLeader::default(),
+            requested_ticket: 0,
+            synced_ticket: 0,
+            log_dirty_after: u64::MAX,
+            term_dirty: false,
+            unwritten_snapshot: None,
+            deferred_effects: Vec::new(),
+            batched_effects: None,
+            flush_scheduled: false,
             round: 0,
-            rounds: VecDeque::new(),
-            reads: Vec::new(),
-            reading: false,
+            unconfirmed_rounds: VecDeque::new(),
+            pending_reads: Vec::new(),
+            needs_read_round: false,
             transfer: None,
-            transferred: false,
-            changes: Vec::new(),
-            asked: 0,
+            timeout_now_sent: false,
+            pending_changes: Vec::new(),
+            change_requested_at: 0,
         }
     }
 
-    /// The same as one of several groups: `seats` are the nodes that can be in it, and `number` tells its syncs from those of
-    /// the other groups on the same node. The host hands every finished sync to all of them, and each takes its own; messages
-    /// and timers carry the group's number in the host's own types.
+    /// Makes this replica a member of one of several Raft groups. `roster` lists the group's possible
+    /// members.
+    ///
+    /// Each `group` has its own range of sync tickets, so the host can pass every completed sync to all of
+    /// its replicas. The host must tag messages and timers with the group itself.
     #[must_use]
-    pub fn in_group(mut self, number: u32, seats: Seats) -> Self {
-        self.seats = seats;
-        let before = u64::from(number) << GROUP;
-        (self.ticket, self.synced) = (before, before);
+    pub fn in_group(mut self, group: u32, roster: Roster) -> Self {
+        self.roster = roster;
+        self.requested_ticket = u64::from(group) << TICKET_GROUP_SHIFT;
+        self.synced_ticket = self.requested_ticket;
         self
     }
 
-    /// Whether a node votes by the configuration in force.
+    /// Returns whether `node` is a voter in the current configuration.
     #[must_use]
-    pub fn votes_now(&self, node: NodeId) -> bool {
-        self.members.all() & self.seats.bit(node) != 0
+    pub fn is_voter(&self, node: NodeId) -> bool {
+        self.members.voters() & self.roster.bit(node) != 0
     }
 
-    /// Takes what the disk holds.
+    /// Loads the persistent state from `disk`, without starting the replica.
     pub fn recall(&mut self, disk: &Disk) {
-        (self.term, self.vote, self.leaving) = (disk.term, disk.vote, disk.leaving);
-        (self.log, self.snapshot) = (disk.log.clone(), disk.snapshot.clone());
-        self.stable = self.log.last();
+        self.term = disk.term;
+        self.vote = disk.vote;
+        self.leaving = disk.leaving;
+        self.log = disk.log.clone();
+        self.snapshot = disk.snapshot.clone();
+        self.stable = self.log.last_index();
         self.commit = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         self.restored = self.snapshot.clone();
-        self.find_members();
+        self.reload_members();
     }
 
-    /// A life begins, with what the disk holds.
+    /// Starts or restarts the replica from the state on `disk`.
     pub fn start(&mut self, disk: &Disk, ctx: &mut RaftCtx<'_>) {
         self.recall(disk);
         self.edited = 0;
-        // An earlier life may have promised a leader not to vote, and this one does not remember.
-        self.heard = (ctx.life() > 0).then(|| ctx.elapsed());
-        self.reset_election(ctx);
-        if !self.votes_now(self.me) {
-            self.ask(ctx);
+        // The replica may have acknowledged a lease just before it crashed, so assume that it has just heard
+        // a leader.
+        self.leader_heard_at = (ctx.life() > 0).then(|| ctx.elapsed());
+        self.reset_election_timer(ctx);
+        if !self.is_voter(self.me) {
+            self.request_membership_change(ctx);
         }
     }
 
-    /// Forgets what observers have seen: the host calls this before each event.
-    pub fn begin(&mut self) {
+    /// Resets [`Self::edited`]. The host calls this before each event.
+    pub fn begin_event(&mut self) {
         self.edited = u64::MAX;
     }
 
-    /// A message arrived.
+    /// Handles a message.
     pub fn receive(&mut self, from: NodeId, message: Raft, ctx: &mut RaftCtx<'_>) {
-        let stale = self.rules.broken == Broken::StaleReplies;
+        let accepts_stale_replies = self.config.broken == PlantedBug::StaleReplies;
         match message {
             Raft::Append(append) => {
-                if self.admit(from, append.term, ctx) {
-                    self.append_from(from, &append, ctx);
+                if self.accept_leader(from, append.term, ctx) {
+                    self.handle_append_entries(from, &append, ctx);
                 }
             }
             Raft::Install { term, snapshot, offset, length, round } => {
-                if self.admit(from, term, ctx) {
-                    self.install(from, snapshot, (offset, length), round, ctx);
+                if self.accept_leader(from, term, ctx) {
+                    self.handle_install_snapshot(from, snapshot, offset, length, round, ctx);
                 }
             }
             Raft::Received { term, index, offset, round } => {
                 if term > self.term {
-                    self.adopt(term, ctx);
+                    self.adopt_term(term, ctx);
                 } else if term == self.term {
-                    self.received(from, (index, offset), round, ctx);
+                    self.handle_chunk_ack(from, index, offset, round, ctx);
                 }
             }
             Raft::RequestVote { term, last, last_term, pre, transfer } => {
-                self.vote_on(from, (term, last, last_term), pre, transfer, ctx);
+                self.handle_request_vote(
+                    from,
+                    VoteRequest { term, last_index: last, last_term, pre, transfer },
+                    ctx,
+                );
             }
             Raft::Vote { term, granted, pre, led } => {
                 if pre && granted {
@@ -309,46 +340,56 @@ impl Replica {
                         self.count_vote(from, ctx);
                     }
                 } else if term > self.term {
-                    self.adopt(term, ctx);
-                } else if granted && self.role == Role::Candidate && (term == self.term || stale) {
-                    self.led_before = self.led_before.and(led);
+                    self.adopt_term(term, ctx);
+                } else if granted
+                    && self.role == Role::Candidate
+                    && (term == self.term || accepts_stale_replies)
+                {
+                    self.voters_last_leader = self.voters_last_leader.merge(led);
                     self.count_vote(from, ctx);
                 }
             }
             Raft::Appended { term, success, index, round, previous } => {
                 if term > self.term {
-                    self.adopt(term, ctx);
-                } else if term == self.term || (stale && success) {
-                    // Replies of an older term say nothing about this one.
-                    self.appended(from, success.then_some(index).ok_or((index, previous)), round, ctx);
+                    self.adopt_term(term, ctx);
+                } else if term == self.term || (accepts_stale_replies && success) {
+                    let result = if success {
+                        AppendResult::Matched(index)
+                    } else {
+                        AppendResult::Rejected { hint: index, previous }
+                    };
+                    self.handle_append_reply(from, result, round, ctx);
                 }
             }
             Raft::TimeoutNow { term } => {
-                if term == self.term && self.role != Role::Leader && self.votes_now(self.me) {
-                    self.stand(true, ctx);
+                if term == self.term && self.role != Role::Leader && self.is_voter(self.me) {
+                    self.become_candidate(Campaign::Transfer, ctx);
                 }
             }
-            Raft::Change { node, add } => self.change(from, node, add, ctx),
-            Raft::Removed { index } => self.told_removed(index, ctx),
+            Raft::Change { node, add } => self.handle_change_request(from, node, add, ctx),
+            Raft::Removed { index } => self.handle_removed(index, ctx),
         }
     }
 
-    /// Whether a leader's message is of this term; a newer one is followed, an older one answered. The answer repeats no
-    /// round: whoever sent it may have started again since, count its rounds anew and lead the present term.
-    fn admit(&mut self, from: NodeId, term: u64, ctx: &mut RaftCtx<'_>) -> bool {
+    /// Follows the sender and returns true if its term is at least this replica's. Otherwise rejects the
+    /// message.
+    ///
+    /// The rejection does not echo the heartbeat round. The sender may since have restarted, reset its round
+    /// counter and won the current term, and would then misread the old round.
+    fn accept_leader(&mut self, from: NodeId, term: u64, ctx: &mut RaftCtx<'_>) -> bool {
         if term > self.term {
-            self.adopt(term, ctx);
+            self.adopt_term(term, ctx);
         }
         if term < self.term {
             let reply = Raft::Appended { term: self.term, success: false, index: 0, round: 0, previous: 0 };
             self.when_durable(Effect::Send(from, reply), ctx);
             return false;
         }
-        self.follow(from, ctx);
+        self.follow_leader(from, ctx);
         true
     }
 
-    /// A timer fired.
+    /// Handles a timer.
     pub fn timer(&mut self, timer: Timer, ctx: &mut RaftCtx<'_>) {
         match timer {
             Timer::Election => self.election_timeout(ctx),
@@ -357,98 +398,104 @@ impl Replica {
         }
     }
 
-    /// Its host attends to it again, after a time of which so much does not count (ns): clocks go on where they stood. The
-    /// timer that `fired` meanwhile is set anew.
-    pub fn resume(&mut self, lost: Nanos, fired: bool, ctx: &mut RaftCtx<'_>) {
+    /// Resumes after the host was too busy to drive the replica. The last `paused_for` nanoseconds do not
+    /// count toward timeouts. Pass `timer_fired` if the host dropped a timer in the meantime, so that it is
+    /// set again.
+    pub fn resume(&mut self, paused_for: Nanos, timer_fired: bool, ctx: &mut RaftCtx<'_>) {
         let now = ctx.elapsed();
         if self.role == Role::Leader {
-            self.progress.iter_mut().for_each(|(_, peer)| peer.heard = now.min(peer.heard + lost));
-            if fired {
-                self.beat = Some(ctx.set_timer(0, Timer::Heartbeat));
+            self.progress.iter_mut().for_each(|(_, peer)| peer.heard = now.min(peer.heard + paused_for));
+            if timer_fired {
+                self.heartbeat_timer = Some(ctx.set_timer(0, Timer::Heartbeat));
             }
-        } else if fired || lost > 0 {
-            self.heard = self.heard.map(|heard| now.min(heard + lost));
-            self.election_started = now.min(self.election_started + lost);
-            if let Some(timer) = self.election.take() {
+        } else if timer_fired || paused_for > 0 {
+            self.leader_heard_at = self.leader_heard_at.map(|heard_at| now.min(heard_at + paused_for));
+            self.election_started = now.min(self.election_started + paused_for);
+            if let Some(timer) = self.election_timer.take() {
                 ctx.cancel(timer);
             }
-            let left = (self.election_started + self.election_span).saturating_sub(now);
-            self.election = Some(ctx.set_timer(left, Timer::Election));
+            let remaining = (self.election_started + self.election_span).saturating_sub(now);
+            self.election_timer = Some(ctx.set_timer(remaining, Timer::Election));
         }
     }
 
-    /// All writes before the sync with this ticket are durable. Another group's ticket says nothing here.
+    /// Handles a completed sync by running the effects that waited for it. Ignores other groups' tickets.
     pub fn synced(&mut self, ticket: u64, ctx: &mut RaftCtx<'_>) {
-        if ticket >> GROUP != self.ticket >> GROUP {
+        if ticket >> TICKET_GROUP_SHIFT != self.requested_ticket >> TICKET_GROUP_SHIFT {
             return;
         }
-        self.synced = self.synced.max(ticket);
-        let at = self.waiting.partition_point(|(needed, _)| *needed <= ticket);
-        let ready: Vec<Effect> = self.waiting.drain(..at).map(|(_, effect)| effect).collect();
+        self.synced_ticket = self.synced_ticket.max(ticket);
+        let ready_count = self.deferred_effects.partition_point(|(needed, _)| *needed <= ticket);
+        let ready: Vec<Effect> =
+            self.deferred_effects.drain(..ready_count).map(|(_, effect)| effect).collect();
         for effect in ready {
-            self.run(effect, ctx);
+            self.run_effect(effect, ctx);
         }
     }
 
-    /// Others whom it knows: a leader those whom it sends to, else the configuration's.
+    /// Returns the replicas that a leader replicates to. For any other role, returns the other voters.
     #[must_use]
-    pub fn others(&self) -> Vec<NodeId> {
+    pub fn peers(&self) -> Vec<NodeId> {
         if self.role == Role::Leader {
             self.progress.keys().map(|peer| NodeId(*peer)).collect()
         } else {
-            let all = self.members.all() | if self.members_index == 0 { self.initial.all() } else { 0 };
-            self.seats.nodes(all).filter(|node| *node != self.me).collect()
+            let initial_voters = if self.members_index == 0 { self.initial_members.voters() } else { 0 };
+            self.roster
+                .nodes(self.members.voters() | initial_voters)
+                .filter(|node| *node != self.me)
+                .collect()
         }
     }
 
-    /// A higher term was seen: follow, and forget for whom one voted.
-    pub(super) fn adopt(&mut self, term: u64, ctx: &mut RaftCtx<'_>) {
-        let led = self.role == Role::Leader;
+    /// Moves to a higher term as a follower that has not voted.
+    pub(super) fn adopt_term(&mut self, term: u64, ctx: &mut RaftCtx<'_>) {
+        let was_leader = self.role == Role::Leader;
         self.term = term;
         self.vote = None;
-        self.term_unsaved = true;
+        self.term_dirty = true;
         self.step_down(ctx);
-        if led {
+        if was_leader {
             ctx.notable(|| Text::new("raft-stepped-down").with("term", term));
         }
     }
 
-    /// Whether it leads, and an entry of its own term is committed: only then its commit index is up to date.
+    /// Returns whether this is a leader that has committed an entry in its own term, so that its commit index
+    /// is current.
     #[must_use]
-    pub fn settled(&self) -> bool {
+    pub fn has_committed_in_term(&self) -> bool {
         self.role == Role::Leader && self.log.term_at(self.commit) == self.term
     }
 
-    /// Whether it has no vote, or was told so.
+    /// Returns whether this replica is not a voter, or has been told that it was removed.
     #[must_use]
-    pub fn out(&self) -> bool {
-        self.removed || !self.votes_now(self.me)
+    pub fn is_excluded(&self) -> bool {
+        self.removed || !self.is_voter(self.me)
     }
 
-    /// Which node it is.
+    /// Returns this replica's node id.
     #[must_use]
     pub fn me(&self) -> NodeId {
         self.me
     }
 
-    /// How long its leases are (ns).
+    /// Returns the configured lease duration, or 0 if leases are disabled.
     #[must_use]
     pub fn lease(&self) -> Nanos {
-        self.rules.lease
+        self.config.lease
     }
 
-    /// Whom a leader is handing over to.
+    /// Returns the target of the leadership transfer in progress.
     #[must_use]
-    pub fn handing_over(&self) -> Option<NodeId> {
+    pub fn transfer_target(&self) -> Option<NodeId> {
         self.transfer.map(|(to, _)| to)
     }
 
-    /// Who voted for it.
-    pub fn voters(&self) -> impl Iterator<Item = NodeId> {
-        self.seats.nodes(self.votes)
+    /// Iterates over the nodes that voted for this replica.
+    pub fn votes_received(&self) -> impl Iterator<Item = NodeId> {
+        self.roster.nodes(self.votes)
     }
 
-    /// Digest of the state.
+    /// Hashes the replica's state, including only the last 64 log entries.
     #[must_use]
     pub fn digest(&self) -> u64 {
         Digest::new()
@@ -456,10 +503,10 @@ impl Replica {
             .add(self.vote.map_or(0, |vote| u64::from(vote.0) + 1))
             .add(self.commit)
             .add(self.role as u64)
-            .add(self.members.word())
-            .add(self.log.base())
-            .all(self.log.iter().rev().take(64).map(|(_, entry)| Entry::word(entry)))
-            .add(self.log.last())
+            .add(self.members.digest())
+            .add(self.log.base_index())
+            .all(self.log.iter().rev().take(64).map(|(_, entry)| entry.digest()))
+            .add(self.log.last_index())
             .end()
     }
 }

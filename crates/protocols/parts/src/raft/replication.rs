@@ -1,4 +1,5 @@
-//! Replication: AppendEntries and its answers (paper, 5.3; dissertation, 10.2: pipelining and batching).
+//! Log replication with AppendEntries (paper, section 5.3), including pipelining and batching (dissertation,
+//! section 10.2).
 
 use std::sync::Arc;
 
@@ -6,100 +7,129 @@ use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::disk::Effect;
+use super::config::PlantedBug;
 use super::message::{Append, Entry, Payload, Raft};
+use super::persistence::Effect;
 use super::replica::{Progress, RaftCtx, Replica, Role, Timer};
-use super::rules::Broken;
+
+/// A follower's reply to AppendEntries.
+pub(super) enum AppendResult {
+    /// Its log matches the leader's up to this index.
+    Matched(u64),
+    /// Its log does not match at index `previous`. The leader should retry with the entries after `hint`.
+    Rejected { hint: u64, previous: u64 },
+}
 
 impl Progress {
-    /// One whose log is taken to agree up to an index, until it says otherwise.
-    pub(super) fn new(agrees: u64, heard: Nanos) -> Self {
-        let next = agrees + 1;
-        Self { next, sent: next, base: agrees, heard, ..Self::default() }
+    /// Creates the progress of a follower whose log is assumed to match up to `assumed_match`.
+    pub(super) fn new(assumed_match: u64, heard: Nanos) -> Self {
+        let next = assumed_match + 1;
+        Self { next, sent: next, base: assumed_match, heard, ..Self::default() }
     }
 
-    /// What comes next is the entry after this one, and nothing is taken to be under way.
-    pub(super) fn go_on(&mut self, after: u64) {
-        (self.next, self.base) = (after + 1, after);
+    /// Continues replication after `index`, and forgets about entries in flight.
+    pub(super) fn resume_after(&mut self, index: u64) {
+        self.next = index + 1;
+        self.base = index;
+    }
+
+    /// Runs on each heartbeat. If entries sent before the previous heartbeat are still unacknowledged and the
+    /// follower has made no progress since, arranges for them to be sent again.
+    fn rewind_if_stalled(&mut self) {
+        let (_, snapshot_bytes) = self.chunk;
+        let snapshot_advanced = snapshot_bytes > 0 && self.chunk != self.chunk_before;
+        let is_stalled = self.matched == self.before && !snapshot_advanced;
+        if self.matched + 1 < self.sent && is_stalled {
+            self.resume_after(self.matched);
+            self.snapshot = 0;
+        }
+        self.sent = self.next;
+        self.before = self.matched;
+        self.chunk_before = self.chunk;
     }
 }
 
 impl Replica {
-    /// A leader takes a command; the index of its entry.
+    /// Appends an entry to the leader's log, starts replicating it, and returns its index.
     pub fn propose(&mut self, payload: Payload, ctx: &mut RaftCtx<'_>) -> u64 {
         let index = self.append(payload, ctx);
-        self.flush_later(ctx);
+        self.schedule_flush(ctx);
         index
     }
 
-    /// Writes and sends now, or when the time for collecting is over.
-    pub(super) fn flush_later(&mut self, ctx: &mut RaftCtx<'_>) {
-        if self.rules.batch == 0 {
+    /// Flushes now, or after the batching delay if there is one.
+    pub(super) fn schedule_flush(&mut self, ctx: &mut RaftCtx<'_>) {
+        if self.config.batch == 0 {
             self.flush(ctx);
-        } else if !self.flushing {
-            self.flushing = true;
-            ctx.set_timer(self.rules.batch, Timer::Flush);
+        } else if !self.flush_scheduled {
+            self.flush_scheduled = true;
+            ctx.set_timer(self.config.batch, Timer::Flush);
         }
     }
 
     pub(super) fn append(&mut self, payload: Payload, ctx: &mut RaftCtx<'_>) -> u64 {
-        self.edit(self.log.last());
+        self.mark_log_changed(self.log.last_index());
         self.log.push(Entry { term: self.term, payload });
-        let index = self.log.last();
+        let index = self.log.last_index();
         if let Payload::Members(members) = payload {
-            self.enter(members, index, ctx);
+            self.activate_members(members, index, ctx);
         }
         index
     }
 
-    /// The leader's own entries are sent and made durable at the same time.
+    /// Sends the leader's new entries to its followers while also writing them to its own disk.
     pub(super) fn flush(&mut self, ctx: &mut RaftCtx<'_>) {
-        self.flushing = false;
+        self.flush_scheduled = false;
         if self.role != Role::Leader {
             return;
         }
-        let reading = std::mem::take(&mut self.reading);
-        if reading {
-            self.new_round(ctx);
+        let starts_round = std::mem::take(&mut self.needs_read_round);
+        if starts_round {
+            self.start_heartbeat_round(ctx);
         }
-        for peer in self.others() {
-            self.replicate(peer, reading, ctx);
+        for peer in self.peers() {
+            self.replicate(peer, starts_round, ctx);
         }
-        if self.unsaved != u64::MAX {
-            let effect = Effect::OwnLog(self.term, self.log.last());
+        if self.log_dirty_after != u64::MAX {
+            let effect = Effect::OwnLog { term: self.term, index: self.log.last_index() };
             self.when_durable(effect, ctx);
         }
-        // Alone, a leader is its own majority.
-        self.confirm(ctx);
+        // In a single-node cluster, the leader confirms the round by itself.
+        self.process_round_acks(ctx);
     }
 
-    /// Sends what a follower lacks, as far as it may be sent before answers arrive; with `force` a heartbeat if there is
-    /// nothing else.
-    pub(super) fn replicate(&mut self, to: NodeId, force: bool, ctx: &mut RaftCtx<'_>) {
-        let mut force = force;
-        let last = self.log.last();
+    /// Sends the entries that a follower lacks, or a heartbeat if no entries can be sent.
+    pub(super) fn replicate_or_heartbeat(&mut self, to: NodeId, ctx: &mut RaftCtx<'_>) {
+        self.replicate(to, true, ctx);
+    }
+
+    /// Sends the entries that a follower lacks, up to the pipelining limit. With `must_send`, it sends at
+    /// least a heartbeat.
+    fn replicate(&mut self, to: NodeId, mut must_send: bool, ctx: &mut RaftCtx<'_>) {
+        let last = self.log.last_index();
         while let Some(progress) = self.progress.get_mut(&to.0) {
-            // Full messages but for the last one.
-            let most = if progress.probing { 1 } else { u64::from(self.rules.inflight) };
-            let window = (most - 1) * self.rules.max_entries as u64 + 1;
-            let more = progress.next <= last && progress.next <= progress.base + window;
-            if !more && !force {
+            // The window fits `max_in_flight - 1` full messages and the first entry of one more.
+            let max_in_flight = if progress.probing { 1 } else { u64::from(self.config.inflight) };
+            let window = (max_in_flight - 1) * self.config.max_entries as u64 + 1;
+            let can_send_entries = progress.next <= last && progress.next <= progress.base + window;
+            if !can_send_entries && !must_send {
                 return;
             }
-            if progress.next <= self.log.base() {
-                if progress.snapshot < self.log.base() {
+            if progress.next <= self.log.base_index() {
+                if progress.snapshot < self.log.base_index() {
                     self.send_snapshot(to, ctx);
                     return;
                 }
-                // Nothing after the snapshot makes sense to it yet; a heartbeat still does.
-                progress.go_on(progress.snapshot);
+                // A snapshot is already in flight, so continue after it.
+                progress.resume_after(progress.snapshot);
                 continue;
             }
             let previous = progress.next - 1;
-            let until = if more { last.min(previous + self.rules.max_entries as u64) } else { previous };
+            let until =
+                if can_send_entries { last.min(previous + self.config.max_entries as u64) } else { previous };
             progress.next = until + 1;
             self.send_entries(to, previous, until, ctx);
-            force = false;
+            must_send = false;
         }
     }
 
@@ -120,90 +150,79 @@ impl Replica {
             return;
         }
         let now = ctx.elapsed();
-        let limit = self.rules.election_max;
-        let recent = |progress: &Progress| now.saturating_sub(progress.heard) <= limit;
-        let heard = self.progress.iter().filter(|(_, progress)| recent(progress));
-        let heard = heard.fold(self.seats.bit(self.me), |set, (peer, _)| set | self.seats.bit(NodeId(*peer)));
-        self.in_doubt = !self.detector && !self.members.quorum(heard);
-        if self.in_doubt && self.rules.check_quorum {
+        let is_active = |progress: &Progress| now.saturating_sub(progress.heard) <= self.config.election_max;
+        let active_peers = self.progress.iter().filter(|(_, progress)| is_active(progress));
+        let active = active_peers
+            .fold(self.roster.bit(self.me), |set, (peer, _)| set | self.roster.bit(NodeId(*peer)));
+        self.in_doubt = !self.uses_detector && !self.members.is_quorum(active);
+        if self.in_doubt && self.config.check_quorum {
             let term = self.term;
             ctx.notable(|| Text::new("raft-quorum-lost").with("term", term));
             self.step_down(ctx);
             return;
         }
-        if self.unsaved != u64::MAX && !self.flushing {
-            // A full disk refused it, and nothing else may come to be written.
-            self.when_durable(Effect::OwnLog(self.term, self.log.last()), ctx);
+        if self.log_dirty_after != u64::MAX && !self.flush_scheduled {
+            // Retry a write that a full disk refused, because no other event may trigger it.
+            self.when_durable(Effect::OwnLog { term: self.term, index: self.log.last_index() }, ctx);
         }
         self.beat_at = now;
-        if !self.detector {
-            self.new_round(ctx);
+        if !self.uses_detector {
+            self.start_heartbeat_round(ctx);
         }
-        for peer in self.others() {
+        for peer in self.peers() {
             if let Some(progress) = self.progress.get_mut(&peer.0) {
-                // Sent long ago, and nothing has come of it since the heartbeat before: once more.
-                let chunks = progress.chunk.1 > 0 && progress.chunk != progress.chunk_before;
-                let still = progress.matched == progress.before && !chunks;
-                if progress.matched + 1 < progress.sent && still {
-                    progress.go_on(progress.matched);
-                    progress.snapshot = 0;
-                }
-                (progress.sent, progress.before) = (progress.next, progress.matched);
-                progress.chunk_before = progress.chunk;
+                progress.rewind_if_stalled();
             }
-            let owes = self.progress.get(&peer.0).is_some_and(|progress| self.owes(progress));
-            self.replicate(peer, owes || !self.detector, ctx);
+            let is_behind = self.progress.get(&peer.0).is_some_and(|progress| self.is_behind(progress));
+            self.replicate(peer, is_behind || !self.uses_detector, ctx);
         }
-        self.hand_over(ctx);
-        self.advance_changes(ctx);
-        self.beat = Some(ctx.set_timer(self.rules.heartbeat, Timer::Heartbeat));
+        self.advance_transfer(ctx);
+        self.advance_membership_changes(ctx);
+        self.heartbeat_timer = Some(ctx.set_timer(self.config.heartbeat, Timer::Heartbeat));
     }
 
-    pub(super) fn append_from(&mut self, from: NodeId, append: &Append, ctx: &mut RaftCtx<'_>) {
-        self.ask_to_leave(ctx);
+    pub(super) fn handle_append_entries(&mut self, from: NodeId, append: &Append, ctx: &mut RaftCtx<'_>) {
+        self.retry_leave_request(ctx);
         let round = append.round;
-        let base = self.log.base();
+        let base = self.log.base_index();
         let (mut previous, mut previous_term) = (append.previous, append.previous_term);
         let mut entries = &append.entries[..];
-        // What a snapshot covers was committed, and so it agrees.
+        // Skip the entries that the snapshot covers. They are committed, so they must match.
         let covered = (base.saturating_sub(previous) as usize).min(entries.len());
         if covered > 0 {
             previous_term = entries[covered - 1].term;
             entries = &entries[covered..];
             previous += covered as u64;
         }
-        let agrees =
-            previous < base || (previous <= self.log.last() && self.log.term_at(previous) == previous_term);
-        if !agrees {
-            // Where to try next: the start of the term that conflicts, or the end of a log that is too short.
-            let mut index = self.log.last().min(previous.saturating_sub(1));
-            let conflict = self.log.term_at(previous);
-            while index > self.commit && previous <= self.log.last() && self.log.term_at(index) == conflict {
-                index -= 1;
-            }
+        let log_matches = previous < base
+            || (previous <= self.log.last_index() && self.log.term_at(previous) == previous_term);
+        if !log_matches {
+            let index = self.retry_hint(previous);
             let reply =
                 Raft::Appended { term: self.term, success: false, index, round, previous: append.previous };
             self.when_durable(Effect::Send(from, reply), ctx);
             return;
         }
         let verified = previous + entries.len() as u64;
+        // Skip the entries that the log already has, so that a delayed message cannot truncate it.
         let mut index = previous;
         while let Some(entry) = entries.first()
-            && index < self.log.last()
+            && index < self.log.last_index()
             && self.log.term_at(index + 1) == entry.term
         {
             index += 1;
             entries = &entries[1..];
         }
-        if self.rules.broken == Broken::TruncateAlways && previous >= base {
+        if self.config.broken == PlantedBug::TruncateAlways && previous >= base {
             index = previous;
             entries = &append.entries[append.entries.len() - (verified - previous) as usize..];
-            self.replace(from, index, entries, ctx);
+            self.replace_entries(from, index, entries, ctx);
         } else if !entries.is_empty() {
-            self.replace(from, index, entries, ctx);
+            self.replace_entries(from, index, entries, ctx);
         }
-        let known = if self.rules.broken == Broken::LeaderCommit { self.log.last() } else { verified };
-        self.commit_to(append.commit.min(known), ctx);
+        let commit_limit =
+            if self.config.broken == PlantedBug::LeaderCommit { self.log.last_index() } else { verified };
+        self.commit_to(append.commit.min(commit_limit), ctx);
         let reply = Raft::Appended {
             term: self.term,
             success: true,
@@ -214,26 +233,39 @@ impl Replica {
         self.when_durable(Effect::Send(from, reply), ctx);
     }
 
-    /// Keeps its log up to an index and takes the leader's entries from there.
-    fn replace(&mut self, from: NodeId, keep: u64, entries: &[Entry], ctx: &mut RaftCtx<'_>) {
-        let gone = self.log.last() - keep;
-        if gone > 0 {
-            self.truncated += gone;
-            ctx.note(|| Text::new("raft-truncates").with("count", gone).with("leader", from));
+    /// Returns the index after which the leader should retry when the logs differ at `mismatch`. That is the
+    /// end of a log that is too short, or else the last entry before the conflicting term.
+    fn retry_hint(&self, mismatch: u64) -> u64 {
+        if mismatch > self.log.last_index() {
+            return self.log.last_index();
         }
-        self.edit(keep);
+        let conflict_term = self.log.term_at(mismatch);
+        let mut index = mismatch.saturating_sub(1);
+        while index > self.commit && self.log.term_at(index) == conflict_term {
+            index -= 1;
+        }
+        index
+    }
+
+    /// Replaces everything after index `keep` with the leader's entries.
+    fn replace_entries(&mut self, from: NodeId, keep: u64, entries: &[Entry], ctx: &mut RaftCtx<'_>) {
+        let discarded = self.log.last_index() - keep;
+        if discarded > 0 {
+            self.truncated += discarded;
+            ctx.note(|| Text::new("raft-truncates").with("count", discarded).with("leader", from));
+        }
+        self.mark_log_changed(keep);
         self.log.replace(keep, entries);
-        let new = entries.iter().any(|entry| matches!(entry.payload, Payload::Members(_)));
-        if new || self.members_index > keep {
-            self.find_members();
+        let has_configuration = entries.iter().any(|entry| matches!(entry.payload, Payload::Members(_)));
+        if has_configuration || self.members_index > keep {
+            self.reload_members();
         }
     }
 
-    /// A follower has answered: up to which entry its log agrees, or else where to try next and what did not match.
-    pub(super) fn appended(
+    pub(super) fn handle_append_reply(
         &mut self,
         from: NodeId,
-        answer: Result<u64, (u64, u64)>,
+        result: AppendResult,
         round: u64,
         ctx: &mut RaftCtx<'_>,
     ) {
@@ -243,10 +275,11 @@ impl Replica {
         };
         progress.heard = now;
         progress.round = progress.round.max(round);
-        match answer {
-            Ok(index) => {
+        match result {
+            AppendResult::Matched(index) => {
                 if index > progress.matched {
-                    (progress.matched, progress.known) = (index, self.round);
+                    progress.matched = index;
+                    progress.known = self.round;
                 }
                 progress.next = progress.next.max(progress.matched + 1);
                 progress.probing &= index < progress.base;
@@ -256,34 +289,39 @@ impl Replica {
                 }
                 self.advance_commit(ctx);
             }
-            Err((index, previous)) if previous <= progress.matched && round > progress.known => {
-                // What it refuses was sent after it had acknowledged that: it has lost it, and is asked anew.
-                let agrees = index.min(previous.saturating_sub(1));
-                *progress = Progress { round, probing: true, ..Progress::new(agrees, now) };
+            AppendResult::Rejected { hint, previous }
+                if previous <= progress.matched && round > progress.known =>
+            {
+                // The follower acknowledged this entry before the rejected message was sent, so it has lost
+                // part of its log. Probe it from scratch.
+                let assumed_match = hint.min(previous.saturating_sub(1));
+                *progress = Progress { round, probing: true, ..Progress::new(assumed_match, now) };
                 ctx.notable(|| Text::new("raft-lost").with("server", from));
             }
-            Err((index, previous)) => {
-                // What was sent before the leader stepped back may be answered still, and says nothing new.
-                let stale =
+            AppendResult::Rejected { hint, previous } => {
+                // Rejections of messages sent before the leader last backed up carry no new information.
+                let is_stale =
                     if progress.probing { previous != progress.base } else { previous <= progress.matched };
                 let matched = progress.matched;
-                let news = !stale && progress.snapshot == 0;
-                if news && (matched == 0 || progress.probing) {
-                    progress.go_on(index.max(matched).min(previous.saturating_sub(1)));
+                let is_fresh = !is_stale && progress.snapshot == 0;
+                if is_fresh && (matched == 0 || progress.probing) {
+                    progress.resume_after(hint.max(matched).min(previous.saturating_sub(1)));
                     progress.probing = true;
-                } else if news && progress.again != matched && matched >= self.log.base() {
-                    // It agrees that far, so a message was lost or overtaken: what is missing is sent again, once.
+                } else if is_fresh && progress.again != matched && matched >= self.log.base_index() {
+                    // The log matches up to `matched`, so a message was lost or reordered. Resend the gap
+                    // once.
                     progress.again = matched;
-                    let until = self.log.last().min(matched + self.rules.max_entries as u64);
+                    let until = self.log.last_index().min(matched + self.config.max_entries as u64);
                     self.send_entries(from, matched, until, ctx);
                 }
             }
         }
-        self.confirm(ctx);
-        if !self.transferred {
-            self.hand_over(ctx);
+        self.process_round_acks(ctx);
+        if !self.timeout_now_sent {
+            self.advance_transfer(ctx);
         }
-        self.advance_changes(ctx);
-        self.replicate(from, false, ctx);
+        self.advance_membership_changes(ctx);
+        let must_send = false;
+        self.replicate(from, must_send, ctx);
     }
 }

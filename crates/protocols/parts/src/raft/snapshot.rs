@@ -1,5 +1,7 @@
-//! Log compaction and InstallSnapshot (paper, section 7 and figure 13; dissertation, chapter 5). A leader that has taken a
-//! newer snapshot begins with that one.
+//! Log compaction and InstallSnapshot (paper, section 7 and figure 13; dissertation, chapter 5).
+//!
+//! A leader sends a snapshot one chunk at a time. If it takes a newer snapshot in the meantime, it starts
+//! over with that one.
 
 use std::any::Any;
 use std::sync::Arc;
@@ -7,20 +9,33 @@ use std::sync::Arc;
 use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
 
-use super::disk::Effect;
 use super::message::{Raft, Snapshot};
+use super::persistence::Effect;
 use super::replica::{RaftCtx, Replica, Role};
 
+/// A snapshot that a follower has only partly received.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct PartialSnapshot {
+    index: u64,
+    term: u64,
+    /// The number of contiguous bytes received from the start.
+    received_bytes: u32,
+}
+
 impl Replica {
-    /// Whether the host should make a snapshot of its state, which is at this index.
+    /// Returns whether the host, which has applied the log up to index `applied`, should call
+    /// [`Self::compact`].
     #[must_use]
     pub fn wants_snapshot(&self, applied: u64) -> bool {
-        let taken = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
-        let (every, keep) = (self.rules.compact, self.rules.keep);
-        every > 0 && applied >= taken + every && applied > self.log.base() + keep
+        let snapshot_index = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
+        let interval = self.config.compact;
+        interval > 0
+            && applied >= snapshot_index + interval
+            && applied > self.log.base_index() + self.config.keep
     }
 
-    /// The host's state after the entry at an index.
+    /// Stores the host's `state` as a snapshot at `index`, and discards the entries that are no longer
+    /// needed. `digest` and `bytes` are the state's hash and simulated size.
     pub fn compact(
         &mut self,
         index: u64,
@@ -29,39 +44,40 @@ impl Replica {
         state: Arc<dyn Any + Send + Sync>,
         ctx: &mut RaftCtx<'_>,
     ) {
-        if index > self.commit || index <= self.log.base() {
+        if index > self.commit || index <= self.log.base_index() {
             return;
         }
         let term = self.log.term_at(index);
         let members = self.members_at(index);
-        let cut = index.saturating_sub(self.rules.keep).max(self.log.base());
-        let cut_term = self.log.term_at(cut);
+        let new_base = index.saturating_sub(self.config.keep).max(self.log.base_index());
+        let new_base_term = self.log.term_at(new_base);
         self.snapshot = Some(Arc::new(Snapshot { index, term, members, digest, bytes, state }));
-        self.log.cover(cut, cut_term);
-        self.snapshot_unsaved = Some((cut, cut_term));
-        self.save(ctx);
+        self.log.compact(new_base, new_base_term);
+        self.unwritten_snapshot = Some((new_base, new_base_term));
+        self.persist(ctx);
         ctx.note(|| Text::new("raft-snapshot").with("index", index));
     }
 
     pub(super) fn send_snapshot(&mut self, to: NodeId, ctx: &mut RaftCtx<'_>) {
         let (Some(snapshot), Some(progress)) = (&self.snapshot, self.progress.get_mut(&to.0)) else { return };
         progress.snapshot = snapshot.index;
-        progress.go_on(snapshot.index);
+        progress.resume_after(snapshot.index);
         if progress.chunk.0 != snapshot.index {
             progress.chunk = (snapshot.index, 0);
         }
         let offset = progress.chunk.1;
-        let length = snapshot.bytes.saturating_sub(offset).min(self.rules.chunk);
+        let length = snapshot.bytes.saturating_sub(offset).min(self.config.chunk);
         let (term, round) = (self.term, self.round);
         ctx.send(to, Raft::Install { term, snapshot: snapshot.clone(), offset, length, round });
     }
 
-    /// A follower has so many bytes of a snapshot: the chunk after them is sent. It may have fewer than before, if it
-    /// has started again since.
-    pub(super) fn received(
+    /// Sends the next chunk to a follower that has `offset` bytes of a snapshot. The offset decreases if the
+    /// follower has restarted.
+    pub(super) fn handle_chunk_ack(
         &mut self,
         from: NodeId,
-        (index, offset): (u64, u32),
+        index: u64,
+        offset: u32,
         round: u64,
         ctx: &mut RaftCtx<'_>,
     ) {
@@ -71,47 +87,50 @@ impl Replica {
         };
         progress.heard = now;
         progress.round = progress.round.max(round);
-        let news = progress.snapshot == index && progress.chunk != (index, offset);
-        if news {
+        let is_fresh = progress.snapshot == index && progress.chunk != (index, offset);
+        if is_fresh {
             progress.chunk = (index, offset);
             self.send_snapshot(from, ctx);
         }
-        self.confirm(ctx);
+        self.process_round_acks(ctx);
     }
 
-    pub(super) fn install(
+    pub(super) fn handle_install_snapshot(
         &mut self,
         from: NodeId,
         snapshot: Arc<Snapshot>,
-        (offset, length): (u32, u32),
+        offset: u32,
+        length: u32,
         round: u64,
         ctx: &mut RaftCtx<'_>,
     ) {
         let (index, term) = (snapshot.index, snapshot.term);
         if index > self.commit {
-            // What is here without a gap; of another snapshot nothing is.
-            let mut here = self.incoming.filter(|(of, _)| *of == (index, term)).map_or(0, |(_, here)| here);
-            if offset <= here {
-                here = here.max(offset.saturating_add(length));
+            // Progress on a different snapshot does not count.
+            let partial =
+                self.incoming_snapshot.filter(|partial| (partial.index, partial.term) == (index, term));
+            let mut received_bytes = partial.map_or(0, |partial| partial.received_bytes);
+            if offset <= received_bytes {
+                received_bytes = received_bytes.max(offset.saturating_add(length));
             }
-            if here < snapshot.bytes {
-                self.incoming = Some(((index, term), here));
-                let reply = Raft::Received { term: self.term, index, offset: here, round };
+            if received_bytes < snapshot.bytes {
+                self.incoming_snapshot = Some(PartialSnapshot { index, term, received_bytes });
+                let reply = Raft::Received { term: self.term, index, offset: received_bytes, round };
                 self.when_durable(Effect::Send(from, reply), ctx);
                 return;
             }
-            self.incoming = None;
-            // What follows the snapshot stays where it agrees with it.
-            let kept = self.log.last() > index && self.log.term_at(index) == term;
-            self.log.cover(index, term);
-            if !kept {
-                self.edit(index);
-                self.unsaved = u64::MAX;
+            self.incoming_snapshot = None;
+            // Entries after the snapshot survive only if the log matches the snapshot's last entry.
+            let keeps_suffix = self.log.last_index() > index && self.log.term_at(index) == term;
+            self.log.compact(index, term);
+            if !keeps_suffix {
+                self.mark_log_changed(index);
+                self.log_dirty_after = u64::MAX;
             }
             self.snapshot = Some(snapshot.clone());
             self.restored = Some(snapshot);
-            self.snapshot_unsaved = Some((index, term));
-            self.find_members();
+            self.unwritten_snapshot = Some((index, term));
+            self.reload_members();
             self.installed += 1;
             ctx.note(|| Text::new("raft-installs").with("index", index).with("leader", from));
             self.commit_to(index, ctx);

@@ -1,4 +1,4 @@
-//! How a replica wants to be seen, whatever its host keeps: role, timers, log strip, facts.
+//! Views of a replica and of a cluster, which a host extends with its own state.
 
 use netsplit_sim::node::{Look, NodeId};
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Form, Item, Lasting, Mark, NodeView, Text};
@@ -6,42 +6,41 @@ use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Form, Item, Lasting, M
 use super::message::Entry;
 use super::{Members, Replica, Role};
 
-/// Cells of the log shown.
-const CELLS: u64 = 8;
+const VISIBLE_ENTRIES: u64 = 8;
 
-/// A server's name.
+/// Returns a server's name, such as "n1" for node 0.
 #[must_use]
-pub fn name(node: NodeId) -> String {
+pub fn node_name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }
 
-fn names(nodes: impl Iterator<Item = NodeId>) -> String {
-    nodes.map(name).collect::<Vec<_>>().join(" ")
+fn format_nodes(nodes: impl Iterator<Item = NodeId>) -> String {
+    nodes.map(node_name).collect::<Vec<_>>().join(" ")
 }
 
-fn voters(set: u128) -> String {
-    names((0..128).filter(|node| set >> node & 1 == 1).map(NodeId))
+fn format_node_set(set: u128) -> String {
+    format_nodes((0..128).filter(|node| set >> node & 1 == 1).map(NodeId))
 }
 
-/// A configuration's voters.
+/// Lists a configuration's voters. A joint configuration appears as "OLD and NEW".
 #[must_use]
-pub fn members(members: &Members) -> String {
-    let new = voters(members.new);
-    if members.joint() { format!("{} and {new}", voters(members.old)) } else { new }
+pub fn format_members(members: &Members) -> String {
+    let new = format_node_set(members.new);
+    if members.is_joint() { format!("{} and {new}", format_node_set(members.old)) } else { new }
 }
 
-/// The entries of the log strip.
-pub fn shown(replica: &Replica) -> impl Iterator<Item = (u64, &Entry)> {
-    let first = replica.log.last().saturating_sub(CELLS).max(replica.log.base());
-    replica.log.iter().filter(move |(index, _)| *index > first)
+/// Returns the last few entries, which the view's log strip displays, with their indices.
+pub fn visible_entries(replica: &Replica) -> impl Iterator<Item = (u64, &Entry)> {
+    let last_hidden = replica.log.last_index().saturating_sub(VISIBLE_ENTRIES).max(replica.log.base_index());
+    replica.log.iter().filter(move |(index, _)| *index > last_hidden)
 }
 
-/// What a replica shows at this detail; its host adds what is its own. Of one that is down that is what its disk holds.
+/// Describes a replica's role, timers and log. For a node that is down, it shows the state on disk.
 #[must_use]
-pub fn node(replica: &Replica, look: &Look, detail: Detail) -> NodeView {
-    let member = replica.members.has(replica.me());
+pub fn node_view(replica: &Replica, look: &Look, detail: Detail) -> NodeView {
+    let is_member = replica.members.contains(replica.me());
     let (role, mark) = match replica.role {
-        Role::Follower if !member => ("role-observer", Mark::None),
+        Role::Follower if !is_member => ("role-observer", Mark::None),
         Role::Follower => ("role-follower", Mark::None),
         Role::PreCandidate => ("role-pre-candidate", Mark::Candidate),
         Role::Candidate => ("role-candidate", Mark::Candidate),
@@ -55,38 +54,40 @@ pub fn node(replica: &Replica, look: &Look, detail: Detail) -> NodeView {
         return view;
     }
     view.caption = format!("term {}", replica.term);
-    if look.up && replica.role != Role::Leader && replica.election_span > 0 && member {
+    if look.up && replica.role != Role::Leader && replica.election_span > 0 && is_member {
         let waited = look.elapsed.saturating_sub(replica.election_started);
-        let left = replica.election_span.saturating_sub(waited);
-        view.items.push(Item::Timer("election", left, replica.election_span));
+        let remaining = replica.election_span.saturating_sub(waited);
+        view.items.push(Item::Timer("election", remaining, replica.election_span));
     }
     if replica.lease_until > look.elapsed && replica.lease() > 0 {
-        let left = replica.lease_until - look.elapsed;
-        view.items.push(Item::Timer("lease", left, replica.lease()));
-        let (text, until) = (Text::new("lease"), Some(look.clock + left));
+        let remaining = replica.lease_until - look.elapsed;
+        view.items.push(Item::Timer("lease", remaining, replica.lease()));
+        let text = Text::new("lease");
+        let until = Some(look.clock + remaining);
         view.items.push(Item::Lasting(Lasting { form: Form::Lease, text, hue: view.hue, until }));
     }
-    let cells = shown(replica).map(|(index, entry)| Cell {
+    let cells = visible_entries(replica).map(|(index, entry)| Cell {
         label: entry.term.to_string(),
         hue: entry.term as u32,
         solid: index <= replica.commit,
     });
     view.items.push(Item::Cells("log", cells.collect()));
-    // Which entries are committed is not kept.
+    // The commit index is volatile, so a replica that is down does not have one.
     if look.up {
-        view.items.push(Item::Fact("committed", format!("{} of {}", replica.commit, replica.log.last())));
+        view.items
+            .push(Item::Fact("committed", format!("{} of {}", replica.commit, replica.log.last_index())));
     } else {
-        view.items.push(Item::Fact("entries", replica.log.last().to_string()));
+        view.items.push(Item::Fact("entries", replica.log.last_index().to_string()));
     }
     if detail == Detail::Full {
-        let or = |node: Option<NodeId>, none: &str| node.map_or_else(|| none.to_owned(), name);
-        view.items.push(Item::Fact("voted-for", or(replica.vote, "nobody")));
+        let name_or = |node: Option<NodeId>, none: &str| node.map_or_else(|| none.to_owned(), node_name);
+        view.items.push(Item::Fact("voted-for", name_or(replica.vote, "nobody")));
         if look.up {
-            view.items.push(Item::Fact("leader", or(replica.leader, "unknown")));
+            view.items.push(Item::Fact("leader", name_or(replica.leader, "unknown")));
         }
-        view.items.push(Item::Fact("configuration", members(&replica.members)));
+        view.items.push(Item::Fact("configuration", format_members(&replica.members)));
         if matches!(replica.role, Role::Candidate | Role::PreCandidate) {
-            view.items.push(Item::Fact("votes", names(replica.voters())));
+            view.items.push(Item::Fact("votes", format_nodes(replica.votes_received())));
         }
         let snapshot = replica.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         view.items.push(Item::Fact("snapshot-up-to", snapshot.to_string()));
@@ -98,43 +99,49 @@ pub fn node(replica: &Replica, look: &Look, detail: Detail) -> NodeView {
     view
 }
 
-/// The followers, as a leader knows them.
-pub fn followers(replica: &Replica, view: &mut NodeView) {
+/// Adds each follower's match index to a leader's view.
+pub fn add_follower_table(replica: &Replica, view: &mut NodeView) {
     if replica.role == Role::Leader {
-        let rows = replica.progress.iter().map(|(peer, p)| (*peer, format!("{} stored", p.matched), 0));
+        let rows = replica
+            .progress
+            .iter()
+            .map(|(peer, progress)| (*peer, format!("{} stored", progress.matched), 0));
         view.items.push(Item::Matrix("followers", rows.collect()));
     }
 }
 
-/// What is measured of all replicas, whatever their hosts keep.
+/// The metrics that all Raft-based systems chart.
 #[derive(Clone, Copy, Debug)]
-pub struct Measured {
-    /// Replicas that lead.
+pub struct ClusterMetrics {
+    /// The number of running replicas that consider themselves leader.
     pub leaders: f64,
-    /// The highest term.
+    /// The highest term of any replica.
     pub term: f64,
-    /// Entries that some replica knows to be committed.
+    /// The highest commit index of any replica.
     pub committed: f64,
-    /// Snapshots that were installed.
+    /// The total number of snapshots installed from leaders.
     pub snapshots: f64,
 }
 
-/// Who leads among the replicas that run, and the numbers that all hosts chart.
+/// Returns a view with one timeline band per running leader, and the cluster's metrics. `replicas` pairs each
+/// replica with its node index.
 #[must_use]
-pub fn cluster(replicas: &[(usize, &Replica)], up: &[bool]) -> (ClusterView, Measured) {
+pub fn cluster_view(replicas: &[(usize, &Replica)], up: &[bool]) -> (ClusterView, ClusterMetrics) {
     let mut view = ClusterView::default();
-    for (at, replica) in replicas.iter().filter(|(at, replica)| up[*at] && replica.role == Role::Leader) {
+    for (index, replica) in
+        replicas.iter().filter(|(index, replica)| up[*index] && replica.role == Role::Leader)
+    {
         let term = replica.term;
-        view.bands.push(("leaders", format!("n{}, term {term}", at + 1), term as u32));
+        view.bands.push(("leaders", format!("n{}, term {term}", index + 1), term as u32));
     }
-    let most = |value: fn(&Replica) -> u64| {
+    let max_of = |value: fn(&Replica) -> u64| {
         replicas.iter().map(|(_, replica)| value(replica)).max().unwrap_or(0) as f64
     };
-    let measured = Measured {
+    let metrics = ClusterMetrics {
         leaders: view.bands.len() as f64,
-        term: most(|replica| replica.term),
-        committed: most(|replica| replica.commit),
+        term: max_of(|replica| replica.term),
+        committed: max_of(|replica| replica.commit),
         snapshots: replicas.iter().map(|(_, replica)| replica.installed).sum::<u64>() as f64,
     };
-    (view, measured)
+    (view, metrics)
 }

@@ -1,60 +1,65 @@
-//! What others see of a client.
+//! A client's size estimate, digest and view.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::view::{Body, Detail, Item, NodeView};
 
-use super::super::function_word;
-use super::whom::Memory;
-use super::{Client, Open};
+use super::{Client, ExtraState, Pending};
+use crate::client::function_code;
 
 impl Client {
-    /// About how many bytes a copy takes beyond its own size.
+    /// Estimates the heap bytes that a clone allocates.
     #[must_use]
     pub fn heap(&self) -> usize {
-        let own = |own: &Memory| size_of::<Memory>() + own.map.len() * size_of::<(u64, NodeId)>();
-        let memory = self.memory.as_deref().map_or(0, own);
-        self.open.len() * size_of::<(u64, Open)>() + memory + self.deadlines.heap()
+        let extra_size = |extra: &ExtraState| {
+            size_of::<ExtraState>() + extra.slot_owners.len() * size_of::<(u64, NodeId)>()
+        };
+        let extra = self.extra.as_deref().map_or(0, extra_size);
+        self.pending.len() * size_of::<(u64, Pending)>() + extra + self.deadlines.heap()
     }
 
-    /// Digest of the state.
+    /// Hashes the client's state.
     #[must_use]
     pub fn digest(&self) -> u64 {
         let digest = Digest::new()
-            .all(self.next)
-            .add(self.arrival)
-            .add(self.spike)
-            .add(u64::from(self.current.0))
+            .all(self.issued)
+            .add(self.next_arrival)
+            .add(self.next_spike_arrival)
+            .add(u64::from(self.server.0))
             .add(self.session)
-            .add(self.budget)
-            .add(self.answered)
-            .add(self.failed)
-            .add(self.unknown);
-        let digest = self.open.iter().fold(digest, |digest, (_, open)| {
+            .add(self.retry_budget)
+            .add(self.ok_count)
+            .add(self.failed_count)
+            .add(self.unknown_count);
+        let digest = self.pending.iter().fold(digest, |digest, (_, pending)| {
             digest
-                .add(open.operation.number)
-                .add(function_word(open.operation.function))
-                .add(open.operation.key)
-                .add(open.operation.value)
-                .add(u64::from(open.attempt) << 32 | u64::from(open.redirects))
-                .add(u64::from(open.target.0) << 8 | (open.phase as u64) << 1 | u64::from(open.doubtful))
+                .add(pending.operation.number)
+                .add(function_code(pending.operation.function))
+                .add(pending.operation.key)
+                .add(pending.operation.value)
+                .add(u64::from(pending.attempt) << 32 | u64::from(pending.redirects))
+                .add(
+                    u64::from(pending.target.0) << 8
+                        | (pending.phase as u64) << 1
+                        | u64::from(pending.maybe_executed),
+                )
         });
-        let Some(own) = &self.memory else { return digest.end() };
-        let map = own.map.iter().flat_map(|(slot, node)| [*slot, u64::from(node.0)]);
-        digest.add(own.lock.map_or(0, |lock| lock + 1)).all(map).end()
+        let Some(extra) = &self.extra else { return digest.end() };
+        let slot_owners = extra.slot_owners.iter().flat_map(|(slot, node)| [*slot, u64::from(node.0)]);
+        digest.add(extra.lock.map_or(0, |lock| lock + 1)).all(slot_owners).end()
     }
 
-    /// How it wants to be seen.
+    /// Describes the client for display.
     #[must_use]
     pub fn observe(&self, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail >= Detail::Card {
-            view.items.push(Item::Fact("client-in-flight", self.open.len().to_string()));
-            view.items.push(Item::Fact("client-answered", self.answered.to_string()));
-            view.items.push(Item::Fact("client-failed", self.failed.to_string()));
+            view.items.push(Item::Fact("client-in-flight", self.pending.len().to_string()));
+            view.items.push(Item::Fact("client-answered", self.ok_count.to_string()));
+            view.items.push(Item::Fact("client-failed", self.failed_count.to_string()));
         }
         if detail == Detail::Full {
-            view.items.push(Item::Fact("client-unknown", self.unknown.to_string()));
+            view.items.push(Item::Fact("client-unknown", self.unknown_count.to_string()));
             if self.session > 0 && !self.config.opaque {
                 view.items.push(Item::Fact("client-session", self.session.to_string()));
             }

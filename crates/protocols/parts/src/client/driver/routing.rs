@@ -1,110 +1,102 @@
-//! Whom a client asks: what it has learnt by redirects and failures. And which lock it has, for that comes first.
+//! Chooses the server for each attempt, and follows redirects.
 
 use netsplit_sim::NodeId;
-use netsplit_sim::history::{Function, Operation};
-use netsplit_sim::small::Map;
+use netsplit_sim::history::Operation;
 use netsplit_sim::time::MILLISECOND;
 
-use super::super::config::Route;
-use super::super::readers::Readers;
 use super::{Client, ClientCtx, ClientTimer, Phase};
+use crate::client::generator::route_draw;
+use crate::client::{Readers, Route};
 
-/// What only clients of some systems remember.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Memory {
-    /// Whom to ask for each slot.
-    pub map: Map<u64, NodeId>,
-    /// The lock that it has, or wants.
-    pub lock: Option<u64>,
-    /// How often it has looked for another server to read at.
-    pub turned: u32,
+/// How long a redirect applies.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Redirect {
+    /// To later requests as well.
+    Permanent,
+    /// To this request only.
+    Temporary,
 }
 
 impl Client {
-    /// Who has a lock, or waits for it, gives it back before wanting another.
-    pub(super) fn locks(&mut self, operation: &mut Operation, by_hand: bool) {
-        if !matches!(operation.function, Function::Acquire | Function::Release) {
-            return;
-        }
-        let lock = &mut self.memory.get_or_insert_default().lock;
-        match (operation.function, *lock) {
-            (Function::Acquire, Some(key)) if !by_hand => {
-                (operation.function, operation.key, *lock) = (Function::Release, key, None);
-            }
-            (Function::Acquire, _) => *lock = Some(operation.key),
-            _ => *lock = None,
-        }
-    }
-
-    /// Whom an attempt goes to; a retry not to the one that has just failed.
-    pub(super) fn whom(
+    /// Chooses the server for an attempt. `avoid` is the server on which the previous attempt failed.
+    pub(super) fn choose_target(
         &self,
-        of: &Operation,
-        not: Option<NodeId>,
+        operation: &Operation,
+        avoid: Option<NodeId>,
         attempt: u32,
         ctx: &ClientCtx<'_>,
     ) -> NodeId {
         if self.config.route == Route::Own {
             return ctx.me();
         }
-        match self.config.readers.as_ref().filter(|_| !of.function.changes()) {
-            Some(Readers::Others) => return self.other(of.number, attempt, ctx),
-            Some(Readers::Near(near)) => {
-                return near.pick(self.index, self.current, not, (of.number, attempt), ctx);
+        let number = operation.number;
+        match self.config.readers.as_ref().filter(|_| !operation.function.changes()) {
+            Some(Readers::Others) => self.choose_follower(number, attempt, ctx),
+            Some(Readers::Near(nearest)) => {
+                nearest.choose(self.index, self.server, avoid, number, attempt, ctx)
             }
-            None => {}
+            None => {
+                let slot_owner = self.extra.as_ref().and_then(|extra| {
+                    let slot = (self.config.slot)(operation.key);
+                    extra.slot_owners.get(&slot).copied()
+                });
+                self.config.choose_target(slot_owner.unwrap_or(self.server), avoid, number, attempt, ctx)
+            }
         }
-        let known = self.memory.as_ref().and_then(|own| own.map.get(&(self.config.slot)(of.key)).copied());
-        self.config.target(known.unwrap_or(self.current), not, of.number, attempt, ctx)
     }
 
-    /// Not the one to which it writes, unless there is no other.
-    fn other(&self, number: u64, attempt: u32, ctx: &ClientCtx<'_>) -> NodeId {
-        let others = self.config.targets.iter().filter(|target| **target != self.current);
-        let count = others.clone().count().max(1);
-        let at = if self.config.workload.sticky {
-            (self.index + self.memory.as_ref().map_or(0, |own| own.turned)) as usize % count
+    /// Chooses a server other than the one that takes writes, unless there is no other.
+    fn choose_follower(&self, number: u64, attempt: u32, ctx: &ClientCtx<'_>) -> NodeId {
+        let followers = self.config.targets.iter().filter(|target| **target != self.server);
+        let count = followers.clone().count().max(1);
+        let index = if self.config.workload.sticky {
+            let failovers = self.extra.as_ref().map_or(0, |extra| extra.read_failovers);
+            (self.index + failovers) as usize % count
         } else {
-            self.config.drawn(number, attempt, count as u32, ctx) as usize
+            route_draw(number, attempt, count, ctx)
         };
-        others.copied().nth(at).unwrap_or(self.current)
+        followers.copied().nth(index).unwrap_or(self.server)
     }
 
-    /// From now on this one is asked instead, for all keys or for those of this one's slot.
-    pub(super) fn remember(&mut self, key: u64, node: NodeId) {
+    /// Sends later requests to `node`: all of them with [`Route::Leader`], and those in `key`'s slot with
+    /// [`Route::Map`].
+    pub(super) fn update_route(&mut self, key: u64, node: NodeId) {
         match self.config.route {
-            Route::Leader => self.current = node,
+            Route::Leader => self.server = node,
             Route::Map => {
                 let slot = (self.config.slot)(key);
-                self.memory.get_or_insert_default().map.insert(slot, node);
+                self.extra.get_or_insert_default().slot_owners.insert(slot, node);
             }
             Route::Sticky | Route::Any | Route::Session | Route::Own => {}
         }
     }
 
-    /// Follows a redirect within the attempt and its timeout, with a pause after each round of them.
+    /// Resends the current attempt to `hint`, or to the next server if there is no useful hint. The attempt
+    /// keeps its deadline. Redirects can form a cycle, so the client pauses after as many redirects as there
+    /// are servers.
     pub(super) fn redirect(
         &mut self,
         number: u64,
         hint: Option<NodeId>,
-        lasts: bool,
+        kind: Redirect,
         ctx: &mut ClientCtx<'_>,
     ) {
-        let Some(open) = self.open.get(number) else { return };
-        let (key, target) = (open.operation.key, open.target);
-        let next = hint.filter(|to| *to != target).unwrap_or_else(|| self.config.after(target));
-        if lasts && (self.current == target || hint.is_some() || self.config.route == Route::Map) {
-            self.remember(key, next);
+        let Some(pending) = self.pending.get(number) else { return };
+        let (key, target) = (pending.operation.key, pending.target);
+        let next = hint.filter(|node| *node != target).unwrap_or_else(|| self.config.next_target(target));
+        let affects_route = self.server == target || hint.is_some() || self.config.route == Route::Map;
+        if kind == Redirect::Permanent && affects_route {
+            self.update_route(key, next);
         }
-        let Some(open) = self.open.get_mut(number) else { return };
-        (open.target, open.once) = (next, self.config.says_once && !lasts);
-        open.redirects += 1;
-        let (attempt, redirects) = (open.attempt, open.redirects);
-        if redirects.is_multiple_of(self.config.targets.len().max(1) as u32) {
-            open.phase = Phase::Pausing;
+        let Some(pending) = self.pending.get_mut(number) else { return };
+        pending.target = next;
+        pending.asking = self.config.says_once && kind == Redirect::Temporary;
+        pending.redirects += 1;
+        if pending.redirects.is_multiple_of(self.config.targets.len().max(1) as u32) {
+            pending.phase = Phase::Pausing;
             let workload = &self.config.workload;
             let pause = (workload.timeout / 20).max(workload.backoff).max(10 * MILLISECOND);
-            ctx.set_timer(pause, ClientTimer::Again(number, attempt, redirects));
+            ctx.set_timer(pause, ClientTimer::Again(number, pending.attempt, pending.redirects));
         } else {
             self.send(number, ctx);
         }

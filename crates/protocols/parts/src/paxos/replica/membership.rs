@@ -1,114 +1,117 @@
-//! Who keeps the log, where that changes while it grows.
+//! Membership changes in a running log.
 //!
-//! The members are a part of the state: a command names them, and from the next slot on their votes count. Its leader proposes
-//! nothing behind it before it is decided, so nobody votes on a slot without knowing whose votes count there (Lamport, Malkhi, Zhou,
-//! "Stoppable Paxos", 2008, stops a log in the same way). Who finds such a command that another leader began finishes it, and then
-//! asks for promises anew: those that it has are the earlier members'.
+//! A [`Command::Members`] in the log sets the voters for all later slots. The leader proposes nothing after
+//! that command until it is decided, so every slot has a known set of voters. Lamport, Malkhi and Zhou,
+//! "Stoppable Paxos", 2008, stops a log in the same way. A leader that finds its predecessor's unfinished
+//! change completes it and then repeats phase 1, because its promises came from the old members.
 //!
-//! A node that has lost its disk has forgotten its promises. Its host keeps it from voting until a later command has named it again.
+//! A node that has lost its disk has forgotten its promises. Its host must keep it from voting until a later
+//! command adds it again.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 
-use super::{Core, PaxosCtx, Role};
+use super::{PaxosCtx, Replica, Role};
 use crate::paxos::message::{Ballot, Command, Paxos, Value};
 
-/// Nodes as a set, with a bit for each. There is room for 32.
+/// Converts nodes to a bit set. Node numbers must be below 32.
 #[must_use]
 pub fn set_of(nodes: impl IntoIterator<Item = NodeId>) -> u32 {
-    nodes.into_iter().fold(0, |set, node| set | Core::bit(node))
+    nodes.into_iter().fold(0, |set, node| set | Replica::bit(node))
 }
 
-/// The nodes of a set, in order.
+/// Iterates over the nodes in a bit set, in ascending order.
 pub fn nodes_in(set: u32) -> impl Iterator<Item = NodeId> + Clone {
-    (0..32).map(NodeId).filter(move |node| set & Core::bit(*node) != 0)
+    (0..32).map(NodeId).filter(move |node| set & Replica::bit(*node) != 0)
 }
 
-impl Core {
-    /// The same for a node that has no vote until a command gives it one.
+impl Replica {
+    /// Makes this replica a non-voter until a membership change adds it.
     #[must_use]
-    pub fn outside(self) -> Self {
-        Self { member: false, ..self }
+    pub fn non_voting(self) -> Self {
+        Self { is_member: false, ..self }
     }
 
-    /// Whether it has a vote, as far as it knows.
+    /// Returns whether this replica is a voter, according to its own log.
     #[must_use]
     pub fn is_member(&self) -> bool {
-        self.member
+        self.is_member
     }
 
-    /// All who have a vote, as a set.
+    /// Returns all voters as a bit set.
     #[must_use]
     pub fn members(&self) -> u32 {
-        set_of(self.peers.iter().copied().chain(self.member.then_some(self.me)))
+        set_of(self.peers.iter().copied().chain(self.is_member.then_some(self.me)))
     }
 
-    /// All others who have a vote.
+    /// Returns the voters other than this replica.
     #[must_use]
-    pub fn others(&self) -> &[NodeId] {
+    pub fn peers(&self) -> &[NodeId] {
         &self.peers
     }
 
-    /// A change of the members is under way.
+    /// Returns whether this leader is waiting for a membership change to be decided.
     #[must_use]
     pub fn is_changing(&self) -> bool {
-        self.halted
+        self.change_pending
     }
 
-    /// Proposes other members; false where it does not lead, or another change is under way. Its own node has to stay.
-    pub fn change(&mut self, members: u32, ctx: &mut PaxosCtx<'_>) -> bool {
-        if self.role != Role::Leading || self.halted || members & Self::bit(self.me) == 0 {
+    /// Proposes a new set of voters. Returns false if this replica is not the leader, another change is in
+    /// progress, or `members` does not include this replica.
+    pub fn propose_members(&mut self, members: u32, ctx: &mut PaxosCtx<'_>) -> bool {
+        if self.role != Role::Leading || self.change_pending || members & Self::bit(self.me) == 0 {
             return false;
         }
-        self.halted = true;
-        self.serial += 1;
-        let value = Value { origin: self.ballot, serial: self.serial, command: Command::Members(members) };
-        self.next += 1;
-        self.propose_in(self.next - 1, value, ctx);
+        self.change_pending = true;
+        self.last_serial += 1;
+        let value =
+            Value { origin: self.ballot, serial: self.last_serial, command: Command::Members(members) };
+        self.next_slot += 1;
+        self.propose_in_slot(self.next_slot - 1, value, ctx);
         true
     }
 
-    /// Takes the members from what it knows to be decided: after [`Core::start`] or [`Core::recall`].
+    /// Restores the membership from the decided log. Call this after [`Self::start`] or [`Self::recall`].
     pub fn recall_members(&mut self) {
-        let named = self.chosen.iter().rev().find_map(|value| match value.command {
+        let latest = self.chosen.iter().rev().find_map(|value| match value.command {
             Command::Members(members) => Some(members),
             _ => None,
         });
-        if let Some(members) = named {
-            self.take_members(members);
+        if let Some(members) = latest {
+            self.set_members(members);
         }
     }
 
-    pub(super) fn take_members(&mut self, members: u32) {
-        self.member = members & Self::bit(self.me) != 0;
+    pub(super) fn set_members(&mut self, members: u32) {
+        self.is_member = members & Self::bit(self.me) != 0;
         self.peers = nodes_in(members).filter(|node| *node != self.me).collect();
     }
 
-    /// Whether the votes of this node count.
-    pub(super) fn counts(&self, node: NodeId) -> bool {
-        if node == self.me { self.member } else { self.peers.contains(&node) }
+    pub(super) fn is_voter(&self, node: NodeId) -> bool {
+        if node == self.me { self.is_member } else { self.peers.contains(&node) }
     }
 
-    /// The first change of the members that was reported, from a slot on.
-    pub(super) fn change_in(reported: &Map<u64, (Ballot, Value)>, first: u64) -> Option<u64> {
+    /// Returns the first slot from `first` on for which acceptors reported a membership change.
+    pub(super) fn first_change_slot(reported: &Map<u64, (Ballot, Value)>, first: u64) -> Option<u64> {
         let is_change = |value: &Value| matches!(value.command, Command::Members(_));
         reported.from(&first).find(|(_, (_, value))| is_change(value)).map(|(slot, _)| *slot)
     }
 
-    /// The members have changed; `own`: by what this node proposed in its present ballot.
-    pub(super) fn changed(&mut self, own: bool, ctx: &mut PaxosCtx<'_>) {
-        self.halted = false;
+    /// Reacts to a decided membership change. `is_own` is true if this replica proposed it in its current
+    /// ballot.
+    pub(super) fn members_changed(&mut self, is_own: bool, ctx: &mut PaxosCtx<'_>) {
+        self.change_pending = false;
         match self.role {
             Role::Follower => {}
-            Role::Leading if own && self.member => {}
-            Role::Leading if self.member => self.prepare(ctx),
-            Role::Leading | Role::Preparing => self.resign(ctx),
+            Role::Leading if is_own && self.is_member => {}
+            Role::Leading if self.is_member => self.prepare(ctx),
+            Role::Leading | Role::Preparing => self.step_down(ctx),
         }
     }
 
-    /// Tells all what is decided.
-    pub(super) fn announce(&self, ctx: &mut PaxosCtx<'_>) {
-        let message = Paxos::Heartbeat { ballot: self.ballot, chosen: self.told() };
+    /// Tells all voters and learners how far the log is decided.
+    pub(super) fn send_heartbeats(&self, ctx: &mut PaxosCtx<'_>) {
+        let message = Paxos::Heartbeat { ballot: self.ballot, chosen: self.announced() };
         ctx.send_all(self.peers.iter().chain(&self.learners).copied(), &message);
     }
 }
