@@ -5,11 +5,11 @@
 //! and one sift instead of two is what that costs. One message is kept beside the heap and needs no sift at all.
 
 mod heap;
-mod ring;
+mod calendar;
 
 use crate::time::Nanos;
 use heap::Heap;
-use ring::Ring;
+use calendar::Ring;
 
 /// Bits of a slot in a key.
 pub(crate) const SLOT_BITS: u32 = 24;

@@ -9,7 +9,7 @@ use crate::time::Nanos;
 use crate::view::Text;
 
 use super::Cluster;
-use super::population::{Payload, Population};
+use super::nodes::{Payload, Population};
 
 /// A node alone. It believes that the others are there; what it sends them is kept instead of delivered. Nothing happens by
 /// itself: no timer fires, no disk syncs, no time passes unless the test says so.

@@ -12,11 +12,11 @@
 //! repaired stream); then everything else in the order in which it was scheduled.
 //!
 //! Messages, timers and workers are compiled for each system. Everything rarer (lives, syncs, faults, actions) is
-//! compiled once and reaches the nodes through `population::Population`.
+//! compiled once and reaches the nodes through `nodes::Population`.
 
 mod bench;
-mod lives;
-mod population;
+mod lifecycle;
+mod nodes;
 mod schedule;
 
 use std::ops::ControlFlow;
@@ -30,8 +30,8 @@ use crate::time::Nanos;
 use crate::trace::Kind;
 use crate::view::{ClusterView, Data, Detail, NodeView, Whereabouts};
 pub use bench::{Bench, Done};
-use lives::World;
-use population::{Nodes, Payload, Population};
+use lifecycle::World;
+use nodes::{Nodes, Payload, Population};
 
 /// Every so many events, the digests of all nodes' states join the hash.
 const CHECKPOINT: u64 = 1 << 14;

@@ -1,6 +1,6 @@
 //! Faults and actions take effect.
 
-use super::lives::{Failure, World};
+use super::lifecycle::{Failure, World};
 use crate::core::{Body, Due};
 use crate::fault::{Entry, Fault, FaultKind, MessageName};
 use crate::history::What;

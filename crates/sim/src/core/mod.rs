@@ -4,14 +4,14 @@
 mod clock;
 mod disk;
 mod effects;
-mod share;
-mod steps;
-mod wire;
+mod work;
+mod dispatch;
+mod stream;
 mod workers;
 
 pub use effects::Effect;
-pub use wire::InFlight;
-pub(crate) use wire::Stream;
+pub use stream::InFlight;
+pub(crate) use stream::Stream;
 
 use std::sync::Arc;
 
@@ -155,7 +155,7 @@ pub(crate) struct Gear {
     pub queue_head: u32,
     pub queue_tail: u32,
     /// From the first work that shares cores on.
-    pub sharing: Option<Box<share::Sharing>>,
+    pub sharing: Option<Box<work::Sharing>>,
     /// What came due during a pause.
     pub parked: Vec<u32>,
     /// Receivers of all messages sent at one instant, where there are several.

@@ -1,6 +1,6 @@
 //! What happens rarely: lives begin and end, disks finish their syncs, streams break.
 
-use super::population::Population;
+use super::nodes::Population;
 use crate::core::{Body, Core, Due};
 use crate::draw;
 use crate::history::What;
