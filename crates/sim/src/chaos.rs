@@ -1,9 +1,9 @@
-//! Random faults for programs that drive the engine without a scenario document.
+//! Random faults for programs that use the simulator without a scenario document.
 //!
-//! The schedule comes from [`netsplit_chaos`], the generator behind a document's `chaos` entry. This module only turns its
-//! incidents into engine faults, and draws their amounts.
+//! [`netsplit_chaos`] generates the schedule, as it does for a document's `chaos` entry. This module converts its
+//! incidents to [`Fault`]s and draws their parameters.
 
-use netsplit_chaos::{Aim, Incident, Kind, Plan, Victim};
+use netsplit_chaos::{Incident, Kind, Plan, TargetKind, Victim};
 
 use crate::draw::{self, Purpose};
 use crate::fault::{FAULTS, Fault, FaultKind, Selector};
@@ -12,24 +12,24 @@ use crate::time::{MILLISECOND, Nanos, SECOND};
 
 const CHAOS: Purpose = Purpose::named("sim.chaos");
 
-/// What chaos may do.
+/// The configuration of a random fault schedule.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chaos {
-    /// Ids from the fault table, of those in [`KINDS`].
+    /// The kinds of fault to inject. Ids that are not in [`KINDS`] are ignored.
     pub kinds: Vec<String>,
-    /// Faults per second.
+    /// The mean number of faults per second.
     pub rate: f64,
-    /// Most faults in force at once.
+    /// The maximum number of simultaneously active faults.
     pub max_at_once: u32,
-    /// From (ns).
+    /// The time after which faults start.
     pub from: Nanos,
-    /// Until (ns).
+    /// The time by which all faults have ended.
     pub until: Nanos,
-    /// Which entry of the document this is: two entries draw apart.
+    /// An index that distinguishes several schedules in one run, so that their draws are independent.
     pub place: u64,
 }
 
-/// Kinds that chaos can draw.
+/// The ids of the faults that [`expand`] can generate.
 pub const KINDS: &[&str] = &[
     "crash",
     "pause",
@@ -47,26 +47,26 @@ pub const KINDS: &[&str] = &[
     "latency",
 ];
 
-/// Most faults that one entry expands to.
+/// The maximum number of faults that [`expand`] returns.
 pub const MAX_FAULTS: usize = 10_000;
 
 /// How long a fault lasts on average.
 const MEAN_DURATION: Nanos = 1500 * MILLISECOND;
 
-/// The faults that a chaos entry stands for, on these nodes.
+/// Generates random faults on `nodes`, in order of their start times.
 #[must_use]
 pub fn expand(seed: u64, chaos: &Chaos, nodes: &[NodeId]) -> Vec<Fault> {
-    let kind = |id: &'static str| {
+    let describe = |id: &'static str| {
         let aim = match id {
-            "partition" => Aim::Groups,
-            "one_way" | "cut" => Aim::Link,
-            _ => Aim::Node,
+            "partition" => TargetKind::Groups,
+            "one_way" | "cut" => TargetKind::Link,
+            _ => TargetKind::Node,
         };
         Kind { id, aim, lasts: FAULTS.iter().any(|fault| fault.id == id && fault.lasts) }
     };
-    let chosen = KINDS.iter().copied().filter(|id| chaos.kinds.iter().any(|kind| kind == id));
+    let enabled = KINDS.iter().copied().filter(|id| chaos.kinds.iter().any(|kind| kind == id));
     let plan = Plan {
-        kinds: chosen.map(kind).collect(),
+        kinds: enabled.map(describe).collect(),
         rate: chaos.rate,
         max_at_once: chaos.max_at_once,
         mean_duration: MEAN_DURATION,
@@ -75,12 +75,12 @@ pub fn expand(seed: u64, chaos: &Chaos, nodes: &[NodeId]) -> Vec<Fault> {
         max_incidents: MAX_FAULTS,
     };
     let key = draw::join(draw::mix(seed ^ CHAOS.0), chaos.place);
-    let incidents = netsplit_chaos::incidents(&plan, nodes, &|occasion| draw::word(key, occasion));
-    incidents.iter().map(|incident| fault(incident, draw::word(draw::mix(key), incident.at))).collect()
+    let incidents = netsplit_chaos::incidents(&plan, nodes, &|occasion| draw::keyed(key, occasion));
+    incidents.iter().map(|incident| to_fault(incident, draw::keyed(draw::mix(key), incident.at))).collect()
 }
 
-/// The fault for an incident, with amounts drawn from `bits`.
-fn fault(incident: &Incident<'_, NodeId>, bits: u64) -> Fault {
+/// Converts an incident to a fault, deriving its parameters from the draw `bits`.
+fn to_fault(incident: &Incident<'_, NodeId>, bits: u64) -> Fault {
     let select = |nodes: &[NodeId]| nodes.iter().copied().map(Selector::Node).collect::<Vec<_>>();
     let (mut from, to) = match &incident.victim {
         Victim::Node(node) => (select(&[*node]), Vec::new()),
@@ -88,7 +88,7 @@ fn fault(incident: &Incident<'_, NodeId>, bits: u64) -> Fault {
         Victim::Side(side) => (select(side), Vec::new()),
         Victim::Nobody => (Vec::new(), Vec::new()),
     };
-    let share = 0.05 + 0.45 * draw::unit(bits);
+    let probability = 0.05 + 0.45 * draw::unit(bits);
     let kind = match incident.kind.id {
         "crash" => FaultKind::Crash { host: bits & 1 == 1 },
         "pause" => FaultKind::Pause,
@@ -100,9 +100,9 @@ fn fault(incident: &Incident<'_, NodeId>, bits: u64) -> Fault {
         "partition" => FaultKind::Partition(vec![std::mem::take(&mut from)]),
         "one_way" => FaultKind::OneWay,
         "cut" => FaultKind::Cut,
-        "loss" => FaultKind::Loss(share),
-        "duplicate" => FaultKind::Duplicate(share),
-        "reorder" => FaultKind::Reorder(share, 10 * MILLISECOND + bits % (200 * MILLISECOND)),
+        "loss" => FaultKind::Loss(probability),
+        "duplicate" => FaultKind::Duplicate(probability),
+        "reorder" => FaultKind::Reorder(probability, 10 * MILLISECOND + bits % (200 * MILLISECOND)),
         _ => FaultKind::Latency(bits % (300 * MILLISECOND)),
     };
     Fault { at: incident.at, duration: incident.duration, kind, from, to, message: None, directed: false }

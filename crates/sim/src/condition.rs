@@ -1,41 +1,45 @@
-//! What a promise takes for granted, as data: each condition knows the faults that break it.
+//! The assumptions behind a system's promises, and the faults that invalidate each assumption.
 
-/// Faults after which a node does not answer for a while, or not as usual.
-macro_rules! with_nodes {
-    ($($more:literal),* $(,)?) => {
-        &["crash", "restart", "pause", "slow", "disk_lost", "disk_stalled", "disk_full", "unsynced_lost", $($more),*]
+/// Lists the faults that make a node unresponsive or slow, followed by any extra ids.
+macro_rules! node_faults {
+    ($($extra:literal),* $(,)?) => {
+        &["crash", "restart", "pause", "slow", "disk_lost", "disk_stalled", "disk_full", "unsynced_lost", $($extra),*]
     };
 }
 
-/// Faults that keep messages from arriving, or hold them up, beside those of nodes.
-macro_rules! with_links {
-    ($($more:literal),* $(,)?) => {
-        with_nodes!(
+/// Lists the node faults and the faults that drop or delay messages, followed by any extra ids.
+macro_rules! node_and_link_faults {
+    ($($extra:literal),* $(,)?) => {
+        node_faults!(
             "partition", "one_way", "cut", "flap", "loss", "latency", "bandwidth", "reorder", "drop_message",
-            "delay_message", $($more),*
+            "delay_message", $($extra),*
         )
     };
 }
 
 macro_rules! conditions {
     ($($(#[$doc:meta])* $name:ident($id:literal, $kinds:expr),)*) => {
-        /// A condition of a promise. Its sentence is the locale's message `condition-…` with its id.
+        /// An assumption under which a [`Promise`](crate::declare::Promise) holds.
+        ///
+        /// [`Condition::broken_by`] lists the faults that can invalidate it. Its description in the locale files
+        /// has the id `condition-`, followed by [`Condition::id`].
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Condition {
             $($(#[$doc])* $name,)*
         }
 
         impl Condition {
-            /// All of them.
+            /// Every condition.
             pub const ALL: &'static [Self] = &[$(Self::$name),*];
 
-            /// Its name in the locale.
+            /// Returns the id that the locale files use.
             #[must_use]
             pub const fn id(self) -> &'static str {
                 match self { $(Self::$name => $id,)* }
             }
 
-            /// The kinds of fault ([`crate::fault::FAULTS`]) that break it. One that only a load or a setting breaks has none.
+            /// Returns the ids of the [faults](crate::fault::FAULTS) that can invalidate this condition. The list
+            /// is empty if only the workload, a setting or an operator can do so.
             #[must_use]
             pub const fn broken_by(self) -> &'static [&'static str] {
                 match self { $(Self::$name => $kinds,)* }
@@ -45,19 +49,19 @@ macro_rules! conditions {
 }
 
 conditions! {
-    /// No disk is lost. What was not synced may go in a crash: nothing was said about that.
+    /// No disk is lost. A crash may still lose unsynced writes.
     NoDiskLost("no-disk-lost", &["disk_lost"]),
-    /// A majority of disks is never lost.
+    /// Fewer than half of the disks are lost.
     FewDisksLost("few-disks-lost", &["disk_lost"]),
-    /// Nobody loses what its disk had no time to sync.
+    /// No node crashes or loses its disk between a write and the next sync.
     SyncedInTime("synced-in-time", &["crash", "unsynced_lost", "disk_lost"]),
-    /// No machine loses power or its disk, so what is in the page cache survives.
+    /// No machine loses power or its disk, so the page cache survives. Killing a process does not break this.
     NoPowerLoss("no-power-loss", &["crash", "unsynced_lost", "disk_lost"]),
-    /// A server that goes down stays down.
+    /// No server restarts after going down.
     NoRestart("no-restart", &["crash", "restart", "unsynced_lost", "disk_lost", "disk_full"]),
-    /// No operator overrides the system's choice of a leader.
+    /// No operator promotes a server by hand.
     NoForcedPromotion("no-forced-promotion", &[]),
-    /// All backups have what was acknowledged.
+    /// Every backup stores every acknowledged write.
     BackupsAcknowledge("backups-acknowledge", &["disk_lost"]),
     /// No node crashes or reboots while keys move.
     ///
@@ -65,9 +69,9 @@ conditions! {
     NoCrashInMove("no-crash-in-move", &["crash", "unsynced_lost", "disk_lost"]),
     /// Delays are bounded, including the time that a message waits in a busy node's queue.
     ///
-    /// The bully algorithm assumes a synchronous system (Stoller, "Leader Election in Distributed Systems with Crash Failures",
-    /// abstract). `reorder` and `delay_message` hold messages back and `traffic_spike` fills queues, so a reply can miss its
-    /// timeout although the sender is up.
+    /// This is the synchronous system model (Stoller, "Leader Election in Distributed Systems with Crash
+    /// Failures", abstract). Partitions, slow links, slow or paused nodes and traffic spikes all break it,
+    /// because a reply can miss its timeout even though the sender is up.
     DelaysBounded(
         "delays-bounded",
         &[
@@ -75,80 +79,83 @@ conditions! {
             "traffic_spike",
         ]
     ),
-    /// Every message arrives.
+    /// No message is lost, whether to a partition or to packet loss.
     NoMessageLost("no-message-lost", &["partition", "cut", "one_way", "flap", "loss", "drop_message"]),
-    /// Nodes fail by crashes, in no other way.
+    /// Nodes fail only by crashing (Stoller, as for `DelaysBounded`).
     ///
-    /// This is the bully algorithm's failure model (Stoller, as for `DelaysBounded`). A node with a full disk or an unsteady clock
-    /// is faulty but may keep running, which that model does not cover.
+    /// A node that is paused, has a lost, stalled or full disk, or has a drifting or jumping clock is faulty but
+    /// may keep running. The crash failure model does not cover that.
     OnlyCrashes("only-crashes", &["pause", "disk_lost", "disk_stalled", "disk_full", "clock_drift", "clock_jump"]),
-    /// Clocks run equally fast.
+    /// All clocks run at the same rate.
     SameRate("same-rate", &["clock_drift", "clock_jump"]),
-    /// No clock drifts by more than a setting says.
+    /// No clock drifts by more than the configured bound.
     DriftBounded("drift-bounded", &["clock_drift"]),
-    /// No clock jumps while two machines compare theirs.
+    /// No clock jumps while two machines are comparing their clocks.
     NoJump("no-jump", &["clock_offset", "clock_jump"]),
-    /// Clocks are not set.
+    /// No clock is set to a different time.
     ClocksLeftAlone("clocks-left-alone", &["clock_offset", "clock_jump"]),
-    /// No clock is more wrong than it says.
+    /// Every clock's error is within the uncertainty that it reports.
     ClocksHonest("clocks-honest", &["clock_offset", "clock_jump", "clock_drift"]),
-    /// No process stands still.
+    /// No process is paused.
     NobodyPauses("nobody-pauses", &["pause"]),
-    /// More than half of the servers are up and reach each other.
-    MajorityConnected("majority-connected", with_links!()),
-    /// The same of lock servers, and the store that they guard is up.
-    LocksConnected("locks-connected", with_links!()),
-    /// A message arrives long before somebody stands for election.
-    QuickBesideElection("quick-beside-election", with_links!("traffic_spike", "hot_key")),
-    /// A message arrives long before somebody takes the leader for gone.
-    QuickBesideTimeout("quick-beside-timeout", with_links!("traffic_spike", "hot_key")),
-    /// A message arrives long before the unit of all timeouts is over.
-    QuickBesideTick("quick-beside-tick", with_links!("traffic_spike", "hot_key")),
-    /// Messages arrive long before a session times out. Recovery from a fault may have to wait for that timeout.
-    QuickBesideSession("quick-beside-session", with_links!()),
-    /// A primary is there, or has had time to be replaced.
-    PrimaryUp("primary-up", with_links!("traffic_spike", "hot_key")),
-    /// The leader stays what it is: nobody takes over.
-    LeaderStays("leader-stays", with_links!("traffic_spike", "hot_key")),
-    /// The master and a server of the chain are up, and those that are up reach each other.
-    ChainConnected("chain-connected", with_links!("traffic_spike", "hot_key")),
-    /// Clients ask for less than the servers can do.
+    /// A majority of the servers is up and connected. Any node fault, or any fault that drops or delays messages,
+    /// can break this.
+    MajorityConnected("majority-connected", node_and_link_faults!()),
+    /// A majority of the lock servers, and the store that they protect, are up and connected.
+    LocksConnected("locks-connected", node_and_link_faults!()),
+    /// Message delays are far below the election timeout.
+    QuickBesideElection("quick-beside-election", node_and_link_faults!("traffic_spike", "hot_key")),
+    /// Message delays are far below the timeout for detecting a failed leader.
+    QuickBesideTimeout("quick-beside-timeout", node_and_link_faults!("traffic_spike", "hot_key")),
+    /// Message delays are far below one tick, the unit in which the system measures its timeouts.
+    QuickBesideTick("quick-beside-tick", node_and_link_faults!("traffic_spike", "hot_key")),
+    /// Message delays are far below the session timeout. Recovery from a fault may have to wait for that timeout.
+    QuickBesideSession("quick-beside-session", node_and_link_faults!()),
+    /// The primary is up, or its failover timeout has passed. Extra traffic can break this, as can node and link
+    /// faults.
+    PrimaryUp("primary-up", node_and_link_faults!("traffic_spike", "hot_key")),
+    /// No other node takes over from the leader.
+    LeaderStays("leader-stays", node_and_link_faults!("traffic_spike", "hot_key")),
+    /// The coordinator and at least one server of a replication chain are up, and all running nodes are
+    /// connected.
+    ChainConnected("chain-connected", node_and_link_faults!("traffic_spike", "hot_key")),
+    /// The load is below the servers' capacity.
     ///
-    /// A failed server's load moves to the others and can overload them (Google, "Site Reliability Engineering", chapter 22,
-    /// "Server Overload"). `unsynced_lost` and `disk_lost` reboot a server, so they remove capacity as a crash does.
+    /// A failed server's load moves to the others and can overload them (Google, "Site Reliability Engineering",
+    /// chapter 22, "Server Overload"). `unsynced_lost` and `disk_lost` reboot a server, so they remove capacity
+    /// as a crash does.
     LoadCarried("load-carried", &["traffic_spike", "hot_key", "slow", "crash", "unsynced_lost", "disk_lost", "pause"]),
-    /// All backends are up and as fast as ever.
-    BackendsWork("backends-work", with_links!()),
-    /// There is a balancer that takes requests.
-    BalancerUp("balancer-up", with_links!()),
-    /// What is left of the backends can do the work of all.
-    ///
-    /// The same faults break it as `LoadCarried`, for the same reason.
+    /// All backends are up and run at normal speed.
+    BackendsWork("backends-work", node_and_link_faults!()),
+    /// At least one load balancer accepts requests.
+    BalancerUp("balancer-up", node_and_link_faults!()),
+    /// The remaining backends can carry the whole load. The same faults break this as `LoadCarried`.
     OthersCarry("others-carry", &["traffic_spike", "hot_key", "slow", "crash", "unsynced_lost", "disk_lost", "pause"]),
-    /// A check looks at what fails.
-    ChecksSee("checks-see", with_links!()),
-    /// Somebody else can answer.
-    AnotherAnswers("another-answers", with_links!()),
-    /// A request does no harm when it is done twice.
+    /// Failures are visible to the health checks.
+    ChecksSee("checks-see", node_and_link_faults!()),
+    /// Another backend can answer the request.
+    AnotherAnswers("another-answers", node_and_link_faults!()),
+    /// The request is idempotent, so it is safe to repeat.
     Repeatable("repeatable", &[]),
-    /// The number of retries is not used up.
-    RetryLeft("retry-left", with_links!("traffic_spike")),
-    /// There is a way between any two nodes.
-    AllReachable("all-reachable", with_links!()),
-    /// The NameNode is not in safe mode, which follows its restart or a full disk.
+    /// The client has retries left.
+    RetryLeft("retry-left", node_and_link_faults!("traffic_spike")),
+    /// Any two nodes can reach each other, directly or through other nodes. The same faults break this as
+    /// `MajorityConnected`.
+    AllReachable("all-reachable", node_and_link_faults!()),
+    /// The metadata server is not in the read-only mode that follows a restart or a full disk.
     OutOfSafeMode("out-of-safe-mode", &["crash", "restart", "unsynced_lost", "disk_lost", "disk_full"]),
-    /// Nobody writes any more.
+    /// Clients eventually stop writing.
     WritesStop("writes-stop", &["traffic_spike"]),
-    /// As many nodes as have to answer are up and reach each other.
-    EnoughReachable("enough-reachable", with_links!()),
-    /// A client has a node that it can ask.
-    OneReachable("one-reachable", with_links!()),
-    /// Who has the key is there.
-    OwnerReachable("owner-reachable", with_links!()),
+    /// Enough nodes to form a quorum are up and connected. The same faults break this as `MajorityConnected`.
+    EnoughReachable("enough-reachable", node_and_link_faults!()),
+    /// The client can reach at least one running node.
+    OneReachable("one-reachable", node_and_link_faults!()),
+    /// The key's owner is up and reachable.
+    OwnerReachable("owner-reachable", node_and_link_faults!()),
 }
 
 impl Condition {
-    /// The operator's actions that break this condition.
+    /// Returns the ids of the operator actions that invalidate this condition.
     #[must_use]
     pub const fn broken_by_actions(self) -> &'static [&'static str] {
         match self {
@@ -158,7 +165,7 @@ impl Condition {
         }
     }
 
-    /// Whether a `crash` breaks this condition only if it cuts the power (`host`).
+    /// Returns true if a `crash` fault invalidates this condition only when it cuts the power (`host`).
     #[must_use]
     pub const fn survives_process_kill(self) -> bool {
         matches!(self, Self::NoPowerLoss)
@@ -173,7 +180,7 @@ mod tests {
     /// `unsynced_lost` and `disk_lost` reboot the node, and `reorder` and `delay_message` delay messages.
     #[test]
     fn a_fault_that_includes_another_breaks_the_same_conditions() {
-        let includes = [
+        let inclusions = [
             ("unsynced_lost", "crash"),
             ("disk_lost", "unsynced_lost"),
             ("reorder", "latency"),
@@ -185,14 +192,14 @@ mod tests {
         ];
         for condition in Condition::ALL {
             let breaks = |kind| condition.broken_by().contains(&kind);
-            for (fault, part) in includes {
-                assert!(breaks(fault) || !breaks(part), "{condition:?} ignores {fault}");
+            for (fault, included) in inclusions {
+                assert!(breaks(fault) || !breaks(included), "{condition:?} ignores {fault}");
             }
         }
     }
 
     #[test]
-    fn conditions_are_broken_by_faults_that_there_are() {
+    fn conditions_name_only_declared_faults() {
         for condition in Condition::ALL {
             for kind in condition.broken_by() {
                 assert!(FAULTS.iter().any(|fault| fault.id == *kind), "{condition:?}: {kind}");

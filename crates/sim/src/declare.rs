@@ -1,46 +1,51 @@
-//! Declarations: plain static tables in which the engine and the algorithms say what they offer.
-//! A face joins them into its catalogue; nothing here knows how they are written down.
+//! Static descriptions of a system: its parameters, messages, node roles, charts, actions and promises.
+//!
+//! Frontends combine these tables into a catalog, from which they build controls and validate documents. Nothing
+//! here depends on a document format.
 
-pub use crate::condition::Condition;
 use crate::distribution::Distribution;
 use crate::time::Nanos;
 
-/// Type, bounds and default of a parameter.
+pub use crate::compat::declare::*;
+pub use crate::condition::Condition;
+
+/// The type of a parameter, with its default and bounds.
 #[derive(Clone, Copy, Debug)]
 pub enum Kind {
-    /// Yes or no.
+    /// A boolean, with its default.
     Bool(bool),
-    /// Whole number: default, least, most.
+    /// An integer: `(default, min, max)`.
     Int(i64, i64, i64),
-    /// Real number: default, least, most.
+    /// A real number: `(default, min, max)`.
     Real(f64, f64, f64),
-    /// Span: default, least, most, in nanoseconds.
+    /// A duration: `(default, min, max)`.
     Duration(Nanos, Nanos, Nanos),
-    /// One of several named settings: (id, label); the first is the default.
+    /// One of several options, each `(id, label)`. The first is the default.
     Choice(&'static [(&'static str, &'static str)]),
-    /// A law for a span: the default, and the greatest parameter allowed (ns).
-    Law(Law, Nanos),
+    /// A distribution of durations: `(default, max)`, where `max` bounds the distribution's time parameters.
+    Law(DefaultDistribution, Nanos),
 }
 
-/// A default distribution that a static table can hold.
+/// The default value of a distribution parameter. Unlike [`Distribution`], it is `Copy`, which suits static
+/// tables.
 #[derive(Clone, Copy, Debug)]
-pub enum Law {
-    /// Constant span.
+pub enum DefaultDistribution {
+    /// A fixed duration.
     Constant(Nanos),
-    /// Uniform from, to.
+    /// A uniform distribution: `(min, max)`.
     Uniform(Nanos, Nanos),
-    /// Exponential mean.
+    /// An exponential distribution with this mean.
     Exponential(Nanos),
-    /// Log-normal median, sigma.
+    /// A log-normal distribution: `(median, sigma)`.
     LogNormal(Nanos, f64),
 }
 
-impl Law {
-    /// The distribution itself.
+impl DefaultDistribution {
+    /// Converts to a distribution that can be sampled.
     #[must_use]
     pub fn distribution(self) -> Distribution {
         match self {
-            Self::Constant(span) => Distribution::Constant(span),
+            Self::Constant(duration) => Distribution::Constant(duration),
             Self::Uniform(min, max) => Distribution::Uniform { min, max },
             Self::Exponential(mean) => Distribution::Exponential { mean },
             Self::LogNormal(median, sigma) => Distribution::LogNormal { median, sigma },
@@ -48,42 +53,43 @@ impl Law {
     }
 }
 
-/// One parameter: everything that the page's control, the command line, the schema and the validation need.
+/// The declaration of a parameter. The page's control, the command line, the schema and validation all derive
+/// from it.
 #[derive(Clone, Copy, Debug)]
 pub struct Param {
-    /// Name in documents, `snake_case`, unique within its table.
+    /// The name in documents. It is `snake_case` and unique within its table.
     pub id: &'static str,
-    /// Name on the page.
+    /// The name shown to users.
     pub label: &'static str,
-    /// Unit shown beside the number ("ms" follows from the type for spans), or "".
+    /// The unit shown next to the value, or empty. Durations need none.
     pub unit: &'static str,
-    /// Section under which a long table shows it, or "".
+    /// The heading under which a long list of parameters shows this one, or empty.
     pub group: &'static str,
-    /// Type, default and bounds.
+    /// The type, default and bounds.
     pub kind: Kind,
-    /// One sentence: what it does.
+    /// One sentence that explains the parameter.
     pub help: &'static str,
 }
 
-/// A chosen value.
+/// The value of a parameter.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// Of [`Kind::Bool`].
+    /// The value of a [`Kind::Bool`] parameter.
     Bool(bool),
-    /// Of [`Kind::Int`].
+    /// The value of a [`Kind::Int`] parameter.
     Int(i64),
-    /// Of [`Kind::Real`].
+    /// The value of a [`Kind::Real`] parameter.
     Real(f64),
-    /// Of [`Kind::Duration`].
+    /// The value of a [`Kind::Duration`] parameter.
     Duration(Nanos),
-    /// Of [`Kind::Choice`]: the option's id.
+    /// The id of the selected option of a [`Kind::Choice`] parameter.
     Choice(&'static str),
-    /// Of [`Kind::Law`].
+    /// The value of a [`Kind::Law`] (distribution) parameter.
     Law(Distribution),
 }
 
 impl Kind {
-    /// The default value.
+    /// Returns the default value.
     #[must_use]
     pub fn default(&self) -> Value {
         match self {
@@ -92,209 +98,215 @@ impl Kind {
             Self::Real(value, ..) => Value::Real(*value),
             Self::Duration(value, ..) => Value::Duration(*value),
             Self::Choice(options) => Value::Choice(options.first().map_or("", |option| option.0)),
-            Self::Law(law, _) => Value::Law(law.distribution()),
+            Self::Law(default, _) => Value::Law(default.distribution()),
         }
     }
 }
 
-/// Chosen values by parameter id; what is not chosen has its declared default.
+/// The values of a table of parameters, by id.
+///
+/// The typed getters never fail. They return a zero value if the id is unknown or the parameter has another type.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    chosen: Vec<(&'static str, Value)>,
+    values: Vec<(&'static str, Value)>,
 }
 
 impl Settings {
-    /// All defaults of a table.
+    /// Creates settings in which every parameter has its default value.
     #[must_use]
     pub fn defaults(table: &[Param]) -> Self {
-        Self { chosen: table.iter().map(|param| (param.id, param.kind.default())).collect() }
+        Self { values: table.iter().map(|param| (param.id, param.kind.default())).collect() }
     }
 
-    /// Sets one value; the id must be in the table that these settings were made from.
+    /// Sets a parameter's value. The type and bounds are not checked.
     ///
     /// # Errors
-    /// The id, where it is unknown.
+    ///
+    /// Returns the id if it is not in the table that these settings were created from.
     pub fn set(&mut self, id: &str, value: Value) -> Result<(), String> {
-        let slot = self.chosen.iter_mut().find(|(name, _)| *name == id).ok_or_else(|| id.to_owned())?;
-        slot.1 = value;
+        let entry = self.values.iter_mut().find(|(name, _)| *name == id).ok_or_else(|| id.to_owned())?;
+        entry.1 = value;
         Ok(())
     }
 
-    /// The value of `id`, if declared.
+    /// Returns a parameter's value, or `None` if the id is unknown.
     #[must_use]
     pub fn get(&self, id: &str) -> Option<&Value> {
-        self.chosen.iter().find(|(name, _)| *name == id).map(|(_, value)| value)
+        self.values.iter().find(|(name, _)| *name == id).map(|(_, value)| value)
     }
 
-    /// A switch; false where undeclared.
+    /// Returns a boolean parameter, or false.
     #[must_use]
     pub fn bool(&self, id: &str) -> bool {
         matches!(self.get(id), Some(Value::Bool(true)))
     }
 
-    /// A whole number; 0 where undeclared.
+    /// Returns an integer parameter, or 0.
     #[must_use]
     pub fn int(&self, id: &str) -> i64 {
         if let Some(Value::Int(value)) = self.get(id) { *value } else { 0 }
     }
 
-    /// A real number; 0 where undeclared.
+    /// Returns a real parameter, or 0.
     #[must_use]
     pub fn real(&self, id: &str) -> f64 {
         if let Some(Value::Real(value)) = self.get(id) { *value } else { 0.0 }
     }
 
-    /// A span in nanoseconds; 0 where undeclared.
+    /// Returns a duration parameter, or 0.
     #[must_use]
     pub fn duration(&self, id: &str) -> Nanos {
         if let Some(Value::Duration(value)) = self.get(id) { *value } else { 0 }
     }
 
-    /// The id of the chosen option; "" where undeclared.
+    /// Returns the id of the selected option, or an empty string.
     #[must_use]
     pub fn choice(&self, id: &str) -> &'static str {
         if let Some(Value::Choice(value)) = self.get(id) { value } else { "" }
     }
 
-    /// A law; a constant 0 where undeclared.
+    /// Returns a distribution parameter, or a constant 0.
     #[must_use]
-    pub fn law(&self, id: &str) -> Distribution {
+    pub fn distribution(&self, id: &str) -> Distribution {
         if let Some(Value::Law(value)) = self.get(id) { value.clone() } else { Distribution::Constant(0) }
     }
 }
 
-/// What a message looks like. Shapes are fixed across patterns.
+/// The shape in which a message is drawn. Each shape has the same meaning in every system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
-    /// Replication, with payload.
+    /// A replication message that carries data.
     Square,
-    /// Heartbeat: no payload.
+    /// A heartbeat, which carries no data.
     HollowSquare,
-    /// Acknowledgement.
+    /// An acknowledgment.
     TickSquare,
     /// A request for a vote.
     Diamond,
-    /// A vote granted.
+    /// A granted vote.
     Triangle,
-    /// A vote denied.
+    /// A denied vote.
     HollowTriangle,
     /// A client's request.
     Circle,
     /// A reply to a client.
     HollowCircle,
-    /// A copy of a range.
+    /// A bulk transfer, such as a copy of a key range.
     Pill,
-    /// Gossip and repair.
+    /// A gossip or repair message.
     Hexagon,
 }
 
-/// The hue of a message, by role.
+/// The purpose of a message, which determines its color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Replication.
+    /// Replication traffic.
     Append,
-    /// Request for a vote.
+    /// A request for a vote.
     VoteRequest,
-    /// Vote.
+    /// A reply to a request for a vote.
     Vote,
-    /// Client traffic.
+    /// A client's request, or the reply to one.
     Client,
-    /// Data on the move.
+    /// A data transfer between servers.
     Data,
-    /// Gossip and repair.
+    /// Gossip or repair traffic.
     Gossip,
 }
 
-/// One kind of message; a message's `kind()` is its index in the algorithm's table.
+/// The name and appearance of one kind of message. [`Message::kind`](crate::node::Message::kind) is an index into
+/// a system's table of these.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageKind {
-    /// The protocol's own name ("AppendEntries").
+    /// The message's name in the protocol, such as "AppendEntries".
     pub label: &'static str,
-    /// Hue.
+    /// The purpose, which determines the color.
     pub role: Role,
-    /// Shape.
+    /// The shape in which it is drawn.
     pub shape: Shape,
 }
 
-/// Where the nodes stand.
+/// The arrangement of the nodes on screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layout {
-    /// Columns by tier: clients, balancers, backends.
+    /// One column per tier, such as clients, load balancers and backends.
     Tiers,
     /// A hash ring with the nodes on it.
     Ring,
-    /// Servers on a circle, clients outside.
+    /// Servers on a circle, with the clients outside it.
     Circle,
-    /// Servers placed freely (a graph).
+    /// Servers placed freely, as the vertices of a graph.
     Graph,
 }
 
-/// A kind of node in an algorithm.
+/// A kind of node in a system. [`NodeMeta::role`](crate::core::NodeMeta::role) is an index into a system's table
+/// of these.
 #[derive(Clone, Copy, Debug)]
 pub struct NodeRole {
-    /// "server", "client", "balancer" …
+    /// The role's name, such as `server`, `client` or `balancer`.
     pub id: &'static str,
-    /// Prefix of its names: "n" gives n1, n2 …
+    /// The prefix of the nodes' names. For example, `n` gives n1, n2 and so on.
     pub prefix: &'static str,
-    /// Column in a tiered layout, 0 at the left.
+    /// The column in [`Layout::Tiers`], counted from 0 on the left.
     pub tier: u8,
-    /// Whether it issues client operations.
+    /// Whether nodes with this role issue client operations.
     pub client: bool,
 }
 
-/// A series that an algorithm charts over time (from `Simulation::sample`).
+/// A metric that is charted over time. Its values come from
+/// [`ClusterView::values`](crate::view::ClusterView::values).
 #[derive(Clone, Copy, Debug)]
 pub struct Series {
-    /// Name in documents and reports.
+    /// The name in documents and reports.
     pub id: &'static str,
-    /// The chart that it shares with the other series that name it, or "" for one of its own. All of them have one
-    /// unit, and all or none are totals.
+    /// The id of a shared chart, or empty for a separate chart. Series that share a chart must have the same unit
+    /// and the same value of `counts`.
     pub chart: &'static str,
-    /// Whether it is a running total from the start of the run: charts then show its growth per second.
+    /// Whether the series is a cumulative counter. Charts show a counter as a rate per second.
     pub counts: bool,
 }
 
 impl Series {
-    /// The same, in a chart that it shares with others.
+    /// Places the series in a shared chart.
     #[must_use]
-    pub const fn on(self, chart: &'static str) -> Self {
+    pub const fn in_chart(self, chart: &'static str) -> Self {
         Self { chart, ..self }
     }
 }
 
-/// An action that an algorithm accepts on its time line.
+/// The declaration of an [`Action`](crate::node::Action) that a system accepts.
 #[derive(Clone, Copy, Debug)]
 pub struct ActionKind {
-    /// "add_node", "decommission", "transfer_leadership" …
+    /// The name in documents, such as `add_node`, `decommission` or `transfer_leadership`.
     pub id: &'static str,
-    /// Name on the page.
+    /// The name shown to users.
     pub label: &'static str,
-    /// Whether it names a node.
+    /// Whether the action takes a target node.
     pub on_node: bool,
 }
 
-/// Which promise: the consistency of a kind of read, durability, liveness.
+/// The category of a [`Promise`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Aspect {
-    /// What reads may return.
+    /// Which values a read may return.
     Consistency,
-    /// Which losses acknowledged writes survive.
+    /// Which failures an acknowledged write survives.
     Durability,
-    /// When requests are answered.
+    /// Whether requests are eventually answered.
     Liveness,
 }
 
-/// One row of what an algorithm promises under its settings.
+/// A guarantee that a system gives, or explicitly does not give, under its current settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Promise {
-    /// "linearizable", "eventual", "survives_minority_crash" … ; the name in `expect`.
+    /// The name that a document's `expect` uses, such as `linearizable`, `eventual` or `survives_minority_crash`.
     pub id: &'static str,
-    /// Which aspect.
+    /// The category of the guarantee.
     pub aspect: Aspect,
-    /// Whether it is promised; a row with `false` states plainly what is not.
+    /// Whether the system gives the guarantee. If false, the entry documents that it does not.
     pub promised: bool,
-    /// What it takes for granted.
+    /// The conditions under which the guarantee holds.
     pub assuming: &'static [Condition],
-    /// One sentence.
+    /// A one-sentence description. May be empty.
     pub sentence: &'static str,
 }

@@ -1,150 +1,155 @@
-//! Distributions of spans, each sampled by inversion from one word.
+//! Probability distributions of durations, such as latencies and service times.
+//!
+//! Each sample is a pure function of one [draw](crate::draw), computed by inverse transform sampling.
 
 use crate::draw;
 use crate::math;
 use crate::time::{Nanos, nanos_from_f64};
 
-/// A law for a span of time. All parameters are in nanoseconds unless said otherwise.
+/// A probability distribution of durations.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Distribution {
-    /// Always the same span.
+    /// A fixed duration.
     Constant(Nanos),
-    /// Every span from `min` to `max` equally likely.
+    /// A uniform distribution from `min` to `max`, inclusive.
     Uniform {
-        /// Shortest span.
+        /// The shortest duration.
         min: Nanos,
-        /// Longest span.
+        /// The longest duration.
         max: Nanos,
     },
-    /// Normal, cut at zero.
+    /// A normal distribution. Negative samples become 0.
     Normal {
-        /// Mean.
+        /// The mean, before negative samples are clamped.
         mean: Nanos,
-        /// Standard deviation.
+        /// The standard deviation.
         sd: Nanos,
     },
-    /// Log-normal: the logarithm is normal with standard deviation `sigma`.
+    /// A log-normal distribution.
     LogNormal {
-        /// Median.
+        /// The median.
         median: Nanos,
-        /// Standard deviation of the logarithm (no unit).
+        /// The standard deviation of the logarithm. It has no unit.
         sigma: f64,
     },
-    /// Exponential.
+    /// An exponential distribution.
     Exponential {
-        /// Mean.
+        /// The mean.
         mean: Nanos,
     },
-    /// Pareto: P(X > x) = (scale / x)^shape.
+    /// A Pareto distribution, with P(X > x) = (scale / x)^shape.
     Pareto {
-        /// Least span.
+        /// The shortest duration.
         scale: Nanos,
-        /// Tail index (no unit, above 0).
+        /// The tail index, which must be positive. Smaller values give a heavier tail.
         shape: f64,
     },
-    /// Erlang with an integer number of phases is a sum and needs several words; two suffice in practice.
+    /// An Erlang distribution: the sum of several independent exponential phases.
     Erlang {
-        /// Mean of the sum.
+        /// The mean of the sum.
         mean: Nanos,
-        /// Number of exponential phases, 1 to 16.
+        /// The number of phases, clamped to between 1 and 16.
         phases: u32,
     },
-    /// One of several laws, chosen with probability proportional to its weight.
+    /// A mixture of `(weight, distribution)` components, each chosen in proportion to its weight.
     Mixture(Vec<(f64, Distribution)>),
-    /// Observed quantiles at equal steps, lowest first, interpolated linearly.
+    /// Evenly spaced quantiles of measured data, in ascending order. Samples interpolate linearly between them.
     Empirical(Vec<Nanos>),
 }
 
-/// On its own, as nearly every arrival and service time is one.
+/// Samples an exponential distribution. This has a fast path because most arrival and service times use it.
 ///
-/// Only whole nanoseconds count, so the quick logarithm gives the same span as the exact one unless the span is close to
-/// where rounding tips. Those cases, one in 1,024, and means above four seconds take the exact one.
-fn exponential(mean: Nanos, word: u64) -> Nanos {
-    /// Parts of a nanosecond. The error stays below half of one.
-    const PARTS: u64 = 1024;
-    const _: () = assert!(u32::MAX as f64 * math::QUICK_LN_ERROR * (PARTS as f64) < 0.5);
-    /// Added to a number below 2⁵², it leaves the nearest whole one in the low bits of the sum.
-    const WHOLE: f64 = (1u64 << 52) as f64;
+/// The result is rounded to whole nanoseconds, so [`math::quick_ln`] gives the same result as the exact logarithm
+/// except near a rounding boundary. Those cases (1 in 1,024) and means above about 4 s fall back to the exact
+/// one.
+fn exponential(mean: Nanos, bits: u64) -> Nanos {
+    /// The fixed-point resolution. The assertion shows that the error of `quick_ln` is below half a unit.
+    const UNITS_PER_NANO: u64 = 1024;
+    const _: () = assert!(u32::MAX as f64 * math::QUICK_LN_ERROR * (UNITS_PER_NANO as f64) < 0.5);
+    /// Adding this to a float below 2^52 leaves the nearest integer in the low bits of the sum.
+    const ROUNDING_BIAS: f64 = (1u64 << 52) as f64;
     if mean <= u32::MAX.into() {
-        let scale = (mean as i64 * -(PARTS as i64)) as f64;
-        let sum = scale * math::quick_ln(draw::unit(word)) + (WHOLE + (PARTS / 2) as f64);
-        let parts = sum.to_bits() - WHOLE.to_bits();
-        if !parts.is_multiple_of(PARTS) {
-            return parts / PARTS;
+        let scale = (mean as i64 * -(UNITS_PER_NANO as i64)) as f64;
+        let sum = scale * math::quick_ln(draw::unit(bits)) + (ROUNDING_BIAS + (UNITS_PER_NANO / 2) as f64);
+        let units = sum.to_bits() - ROUNDING_BIAS.to_bits();
+        // A multiple is exactly at a rounding boundary, where the error could change the result.
+        if !units.is_multiple_of(UNITS_PER_NANO) {
+            return units / UNITS_PER_NANO;
         }
     }
-    exact_exponential(mean, word)
+    exact_exponential(mean, bits)
 }
 
 #[inline(never)]
-fn exact_exponential(mean: Nanos, word: u64) -> Nanos {
-    nanos_from_f64(-(mean as f64) * math::ln(draw::unit(word)))
+fn exact_exponential(mean: Nanos, bits: u64) -> Nanos {
+    nanos_from_f64(-(mean as f64) * math::ln(draw::unit(bits)))
 }
 
 impl Distribution {
-    /// The span that `word` stands for.
+    /// Converts a draw to a duration.
     #[must_use]
     #[inline]
-    pub fn sample(&self, word: u64) -> Nanos {
+    pub fn sample(&self, bits: u64) -> Nanos {
         match self {
-            Self::Constant(span) => *span,
+            Self::Constant(duration) => *duration,
             Self::Uniform { min, max } => {
                 let width = max.saturating_sub(*min);
-                min + ((u128::from(word) * (u128::from(width) + 1)) >> 64) as Nanos
+                min + ((u128::from(bits) * (u128::from(width) + 1)) >> 64) as Nanos
             }
-            Self::Exponential { mean } => exponential(*mean, word),
-            _ => self.sample_curve(word),
+            Self::Exponential { mean } => exponential(*mean, bits),
+            _ => self.sample_uncommon(bits),
         }
     }
 
-    fn sample_curve(&self, word: u64) -> Nanos {
+    fn sample_uncommon(&self, bits: u64) -> Nanos {
         match self {
-            Self::Constant(_) | Self::Uniform { .. } | Self::Exponential { .. } => self.sample(word),
+            Self::Constant(_) | Self::Uniform { .. } | Self::Exponential { .. } => self.sample(bits),
             Self::Normal { mean, sd } => {
-                nanos_from_f64(*mean as f64 + *sd as f64 * math::normal_quantile(draw::unit(word)))
+                nanos_from_f64(*mean as f64 + *sd as f64 * math::normal_quantile(draw::unit(bits)))
             }
             Self::LogNormal { median, sigma } => {
-                nanos_from_f64(*median as f64 * math::exp(sigma * math::normal_quantile(draw::unit(word))))
+                nanos_from_f64(*median as f64 * math::exp(sigma * math::normal_quantile(draw::unit(bits))))
             }
             Self::Pareto { scale, shape } => {
-                nanos_from_f64(*scale as f64 * math::pow(draw::unit(word), -1.0 / shape))
+                nanos_from_f64(*scale as f64 * math::pow(draw::unit(bits), -1.0 / shape))
             }
             Self::Erlang { mean, phases } => {
                 let phases = (*phases).clamp(1, 16);
                 let sum: f64 =
-                    (0..phases).map(|i| -math::ln(draw::unit(draw::word(word, u64::from(i))))).sum();
+                    (0..phases).map(|phase| -math::ln(draw::unit(draw::keyed(bits, u64::from(phase))))).sum();
                 nanos_from_f64(*mean as f64 * sum / f64::from(phases))
             }
-            Self::Mixture(parts) => {
-                let total: f64 = parts.iter().map(|(weight, _)| weight).sum();
-                let mut at = draw::unit(word) * total;
-                for (weight, part) in parts {
-                    if at < *weight {
-                        // A fresh word: the choice must not correlate with the span.
-                        return part.sample(draw::word(word, 1));
+            Self::Mixture(components) => {
+                let total: f64 = components.iter().map(|(weight, _)| weight).sum();
+                let mut remaining = draw::unit(bits) * total;
+                for (weight, component) in components {
+                    if remaining < *weight {
+                        // A second draw keeps the sample independent of the choice of component.
+                        return component.sample(draw::keyed(bits, 1));
                     }
-                    at -= weight;
+                    remaining -= weight;
                 }
-                parts.last().map_or(0, |(_, part)| part.sample(draw::word(word, 1)))
+                components.last().map_or(0, |(_, component)| component.sample(draw::keyed(bits, 1)))
             }
             Self::Empirical(quantiles) => match quantiles.as_slice() {
                 [] => 0,
                 [only] => *only,
                 many => {
-                    let at = draw::unit(word) * (many.len() - 1) as f64;
-                    let low = at as usize;
-                    let (a, b) = (many[low] as f64, many[(low + 1).min(many.len() - 1)] as f64);
-                    nanos_from_f64(a + (b - a) * (at - low as f64))
+                    let position = draw::unit(bits) * (many.len() - 1) as f64;
+                    let index = position as usize;
+                    let low = many[index] as f64;
+                    let high = many[(index + 1).min(many.len() - 1)] as f64;
+                    nanos_from_f64(low + (high - low) * (position - index as f64))
                 }
             },
         }
     }
 
-    /// Mean in nanoseconds, in closed form; infinite for a Pareto law with shape 1 or less.
+    /// Returns the mean in nanoseconds. It is infinite for a Pareto distribution with a shape of 1 or less.
     #[must_use]
     pub fn mean(&self) -> f64 {
         match self {
-            Self::Constant(span) => *span as f64,
+            Self::Constant(duration) => *duration as f64,
             Self::Uniform { min, max } => (*min as f64 + *max as f64) / 2.0,
             Self::Normal { mean, .. } | Self::Exponential { mean } | Self::Erlang { mean, .. } => {
                 *mean as f64
@@ -152,14 +157,14 @@ impl Distribution {
             Self::LogNormal { median, sigma } => *median as f64 * math::exp(sigma * sigma / 2.0),
             Self::Pareto { scale, shape } if *shape > 1.0 => *scale as f64 * shape / (shape - 1.0),
             Self::Pareto { .. } => f64::INFINITY,
-            Self::Mixture(parts) => {
-                let total: f64 = parts.iter().map(|(weight, _)| weight).sum();
-                parts.iter().map(|(weight, part)| weight * part.mean()).sum::<f64>()
+            Self::Mixture(components) => {
+                let total: f64 = components.iter().map(|(weight, _)| weight).sum();
+                components.iter().map(|(weight, component)| weight * component.mean()).sum::<f64>()
                     / total.max(f64::MIN_POSITIVE)
             }
             Self::Empirical(quantiles) => {
                 let steps = quantiles.len().saturating_sub(1).max(1) as f64;
-                quantiles.windows(2).map(|w| (w[0] as f64 + w[1] as f64) / 2.0).sum::<f64>() / steps
+                quantiles.windows(2).map(|pair| (pair[0] as f64 + pair[1] as f64) / 2.0).sum::<f64>() / steps
             }
         }
     }
@@ -170,15 +175,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_quick_logarithm_changes_no_span() {
-        // Words of every size, from both ends, so that the longest and the shortest spans are among them.
-        let small = (0..500_000).map(|at| draw::word(1, at) >> (at % 64));
-        let any = (0..1_000_000).map(|at| draw::word(2, at));
-        for word in small.flat_map(|word| [word, !word]).chain(any) {
-            let x = draw::unit(word);
+    fn the_fast_logarithm_gives_the_same_samples() {
+        // Include draws near 0 and near the maximum, which give the longest and the shortest durations.
+        let extreme = (0..500_000).map(|index| draw::keyed(1, index) >> (index % 64));
+        let uniform = (0..1_000_000).map(|index| draw::keyed(2, index));
+        for bits in extreme.flat_map(|bits| [bits, !bits]).chain(uniform) {
+            let x = draw::unit(bits);
             assert!((math::quick_ln(x) - math::ln(x)).abs() < math::QUICK_LN_ERROR, "{x}");
             for mean in [0, 1, 900_000, 1_000_000_000, u64::from(u32::MAX), 1 << 32, u64::MAX] {
-                assert_eq!(exponential(mean, word), exact_exponential(mean, word), "{mean} {word}");
+                assert_eq!(exponential(mean, bits), exact_exponential(mean, bits), "{mean} {word}");
             }
         }
     }

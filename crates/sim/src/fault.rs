@@ -1,97 +1,100 @@
-//! Faults are data: what can go wrong, on what, from when until when; and the table that declares them.
+//! Faults: what goes wrong, where, and for how long.
+//!
+//! Schedule a [`Fault`] with [`Simulation::schedule_fault`](crate::Simulation::schedule_fault). [`FAULTS`]
+//! declares the id and parameters of each kind for frontends.
 
 use crate::declare::{Kind, Param};
 use crate::node::{Action, NodeId};
 use crate::time::{MILLISECOND, Nanos, SECOND};
 
-/// Nodes, by what a person names.
+/// Selects the nodes that a fault applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selector {
-    /// One node.
+    /// A single node.
     Node(NodeId),
-    /// All nodes of a zone.
+    /// All nodes in the zone with this index.
     Zone(u16),
-    /// All nodes of a role.
+    /// All nodes with the role at this index.
     Role(u8),
     /// Every node.
     All,
 }
 
-/// A message by name: sender, receiver, instant of sending, count within the instant, copy.
+/// Identifies a message in a way that stays valid when the run is replayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MessageName {
-    /// Sender.
+    /// The sender.
     pub from: NodeId,
-    /// Receiver.
+    /// The receiver.
     pub to: NodeId,
-    /// Sent at (ns).
+    /// The time at which it was sent.
     pub sent: Nanos,
-    /// 0 for the first one of this instant.
+    /// The number of earlier messages with the same sender, receiver and send time.
     pub count: u32,
-    /// 0 for the original, 1 for the network's copy.
+    /// 0 for the original, or a higher number for a duplicate.
     pub copy: u8,
 }
 
-/// What goes wrong. Probabilities are 0 to 1, factors 1.0 for normal.
+/// The type of a fault, with its parameters. Probabilities range from 0 to 1, and a factor of 1 means no change.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FaultKind {
-    /// The process is killed: connections are refused, and unsynced writes survive in the page cache.
+    /// Kills the process. Its machine refuses connections, and unsynced writes survive in the page cache.
     Crash {
-        /// The whole machine loses power instead: it stays silent, and unsynced writes are lost.
+        /// Cuts the machine's power instead, so that it does not respond at all and unsynced writes are lost.
         host: bool,
     },
     /// Ends every crash and pause of the node.
     Restart,
-    /// The node stops for a while and forgets nothing; what arrives waits.
+    /// Freezes the process. It keeps its state, and incoming events wait until it resumes.
     Pause,
-    /// Work takes `factor` times as long.
+    /// Multiplies the duration of the node's work by this factor.
     Slow(f64),
-    /// The disk loses everything; the process, which notices, starts anew with an empty one.
+    /// Erases the disk and reboots the node.
     LoseDisk,
-    /// Syncs do not finish.
+    /// Prevents disk syncs from completing.
     StallDisk,
-    /// Writes are refused.
+    /// Fills the disk, so that writes fail.
     FillDisk,
-    /// Power blip: unsynced writes are lost and the process starts anew.
+    /// Cuts the power for a moment: unsynced writes are lost, and the node reboots.
     LoseUnsynced,
-    /// The wall clock is wrong by so much (ns).
+    /// Offsets the wall clock by this many nanoseconds while the fault is active.
     ClockOffset(i64),
-    /// Both clocks run fast (or slow) by so many parts per million.
+    /// Makes the wall clock and the monotonic clock run fast by this many parts per million, or slow if negative.
     ClockDrift(f64),
-    /// The wall clock jumps by so much (ns), for good.
+    /// Permanently moves the wall clock by this many nanoseconds.
     ClockJump(i64),
-    /// No message passes between different groups; nodes in no group form one more.
+    /// Blocks all messages between these groups. Nodes that are not listed form one more group.
     Partition(Vec<Vec<Selector>>),
-    /// Messages from `from` to `to` are lost.
+    /// Blocks messages from [`Fault::from`] to [`Fault::to`].
     OneWay,
-    /// Messages between `from` and `to` are lost, both ways.
+    /// Blocks messages between [`Fault::from`] and [`Fault::to`] in both directions.
     Cut,
-    /// As a cut that comes and goes: cut for one period, open for the next.
+    /// Alternately cuts and restores the links, each time for this long. It starts with a cut.
     Flap(Nanos),
-    /// Loses each message with this probability.
+    /// Drops each transmission with this probability.
     Loss(f64),
     /// Duplicates each datagram with this probability.
     Duplicate(f64),
-    /// Delays each datagram with this probability by so much, so that later ones overtake it.
+    /// `(probability, delay)`: delays some datagrams, so that later ones overtake them.
     Reorder(f64, Nanos),
-    /// Adds to each latency.
+    /// Adds this much latency to every message.
     Latency(Nanos),
-    /// Caps each link to bytes per second.
+    /// Limits each link to this many bytes per second.
     Bandwidth(u64),
-    /// Multiplies open-loop traffic.
+    /// Multiplies the request rate of open-loop clients by this factor.
     TrafficSpike(f64),
-    /// Sends this share of operations to one key.
+    /// `(key, fraction)`: directs that fraction of the operations to one key.
     HotKey(u64, f64),
-    /// Drops a message in flight.
+    /// Drops [`Fault::message`]. On a stream, the message is retransmitted.
     DropMessage,
-    /// Delays a message in flight.
+    /// Delays [`Fault::message`] by this long.
     DelayMessage(Nanos),
-    /// Duplicates a message in flight; the copy arrives so much later.
+    /// Delivers a copy of [`Fault::message`] this long after the original. It has no effect on a stream.
     DuplicateMessage(Nanos),
 }
 
 impl FaultKind {
-    /// Happens at one instant and is over.
+    /// Returns true if this kind of fault happens at a single point in time and has no duration.
     #[must_use]
     pub fn is_instant(&self) -> bool {
         matches!(
@@ -107,59 +110,59 @@ impl FaultKind {
     }
 }
 
-/// A fault on the time line.
+/// A scheduled fault.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fault {
-    /// Begins at (ns).
+    /// The start time.
     pub at: Nanos,
-    /// Lasts so long (ns); `None`: until the end (or, for an instant fault, no time at all).
+    /// The duration. `None` means until the end of the run, unless the kind [is instant](FaultKind::is_instant).
     pub duration: Option<Nanos>,
-    /// What.
+    /// The type of fault.
     pub kind: FaultKind,
-    /// On which nodes; for links: from which.
+    /// The affected nodes, or the sending side of the affected links.
     pub from: Vec<Selector>,
-    /// For links: to which; empty: all others, both ways.
+    /// The receiving side of the affected links. Empty means all nodes.
     pub to: Vec<Selector>,
-    /// On which message.
+    /// The affected message, for a fault that targets a single message.
     pub message: Option<MessageName>,
-    /// For links: only what goes that way, and not what comes back.
+    /// Whether a link fault applies only in the direction from `from` to `to`.
     pub directed: bool,
 }
 
-/// An entry of the time line: a fault or an action, in the document's order.
+/// An entry of the schedule.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Entry {
     /// A fault.
     Fault(Fault),
-    /// An action at this instant.
+    /// An action, and the time at which it runs.
     Action(Nanos, Action),
 }
 
-/// What a fault is aimed at.
+/// The kind of target that a fault takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// Nodes.
+    /// A set of nodes.
     Node,
-    /// Links: between two sets, or all links of one.
+    /// The links between two sets of nodes, or all links of one set.
     Link,
-    /// Groups of nodes.
+    /// The sides of a partition.
     Groups,
     /// One message in flight.
     Message,
-    /// Nothing: clients' traffic.
+    /// The clients' workload as a whole.
     Traffic,
 }
 
-/// How a fault is declared.
+/// Describes one kind of fault to frontends.
 #[derive(Clone, Copy, Debug)]
 pub struct FaultDeclaration {
-    /// Name in documents.
+    /// The name in documents.
     pub id: &'static str,
-    /// What it is aimed at.
+    /// The kind of target that it takes.
     pub target: Target,
-    /// Whether it lasts.
+    /// Whether it has a duration.
     pub lasts: bool,
-    /// Amounts.
+    /// Its parameters, such as a probability or a delay.
     pub params: &'static [Param],
 }
 
@@ -167,7 +170,7 @@ const fn param(id: &'static str, unit: &'static str, kind: Kind) -> Param {
     Param { id, label: "", unit, group: "", kind, help: "" }
 }
 
-/// Every fault of the engine.
+/// Every kind of fault that the simulator supports.
 pub static FAULTS: &[FaultDeclaration] = &[
     FaultDeclaration {
         id: "crash",

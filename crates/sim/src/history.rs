@@ -1,232 +1,247 @@
-//! What clients did and what came of it, and what nodes say about themselves: the run's observations.
+//! The observable history of a run: client operations and their outcomes, notes, faults and restarts.
+//!
+//! The simulator records these as [`Observation`]s, which callers collect with
+//! [`Simulation::drain`](crate::Simulation::drain). It also keeps running totals of the operations in a [`Tally`].
 
 use crate::node::NodeId;
 use crate::small::{Map, Window};
-use crate::time::Nanos;
+use crate::time::{Nanos, SECOND};
 use crate::view::Text;
-use crate::watch::Breach;
+use crate::watch::Violation;
 
+pub use crate::compat::history::*;
 pub use crate::operation::{Function, Operation, Step};
 
-/// Why an operation did not succeed.
+/// The reason why an operation did not succeed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Cause {
-    /// No answer within the client's timeout, retries included.
+    /// No reply arrived within the client's timeout, including retries.
     Timeout,
-    /// Connection refused or reset.
+    /// The connection was refused or reset.
     Refused,
-    /// The server answered with an error.
+    /// The server replied with an error.
     Error,
-    /// The server had no quorum, no leader, or no authority.
+    /// The server had no quorum, no leader or no authority to answer.
     Unavailable,
     /// A queue was full.
     Overload,
-    /// The client itself crashed.
+    /// The client crashed.
     ClientCrash,
 }
 
-/// How an operation ended.
+/// The outcome of an operation, as the client saw it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// Done, with the answer that its [`Function`] has (a read's `None`: nothing there).
+    /// The operation succeeded. Its [`Function`] defines the result; a read of a missing key returns `None`.
     Ok(Option<u64>),
-    /// Surely did not happen.
+    /// The operation definitely did not take effect.
     Fail(Cause),
-    /// May or may not have happened, now or later.
+    /// The operation may have taken effect, or may still do so later.
     Unknown(Cause),
 }
 
-/// Something that an observer of the run may want to keep.
+/// One entry in the history of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Observation {
-    /// Number of the event that caused it.
+    /// The number of the event during which it was recorded.
     pub event: u64,
-    /// When (ns).
+    /// The true time of that event.
     pub time: Nanos,
-    /// At which node.
+    /// The node at which it happened. Faults and actions are recorded at node 0.
     pub node: NodeId,
-    /// What.
-    pub what: What,
+    /// The type and details of the observation.
+    pub what: ObservationKind,
 }
 
-/// Kinds of observation.
+/// The type and details of an [`Observation`].
 #[derive(Clone, Debug, PartialEq)]
-pub enum What {
-    /// An operation began; `intended` is its intended start (ns since the start of the run).
+pub enum ObservationKind {
+    /// `(operation, intended_start)`: a client started an operation, which was due at that true time.
     Invoke(Operation, Nanos),
-    /// The operation with this number of this client ended after so many attempts.
+    /// `(number, outcome, attempts)`: the client's operation with that number ended.
     Complete(u64, Outcome, u32),
-    /// A sentence; true where it deserves a stop.
+    /// `(text, notable)`: the node explained what it did. Playback can pause at a notable note.
     Note(Text, bool),
-    /// The fault at this index of the schedule began (true) or ended (false).
+    /// `(index, started)`: the schedule entry at that index started (true) or ended (false).
     Fault(u32, bool),
-    /// The fault or action at this index found no target.
+    /// The schedule entry at this index had no effect, for example because it found no target.
     NoEffect(u32),
-    /// A message to this node was lost on the way: refused, cut, dropped or its receiver was down.
+    /// `(receiver, message_kind)`: a message from the node was dropped or refused, or its receiver was down.
     Lost(NodeId, u8),
-    /// A life of the node began.
+    /// The node's process started.
     Born,
-    /// It ended, and with it so many writes that were not durable.
+    /// The node's process ended, and this many unsynced writes were lost.
     Died(u64),
-    /// An invariant was broken by what the node did.
-    Breach(Breach),
+    /// An invariant was violated after the node handled an event.
+    Breach(Violation),
 }
 
-/// Slots of the last second in a [`Tally`].
-const SLOTS: usize = 20;
-/// Width of a slot (ns).
-const SLOT: Nanos = 1_000_000_000 / SLOTS as Nanos;
+/// The number of buckets in a [`Tally`]'s one-second sliding window.
+const BUCKETS: usize = 20;
+const BUCKET_WIDTH: Nanos = SECOND / BUCKETS as Nanos;
 
-/// Nobody who has waited for so long is on the way to a usual answer (ns).
-const PATIENCE: Nanos = 1_000_000_000;
-/// Nor is who has waited for so many times the mean of all answers.
-const UNUSUAL: Nanos = 8;
+/// An operation is always overdue once it has been open for longer than this.
+const OVERDUE_AFTER: Nanos = SECOND;
+/// An operation is also overdue once it has been open for longer than this multiple of the mean latency.
+const OVERDUE_FACTOR: Nanos = 8;
 
-/// How many operations there have been, counted as they happen.
+/// The operations that ended during one `BUCKET_WIDTH`.
+#[derive(Clone, Copy, Debug, Default)]
+struct Bucket {
+    ok: u32,
+    failed: u32,
+}
+
+/// Running totals of client operations. [Background operations](Operation::FIRST_BACKGROUND) are not counted.
 #[derive(Clone, Debug, Default)]
 pub struct Tally {
-    /// Begun.
+    /// The number of operations that have started.
     pub invoked: u64,
-    /// Done.
+    /// The number of operations that have succeeded.
     pub ok: u64,
-    /// Ended otherwise.
+    /// The number of operations that have failed or ended with an unknown outcome.
     pub failed: u64,
-    /// When those under way began, by client and number.
-    asked: Map<u32, Window<Nanos>>,
-    /// What all that are done took together (ns).
-    took: Nanos,
-    /// Done, and ended otherwise, by slot of the second up to `newest`.
-    recent: [(u32, u32); SLOTS],
-    newest: u64,
+    /// The start time of each open operation, by client and operation number.
+    start_times: Map<u32, Window<Nanos>>,
+    /// The sum of the latencies of all successful operations.
+    total_latency: Nanos,
+    /// A ring buffer. Bucket number `time / BUCKET_WIDTH` is stored at that number modulo `BUCKETS`.
+    buckets: [Bucket; BUCKETS],
+    newest_bucket: u64,
 }
 
 impl Tally {
     pub(crate) fn begin(&mut self, now: Nanos, client: NodeId, number: u64) {
-        self.invoked += u64::from(number < Operation::ASIDE);
-        self.asked.slot(client.0, Window::default).add(number, now);
+        self.invoked += u64::from(number < Operation::FIRST_BACKGROUND);
+        self.start_times.get_or_insert_with(client.0, Window::default).add(number, now);
     }
 
-    pub(crate) fn end(&mut self, now: Nanos, client: NodeId, number: u64, ok: bool) {
-        let asked = self.asked.get_mut(&client.0).and_then(|asked| asked.remove(number));
-        if number >= Operation::ASIDE {
+    pub(crate) fn end(&mut self, now: Nanos, client: NodeId, number: u64, outcome: Outcome) {
+        let start_time = self.start_times.get_mut(&client.0).and_then(|open| open.remove(number));
+        if number >= Operation::FIRST_BACKGROUND {
             return;
         }
-        let slot = now / SLOT;
-        for old in (self.newest + 1..=slot).rev().take(SLOTS) {
-            self.recent[old as usize % SLOTS] = (0, 0);
+        let current = now / BUCKET_WIDTH;
+        for reused in (self.newest_bucket + 1..=current).rev().take(BUCKETS) {
+            self.buckets[reused as usize % BUCKETS] = Bucket::default();
         }
-        self.newest = slot;
-        let recent = &mut self.recent[slot as usize % SLOTS];
-        if ok {
+        self.newest_bucket = current;
+        let bucket = &mut self.buckets[current as usize % BUCKETS];
+        if matches!(outcome, Outcome::Ok(_)) {
+            let latency = now.saturating_sub(start_time.unwrap_or(now));
             self.ok += 1;
-            self.took = self.took.saturating_add(now.saturating_sub(asked.unwrap_or(now)));
-            recent.0 += 1;
+            self.total_latency = self.total_latency.saturating_add(latency);
+            bucket.ok += 1;
         } else {
             self.failed += 1;
-            recent.1 += 1;
+            bucket.failed += 1;
         }
     }
 
-    /// The oldest operation that a client has under way.
-    pub(crate) fn oldest(&self, client: NodeId) -> Option<u64> {
-        self.asked.get(&client.0)?.iter().next().map(|(number, _)| number)
+    /// Returns the lowest number among a client's open operations, including background operations.
+    pub(crate) fn first_open(&self, client: NodeId) -> Option<u64> {
+        self.start_times.get(&client.0)?.iter().next().map(|(number, _)| number)
     }
 
-    /// The start times of the open operations that are part of the load.
-    pub fn began(&self) -> impl Iterator<Item = Nanos> {
-        let load =
-            self.asked.values().flat_map(Window::iter).filter(|(number, _)| *number < Operation::ASIDE);
-        load.map(|(_, began)| *began)
+    /// Iterates over the start times of the open operations.
+    pub fn open_start_times(&self) -> impl Iterator<Item = Nanos> {
+        let open = self.start_times.values().flat_map(Window::iter);
+        open.filter(|(number, _)| *number < Operation::FIRST_BACKGROUND).map(|(_, start)| *start)
     }
 
-    /// Operations under way.
+    /// Returns the number of operations that have started but not ended.
     #[must_use]
-    pub fn open(&self) -> u64 {
-        self.began().count() as u64
+    pub fn open_count(&self) -> u64 {
+        self.open_start_times().count() as u64
     }
 
-    /// When those of them began that have waited for longer than is usual at this instant: for more than a second, or for
-    /// more than eight times the mean of the answers so far (ns).
-    pub fn late(&self, now: Nanos) -> impl Iterator<Item = Nanos> {
-        let mean = self.took.checked_div(self.ok).unwrap_or(PATIENCE);
-        let usual = mean.saturating_mul(UNUSUAL).min(PATIENCE);
-        self.began().filter(move |began| now.saturating_sub(*began) > usual)
+    /// Iterates over the start times of the overdue operations: those that have been open for more than a second, or
+    /// for more than eight times the mean latency of successful operations.
+    pub fn overdue_start_times(&self, now: Nanos) -> impl Iterator<Item = Nanos> {
+        let mean_latency = self.total_latency.checked_div(self.ok).unwrap_or(OVERDUE_AFTER);
+        let threshold = mean_latency.saturating_mul(OVERDUE_FACTOR).min(OVERDUE_AFTER);
+        self.open_start_times().filter(move |start| now.saturating_sub(*start) > threshold)
     }
 
-    /// How many have waited for so long.
+    /// Returns the number of [overdue](Self::overdue_start_times) operations.
     #[must_use]
-    pub fn waiting(&self, now: Nanos) -> u64 {
-        self.late(now).count() as u64
+    pub fn overdue_count(&self, now: Nanos) -> u64 {
+        self.overdue_start_times(now).count() as u64
     }
 
-    /// About how many bytes a copy takes beyond its own size.
-    pub(crate) fn heap(&self) -> usize {
-        self.asked.values().map(|asked| size_of::<(u32, Window<Nanos>)>() + 16 * asked.len()).sum()
+    /// Estimates the heap bytes that a clone allocates.
+    pub(crate) fn heap_bytes(&self) -> usize {
+        let client_bytes =
+            |open: &Window<Nanos>| size_of::<(u32, Window<Nanos>)>() + open.len() * size_of::<(u64, Nanos)>();
+        self.start_times.values().map(client_bytes).sum()
     }
 
-    /// Operations done and otherwise ended in the second before this instant, to the twentieth of a second.
+    /// Returns the `(ok, failed)` counts for the second before `now`, at a resolution of 50 ms.
     #[must_use]
-    pub fn recent(&self, now: Nanos) -> (u64, u64) {
-        let slot = now / SLOT;
-        let first = (slot + 1).saturating_sub(SLOTS as u64);
-        (first..=self.newest.min(slot)).filter(|at| at + SLOTS as u64 > self.newest).fold(
-            (0, 0),
-            |sum, at| {
-                let (ok, failed) = self.recent[at as usize % SLOTS];
-                (sum.0 + u64::from(ok), sum.1 + u64::from(failed))
-            },
-        )
+    pub fn last_second(&self, now: Nanos) -> (u64, u64) {
+        let current = now / BUCKET_WIDTH;
+        let first = (current + 1).saturating_sub(BUCKETS as u64);
+        let is_retained = |number: &u64| number + BUCKETS as u64 > self.newest_bucket;
+        let (mut ok, mut failed) = (0, 0);
+        for number in (first..=self.newest_bucket.min(current)).filter(is_retained) {
+            let bucket = self.buckets[number as usize % BUCKETS];
+            ok += u64::from(bucket.ok);
+            failed += u64::from(bucket.failed);
+        }
+        (ok, failed)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::time::MILLISECOND as MS;
 
     const CLIENT: NodeId = NodeId(4);
+    const OK: Outcome = Outcome::Ok(None);
+    const FAILED: Outcome = Outcome::Fail(Cause::Error);
 
     #[test]
-    fn the_last_second_slides() {
+    fn the_last_second_is_a_sliding_window() {
         let mut tally = Tally::default();
-        for at in 0..40 {
-            tally.end(at * 100_000_000, CLIENT, at, at % 4 != 0);
+        for number in 0..40 {
+            tally.end(number * 100 * MS, CLIENT, number, if number % 4 == 0 { FAILED } else { OK });
         }
         assert_eq!((tally.ok, tally.failed), (30, 10));
-        let (ok, failed) = tally.recent(3_900_000_000);
-        assert_eq!((ok + failed, failed), (10, 2));
-        // Half of it is left half a second later, nothing after another second.
-        assert_eq!(tally.recent(4_430_000_000), (4, 1));
-        assert_eq!(tally.recent(6_000_000_000), (0, 0));
-        tally.end(60_000_000_000, CLIENT, 99, true);
-        assert_eq!(tally.recent(60_000_000_000), (1, 0));
+        assert_eq!(tally.last_second(3_900 * MS), (8, 2));
+        // Half a second later, half of the operations have left the window.
+        assert_eq!(tally.last_second(4_430 * MS), (4, 1));
+        assert_eq!(tally.last_second(6 * SECOND), (0, 0));
+        tally.end(60 * SECOND, CLIENT, 99, OK);
+        assert_eq!(tally.last_second(60 * SECOND), (1, 0));
     }
 
     #[test]
-    fn what_a_node_does_for_itself_is_no_load() {
+    fn background_operations_are_not_counted() {
+        let background = Operation::FIRST_BACKGROUND;
         let mut tally = Tally::default();
-        tally.begin(0, CLIENT, Operation::ASIDE);
+        tally.begin(0, CLIENT, background);
         tally.begin(0, CLIENT, 3);
-        assert_eq!((tally.invoked, tally.open(), tally.waiting(9_000_000_000)), (1, 1, 1));
-        tally.end(5, CLIENT, 3, true);
-        assert_eq!(tally.oldest(CLIENT), Some(Operation::ASIDE), "a crash ends it all the same");
-        tally.end(6, CLIENT, Operation::ASIDE, true);
-        assert_eq!((tally.ok, tally.oldest(CLIENT), tally.recent(6)), (1, None, (1, 0)));
+        assert_eq!((tally.invoked, tally.open_count(), tally.overdue_count(9 * SECOND)), (1, 1, 1));
+        tally.end(5, CLIENT, 3, OK);
+        assert_eq!(tally.first_open(CLIENT), Some(background), "a crash must still be able to end it");
+        tally.end(6, CLIENT, background, OK);
+        assert_eq!((tally.ok, tally.first_open(CLIENT), tally.last_second(6)), (1, None, (1, 0)));
     }
 
     #[test]
-    fn who_waits_for_longer_than_usual_is_counted() {
-        const MS: Nanos = 1_000_000;
+    fn unusually_slow_operations_are_overdue() {
         let mut tally = Tally::default();
         tally.begin(0, CLIENT, 0);
-        // Without an answer nobody knows what is usual.
-        assert_eq!((tally.waiting(1_000 * MS), tally.waiting(1_001 * MS)), (0, 1));
-        tally.end(10 * MS, CLIENT, 0, true);
+        // There is no mean latency yet, so the threshold is one second.
+        assert_eq!((tally.overdue_count(1_000 * MS), tally.overdue_count(1_001 * MS)), (0, 1));
+        tally.end(10 * MS, CLIENT, 0, OK);
         tally.begin(20 * MS, CLIENT, 1);
         tally.begin(50 * MS, NodeId(9), 0);
-        assert_eq!((tally.open(), tally.waiting(100 * MS)), (2, 0));
-        assert_eq!((tally.waiting(101 * MS), tally.waiting(131 * MS)), (1, 2));
-        // What failed at once says nothing about how long an answer takes.
-        tally.end(110 * MS, CLIENT, 1, false);
-        assert_eq!((tally.open(), tally.waiting(131 * MS)), (1, 1));
+        assert_eq!((tally.open_count(), tally.overdue_count(100 * MS)), (2, 0));
+        assert_eq!((tally.overdue_count(101 * MS), tally.overdue_count(131 * MS)), (1, 2));
+        // A failure does not change the mean latency.
+        tally.end(110 * MS, CLIENT, 1, FAILED);
+        assert_eq!((tally.open_count(), tally.overdue_count(131 * MS)), (1, 1));
     }
 }

@@ -1,49 +1,53 @@
-//! Arguments and answers of operations that are longer than a word.
+//! Storage for operation arguments and results that do not fit in a `u64`.
 //!
-//! Operations and answers are copied into every message, log and disk, so they stay small and name a list by a number. What was
-//! kept once never changes and stays until the run is forgotten; copies of the world share it.
+//! Operations and their results are copied into every message, log and disk, so they refer to a list by a 64-bit
+//! handle. A stored list is immutable, lasts as long as the run, and is shared between snapshots.
 
 use std::sync::Arc;
 
 use crate::digest;
 
-/// Lists in a block that copies share.
-const BLOCK: usize = 64;
+/// Lists are grouped into blocks of this size, so that a snapshot clones one `Arc` per block.
+const BLOCK_LEN: usize = 64;
+/// The bits of a handle that hold the list's position, counted from 1.
+const POSITION_MASK: u64 = 0xffff_ffff;
 
-/// All that were kept.
+/// An append-only store of lists. Nodes add to it with [`Context::store_list`](crate::Context::store_list).
 #[derive(Clone, Debug, Default)]
 pub struct Lists {
-    full: Vec<Arc<[Arc<[u64]>]>>,
-    end: Vec<Arc<[u64]>>,
+    full_blocks: Vec<Arc<[Arc<[u64]>]>>,
+    open_block: Vec<Arc<[u64]>>,
 }
 
 impl Lists {
-    /// Keeps a list. Its name has a half of the content's digest, so that whoever digests the name digests that.
-    pub(crate) fn keep(&mut self, words: &[u64]) -> u64 {
-        self.end.push(words.into());
-        let place = self.full.len() * BLOCK + self.end.len();
-        if self.end.len() == BLOCK {
-            self.full.push(self.end.drain(..).collect());
+    /// Stores a list and returns its handle.
+    ///
+    /// The handle's upper 32 bits come from a digest of the list, so hashing a handle also covers the contents.
+    pub(crate) fn store(&mut self, values: &[u64]) -> u64 {
+        self.open_block.push(values.into());
+        let position = self.full_blocks.len() * BLOCK_LEN + self.open_block.len();
+        if self.open_block.len() == BLOCK_LEN {
+            self.full_blocks.push(self.open_block.drain(..).collect());
         }
-        digest::of(words) << 32 | place as u64 & 0xffff_ffff
+        (digest::of(values) << 32) | (position as u64 & POSITION_MASK)
     }
 
-    /// The list of this name; an empty one where there is none.
+    /// Returns the list with this handle, or an empty list if the handle is unknown.
     #[must_use]
-    pub fn get(&self, name: u64) -> Arc<[u64]> {
-        let found = (name & 0xffff_ffff).checked_sub(1).and_then(|at| {
-            let at = at as usize;
-            match self.full.get(at / BLOCK) {
-                Some(block) => block.get(at % BLOCK),
-                None => self.end.get(at - self.full.len() * BLOCK),
+    pub fn get(&self, handle: u64) -> Arc<[u64]> {
+        let list = (handle & POSITION_MASK).checked_sub(1).and_then(|index| {
+            let index = index as usize;
+            match self.full_blocks.get(index / BLOCK_LEN) {
+                Some(block) => block.get(index % BLOCK_LEN),
+                None => self.open_block.get(index - self.full_blocks.len() * BLOCK_LEN),
             }
         });
-        found.cloned().unwrap_or_default()
+        list.cloned().unwrap_or_default()
     }
 
-    /// About how many bytes a copy takes.
-    pub(crate) fn heap(&self) -> usize {
-        (self.full.len() + self.end.len()) * size_of::<Arc<[u64]>>()
+    /// Estimates the heap bytes that a clone allocates.
+    pub(crate) fn heap_bytes(&self) -> usize {
+        (self.full_blocks.len() + self.open_block.len()) * size_of::<Arc<[u64]>>()
     }
 }
 
@@ -52,16 +56,15 @@ mod tests {
     use super::Lists;
 
     #[test]
-    fn what_was_kept_is_there_also_in_copies() {
+    fn stored_lists_are_readable_in_clones() {
+        let sample = |index: u64| vec![index; index as usize % 7];
         let mut lists = Lists::default();
-        let names: Vec<u64> = (0..300u64).map(|at| lists.keep(&vec![at; at as usize % 7])).collect();
-        let mut copy = lists.clone();
-        assert_ne!(copy.keep(&[1]), lists.keep(&[2]), "the name tells what is in it");
-        for (at, name) in (0..300u64).zip(names) {
-            assert_eq!(
-                (&lists.get(name)[..], &copy.get(name)[..]),
-                (&vec![at; at as usize % 7][..], &lists.get(name)[..])
-            );
+        let handles: Vec<u64> = (0..300).map(|index| lists.store(&sample(index))).collect();
+        let mut clone = lists.clone();
+        assert_ne!(clone.store(&[1]), lists.store(&[2]), "a handle depends on the contents");
+        for (index, handle) in (0..300).zip(handles) {
+            assert_eq!(lists.get(handle)[..], sample(index));
+            assert_eq!(clone.get(handle)[..], sample(index));
         }
         assert!(lists.get(0).is_empty() && lists.get(u64::MAX).is_empty());
     }

@@ -1,84 +1,95 @@
-//! The only door to transcendental functions: a pinned `libm`, bit-equal on every target.
+//! Floating-point functions that give bit-identical results on every target.
+//!
+//! The standard library's transcendental functions depend on the platform, so simulated code must use these
+//! instead. They call a pinned version of `libm`.
 
-/// Natural logarithm.
+/// Returns the natural logarithm of `x`.
 #[must_use]
 pub fn ln(x: f64) -> f64 {
     libm::log(x)
 }
 
-/// [`quick_ln`] is never further than this from [`ln`].
+/// An upper bound on the absolute difference between [`quick_ln`] and [`ln`].
 pub const QUICK_LN_ERROR: f64 = 1.0 / (1u64 << 44) as f64;
 
-/// For each 128th of the range from 1 to 2: the reciprocal of its middle, and the logarithm of its middle.
-static MIDDLES: [(f64, f64); 128] = {
+/// Holds `(1 / m, ln m)` for the midpoint `m` of each of 128 equal subintervals of [1, 2).
+static MIDPOINTS: [(f64, f64); 128] = {
     let mut table = [(0.0, 0.0); 128];
-    let mut at = 0;
-    while at < table.len() {
-        let middle = 1.0 + (at as f64 + 0.5) / table.len() as f64;
-        // ln x = 2 artanh((x - 1) / (x + 1)), by its series.
-        let z = (middle - 1.0) / (middle + 1.0);
-        let (mut sum, mut term) = (0.0, 20);
+    let mut index = 0;
+    while index < table.len() {
+        let midpoint = 1.0 + (index as f64 + 0.5) / table.len() as f64;
+        // Evaluate the Taylor series of ln x = 2 artanh((x - 1) / (x + 1)), which works in a constant.
+        let z = (midpoint - 1.0) / (midpoint + 1.0);
+        let mut sum = 0.0;
+        let mut term = 20;
         while term > 0 {
             term -= 1;
             sum = sum * z * z + 1.0 / (2 * term + 1) as f64;
         }
-        table[at] = (1.0 / middle, 2.0 * z * sum);
-        at += 1;
+        table[index] = (1.0 / midpoint, 2.0 * z * sum);
+        index += 1;
     }
     table
 };
 
-/// Natural logarithm of `x` from 2⁻⁵³ to 1, within [`QUICK_LN_ERROR`]: a table and a short series, without a division.
+/// Approximates the natural logarithm to within [`QUICK_LN_ERROR`], for `x` from 2^-53 to 1.
+///
+/// It uses a lookup table and a short series, and needs no division.
 #[must_use]
 #[inline]
 pub fn quick_ln(x: f64) -> f64 {
     let bits = x.to_bits();
     let exponent = f64::from((bits >> 52) as i32 - 1023);
     let mantissa = f64::from_bits((bits & ((1 << 52) - 1)) | 1f64.to_bits());
-    let (reciprocal, ln_middle) = MIDDLES[(bits >> 45) as usize % MIDDLES.len()];
-    // At most 2⁻⁸, so the terms after the fifth less than 2⁻⁵⁰.
+    let (reciprocal, ln_midpoint) = MIDPOINTS[(bits >> 45) as usize % MIDPOINTS.len()];
+    // Five terms of the series for ln(1 + r) suffice: r is within 2^-8 of zero, so the rest is below 2^-50.
     let r = mantissa * reciprocal - 1.0;
     let square = r * r;
-    (exponent * std::f64::consts::LN_2 + ln_middle + r)
+    (exponent * std::f64::consts::LN_2 + ln_midpoint + r)
         + square * (r * (1.0 / 3.0) - 0.5)
         + square * square * (r * 0.2 - 0.25)
 }
 
-/// Natural exponential.
+/// Returns e to the power `x`.
 #[must_use]
 pub fn exp(x: f64) -> f64 {
     libm::exp(x)
 }
-/// `x` to the power `y`.
+
+/// Returns `x` to the power `y`.
 #[must_use]
 pub fn pow(x: f64, y: f64) -> f64 {
     libm::pow(x, y)
 }
-/// Square root (exact by IEEE 754 on every target).
+
+/// Returns the square root of `x`. IEEE 754 defines the result exactly, so it is the same on every target.
 #[must_use]
 pub fn sqrt(x: f64) -> f64 {
     x.sqrt()
 }
-/// Sine, in radians.
+
+/// Returns the sine of an angle in radians.
 #[must_use]
 pub fn sin(x: f64) -> f64 {
     libm::sin(x)
 }
-/// Cosine, in radians.
+
+/// Returns the cosine of an angle in radians.
 #[must_use]
 pub fn cos(x: f64) -> f64 {
     libm::cos(x)
 }
 
-/// Quantile of the standard normal distribution (Wichura 1988, algorithm AS 241, PPND16).
+/// Returns the `p`-quantile of the standard normal distribution (Wichura 1988, algorithm AS 241, PPND16).
 ///
-/// `p` is in the open interval (0, 1); relative accuracy about 1e-16.
+/// `p` must be in the open interval (0, 1). The relative error is about 1e-16.
 #[must_use]
 pub fn normal_quantile(p: f64) -> f64 {
+    // The paper gives one rational approximation for the center and two for the tails. The names follow it.
     let q = p - 0.5;
     if q.abs() <= 0.425 {
         let r = 0.180_625 - q * q;
-        return q * poly(
+        return q * polynomial(
             r,
             &[
                 3.387_132_872_796_366_5,
@@ -90,7 +101,7 @@ pub fn normal_quantile(p: f64) -> f64 {
                 33_430.575_583_588_13,
                 2_509.080_928_730_122_7,
             ],
-        ) / poly(
+        ) / polynomial(
             r,
             &[
                 1.0,
@@ -108,7 +119,7 @@ pub fn normal_quantile(p: f64) -> f64 {
     let r = sqrt(-ln(tail));
     let x = if r <= 5.0 {
         let r = r - 1.6;
-        poly(
+        polynomial(
             r,
             &[
                 1.423_437_110_749_683_5,
@@ -120,7 +131,7 @@ pub fn normal_quantile(p: f64) -> f64 {
                 0.022_723_844_989_269_184,
                 7.745_450_142_783_414e-4,
             ],
-        ) / poly(
+        ) / polynomial(
             r,
             &[
                 1.0,
@@ -135,7 +146,7 @@ pub fn normal_quantile(p: f64) -> f64 {
         )
     } else {
         let r = r - 5.0;
-        poly(
+        polynomial(
             r,
             &[
                 6.657_904_643_501_103,
@@ -147,7 +158,7 @@ pub fn normal_quantile(p: f64) -> f64 {
                 2.711_555_568_743_487_6e-5,
                 2.010_334_399_292_288_1e-7,
             ],
-        ) / poly(
+        ) / polynomial(
             r,
             &[
                 1.0,
@@ -164,7 +175,7 @@ pub fn normal_quantile(p: f64) -> f64 {
     if q < 0.0 { -x } else { x }
 }
 
-/// Horner's scheme, coefficients from the constant upwards.
-fn poly(x: f64, coefficients: &[f64]) -> f64 {
-    coefficients.iter().rev().fold(0.0, |sum, c| sum * x + c)
+/// Evaluates a polynomial by Horner's method. The constant term comes first.
+fn polynomial(x: f64, coefficients: &[f64]) -> f64 {
+    coefficients.iter().rev().fold(0.0, |sum, coefficient| sum * x + coefficient)
 }

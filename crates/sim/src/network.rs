@@ -1,64 +1,72 @@
-//! The network as it was set up: profiles by pair of zones, with overrides for single links.
+//! Network configuration: a link profile for each pair of zones, with overrides for individual links.
 //!
-//! Streams give up when a Linux kernel does (Documentation/networking/ip-sysctl.rst): a connection that never stood
-//! after 131 s (`tcp_syn_retries` 6), data that nobody acknowledges after 924.6 s (`tcp_retries2` 15). Nobody waits so
-//! long: a system's own timeouts act before. One that keeps its connections alive says how long it bears silence
-//! ([`crate::core::NodeMeta::patience`]); one that opens a connection for each request says when it closes it
-//! ([`crate::Context::send_within`]), and can model the handshake too ([`crate::Context::send_syn`]).
+//! # Stream timeouts
 //!
-//! Not modelled: the kernel doubles its pauses between retransmissions from 200 ms up to 120 s, so that a connection
-//! may stay silent for as long again as a cut had lasted. Here they double up to 1.6 s, as if systems opened new
-//! connections meanwhile.
-
-use crate::small::Map;
+//! Streams time out as they do in Linux (Documentation/networking/ip-sysctl.rst): after 131 s if the connection was
+//! never established (`tcp_syn_retries` = 6), and after 924.6 s if data is not acknowledged (`tcp_retries2` = 15).
+//! Real systems apply shorter timeouts of their own:
+//!
+//! - A system with keepalives sets [`NodeMeta::patience`](crate::core::NodeMeta::patience).
+//! - A system that opens a connection per request uses [`Context::send_within`](crate::Context::send_within), and can
+//!   model the handshake with [`Context::send_syn`](crate::Context::send_syn).
+//!
+//! # Simplification
+//!
+//! Linux doubles the retransmission timeout from 200 ms up to 120 s, so after a partition heals, a connection can
+//! stay silent for as long as the partition lasted. Here the backoff stops at 1.6 s, as if the system had opened a
+//! new connection in the meantime.
 
 use crate::distribution::Distribution;
 use crate::draw;
+use crate::small::Map;
 use crate::time::{MILLISECOND, Nanos, SECOND};
 
-/// How a link carries messages.
+pub use crate::compat::network::*;
+
+/// The delivery guarantees of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Transport {
-    /// Independent delays; may lose, duplicate and reorder.
+    /// Like UDP: each message has an independent delay, and can be lost, duplicated or reordered.
     Datagram,
-    /// In order, without duplicates; loss becomes delay; breaks on a crash or when nothing gets through for too long.
+    /// Like TCP: messages arrive in order and without duplicates, and packet loss only delays them. The connection
+    /// breaks if a node crashes or nothing gets through for too long.
     Stream,
 }
 
-/// How long one kind of message takes, where it differs from the others.
+/// A separate latency for one kind of message.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Own {
-    /// The kind ([`crate::node::Message::kind`]).
+pub struct LatencyOverride {
+    /// The [`kind`](crate::node::Message::kind) of message that it applies to.
     pub kind: u8,
-    /// Its latency.
+    /// The latency of those messages.
     pub latency: Distribution,
-    /// The link's own latency comes on top.
+    /// Whether `latency` is added to the link's latency instead of replacing it.
     pub adds: bool,
 }
 
-/// What a link does to messages.
+/// The behavior of a link when no fault is active.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Profile {
-    /// One-way latency.
+    /// The one-way latency.
     pub latency: Distribution,
-    /// Kinds of message that have one of their own.
-    pub own: Vec<Own>,
-    /// Probability that one transmission is lost.
+    /// Latency overrides for particular kinds of message.
+    pub own: Vec<LatencyOverride>,
+    /// The probability that a transmission is lost.
     pub loss: f64,
-    /// Probability that a datagram arrives twice.
+    /// The probability that a datagram arrives twice.
     pub duplicate: f64,
-    /// Probability that a datagram takes `reorder_by` longer.
+    /// The probability that a datagram is delayed by `reorder_by`.
     pub reorder: f64,
-    /// Extra latency of a reordered datagram.
+    /// The extra latency of a reordered datagram.
     pub reorder_by: Nanos,
-    /// Bytes per second, 0 for unlimited. Messages queue for the link.
+    /// The capacity in bytes per second, or 0 for unlimited. Messages queue for a busy link.
     pub bandwidth: u64,
-    /// Datagram or stream.
+    /// The delivery guarantees.
     pub transport: Transport,
 }
 
 impl Profile {
-    /// A link without loss and with this latency.
+    /// Creates a lossless link with unlimited bandwidth.
     #[must_use]
     pub fn new(latency: Distribution, transport: Transport) -> Self {
         Self {
@@ -73,41 +81,41 @@ impl Profile {
         }
     }
 
-    /// How long a message of this kind takes, by a word (ns).
+    /// Converts a draw to the latency of a message of this kind.
     #[inline]
-    pub(crate) fn takes(&self, kind: u8, word: u64) -> Nanos {
-        match self.own.iter().find(|own| own.kind == kind) {
-            None => self.latency.sample(word),
-            Some(own) if own.adds => {
-                // A fresh word: the two must not correlate.
-                own.latency.sample(word).saturating_add(self.latency.sample(draw::word(word, 5)))
+    pub(crate) fn sample_latency(&self, kind: u8, bits: u64) -> Nanos {
+        match self.own.iter().find(|entry| entry.kind == kind) {
+            None => self.latency.sample(bits),
+            Some(entry) if entry.adds => {
+                // A second draw keeps the two latencies independent.
+                entry.latency.sample(bits).saturating_add(self.latency.sample(draw::keyed(bits, 5)))
             }
-            Some(own) => own.latency.sample(word),
+            Some(entry) => entry.latency.sample(bits),
         }
     }
 }
 
-/// The network.
+/// The links between all nodes.
 #[derive(Clone, Debug)]
 pub struct Network {
-    /// Profiles; 0 is the default.
+    /// The link profiles. The first one is the default.
     pub profiles: Vec<Profile>,
-    /// Number of zones (at least 1).
+    /// The number of zones, at least 1.
     pub zones: u16,
-    /// Profile for each ordered pair of zones (row: from), or empty for the default everywhere.
+    /// The profile index for each pair of zones, stored at `from * zones + to`. If empty, the default applies.
     pub by_zone: Vec<u16>,
-    /// Profiles of single links (from, to).
+    /// The profile index for individual `(from, to)` links. It takes precedence over `by_zone`.
     pub by_link: Map<(u32, u32), u16>,
-    /// First retransmission of a stream (ns); doubles.
+    /// The initial retransmission timeout of a stream. It doubles up to three times.
     pub retransmit: Nanos,
-    /// A connection that does not stand after so long (ns) breaks at both ends; never later than after `give_up`.
+    /// The timeout for establishing a connection, capped by `give_up`. Both ends are notified when it expires.
     pub connect: Nanos,
-    /// A stream that makes no progress for so long (ns) breaks at both ends.
+    /// The timeout for a stream that makes no progress. Both ends are notified when it expires.
     pub give_up: Nanos,
 }
 
 impl Network {
-    /// One zone, one profile.
+    /// Creates a network with one zone, in which every link has the same profile.
     #[must_use]
     pub fn uniform(profile: Profile) -> Self {
         Self {
@@ -121,8 +129,8 @@ impl Network {
         }
     }
 
-    /// Whether all that any link does to messages is to delay them, each on its own and all kinds alike.
-    pub(crate) fn is_plain(&self) -> bool {
+    /// Returns true if links do nothing but delay each message independently, whatever its kind.
+    pub(crate) fn is_delay_only(&self) -> bool {
         self.profiles.iter().all(|link| {
             link.transport == Transport::Datagram
                 && link.own.is_empty()
@@ -133,8 +141,8 @@ impl Network {
         })
     }
 
-    /// The latency of all links (ns), where that is one constant.
-    pub(crate) fn constant(&self) -> Option<Nanos> {
+    /// Returns the latency if it is the same constant on all links.
+    pub(crate) fn constant_latency(&self) -> Option<Nanos> {
         match self.profiles.first()?.latency {
             Distribution::Constant(latency) if self.by_zone.is_empty() && self.by_link.is_empty() => {
                 Some(latency)
@@ -143,7 +151,7 @@ impl Network {
         }
     }
 
-    /// The profile of a link between nodes of these zones.
+    /// Returns the profile of the link from node `from` to node `to`, given their zones.
     #[must_use]
     #[inline]
     pub fn profile(&self, from: u32, to: u32, from_zone: u16, to_zone: u16) -> &Profile {

@@ -1,51 +1,62 @@
-//! What a node is: a state machine without I/O, and the context that collects its effects.
+//! The interface between a protocol and the simulator.
+//!
+//! A protocol implements [`Node`], a state machine without I/O. The simulator calls its handlers, and the
+//! handlers act on the outside world through a [`Context`].
 
 use std::sync::Arc;
 
-use crate::core::Core;
+use crate::core::{Core, Importance};
 use crate::draw::{self, Purpose};
 use crate::history::{Operation, Outcome};
 use crate::time::Nanos;
-use crate::view::{ClusterView, Data, Detail, NodeView, Text, Whereabouts};
+use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData, Text};
 use crate::watch::Watch;
 
-/// A node's number, in the order of the set-up. It is never hashed or drawn from: names are.
+pub use crate::compat::node::*;
+
+/// A node's index in the list passed to [`Cluster::new`](crate::Cluster::new).
+///
+/// Draws depend on a node's name instead of its index, so inserting a node does not change the draws of the
+/// others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct NodeId(pub u32);
 
 impl NodeId {
-    /// As an index.
+    /// Returns the id as an index into a slice of nodes.
     #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
     }
 }
 
-/// What nodes say to each other.
+/// A message that nodes send to each other.
 pub trait Message: Clone + 'static {
-    /// The index of a client's cancel request among this type's kinds, in a system whose clients cancel.
+    /// The [`kind`](Message::kind) of a client's cancel request, in a system whose clients cancel requests.
     const CANCEL_KIND: u8 = 0;
-    /// Index in the algorithm's table of message kinds.
+    /// Returns the message's index in the system's table of [`MessageKind`](crate::declare::MessageKind)s.
     fn kind(&self) -> u8;
-    /// A digest of the whole content, taken once, when the message is sent (see [`crate::digest`]).
+    /// Returns a [digest](crate::digest) of the entire message. It is called once, when the message is sent.
     fn digest(&self) -> u64;
-    /// Size on the wire, for links with a bandwidth.
+    /// Returns the message's size in bytes. This matters only on links with limited bandwidth.
     fn bytes(&self) -> u32 {
         64
     }
 }
 
-/// A node's files: a state to which writes apply. A write survives a killed process at once, because it is in the page cache.
-/// It survives a power failure only after it was synced or written back.
+/// The contents of a node's disk, modeled as a state to which writes are applied. Use `()` for a node without a
+/// disk.
+///
+/// A [write](Context::write) goes to the page cache, so it survives a killed process immediately. It survives a
+/// power failure only after it has been [synced](Context::sync) or written back by the kernel.
 pub trait Storage: Clone + Default + 'static {
-    /// Whether [`Node::data`] sees a node that is down with the state that it would recall from these files.
+    /// Whether [`Node::data`] sees a crashed node with the state that [`Node::recall`] restores from its disk.
     const COUNTS_WHILE_DOWN: bool = false;
-    /// One write.
+    /// A single change to the contents.
     type Write: Clone + 'static;
-    /// Applies a write that has become durable. Writes apply in the order in which they were made.
+    /// Applies a write. Writes are applied in the order in which they were made.
     fn apply(&mut self, write: Self::Write);
-    /// Whether a restarted process syncs the files that it finds before it relies on them, as databases do in crash recovery.
-    /// If not, what the killed process left in the page cache can still be lost in a later power failure.
+    /// Returns true if a restarted process syncs its files before relying on them, as databases do during crash
+    /// recovery. Otherwise, a later power failure can still lose what the killed process left in the page cache.
     fn recovery_syncs(&self) -> bool {
         true
     }
@@ -56,136 +67,259 @@ impl Storage for () {
     fn apply(&mut self, (): ()) {}
 }
 
-/// Names a timer that was set, so that it can be cancelled. Cancelling one that has fired does nothing.
+/// A handle for [canceling](Context::cancel) a timer. It is safe to use after the timer has fired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerId {
     pub(crate) slot: u32,
-    pub(crate) stamp: u32,
+    pub(crate) generation: u32,
 }
 
-/// Names work that was begun, so that it can be stopped. Stopping what is done, or what a crash ended, does nothing.
+/// A handle for [stopping](Context::stop_work) a job. It is safe to use after the job has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WorkId {
     pub(crate) slot: u32,
-    pub(crate) stamp: u32,
+    pub(crate) generation: u32,
 }
 
-/// What a node can read about itself when it is observed.
+/// A node's clocks and load, passed to [`Node::observe`].
 #[derive(Clone, Copy, Debug)]
-pub struct Look {
-    /// Its own wall clock.
+pub struct NodeStatus {
+    /// The node's wall clock.
     pub clock: Nanos,
-    /// Its own monotonic clock, since the start of this life.
+    /// The node's monotonic clock, which starts at 0 in each incarnation.
     pub elapsed: Nanos,
-    /// Running (not crashed, not absent).
+    /// Whether the process is running. False if the node has crashed or has not joined yet.
     pub up: bool,
-    /// Work in service, by the engine's count or as the node itself reported.
+    /// The number of jobs in service. See [`Context::load`].
     pub busy: u32,
-    /// Work waiting, likewise.
+    /// The number of jobs waiting.
     pub waiting: u32,
 }
 
-/// The context type of a node's handlers.
+/// The [`Context`] type that the handlers of node type `N` receive.
 pub type Ctx<'a, N> =
     Context<'a, <N as Node>::Message, <N as Node>::Timer, <<N as Node>::Disk as Storage>::Write>;
 
-/// A state machine: it reacts to a start, a message, a timer, a finished sync, and nothing else. It cannot
-/// see global time or another node. Different kinds of node in one system are one enum.
+/// A simulated process: a state machine that reacts to messages, timers and disk syncs.
 ///
-/// A crash replaces the node by a copy of what it was when the run was set up, then `start` is called with
-/// what its files hold: nothing in the memory of the process can survive by mistake.
+/// A node cannot see true time or the state of another node. All nodes of a cluster have the same type, so a system
+/// with several kinds of node uses an enum.
+///
+/// A crash resets the node to a clone of its initial state, and a restart calls [`Node::start`] with the contents of
+/// its disk. No in-memory state can survive by accident.
+///
+/// # Example
+///
+/// A client resends a request until the server acknowledges it. The server is down for the first 250 ms.
+///
+/// ```
+/// use netsplit_sim::core::NodeMeta;
+/// use netsplit_sim::distribution::Distribution;
+/// use netsplit_sim::fault::{Fault, FaultKind, Selector};
+/// use netsplit_sim::network::{Network, Profile, Transport};
+/// use netsplit_sim::node::{Message, NodeStatus};
+/// use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+/// use netsplit_sim::view::{Body, Detail, NodeView};
+/// use netsplit_sim::{Cluster, Ctx, Node, NodeId, Simulation, digest};
+///
+/// const CLIENT: NodeId = NodeId(0);
+/// const SERVER: NodeId = NodeId(1);
+///
+/// #[derive(Clone, Copy, Hash)]
+/// enum Packet {
+///     Request,
+///     Ack,
+/// }
+///
+/// impl Message for Packet {
+///     fn kind(&self) -> u8 {
+///         *self as u8
+///     }
+///     fn digest(&self) -> u64 {
+///         digest::hashed(self)
+///     }
+/// }
+///
+/// #[derive(Clone, Default, Hash)]
+/// struct Peer {
+///     attempts: u32,
+///     acked_at: Option<Nanos>,
+/// }
+///
+/// impl Node for Peer {
+///     type Message = Packet;
+///     type Timer = ();
+///     type Disk = ();
+///     type Watch = ();
+///
+///     fn start(&mut self, _disk: &(), ctx: &mut Ctx<'_, Self>) {
+///         if ctx.me() == CLIENT {
+///             ctx.set_timer(0, ());
+///         }
+///     }
+///
+///     fn timer(&mut self, _timer: (), ctx: &mut Ctx<'_, Self>) {
+///         if self.acked_at.is_none() {
+///             self.attempts += 1;
+///             ctx.send(SERVER, Packet::Request);
+///             ctx.set_timer(100 * MILLISECOND, ());
+///         }
+///     }
+///
+///     fn receive(&mut self, from: NodeId, packet: Packet, ctx: &mut Ctx<'_, Self>) {
+///         match packet {
+///             Packet::Request => ctx.send(from, Packet::Ack),
+///             Packet::Ack => self.acked_at = Some(ctx.elapsed()),
+///         }
+///     }
+///
+///     fn digest(&self) -> u64 {
+///         digest::hashed(self)
+///     }
+///
+///     fn observe(&self, _status: &NodeStatus, _detail: Detail) -> NodeView {
+///         NodeView::new(Body::Ring, "role-server")
+///     }
+/// }
+///
+/// let link = Profile::new(Distribution::Constant(5 * MILLISECOND), Transport::Datagram);
+/// let nodes = ["client", "server"].map(|name| (NodeMeta::new(name.to_owned(), 0), Peer::default()));
+/// let seed = 1;
+/// let mut cluster = Cluster::new(seed, Network::uniform(link), nodes.into());
+/// cluster.schedule_fault(Fault {
+///     at: 0,
+///     duration: Some(250 * MILLISECOND),
+///     kind: FaultKind::Crash { host: true },
+///     from: vec![Selector::Node(SERVER)],
+///     to: Vec::new(),
+///     message: None,
+///     directed: false,
+/// });
+/// cluster.run(SECOND, u64::MAX);
+///
+/// // The requests sent at 0, 100 and 200 ms were lost. The fourth took one round trip.
+/// let client = &cluster.nodes()[CLIENT.index()];
+/// assert_eq!(client.attempts, 4);
+/// assert_eq!(client.acked_at, Some(310 * MILLISECOND));
+/// ```
 pub trait Node: Clone + 'static {
-    /// Messages.
+    /// The messages that nodes exchange.
     type Message: Message;
-    /// Timers.
+    /// The value that a timer carries, which tells the node why it fired.
     type Timer: Copy + 'static;
-    /// Disk.
+    /// The contents of the node's disk, or `()` for none.
     type Disk: Storage;
-    /// Who looks for broken invariants; `()` for nobody.
+    /// The invariant checker, or `()` for none.
     type Watch: Watch<Self>;
 
-    /// A life begins: at the start of the run, after a restart, or when an absent node joins.
+    /// Called when the process starts: at the beginning of the run, after a restart, or when an absent node
+    /// joins.
     fn start(&mut self, disk: &Self::Disk, ctx: &mut Ctx<'_, Self>);
-    /// What a node that is down has left, for observers: a copy of what it was when the run was set up takes what its disk
-    /// holds. False where it keeps nothing there: then nothing of it is left.
+    /// Restores the state of a crashed node from its disk, for display and for checkers. It is called on a clone
+    /// of the initial state. Returns false if the node persists nothing.
     fn recall(&mut self, _disk: &Self::Disk) -> bool {
         false
     }
-    /// A message has arrived and (where it costs work) a worker has finished working on it.
+    /// Handles a message. If the message has a [`demand`](Node::demand), this is called after a worker has
+    /// processed it.
     fn receive(&mut self, from: NodeId, message: Self::Message, ctx: &mut Ctx<'_, Self>);
-    /// A timer fired, or work of [`Context::work`] is done.
+    /// Handles an expired timer, or the completion of a job from [`Context::start_work`].
     fn timer(&mut self, timer: Self::Timer, ctx: &mut Ctx<'_, Self>);
-    /// All writes made before the sync with this ticket are durable.
+    /// Called when the [sync](Context::sync) with this ticket completes. All writes made before that sync are
+    /// durable.
     fn synced(&mut self, _ticket: u64, _ctx: &mut Ctx<'_, Self>) {}
-    /// Work that an arriving message costs, in nanoseconds of one worker at normal speed; 0 takes no worker.
+    /// Returns the time that one worker needs to process a message at normal speed. A message with demand 0 needs
+    /// no worker and is delivered immediately.
     fn demand(&self, _from: NodeId, _message: &Self::Message) -> Nanos {
         0
     }
-    /// A message arrived that costs work, and the node's bounded queue was full.
+    /// Called instead of [`Node::receive`] if a message needs a worker and the node's queue is full.
     fn overflow(&mut self, _from: NodeId, _message: Self::Message, _ctx: &mut Ctx<'_, Self>) {}
-    /// The stream to `peer` broke: refused, reset or given up. What was under way on it is lost.
+    /// Called when the connection to `peer` is refused, reset or timed out. Messages in flight on it are lost.
     fn connection_lost(&mut self, _peer: NodeId, _ctx: &mut Ctx<'_, Self>) {}
-    /// Traffic faults (spike, hot key) began or ended; read [`Context::traffic`].
+    /// Called when a traffic spike or hot key starts or ends. [`Context::traffic`] has the new values.
     fn environment(&mut self, _ctx: &mut Ctx<'_, Self>) {}
-    /// An action named on the time line; false where it has no meaning now ("had no effect").
+    /// Performs a scheduled action. Returns false if it does not apply, which is reported as having no effect.
     fn act(&mut self, _action: &Action, _ctx: &mut Ctx<'_, Self>) -> bool {
         false
     }
-    /// A digest of the whole state, for comparison between two runs.
+    /// Returns a [digest](crate::digest) of the node's entire state, which is used to compare runs.
     fn digest(&self) -> u64;
-    /// About how many bytes a copy of this node and of its disk take beyond their own sizes; what copies share does not count.
-    /// It decides how many copies of the world are kept. Where a node does not say: a few lists and maps with a handful in each.
+    /// Estimates the heap bytes that a clone of this node and its disk allocates, excluding shared data.
+    ///
+    /// The estimate determines how many snapshots are kept. The default suits a node with a few small
+    /// collections.
     fn heap(&self) -> usize {
         2_048
     }
-    /// How this node wants to be seen. One that is not `up` shows what is on its disk ([`Node::recall`]), and nothing else.
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView;
-    /// Truths that no node knows. `up[i]` says whether node i is running; one that is not is what [`Node::recall`] left.
+    /// Describes the node for display. A node that is down should show only what [`Node::recall`] restored.
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView;
+    /// Describes the whole system for display. `up[i]` is true if node `i` is running; otherwise `nodes[i]` has
+    /// the state that [`Node::recall`] restored.
     fn overview(_nodes: &[Self], _up: &[bool]) -> ClusterView {
         ClusterView::default()
     }
-    /// What data there is, and in which order it was written.
-    fn data(_nodes: &[Self], _up: &[bool]) -> Data {
-        Data::default()
+    /// Returns the data that the system stores and the order in which it was written, for checkers.
+    fn data(_nodes: &[Self], _up: &[bool]) -> StoredData {
+        StoredData::default()
     }
-    /// Where the key of this name is, in a system that splits its keys.
-    fn find(_nodes: &[Self], _up: &[bool], _key: &str) -> Option<Whereabouts> {
+    /// Looks up where the named key is stored, in a system that partitions its keys.
+    fn find(_nodes: &[Self], _up: &[bool], _key: &str) -> Option<KeyLocation> {
         None
     }
-    /// Whether this node alone answers for a key now.
+    /// Returns true if this node is currently the sole owner of the key.
     fn keeps(&self, _key: u64) -> bool {
         false
     }
 }
 
-/// An action, as an algorithm sees it.
+/// A command from an operator or the user, delivered to [`Node::act`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Action {
-    /// Id from the algorithm's table, or "operation" for a client operation by hand.
+    /// The id of one of the system's [actions](crate::declare::ActionKind), or `operation` for a client operation
+    /// that the user requested. The simulator itself handles `add_node`, by starting an absent node.
     pub id: String,
-    /// The node it names.
+    /// The target node. If `None`, the action is offered to each running node until one accepts it.
     pub node: Option<NodeId>,
-    /// Operands: key and value of a client operation, or the algorithm's own.
+    /// The arguments, such as the key and value of a client operation.
     pub args: Vec<u64>,
 }
 
-/// Where payloads go; the engine itself moves only handles.
+/// Stores the messages, timers and disk writes that a [`Context`] produces.
+///
+/// The [`Core`] is not generic, so it identifies an event only by its slot number. Protocols do not need this
+/// trait.
 pub trait Sink<M, T, W> {
-    /// Puts a message on the wire and keeps it under the handle that this gives.
+    /// Sends a message, stores it in the slot that the core assigns, and returns that slot.
     fn send(&mut self, core: &mut Core, from: NodeId, to: NodeId, message: M) -> u32;
-    /// Keeps a timer under a handle.
+    /// Stores a timer's value in a slot.
     fn timer(&mut self, slot: u32, timer: T);
-    /// Adds a write that is not yet durable.
+    /// Appends a write to the page cache.
     fn write(&mut self, write: W);
-    /// Makes the writes before this number durable, because the kernel has written them back.
+    /// Makes all writes numbered below `before` durable, because the kernel has written them back.
     fn written_back(&mut self, _before: u64) {}
 }
 
-/// A write was refused because the disk is full.
+/// The error returned by [`Context::write`] when the disk is full.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DiskFull;
 
-/// Collects what a node does in one step. Everything it offers is the node's own: its clock, disk, draws.
+/// A node's access to the outside world while it handles an event. Handlers refer to this type as [`Ctx`].
+///
+/// | Area | Methods |
+/// | --- | --- |
+/// | identity | [`me`](Self::me), [`incarnation`](Self::incarnation) |
+/// | network | [`send`](Self::send), [`send_all`](Self::send_all), [`send_within`](Self::send_within) |
+/// | time | [`set_timer`](Self::set_timer), [`cancel`](Self::cancel), [`elapsed`](Self::elapsed), [`clock`](Self::clock) |
+/// | randomness | [`draw`](Self::draw) |
+/// | disk | [`write`](Self::write), [`sync`](Self::sync) |
+/// | processor | [`start_work`](Self::start_work), [`stop_work`](Self::stop_work), [`load`](Self::load) |
+/// | fatal errors | [`exit`](Self::exit) |
+/// | client history | [`invoke`](Self::invoke), [`complete`](Self::complete), [`store_list`](Self::store_list) |
+/// | explanations | [`note`](Self::note), [`notable`](Self::notable) |
+/// | nested state machines | [`scoped`](Self::scoped) |
+///
+/// The type parameters are the node's message (`M`), timer (`T`) and disk write (`W`) types.
 pub struct Context<'a, M, T, W> {
     pub(crate) core: &'a mut Core,
     pub(crate) sink: &'a mut dyn Sink<M, T, W>,
@@ -194,133 +328,149 @@ pub struct Context<'a, M, T, W> {
 }
 
 impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
-    /// This node.
+    /// Returns this node's id.
     #[must_use]
     pub fn me(&self) -> NodeId {
         self.me
     }
 
-    /// Sends a message. It leaves at once and arrives when the network says, or never.
+    /// Sends a message. The network decides when it arrives, and whether it arrives at all.
     #[inline]
     pub fn send(&mut self, to: NodeId, message: M) {
         self.sink.send(self.core, self.me, to, message);
     }
 
-    /// Sends a message on a connection of its own, which this node closes after `span` of its own time: what a cut or a
-    /// silent machine still holds up then never arrives. On datagram links it is [`Context::send`].
-    pub fn send_within(&mut self, to: NodeId, message: M, span: Nanos) {
+    /// Sends a message on a dedicated connection, which this node closes after `timeout` on its own clock.
+    ///
+    /// If a partition or an unresponsive machine is still blocking the message at that point, it never arrives.
+    /// On a datagram link, this is the same as [`Context::send`].
+    pub fn send_within(&mut self, to: NodeId, message: M, timeout: Nanos) {
         let slot = self.sink.send(self.core, self.me, to, message);
-        self.core.close_after(slot, self.me, span);
+        self.core.close_after(slot, self.me, timeout);
     }
 
-    /// Sends the SYN that opens a TCP connection: a single packet, which the caller has to retransmit if it is lost. The
-    /// receiver's kernel handles it, so it is delivered even to a paused node, whose handler must only call
-    /// [`Context::send_syn_ack`]. A machine whose process is down refuses it ([`Node::connection_lost`]).
+    /// Sends the SYN packet that opens a TCP connection. The caller must retransmit it if it is lost.
+    ///
+    /// The receiver's kernel handles a SYN, so it is delivered even to a paused node, and the handler must do
+    /// nothing but call [`Context::send_syn_ack`]. A machine whose process is down refuses it, which results in
+    /// [`Node::connection_lost`].
     pub fn send_syn(&mut self, to: NodeId, message: M) {
         let slot = self.send_handshake(to, message);
         self.core.mark_syn(slot);
     }
 
-    /// Answers a SYN with a single packet. If that is lost, the other node retransmits its SYN.
+    /// Replies to a SYN with a single packet. If the packet is lost, the peer must retransmit its SYN.
     pub fn send_syn_ack(&mut self, to: NodeId, message: M) {
         self.send_handshake(to, message);
     }
 
     fn send_handshake(&mut self, to: NodeId, message: M) -> u32 {
-        self.core.handshaking = true;
+        self.core.sending_handshake = true;
         let slot = self.sink.send(self.core, self.me, to, message);
-        self.core.handshaking = false;
+        self.core.sending_handshake = false;
         slot
     }
 
-    /// Sends the same message to each of `to`.
+    /// Sends a copy of the message to each node in `to`.
     pub fn send_all(&mut self, to: impl IntoIterator<Item = NodeId>, message: &M) {
         for node in to {
             self.send(node, message.clone());
         }
     }
 
-    /// Sets a timer that fires after `delay` of this node's own time.
+    /// Schedules a call to [`Node::timer`] after `delay` on this node's monotonic clock.
     pub fn set_timer(&mut self, delay: Nanos, timer: T) -> TimerId {
         let id = self.core.set_timer(self.me, delay);
         self.sink.timer(id.slot, timer);
         id
     }
 
-    /// Cancels a timer; nothing happens if it has fired.
+    /// Cancels a timer. Does nothing if the timer has already fired.
     pub fn cancel(&mut self, timer: TimerId) {
-        self.core.cancel(timer);
+        self.core.cancel_timer(timer);
     }
 
-    /// Begins with work of `demand` nanoseconds of one processor at normal speed; when it is done, `timer` is called.
-    /// The node itself decides how much it begins at once: the engine's queue and `NodeMeta::workers` have no part
-    /// in it.
+    /// Starts a job that needs `demand` nanoseconds of one core at normal speed, and passes `timer` to
+    /// [`Node::timer`] when the job completes.
     ///
-    /// With `NodeMeta::cores` 0 each piece has a processor of its own, and a fault that slows the node counts as it
-    /// was when the piece began. With `cores` above 0 all pieces under way share so many cores equally, each piece at
-    /// most one, and a change of that factor concerns them at once. Work is done at the first whole nanosecond at
-    /// which its demand is met; what is done at the same instant ends in the order in which it began.
+    /// The node decides how many jobs to run at once; its workers and their queue are not involved. The job's
+    /// duration depends on [`NodeMeta::cores`](crate::core::NodeMeta::cores):
     ///
-    /// A pause does not hold work up, but what is done meanwhile is heard of only when it is over. A crash ends all
-    /// work.
-    pub fn work(&mut self, demand: Nanos, timer: T) -> WorkId {
-        let id = self.core.begin_work(self.me, demand);
+    /// - With 0 cores, each job has a dedicated core. A slowdown applies only if it is active when the job
+    /// starts.
+    /// - Otherwise, jobs share the cores equally and use at most one each. A slowdown affects them immediately.
+    ///
+    /// A job completes at the first whole nanosecond at which its demand is met. Jobs that complete together do
+    /// so in the order in which they started. A pause does not stop jobs, but delays their completion handlers
+    /// until it ends. A crash ends all jobs.
+    pub fn start_work(&mut self, demand: Nanos, timer: T) -> WorkId {
+        let id = self.core.start_work(self.me, demand);
         self.sink.timer(id.slot, timer);
         id
     }
 
-    /// Stops work: its timer is never called, and what shares cores with it goes on the faster. True if it was under
-    /// way (or done, but this node had not heard of it yet); false if it was done, stopped, of an earlier life or
-    /// of another node.
+    /// Stops a job, so that its timer never fires and other jobs get its share of the cores.
+    ///
+    /// Returns true if the job was running, or had completed without the node being notified yet. Returns false
+    /// if it had already ended, or belongs to another node or an earlier incarnation.
     pub fn stop_work(&mut self, work: WorkId) -> bool {
         self.core.stop_work(self.me, work)
     }
 
-    /// Says how much work is in service and waiting, for a node that schedules its own: what [`Context::load`],
-    /// [`Look`] and the engine's `NodeState` show from now on; a crash sets both to 0. Not for a node whose messages
-    /// the engine queues ([`Node::demand`] above 0): there the engine counts.
+    /// Reports the numbers of jobs in service and waiting, for a node that schedules its own work.
+    /// [`Context::load`] and [`NodeStatus`] show them until the next report, and a crash resets them to 0.
+    ///
+    /// Do not call this on a node that uses [`Node::demand`], because the simulator maintains the numbers in that
+    /// case.
     pub fn report_load(&mut self, busy: u32, waiting: u32) {
         let node = &mut self.core.nodes[self.me.index()];
-        (node.busy, node.queued) = (busy, waiting);
+        node.busy = busy;
+        node.queued = waiting;
     }
 
-    /// This node's wall clock (ns): skewed, drifting, and it may jump.
+    /// Returns this node's wall clock, which can be offset, drift and jump.
     #[must_use]
     pub fn clock(&self) -> Nanos {
         self.core.clock(self.me)
     }
 
-    /// The error that a time daemon would measure now and then correct: how far jumps and drift have moved this node's wall clock
-    /// ahead (ns). A `clock_offset` fault is not included, because it stands for an error that synchronization does not remove.
+    /// Returns how many nanoseconds jumps and drift have moved the wall clock ahead. This is the error that a
+    /// time daemon would measure and correct. It excludes `clock_offset` faults, which model an error that
+    /// synchronization cannot remove.
     #[must_use]
     pub fn clock_error(&self) -> i64 {
         self.core.clock_error(self.me)
     }
 
-    /// This node's monotonic clock (ns since this life began): it drifts, but never jumps.
+    /// Returns the time since this incarnation started, on the node's monotonic clock. That clock can drift but
+    /// never jumps.
     #[must_use]
     pub fn elapsed(&self) -> Nanos {
         self.core.elapsed(self.me)
     }
 
-    /// A word for this purpose and occasion; the same ones give the same word.
+    /// Returns 64 pseudorandom bits. Within an incarnation, the same arguments always give the same bits, so use
+    /// a new `occasion` for each decision. See [`draw`].
     #[must_use]
     pub fn draw(&self, purpose: Purpose, occasion: u64) -> u64 {
-        draw::word(draw::join(self.core.key(self.me), purpose.0 ^ self.scope), occasion)
+        draw::keyed(draw::join(self.core.draw_key(self.me), purpose.0 ^ self.scope), occasion)
     }
 
-    /// Which life this is, from 0.
+    /// Returns the number of the current incarnation: 0 at first, and one more after each restart.
     #[must_use]
-    pub fn life(&self) -> u32 {
+    pub fn incarnation(&self) -> u32 {
         self.core.nodes[self.me.index()].life
     }
 
-    /// Writes to this node's page cache, like `write(2)`. The data survives a killed process. It survives a power failure once
-    /// a later sync has finished, or after the kernel's write-back 30 to 35 s later. Data that a product still buffers inside its
-    /// process belongs in the node's own state until the product writes it.
+    /// Writes to this node's page cache, like `write(2)`.
+    ///
+    /// The data survives a killed process. It survives a power failure once a later sync has completed, or after
+    /// the kernel's write-back 30 to 35 s later. To model a buffer inside the process, keep the data in the
+    /// node's state until the real product would write it.
     ///
     /// # Errors
-    /// Where the disk is full.
+    ///
+    /// Returns [`DiskFull`] if the disk is full.
     pub fn write(&mut self, write: W) -> Result<(), DiskFull> {
         if let Some(before) = self.core.write_back(self.me) {
             self.sink.written_back(before);
@@ -330,87 +480,102 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         Ok(())
     }
 
-    /// Whether this node's disk takes no writes, as it is full.
+    /// Returns true if the disk is full, so that writes fail.
     #[must_use]
     pub fn disk_is_full(&self) -> bool {
         self.core.nodes[self.me.index()].full
     }
 
-    /// Asks for all writes so far to be made durable; `synced(ticket)` follows.
+    /// Starts making all writes so far durable, like `fsync(2)`. Completion calls [`Node::synced`] with `ticket`.
     pub fn sync(&mut self, ticket: u64) {
         self.core.disk_sync(self.me, ticket);
     }
 
-    /// Syncs a file that is not part of [`Storage`], such as a small checkpoint. It takes as long as any sync and hangs with the
-    /// disk, but makes none of this node's writes durable. `synced(ticket)` follows.
+    /// Syncs a file that is not modeled in [`Storage`], such as a small checkpoint.
+    ///
+    /// This takes as long as [`Context::sync`], stalls with the disk and also calls [`Node::synced`], but it
+    /// makes no writes durable.
     pub fn sync_other_file(&mut self, ticket: u64) {
         self.core.disk_sync_before(self.me, ticket, 0);
     }
 
-    /// Ends this process as soon as the current handler returns, as a product does on a fatal error. The page cache survives. A
-    /// supervisor such as systemd starts the process again after `restart_after`, which is at least a millisecond.
+    /// Exits the process when the current handler returns, as on a fatal error. The page cache survives.
+    ///
+    /// A supervisor such as systemd restarts the process after `restart_after`, but no sooner than after 1 ms. If
+    /// the system needs an operator to recover, also set [`ClusterView::remedy`].
     pub fn exit(&mut self, restart_after: Nanos) {
         self.core.exit(self.me, restart_after.max(crate::time::MILLISECOND));
     }
 
-    /// Whether `peer` refuses connections because its process is not running. This is for drivers that maintain their connections
-    /// in the background, and so know that before they send. A machine that is silent or cut off refuses nothing.
+    /// Returns true if `peer` refuses connections because its process is not running. An unreachable or
+    /// powered-off machine does not refuse them.
+    ///
+    /// This models drivers that maintain connections in the background, and so know about a dead peer before they
+    /// send.
     #[must_use]
     pub fn is_refused_by(&self, peer: NodeId) -> bool {
         self.core.refuses_connections(self.me, peer)
     }
 
-    /// Work in service and waiting at this node, by the engine's count or as [`Context::report_load`] said.
+    /// Returns the `(in_service, waiting)` job counts: those of the node's workers, or those last passed to
+    /// [`Context::report_load`].
     #[must_use]
     pub fn load(&self) -> (u32, u32) {
         let node = &self.core.nodes[self.me.index()];
         (node.busy, node.queued)
     }
 
-    /// Traffic faults in force.
+    /// Returns the combined effect of the active traffic faults.
     #[must_use]
     pub fn traffic(&self) -> Traffic {
         self.core.traffic
     }
 
-    /// A client operation begins. `intended` is when it should have begun by this node's schedule (ns of
-    /// [`Context::elapsed`]), so that waiting before the start is not forgotten.
+    /// Records the start of a client operation.
+    ///
+    /// `intended` is the time, on the [`Context::elapsed`] clock, at which the client planned to start it.
+    /// Measuring from there includes any delay before the start, which avoids coordinated omission.
     pub fn invoke(&mut self, operation: Operation, intended: Nanos) {
         self.core.invoke(self.me, operation, intended);
     }
 
-    /// A client operation ends; an outcome that is unknown may still take effect later.
+    /// Records the end of this client's operation with the given number.
     pub fn complete(&mut self, number: u64, outcome: Outcome, attempts: u32) {
         self.core.complete(self.me, number, outcome, attempts);
     }
 
-    /// Keeps a list that is too long for an operation's argument or answer, which is a word: the name that goes there instead.
-    pub fn keep(&mut self, words: &[u64]) -> u64 {
-        self.core.lists.keep(words)
+    /// Stores a list and returns a handle that fits in an operation's `u64` argument or result.
+    pub fn store_list(&mut self, values: &[u64]) -> u64 {
+        self.core.lists.store(values)
     }
 
-    /// The list of this name, as it came with an operation.
+    /// Returns the list for a handle from [`Context::store_list`], or an empty list if the handle is unknown.
     #[must_use]
-    pub fn kept(&self, name: u64) -> Arc<[u64]> {
-        self.core.lists.get(name)
+    pub fn list(&self, handle: u64) -> Arc<[u64]> {
+        self.core.lists.get(handle)
     }
 
-    /// Tells what happened and why, for people. The closure runs only when somebody listens.
+    /// Records an explanation for the user, as in `ctx.note(|| Text::new("vote-granted").with("node",
+    /// candidate))`.
+    ///
+    /// The closure runs only while [listening](crate::Simulation::listen) is on, so it must not change the node's
+    /// state.
     pub fn note(&mut self, text: impl FnOnce() -> Text) {
         if self.core.listening {
-            self.core.note(self.me, text(), false);
+            self.core.note(self.me, text(), Importance::Routine);
         }
     }
 
-    /// A note on something that deserves a stop: a new leader, a lost write, a violation.
+    /// Like [`Context::note`], for an event that is worth pausing playback for, such as a new leader or a lost
+    /// write.
     pub fn notable(&mut self, text: impl FnOnce() -> Text) {
         if self.core.listening {
-            self.core.note(self.me, text(), true);
+            self.core.note(self.me, text(), Importance::Notable);
         }
     }
 
-    /// Labels the notes that `run` makes, so that a reader can tell which of a node's parts made them. `label` is the id of a
-    /// message that gets each note as `$sentence`.
+    /// Labels the notes recorded during `run`, to show which part of the node they came from. `label` is the id
+    /// of a message that receives each note as `$sentence`.
     pub fn labeled<R>(&mut self, label: &'static str, run: impl FnOnce(&mut Self) -> R) -> R {
         let outer = self.core.note_label.replace(label);
         let result = run(self);
@@ -418,20 +583,23 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         result
     }
 
-    /// Hosts a part (a replicated log, a client): a state machine with its own message, timer and write
-    /// types. `scope` separates its draws from those of its siblings.
-    pub fn scoped<'b, PM: Message, PT: Copy, PW, R>(
+    /// Runs a *part*: a nested state machine, such as a replicated log or a client, with its own message, timer
+    /// and write types.
+    ///
+    /// `message`, `timer` and `write` convert those types to the host's. Give each part a different `scope`, so
+    /// that their draws are independent.
+    pub fn scoped<'b, PartMessage: Message, PartTimer: Copy, PartWrite, R>(
         &'b mut self,
         scope: u64,
-        message: &'b dyn Fn(PM) -> M,
-        timer: &'b dyn Fn(PT) -> T,
-        write: &'b dyn Fn(PW) -> W,
-        run: impl FnOnce(&mut Context<'_, PM, PT, PW>) -> R,
+        message: &'b dyn Fn(PartMessage) -> M,
+        timer: &'b dyn Fn(PartTimer) -> T,
+        write: &'b dyn Fn(PartWrite) -> W,
+        run: impl FnOnce(&mut Context<'_, PartMessage, PartTimer, PartWrite>) -> R,
     ) -> R {
-        let mut mapped = Mapped { inner: self.sink, message, timer, write };
+        let mut scoped_sink = ScopedSink { inner: self.sink, message, timer, write };
         let mut context = Context {
             core: self.core,
-            sink: &mut mapped,
+            sink: &mut scoped_sink,
             me: self.me,
             scope: draw::join(self.scope, scope.wrapping_add(1)),
         };
@@ -439,32 +607,35 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     }
 }
 
-/// Traffic faults in force: what a client reads to shape its load.
+/// The combined effect of the active traffic faults. Clients read it to adjust their workload.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Traffic {
-    /// Extra arrivals in thousandths of the base rate (1000 doubles the traffic).
+    /// The additional request rate, in thousandths of the base rate. A value of 1000 doubles the traffic.
     pub extra_permille: u32,
-    /// Share of operations that go to the hot key, in thousandths.
+    /// The fraction of operations that go to the hot key, in thousandths.
     pub hot_permille: u32,
-    /// The hot key.
+    /// The key that receives those operations.
     pub hot_key: u64,
 }
 
-struct Mapped<'a, M, T, W, PM, PT, PW> {
+/// Converts a part's messages, timers and writes to those of its host. See [`Context::scoped`].
+struct ScopedSink<'a, M, T, W, PartMessage, PartTimer, PartWrite> {
     inner: &'a mut dyn Sink<M, T, W>,
-    message: &'a dyn Fn(PM) -> M,
-    timer: &'a dyn Fn(PT) -> T,
-    write: &'a dyn Fn(PW) -> W,
+    message: &'a dyn Fn(PartMessage) -> M,
+    timer: &'a dyn Fn(PartTimer) -> T,
+    write: &'a dyn Fn(PartWrite) -> W,
 }
 
-impl<M, T, W, PM, PT, PW> Sink<PM, PT, PW> for Mapped<'_, M, T, W, PM, PT, PW> {
-    fn send(&mut self, core: &mut Core, from: NodeId, to: NodeId, message: PM) -> u32 {
+impl<M, T, W, PartMessage, PartTimer, PartWrite> Sink<PartMessage, PartTimer, PartWrite>
+    for ScopedSink<'_, M, T, W, PartMessage, PartTimer, PartWrite>
+{
+    fn send(&mut self, core: &mut Core, from: NodeId, to: NodeId, message: PartMessage) -> u32 {
         self.inner.send(core, from, to, (self.message)(message))
     }
-    fn timer(&mut self, slot: u32, timer: PT) {
+    fn timer(&mut self, slot: u32, timer: PartTimer) {
         self.inner.timer(slot, (self.timer)(timer));
     }
-    fn write(&mut self, write: PW) {
+    fn write(&mut self, write: PartWrite) {
         self.inner.write((self.write)(write));
     }
     fn written_back(&mut self, before: u64) {

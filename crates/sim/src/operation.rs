@@ -1,58 +1,64 @@
-//! What clients ask: the functions, and the operations that ask for them.
+//! Client operations, in a form that is common to all systems.
 
-/// What a client asks. Keys, values, amounts and answers are words. Where one does not do, it names a list that the run keeps
-/// ([`crate::node::Context::keep`]).
+/// The type of an [`Operation`].
+///
+/// Each variant defines the meaning of the operation's `key`, `value` and `expected` fields, and of its result.
+/// All of these are `u64`. A list is passed as a handle from [`Context::store_list`](crate::Context::store_list).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Function {
-    /// Reads a key. Answered with what it has, or nothing.
+    /// Reads `key`. Returns its value, or `None` if it has none.
     Read,
-    /// Writes `value` to a key.
+    /// Writes `value` to `key`.
     Write,
-    /// Writes `value` to a key that has `expected` (0: nothing). Answered with 1 if so, else with 0.
+    /// Compare-and-set: writes `value` if `key` holds `expected`, where 0 means no value. Returns 1 on success,
+    /// otherwise 0.
     Cas,
-    /// Work without data (load balancing).
+    /// A request that involves no data, as in load balancing.
     Call,
-    /// Gets the lock `key`. Answered once it has it.
+    /// Acquires the lock `key`. Completes when the client holds it.
     Acquire,
-    /// Gives the lock `key` back.
+    /// Releases the lock `key`.
     Release,
-    /// Puts `value` into the queue `key`.
+    /// Adds `value` to the queue `key`.
     Enqueue,
-    /// Takes an element out of the queue `key`. Answered with it, or with nothing where there is none.
+    /// Removes an element from the queue `key`. Returns the element, or `None` if the queue is empty.
     Dequeue,
-    /// Puts `value` behind all others in the log `key`.
+    /// Appends `value` to the log `key`.
     Append,
-    /// Reads all that a log or a set has. Answered with a list.
+    /// Returns the contents of a log or set as a list.
     Poll,
-    /// Adds `value` to a set, or to a counter (an `i64`, as a word).
+    /// Adds `value` to a set or a counter. For a counter, it is an `i64` cast to `u64`.
     Add,
-    /// Moves `value` from the account `key` to the account `expected`. Answered with 1, or with 0 where there is not so much.
+    /// Transfers `value` from account `key` to account `expected`, which may be the same. Returns 1, or 0 if the
+    /// balance is too low.
     Transfer,
-    /// Reads all accounts. Answered with a list: an account, its balance, the next account …
+    /// Returns all accounts as a list of alternating account numbers and balances.
     Balances,
-    /// Does the steps that the list `value` has ([`Step`]). Answered with what its reads saw ([`Step::answer`]).
+    /// Runs a transaction. `value` is a list from [`Step::encode`], and the result is a list from
+    /// [`Step::encode_reads`].
     Transact,
-    /// Deletes a key: nothing is there any more.
+    /// Deletes `key`.
     Delete,
-    /// Takes `value` out of a set, or so much off a counter. Answered with 1, or with 0 where there was nothing to take.
+    /// Removes `value` from a set, or subtracts it from a counter. Returns 1, or 0 if there was nothing to
+    /// remove.
     Remove,
-    /// Types `value`, a few letters, into the text `key`, behind as many others as `expected` says.
+    /// Inserts the characters encoded in `value` into the text `key`, at position `expected`.
     Insert,
-    /// Erases a letter of a text, the one behind as many others as `value` says. Answered as [`Function::Remove`] is.
+    /// Deletes the character at position `value` of a text. Returns 1, or 0 if there was nothing to delete.
     Erase,
-    /// Puts a record with the key `key` and the content `value` into a topic.
+    /// Appends a record with key `key` and payload `value` to a partitioned log.
     Publish,
-    /// Hands records of the partition `key` to whoever processes them: `value` records, from the offset `expected` on.
+    /// Delivers `value` records of partition `key` to a consumer, starting at position `expected`.
     Deliver,
-    /// Notes that a group of readers is done with what comes before the offset `value` of the partition `key`.
+    /// Records that the consumers have processed everything before position `value` of partition `key`.
     Commit,
-    /// Looks for the query `key`. Answered with a list: from how many parts of the index it is, how many there are, and then what was
-    /// found, the best first.
+    /// Runs the query `key` on a partitioned index. Returns a list: the number of partitions that answered, the
+    /// total number of partitions, and then the matches, best first.
     Search,
 }
 
 impl Function {
-    /// All of them, each at the place that stands for it in digests.
+    /// Every function, in the order of the discriminants that digests use.
     pub const ALL: [Self; 22] = [
         Self::Read,
         Self::Write,
@@ -78,7 +84,7 @@ impl Function {
         Self::Search,
     ];
 
-    /// Its name in documents.
+    /// Returns the function's name in scenario documents.
     #[must_use]
     pub const fn id(self) -> &'static str {
         const IDS: [&str; Function::ALL.len()] = [
@@ -89,75 +95,80 @@ impl Function {
         IDS[self as usize]
     }
 
-    /// Whether something may be different afterwards. Without an answer nobody knows then whether it is.
+    /// Returns true if the function can change the system's state, so that a missing reply leaves its effect
+    /// unknown.
     #[must_use]
-    pub const fn changes(self) -> bool {
+    pub const fn may_write(self) -> bool {
         !matches!(self, Self::Read | Self::Call | Self::Poll | Self::Balances | Self::Deliver | Self::Search)
     }
 
-    /// Whether it is answered with a list.
+    /// Returns true if the result is the handle of a list.
     #[must_use]
-    pub const fn lists(self) -> bool {
+    pub const fn returns_list(self) -> bool {
         matches!(self, Self::Poll | Self::Balances | Self::Transact | Self::Search)
     }
 }
 
-/// One client operation. Values are unique per write (client and number), so that a read tells its writer.
+/// A client operation, identified by its client and its `number`.
+///
+/// Every write has a unique value, so a read reveals which write it saw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Operation {
-    /// Counts the client's operations from 0; from [`Operation::ASIDE`] on, those that are no part of the load.
+    /// The client's sequence number, counted from 0, or from [`Operation::FIRST_BACKGROUND`] for background
+    /// operations.
     pub number: u64,
-    /// What is asked.
+    /// The type of operation, which defines the meaning of the other fields.
     pub function: Function,
-    /// Key.
+    /// The key, or other object, to operate on.
     pub key: u64,
-    /// Value written, or 0.
+    /// The value to write, or 0 if unused.
     pub value: u64,
-    /// Value that a compare-and-set expects, or 0.
+    /// The value that a compare-and-set expects, another function's second argument, or 0 if unused.
     pub expected: u64,
 }
 
 impl Operation {
-    /// The number of the first operation that a node does for itself, and not for the load that is measured: it waits for a
-    /// lock that others hold, say. It is in the history and is judged there, and counts in no latency.
-    pub const ASIDE: u64 = 1 << 40;
+    /// The lowest number of a *background operation*: one that a node issues for its own purposes, such as
+    /// waiting for a lock. These operations appear in the history and are checked, but do not count toward
+    /// throughput or latency.
+    pub const FIRST_BACKGROUND: u64 = 1 << 40;
 }
 
-/// A step of a transaction on lists.
+/// One step of a [`Function::Transact`] operation: a read of, or an append to, the list stored under a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The list.
+    /// The key of the list.
     pub key: u64,
-    /// What is put behind all that it has; 0 reads it instead.
+    /// The value to append, or 0 to read the list.
     pub append: u64,
 }
 
 impl Step {
-    /// The steps that a list has, in their order.
-    pub fn of(words: &[u64]) -> impl Iterator<Item = Self> {
-        words.chunks_exact(2).map(|pair| Self { key: pair[0], append: pair[1] })
+    /// Decodes the output of [`Step::encode`].
+    pub fn decode(values: &[u64]) -> impl Iterator<Item = Self> {
+        values.chunks_exact(2).map(|pair| Self { key: pair[0], append: pair[1] })
     }
 
-    /// The list that has these steps.
+    /// Encodes steps as a flat list of alternating `key` and `append` values.
     #[must_use]
-    pub fn list(steps: &[Self]) -> Vec<u64> {
+    pub fn encode(steps: &[Self]) -> Vec<u64> {
         steps.iter().flat_map(|step| [step.key, step.append]).collect()
     }
 
-    /// A transaction's answer: for each of its reads, in their order, how many elements it saw and which.
+    /// Encodes the results of a transaction's reads, each as its length followed by its elements.
     #[must_use]
-    pub fn answer(reads: &[&[u64]]) -> Vec<u64> {
+    pub fn encode_reads(reads: &[&[u64]]) -> Vec<u64> {
         reads.iter().flat_map(|read| [read.len() as u64].into_iter().chain(read.iter().copied())).collect()
     }
 
-    /// What each read of a transaction saw.
+    /// Decodes the output of [`Step::encode_reads`]. If the input is truncated, the last read is cut short.
     #[must_use]
-    pub fn seen(mut answer: &[u64]) -> Vec<&[u64]> {
+    pub fn decode_reads(mut encoded: &[u64]) -> Vec<&[u64]> {
         let mut reads = Vec::new();
-        while let [length, rest @ ..] = answer {
-            let (read, others) = rest.split_at(rest.len().min(*length as usize));
+        while let [length, rest @ ..] = encoded {
+            let (read, remainder) = rest.split_at(rest.len().min(*length as usize));
             reads.push(read);
-            answer = others;
+            encoded = remainder;
         }
         reads
     }
@@ -168,19 +179,19 @@ mod tests {
     use super::{Function, Step};
 
     #[test]
-    fn each_function_has_a_place_and_a_name_of_its_own() {
-        for (at, function) in Function::ALL.into_iter().enumerate() {
-            assert_eq!(function as usize, at);
-            assert!(Function::ALL[..at].iter().all(|other| other.id() != function.id()), "{function:?}");
+    fn functions_are_listed_in_order_and_have_unique_ids() {
+        for (index, function) in Function::ALL.into_iter().enumerate() {
+            assert_eq!(function as usize, index);
+            assert!(Function::ALL[..index].iter().all(|other| other.id() != function.id()), "{function:?}");
         }
     }
 
     #[test]
-    fn transactions_are_lists_and_come_back() {
+    fn steps_and_reads_survive_encoding() {
         let steps = [Step { key: 3, append: 0 }, Step { key: 4, append: 9 }];
-        assert!(Step::of(&Step::list(&steps)).eq(steps));
+        assert!(Step::decode(&Step::encode(&steps)).eq(steps));
         let reads: [&[u64]; 3] = [&[7, 8], &[], &[9]];
-        assert_eq!(Step::seen(&Step::answer(&reads)), reads);
-        assert_eq!(Step::seen(&[5, 1]), [&[1][..]], "an answer that is cut short is no reason to stop");
+        assert_eq!(Step::decode_reads(&Step::encode_reads(&reads)), reads);
+        assert_eq!(Step::decode_reads(&[5, 1]), [&[1][..]], "truncated input must not panic");
     }
 }

@@ -1,74 +1,83 @@
-//! The event queue. Order is (time, class, sequence); the slot comes along. A binary heap has the 16-byte keys; where
-//! there are many, [`ring`] has those that are due soon, and the heap only the rest.
+//! The event queue: a priority queue of event slots, ordered by time, class and insertion order.
 //!
-//! Among few events the heap's root stays after a pop until the next push replaces it: most events schedule one successor,
-//! and one sift instead of two is what that costs. One message is kept beside the heap and needs no sift at all.
+//! Each entry is one `u128` key, so a single integer comparison orders two events:
+//!
+//! ```text
+//! | time: 64 bits | class: 1 bit | sequence: 39 bits | slot: 24 bits |
+//! ```
+//!
+//! The slot is the index at which the caller stores the event's data. The queue has two strategies:
+//!
+//! - **Few events** are kept in a binary heap, with two shortcuts. A popped root stays in place until the next push
+//!   overwrites it; most events schedule one successor, so this saves one of two sifts. Also, one key can wait in a
+//!   *fast slot* outside the heap, where it needs no sift at all.
+//! - **Many events** go to a calendar queue, which has constant-time operations. The heap keeps only the keys that the
+//!   calendar does not accept.
 
-mod heap;
 mod calendar;
+mod heap;
 
 use crate::time::Nanos;
+use calendar::Calendar;
 use heap::Heap;
-use calendar::Ring;
 
-/// Bits of a slot in a key.
+/// The number of low bits of a key that hold the slot.
 pub(crate) const SLOT_BITS: u32 = 24;
-/// Most events pending at once.
+/// The maximum number of pending events.
 pub const MAX_PENDING: usize = (1 << SLOT_BITS) - 1;
-/// So many keys in the heap are few.
-const FEW: usize = 64;
-/// Stands for no key, and comes after all.
-const NOTHING: u128 = u128::MAX;
-/// The same, in a place that takes none.
-const CLOSED: u128 = NOTHING - 1;
+/// The queue switches to the calendar when it has more keys than this.
+const CALENDAR_THRESHOLD: usize = 64;
+/// Marks the absence of a key. It sorts after every real key.
+const NO_KEY: u128 = u128::MAX;
+/// Marks the fast slot as unavailable. It also sorts after every real key.
+const DISABLED: u128 = NO_KEY - 1;
 
-/// Order within an instant: faults and actions first.
+/// The priority of an event among those at the same time. The lower class runs first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Class {
-    /// Faults and actions, in the document's order.
+    /// Faults and actions in schedule order, followed by the events added with [`Queue::push_first`].
     Schedule = 0,
-    /// Everything else.
+    /// All other events.
     Event = 1,
 }
 
-/// Where the keys are.
+/// The strategy that the queue currently uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum State {
-    /// Few, in the heap.
-    Whole,
-    /// The same, but the heap's root has been popped.
-    Spent,
-    /// Many, in the ring and the heap.
-    Many,
+enum Mode {
+    /// Keys are in the heap and the fast slot.
+    Heap,
+    /// Like `Heap`, but the root has already been popped and is waiting to be overwritten.
+    StaleRoot,
+    /// Keys are in the calendar and the heap.
+    Calendar,
 }
 
-/// The queue.
+/// A priority queue of event slots. A slot must not be in the queue more than once.
 #[derive(Clone, Debug)]
 pub struct Queue {
     heap: Heap,
-    state: State,
-    /// One key that is not in the heap, or [`NOTHING`]; [`CLOSED`] among many.
-    soon: u128,
-    /// The low half of the last event's key, without its slot: class and sequence.
-    last: u64,
-    /// With more keys than this in the heap the ring is fitted to them.
-    most: usize,
-    /// So many more keys may go past the ring before it is fitted anew.
-    patience: usize,
-    ring: Ring,
+    mode: Mode,
+    /// A key that bypasses the heap, or [`NO_KEY`]. It is [`DISABLED`] in calendar mode.
+    fast_slot: u128,
+    /// The class and sequence bits of the most recent key, in their positions within the key.
+    last_sequence: u64,
+    /// The heap size above which the calendar is set up.
+    heap_limit: usize,
+    /// How many more keys the calendar may reject before it is rebuilt.
+    misses_left: usize,
+    calendar: Calendar,
 }
 
 impl Default for Queue {
     fn default() -> Self {
-        let (heap, ring) = (Heap::default(), Ring::default());
         Self {
-            heap,
-            state: State::Whole,
-            soon: NOTHING,
-            last: key_of(0, Class::Event, 0, 0) as u64,
-            most: FEW,
-            patience: 0,
-            ring,
+            heap: Heap::default(),
+            mode: Mode::Heap,
+            fast_slot: NO_KEY,
+            last_sequence: make_key(0, Class::Event, 0, 0) as u64,
+            heap_limit: CALENDAR_THRESHOLD,
+            misses_left: 0,
+            calendar: Calendar::default(),
         }
     }
 }
@@ -83,190 +92,196 @@ const fn slot_of(key: u128) -> u32 {
     (key as u32) & ((1 << SLOT_BITS) - 1)
 }
 
-/// Whether it is [`NOTHING`]. The low half says so: no slot has all its bits set.
+/// Tests for [`NO_KEY`]. Comparing the low half is enough, because no real slot has all of its bits set.
 #[inline]
-const fn is_nothing(key: u128) -> bool {
-    key as u64 == NOTHING as u64
+const fn is_no_key(key: u128) -> bool {
+    key as u64 == NO_KEY as u64
 }
 
 #[inline]
-fn key_of(time: Nanos, class: Class, place: u64, slot: u32) -> u128 {
-    let low = ((class as u64) << 63) | (place << SLOT_BITS) | u64::from(slot);
+fn make_key(time: Nanos, class: Class, sequence: u64, slot: u32) -> u128 {
+    let low = ((class as u64) << 63) | (sequence << SLOT_BITS) | u64::from(slot);
     (u128::from(time) << 64) | u128::from(low)
 }
 
 impl Queue {
-    /// The key of an event that comes after all others of its instant that are scheduled already.
+    /// Returns a key that sorts after all existing keys with the same time.
     #[inline(always)]
     fn next_key(&mut self, time: Nanos, slot: u32) -> u128 {
-        self.last += 1 << SLOT_BITS;
-        (u128::from(time) << 64) | u128::from(self.last | u64::from(slot))
+        self.last_sequence += 1 << SLOT_BITS;
+        (u128::from(time) << 64) | u128::from(self.last_sequence | u64::from(slot))
     }
 
-    /// Schedules an event after all others of its instant that are scheduled already.
+    /// Schedules an event after all events that are already scheduled for the same time.
     #[inline(always)]
     pub fn push(&mut self, time: Nanos, slot: u32) {
         let key = self.next_key(time, slot);
-        if self.state == State::Spent {
+        if self.mode == Mode::StaleRoot {
             self.replace_root(key);
         } else {
-            self.add(key);
+            self.insert(key);
         }
     }
 
-    /// The same for an event that is likely to come before most others, as a message does before timeouts. One of them is
-    /// kept beside the heap, to whose top it would have to climb.
+    /// Like [`Queue::push`], but faster for an event that will probably run before most others, such as a message
+    /// among timeouts.
     #[inline(always)]
     pub fn push_soon(&mut self, time: Nanos, slot: u32) {
         let key = self.next_key(time, slot);
-        if is_nothing(self.soon) {
-            self.soon = key;
+        if is_no_key(self.fast_slot) {
+            self.fast_slot = key;
         } else {
-            self.add(key);
+            self.insert(key);
         }
     }
 
     #[inline(never)]
-    fn add(&mut self, key: u128) {
-        if self.state != State::Many {
-            self.insert(key);
-        } else if !self.ring.add(key) {
-            self.insert(key);
-            self.patience -= 1;
-            if self.patience == 0 {
-                self.fit_ring();
+    fn insert(&mut self, key: u128) {
+        if self.mode != Mode::Calendar {
+            self.insert_into_heap(key);
+        } else if !self.calendar.try_insert(key) {
+            self.insert_into_heap(key);
+            self.misses_left -= 1;
+            if self.misses_left == 0 {
+                self.rebuild();
             }
         }
     }
 
-    /// Schedules a fault or an action: before all events of its instant, in the order of `place`.
-    pub fn push_schedule(&mut self, time: Nanos, place: u64, slot: u32) {
-        self.insert(key_of(time, Class::Schedule, place, slot));
+    /// Schedules a fault or an action. These run before other events at the same time, in ascending `order`.
+    pub fn push_schedule(&mut self, time: Nanos, order: u64, slot: u32) {
+        self.insert_into_heap(make_key(time, Class::Schedule, order, slot));
     }
 
-    /// Schedules an event before those of its instant that are not yet scheduled this way, and after the
-    /// instant's faults: what waited for something goes on in the order in which it waited.
+    /// Schedules an event after the faults and actions at the same time, but before ordinary events. Events added this
+    /// way keep their order, so blocked events resume in the order in which they were blocked.
     pub fn push_first(&mut self, time: Nanos, slot: u32) {
-        self.last += 1 << SLOT_BITS;
-        let place = (1 << 38) + ((self.last >> SLOT_BITS) & ((1 << 38) - 1));
-        self.insert(key_of(time, Class::Schedule, place, slot));
+        /// The top sequence bit, which sorts these keys after those of `push_schedule`.
+        const AFTER_SCHEDULE: u64 = 1 << 38;
+        self.last_sequence += 1 << SLOT_BITS;
+        let sequence = AFTER_SCHEDULE + ((self.last_sequence >> SLOT_BITS) & (AFTER_SCHEDULE - 1));
+        self.insert_into_heap(make_key(time, Class::Schedule, sequence, slot));
     }
 
-    /// Puts a key into the heap.
     #[inline(never)]
-    fn insert(&mut self, key: u128) {
-        if self.state == State::Spent {
+    fn insert_into_heap(&mut self, key: u128) {
+        if self.mode == Mode::StaleRoot {
             return self.replace_root(key);
         }
         self.heap.push(key);
-        if self.heap.keys().len() > self.most {
-            self.fit_ring();
+        if self.heap.keys().len() > self.heap_limit {
+            self.rebuild();
         }
     }
 
     #[inline(always)]
     fn replace_root(&mut self, key: u128) {
-        self.state = State::Whole;
+        self.mode = Mode::Heap;
         self.heap.replace_top(key);
     }
 
-    /// Fits the ring to what is pending now, and moves to it what is within its reach.
+    /// Chooses the mode for the pending keys. If there are many, sizes the calendar for them and moves them there.
     #[cold]
     #[inline(never)]
-    fn fit_ring(&mut self) {
-        self.gather();
+    fn rebuild(&mut self) {
+        self.move_all_to_heap();
         let count = self.heap.keys().len();
-        (self.most, self.patience) = (FEW, 0);
-        let now = time_of(self.heap.top());
-        let bits = |key: &u128| u64::BITS - (time_of(*key) - now).leading_zeros();
-        if count > FEW {
-            (self.state, self.soon, self.most, self.patience) = (State::Many, CLOSED, usize::MAX, 4 * count);
-            let mean = self.heap.keys().iter().map(bits).sum::<u32>() / count as u32;
-            self.ring.open(now, mean, count);
-            self.heap.retain(|key| (key as u64) >> 63 != Class::Event as u64 || !self.ring.add(key));
+        self.heap_limit = CALENDAR_THRESHOLD;
+        self.misses_left = 0;
+        if count > CALENDAR_THRESHOLD {
+            self.mode = Mode::Calendar;
+            self.fast_slot = DISABLED;
+            self.heap_limit = usize::MAX;
+            self.misses_left = 4 * count;
+            let now = time_of(self.heap.top());
+            let delay_bits = |key: &u128| u64::BITS - (time_of(*key) - now).leading_zeros();
+            let mean_delay_bits = self.heap.keys().iter().map(delay_bits).sum::<u32>() / count as u32;
+            self.calendar.reset(now, mean_delay_bits, count);
+            let is_ordinary = |key: u128| (key as u64) >> 63 == Class::Event as u64;
+            self.heap.retain(|key| !is_ordinary(key) || !self.calendar.try_insert(key));
         }
     }
 
-    /// Moves all keys to the heap.
-    fn gather(&mut self) {
-        self.settle();
-        while self.ring.first != NOTHING {
-            self.heap.push(self.ring.take());
+    fn move_all_to_heap(&mut self) {
+        self.remove_stale_root();
+        while self.calendar.first != NO_KEY {
+            self.heap.push(self.calendar.pop());
         }
-        if self.soon < CLOSED {
-            self.heap.push(self.soon);
+        if self.fast_slot < DISABLED {
+            self.heap.push(self.fast_slot);
         }
-        (self.state, self.soon) = (State::Whole, NOTHING);
+        self.mode = Mode::Heap;
+        self.fast_slot = NO_KEY;
     }
 
-    /// Does without the ring from now on: slots are no longer unique.
+    /// Stops using the calendar for good. It requires unique slots, and they repeat beyond [`MAX_PENDING`] events.
     #[cold]
-    pub(crate) fn overflow(&mut self) {
-        self.gather();
-        self.most = usize::MAX;
+    pub(crate) fn disable_calendar(&mut self) {
+        self.move_all_to_heap();
+        self.heap_limit = usize::MAX;
     }
 
     #[inline]
-    fn settle(&mut self) {
-        if self.state == State::Spent {
-            self.state = State::Whole;
+    fn remove_stale_root(&mut self) {
+        if self.mode == Mode::StaleRoot {
+            self.mode = Mode::Heap;
             self.heap.pop();
         }
     }
 
-    /// The next event's (time, slot) if it is due at or before `until`; it is taken off.
+    /// Removes the next event and returns its `(time, slot)`, unless it is due after `until`.
     #[inline]
     pub fn pop(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
-        if self.state == State::Whole { self.pop_of_few(until) } else { self.pop_apart(until) }
+        if self.mode == Mode::Heap { self.pop_in_heap_mode(until) } else { self.pop_in_other_modes(until) }
     }
 
     #[inline(always)]
-    fn pop_of_few(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
+    fn pop_in_heap_mode(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
         let key = match self.heap.keys().first() {
-            Some(&top) if top < self.soon => {
+            Some(&top) if top < self.fast_slot => {
                 if time_of(top) > until {
                     return None;
                 }
-                self.state = State::Spent;
+                self.mode = Mode::StaleRoot;
                 top
             }
-            _ if is_nothing(self.soon) || time_of(self.soon) > until => return None,
-            _ => std::mem::replace(&mut self.soon, NOTHING),
+            _ if is_no_key(self.fast_slot) || time_of(self.fast_slot) > until => return None,
+            _ => std::mem::replace(&mut self.fast_slot, NO_KEY),
         };
         Some((time_of(key), slot_of(key)))
     }
 
     #[inline(never)]
-    fn pop_apart(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
-        if self.state == State::Spent {
-            self.settle();
-            return self.pop_of_few(until);
+    fn pop_in_other_modes(&mut self, until: Nanos) -> Option<(Nanos, u32)> {
+        if self.mode == Mode::StaleRoot {
+            self.remove_stale_root();
+            return self.pop_in_heap_mode(until);
         }
         let key = match self.heap.keys().first() {
-            Some(&top) if top < self.ring.first => {
+            Some(&top) if top < self.calendar.first => {
                 if time_of(top) > until {
                     return None;
                 }
                 self.heap.pop();
                 top
             }
-            _ if is_nothing(self.ring.first) || time_of(self.ring.first) > until => return None,
-            _ => self.ring.take(),
+            _ if is_no_key(self.calendar.first) || time_of(self.calendar.first) > until => return None,
+            _ => self.calendar.pop(),
         };
         Some((time_of(key), slot_of(key)))
     }
 
-    /// When the next event is due.
+    /// Returns the time of the next event, or `None` if the queue is empty.
     #[must_use]
     pub fn next_time(&mut self) -> Option<Nanos> {
-        self.settle();
-        let key = self.heap.top().min(self.ring.first).min(self.soon);
-        (key < CLOSED).then(|| time_of(key))
+        self.remove_stale_root();
+        let key = self.heap.top().min(self.calendar.first).min(self.fast_slot);
+        (key < DISABLED).then(|| time_of(key))
     }
 
-    /// About how many bytes a copy takes.
-    pub(crate) fn footprint(&self) -> usize {
-        size_of_val(self.heap.keys()) + self.ring.footprint()
+    /// Estimates the heap bytes that a clone allocates.
+    pub(crate) fn heap_bytes(&self) -> usize {
+        size_of_val(self.heap.keys()) + self.calendar.heap_bytes()
     }
 }
 
@@ -277,57 +292,62 @@ mod tests {
     use super::*;
     use crate::draw;
 
-    /// Few events and many, bursts at one instant, delays from none to for ever: the order is that of a sorted map.
+    /// Covers short and long queues, bursts at a single time, and delays from zero to the maximum.
     #[test]
-    fn events_come_in_order() {
-        let (mut queue, mut expected) = (Queue::default(), BTreeMap::new());
-        let (mut free, mut sequence, mut now, mut word) = ((0..6_000).collect::<Vec<u32>>(), 0, 0, 1);
+    fn pops_in_the_same_order_as_a_sorted_map() {
+        let mut queue = Queue::default();
+        // Maps (time, class, sequence) to the slot.
+        let mut expected = BTreeMap::new();
+        let mut free_slots: Vec<u32> = (0..6_000).collect();
+        let mut sequence = 0;
+        let mut now = 0;
+        let mut bits = 1;
         let mut popped = 0;
         for step in 0..300_000u64 {
-            word = draw::mix(word + 1);
-            let wanted = [5, 3_000, 40, 5_000, 1, 200][(step / 50_000) as usize];
-            if expected.len() < wanted || (expected.len() < 2 * wanted && word % 2 == 0) {
-                let Some(slot) = free.pop() else { continue };
-                let delay = match (word >> 8) % 64 {
+            bits = draw::mix(bits + 1);
+            let target_len = [5, 3_000, 40, 5_000, 1, 200][(step / 50_000) as usize];
+            if expected.len() < target_len || (expected.len() < 2 * target_len && bits % 2 == 0) {
+                let Some(slot) = free_slots.pop() else { continue };
+                let delay = match (bits >> 8) % 64 {
                     0..8 => 0,
-                    8..48 => 500_000 + (word >> 20) % 1_000_000,
-                    48..56 => (word >> 20) % 2_000,
-                    56..63 => (word >> 20) % 1_000_000_000,
+                    8..48 => 500_000 + (bits >> 20) % 1_000_000,
+                    48..56 => (bits >> 20) % 2_000,
+                    56..63 => (bits >> 20) % 1_000_000_000,
                     _ => Nanos::MAX,
                 };
                 let time = Nanos::saturating_add(now, delay);
                 sequence += 1;
-                if (word >> 16) % 16 == 0 {
+                if (bits >> 16) % 16 == 0 {
                     queue.push_first(time, slot);
                     expected.insert((time, 0, sequence), slot);
                 } else {
-                    (if (word >> 12) % 2 == 0 { Queue::push } else { Queue::push_soon })(
-                        &mut queue, time, slot,
-                    );
+                    let push = if (bits >> 12) % 2 == 0 { Queue::push } else { Queue::push_soon };
+                    push(&mut queue, time, slot);
                     expected.insert((time, 1, sequence), slot);
                 }
             } else {
-                let until = now + (word >> 40) % 3_000;
-                let first = expected.first_key_value().map(|((time, ..), _)| *time);
-                assert_eq!(queue.next_time(), first);
+                let until = now + (bits >> 40) % 3_000;
+                let first_time = expected.first_key_value().map(|((time, ..), _)| *time);
+                assert_eq!(queue.next_time(), first_time);
                 let next = queue.pop(until);
-                if first.is_some_and(|time| time <= until) {
-                    let ((time, ..), slot) = expected.pop_first().expect("there is one");
+                if first_time.is_some_and(|time| time <= until) {
+                    let ((time, ..), slot) = expected.pop_first().expect("the map is not empty");
                     assert_eq!(next, Some((time, slot)));
-                    (now, popped) = (time, popped + 1);
-                    free.push(slot);
+                    now = time;
+                    popped += 1;
+                    free_slots.push(slot);
                 } else {
                     assert_eq!(next, None);
                     now = until;
                 }
             }
             if step == 75_000 {
-                assert_eq!(queue.state, State::Many);
+                assert_eq!(queue.mode, Mode::Calendar);
                 queue = queue.clone();
             }
         }
         assert!(popped > 40_000, "{popped}");
-        queue.overflow();
+        queue.disable_calendar();
         while let Some((_, slot)) = expected.pop_first() {
             assert_eq!(queue.pop(Nanos::MAX).map(|(_, slot)| slot), Some(slot));
         }

@@ -1,38 +1,46 @@
-//! Small collections. The standard library's trees and sorts are made for many items and add 5 to 10 KB of code for
-//! each type that they are used with; what an algorithm keeps is a handful, or grows at its end.
+//! Ordered collections and sorts with a small code size.
+//!
+//! The standard library's trees and sorts add 5 to 10 KB of code for each type that they are used with, which
+//! adds up in WebAssembly. A protocol's collections are usually tiny or grow at the end, so sorted vectors serve
+//! them well. Unlike hash maps, these collections iterate in a deterministic order.
 
 use std::collections::VecDeque;
 
-/// Sorts by insertion: for a handful of items, or such as are nearly in order.
+/// Sorts with insertion sort. Use it for short or nearly sorted slices.
 pub fn sort<T: Copy + PartialOrd>(items: &mut [T]) {
     for end in 1..items.len() {
         let item = items[end];
-        let mut at = end;
-        while at > 0 && items[at - 1] > item {
-            items[at] = items[at - 1];
-            at -= 1;
+        let mut index = end;
+        while index > 0 && items[index - 1] > item {
+            items[index] = items[index - 1];
+            index -= 1;
         }
-        items[at] = item;
+        items[index] = item;
     }
 }
 
-/// Puts items in the order of their keys; equal keys stay as they are. One sort serves items of every type.
+/// Sorts stably by a `u64` key. It sorts `(key, index)` pairs, so all item types share one copy of the sorting
+/// code.
 pub fn sort_by_key<T>(items: &mut Vec<T>, key: impl Fn(&T) -> u64) {
-    let mut order: Vec<(u64, u32)> = (0u32..).zip(&*items).map(|(at, item)| (key(item), at)).collect();
-    // No two pairs are equal.
+    let mut order: Vec<(u64, u32)> = (0u32..).zip(&*items).map(|(index, item)| (key(item), index)).collect();
+    // The indices make the pairs distinct, so an unstable sort gives a stable order.
     order.sort_unstable();
-    let mut loose: Vec<Option<T>> = items.drain(..).map(Some).collect();
-    items.extend(order.iter().filter_map(|(_, at)| loose[*at as usize].take()));
+    let mut unsorted: Vec<Option<T>> = items.drain(..).map(Some).collect();
+    items.extend(order.iter().filter_map(|(_, index)| unsorted[*index as usize].take()));
 }
 
-/// A map in one vector, in the order of its keys. Looking up takes a binary search; inserting in the midst and
-/// removing move what follows.
+/// An ordered map, stored as a sorted vector. Lookups use binary search; inserting and removing shift later
+/// entries.
+///
+/// It has the common methods of `BTreeMap`. Use [`Map::get_or_insert_with`] instead of `entry`, and call
+/// [`Map::iter`] to loop over a borrowed map.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Map<K, V> {
     pairs: Vec<(K, V)>,
 }
 
-/// A set in one vector, in order.
+/// An ordered set, stored as a sorted vector. Use [`add`](Map::add), [`contains`](Map::contains) and
+/// [`keys`](Map::keys).
 pub type Set<K> = Map<K, ()>;
 
 impl<K, V> Default for Map<K, V> {
@@ -42,118 +50,136 @@ impl<K, V> Default for Map<K, V> {
 }
 
 impl<K, V> Map<K, V> {
-    /// Nothing in it.
+    /// Creates an empty map.
     #[must_use]
     pub const fn new() -> Self {
         Self { pairs: Vec::new() }
     }
-    /// How many pairs.
+
+    /// Returns the number of entries.
     #[must_use]
     pub fn len(&self) -> usize {
         self.pairs.len()
     }
-    /// Nothing in it.
+
+    /// Returns true if the map has no entries.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.pairs.is_empty()
     }
-    /// Forgets all.
+
+    /// Removes all entries.
     pub fn clear(&mut self) {
         self.pairs.clear();
     }
-    /// All pairs, in order.
+
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&K, &V)> + ExactSizeIterator + Clone {
         self.pairs.iter().map(|(key, value)| (key, value))
     }
-    /// All pairs, in order, to change the values.
+
+    /// Iterates over the entries in key order, with mutable values.
     pub fn iter_mut(&mut self) -> impl DoubleEndedIterator<Item = (&K, &mut V)> {
         self.pairs.iter_mut().map(|(key, value)| (&*key, value))
     }
-    /// All keys, in order.
+
+    /// Iterates over the keys in order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.pairs.iter().map(|(key, _)| key)
     }
-    /// All values, in the order of their keys.
+
+    /// Iterates over the values in key order.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator + Clone {
         self.pairs.iter().map(|(_, value)| value)
     }
-    /// Takes the first pair out.
+
+    /// Removes and returns the entry with the smallest key.
     pub fn pop_first(&mut self) -> Option<(K, V)> {
         (!self.pairs.is_empty()).then(|| self.pairs.remove(0))
     }
-    /// Keeps the pairs for which `keep` says so.
+
+    /// Removes the entries for which `keep` returns false.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.pairs.retain_mut(|(key, value)| keep(key, value));
     }
 }
 
 impl<K: Ord + Copy, V> Map<K, V> {
-    fn place(&self, key: &K) -> Result<usize, usize> {
-        // What grows, grows at its end.
+    fn search(&self, key: &K) -> Result<usize, usize> {
+        // Appending is the common case, so check the end first.
         if self.pairs.last().is_none_or(|(last, _)| last < key) {
             return Err(self.pairs.len());
         }
         self.pairs.binary_search_by(|(other, _)| other.cmp(key))
     }
-    /// The value of a key.
+
+    /// Returns the value for a key.
     #[must_use]
     pub fn get(&self, key: &K) -> Option<&V> {
-        self.place(key).ok().map(|at| &self.pairs[at].1)
+        self.search(key).ok().map(|index| &self.pairs[index].1)
     }
-    /// The value of a key, to change it.
+
+    /// Returns a mutable reference to the value for a key.
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        self.place(key).ok().map(|at| &mut self.pairs[at].1)
+        self.search(key).ok().map(|index| &mut self.pairs[index].1)
     }
-    /// Whether it has this key.
+
+    /// Returns true if the map contains the key.
     #[must_use]
     pub fn contains_key(&self, key: &K) -> bool {
-        self.place(key).is_ok()
+        self.search(key).is_ok()
     }
-    /// Adds a pair; gives the value that the key had before.
+
+    /// Inserts an entry, and returns the key's previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
-            Ok(at) => Some(std::mem::replace(&mut self.pairs[at].1, value)),
-            Err(at) => {
-                self.pairs.insert(at, (key, value));
+        match self.search(&key) {
+            Ok(index) => Some(std::mem::replace(&mut self.pairs[index].1, value)),
+            Err(index) => {
+                self.pairs.insert(index, (key, value));
                 None
             }
         }
     }
-    /// Takes a pair out; gives its value.
+
+    /// Removes an entry, and returns its value.
     pub fn remove(&mut self, key: &K) -> Option<V> {
-        self.place(key).ok().map(|at| self.pairs.remove(at).1)
+        self.search(key).ok().map(|index| self.pairs.remove(index).1)
     }
-    /// The value of a key, made first where there is none.
-    pub fn slot(&mut self, key: K, make: impl FnOnce() -> V) -> &mut V {
-        let at = match self.place(&key) {
-            Ok(at) => at,
-            Err(at) => {
-                self.pairs.insert(at, (key, make()));
-                at
+
+    /// Returns the value for a key, first inserting `default()` if the key is missing.
+    pub fn get_or_insert_with(&mut self, key: K, default: impl FnOnce() -> V) -> &mut V {
+        let index = match self.search(&key) {
+            Ok(index) => index,
+            Err(index) => {
+                self.pairs.insert(index, (key, default()));
+                index
             }
         };
-        &mut self.pairs[at].1
+        &mut self.pairs[index].1
     }
-    /// The pairs from this key on.
-    pub fn from(&self, key: &K) -> impl Iterator<Item = (&K, &V)> {
-        let at = self.place(key).unwrap_or_else(|at| at);
-        self.pairs[at..].iter().map(|(key, value)| (key, value))
+
+    /// Iterates over the entries whose keys are greater than or equal to `key`.
+    pub fn range_from(&self, key: &K) -> impl Iterator<Item = (&K, &V)> {
+        let index = self.search(key).unwrap_or_else(|index| index);
+        self.pairs[index..].iter().map(|(key, value)| (key, value))
     }
-    /// Takes the pairs from this key on out into a map of their own.
+
+    /// Removes and returns the entries whose keys are greater than or equal to `key`.
     #[must_use]
     pub fn split_off(&mut self, key: &K) -> Self {
-        let at = self.place(key).unwrap_or_else(|at| at);
-        Self { pairs: self.pairs.split_off(at) }
+        let index = self.search(key).unwrap_or_else(|index| index);
+        Self { pairs: self.pairs.split_off(index) }
     }
 }
 
 impl<K: Ord + Copy> Set<K> {
-    /// Whether it is in the set.
+    /// Returns true if the set contains the key.
     #[must_use]
     pub fn contains(&self, key: &K) -> bool {
         self.contains_key(key)
     }
-    /// Adds it; whether it was new.
+
+    /// Adds a key. Returns true if it was not already present.
     pub fn add(&mut self, key: K) -> bool {
         self.insert(key, ()).is_none()
     }
@@ -183,7 +209,9 @@ impl<K, V> IntoIterator for Map<K, V> {
     }
 }
 
-/// What is under way, by a number: whatever comes and goes nearly in order costs little, however much there is.
+/// A map from sequence numbers to items in progress, such as open requests.
+///
+/// It stays fast at any size, as long as items are added and removed roughly in order.
 #[derive(Clone, Debug)]
 pub struct Window<V> {
     pairs: VecDeque<(u64, V)>,
@@ -196,45 +224,52 @@ impl<V> Default for Window<V> {
 }
 
 impl<V> Window<V> {
-    fn place(&self, number: u64) -> Option<usize> {
-        // Numbers mostly follow one another.
+    fn search(&self, number: u64) -> Option<usize> {
+        // Numbers are usually consecutive, so try the offset from the first one before searching.
         let guess = usize::try_from(number.checked_sub(self.pairs.front()?.0)?).ok();
-        let guess = guess.filter(|at| self.pairs.get(*at).is_some_and(|(other, _)| *other == number));
+        let guess = guess.filter(|index| self.pairs.get(*index).is_some_and(|(other, _)| *other == number));
         guess.or_else(|| self.pairs.binary_search_by(|(other, _)| other.cmp(&number)).ok())
     }
-    /// How many there are.
+
+    /// Returns the number of items.
     #[must_use]
     pub fn len(&self) -> usize {
         self.pairs.len()
     }
-    /// There is none.
+
+    /// Returns true if there are no items.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.pairs.is_empty()
     }
-    /// Adds one, whose number is new.
+
+    /// Adds an item. Does nothing if the number is already present.
     pub fn add(&mut self, number: u64, value: V) {
         if self.pairs.back().is_none_or(|(last, _)| *last < number) {
             self.pairs.push_back((number, value));
-        } else if let Err(at) = self.pairs.binary_search_by(|(other, _)| other.cmp(&number)) {
-            self.pairs.insert(at, (number, value));
+        } else if let Err(index) = self.pairs.binary_search_by(|(other, _)| other.cmp(&number)) {
+            self.pairs.insert(index, (number, value));
         }
     }
-    /// The one with this number.
+
+    /// Returns the item with this number.
     #[must_use]
     pub fn get(&self, number: u64) -> Option<&V> {
-        self.place(number).map(|at| &self.pairs[at].1)
+        self.search(number).map(|index| &self.pairs[index].1)
     }
-    /// The one with this number, to change it.
+
+    /// Returns a mutable reference to the item with this number.
     pub fn get_mut(&mut self, number: u64) -> Option<&mut V> {
-        self.place(number).map(|at| &mut self.pairs[at].1)
+        self.search(number).map(|index| &mut self.pairs[index].1)
     }
-    /// Takes one out.
+
+    /// Removes and returns the item with this number.
     pub fn remove(&mut self, number: u64) -> Option<V> {
-        let at = self.place(number)?;
-        self.pairs.remove(at).map(|(_, value)| value)
+        let index = self.search(number)?;
+        self.pairs.remove(index).map(|(_, value)| value)
     }
-    /// All, in order.
+
+    /// Iterates over the items in ascending order of their numbers.
     pub fn iter(&self) -> impl Iterator<Item = (u64, &V)> {
         self.pairs.iter().map(|(number, value)| (*number, value))
     }
@@ -245,41 +280,41 @@ mod tests {
     use super::{Map, sort};
 
     #[test]
-    fn a_map_behaves_like_the_standard_librarys() {
-        let (mut ours, mut theirs) = (Map::new(), std::collections::BTreeMap::new());
-        let mut word = 1u64;
+    fn a_map_behaves_like_a_btree_map() {
+        let (mut actual, mut expected) = (Map::new(), std::collections::BTreeMap::new());
+        let mut bits = 1u64;
         for _ in 0..20_000 {
-            word = crate::draw::mix(word);
-            let key = word % 97;
-            match word >> 61 {
-                0..=3 => assert_eq!(ours.insert(key, word), theirs.insert(key, word)),
-                4 | 5 => assert_eq!(ours.remove(&key), theirs.remove(&key)),
-                6 => *ours.slot(key, || 7) += 1,
-                _ => assert!(ours.split_off(&key).into_iter().eq(theirs.split_off(&key))),
+            bits = crate::draw::mix(bits);
+            let key = bits % 97;
+            match bits >> 61 {
+                0..=3 => assert_eq!(actual.insert(key, bits), expected.insert(key, bits)),
+                4 | 5 => assert_eq!(actual.remove(&key), expected.remove(&key)),
+                6 => *actual.get_or_insert_with(key, || 7) += 1,
+                _ => assert!(actual.split_off(&key).into_iter().eq(expected.split_off(&key))),
             }
-            if word >> 61 == 6 {
-                *theirs.entry(key).or_insert(7) += 1;
+            if bits >> 61 == 6 {
+                *expected.entry(key).or_insert(7) += 1;
             }
-            assert_eq!(ours.get(&key), theirs.get(&key));
-            assert!(ours.from(&key).eq(theirs.range(key..)));
+            assert_eq!(actual.get(&key), expected.get(&key));
+            assert!(actual.range_from(&key).eq(expected.range(key..)));
         }
-        assert!(ours.iter().eq(theirs.iter()));
+        assert!(actual.iter().eq(expected.iter()));
     }
 
     #[test]
     fn a_window_behaves_like_a_map() {
-        let (mut ours, mut theirs) = (super::Window::default(), std::collections::BTreeMap::new());
-        let mut word = 1u64;
+        let (mut actual, mut expected) = (super::Window::default(), std::collections::BTreeMap::new());
+        let mut bits = 1u64;
         for next in 10..5_000 {
-            word = crate::draw::mix(word);
-            if !word.is_multiple_of(7) {
-                ours.add(next, word);
-                theirs.insert(next, word);
+            bits = crate::draw::mix(bits);
+            if !bits.is_multiple_of(7) {
+                actual.add(next, bits);
+                expected.insert(next, bits);
             }
-            let asked = next + 1 - (word >> 32) % 12;
-            assert_eq!(ours.get(asked), theirs.get(&asked));
-            for number in [asked, next - 10] {
-                assert_eq!(ours.remove(number), theirs.remove(&number));
+            let probe = next + 1 - (bits >> 32) % 12;
+            assert_eq!(actual.get(probe), expected.get(&probe));
+            for number in [probe, next - 10] {
+                assert_eq!(actual.remove(number), expected.remove(&number));
             }
         }
     }
@@ -292,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn it_sorts() {
+    fn insertion_sort_sorts() {
         let mut items = [3, 1, 2, 2, 9, 0];
         sort(&mut items);
         assert_eq!(items, [0, 1, 2, 2, 3, 9]);

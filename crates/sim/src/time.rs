@@ -1,6 +1,6 @@
-//! Virtual time: whole nanoseconds since the start of the run. No float is a time.
+//! Virtual time. Times and durations are always integer nanoseconds, never floats.
 
-/// An instant (nanoseconds since the start) or a span (nanoseconds), as the name says.
+/// A duration, or a time since the start of the run, in nanoseconds.
 pub type Nanos = u64;
 
 /// One microsecond in nanoseconds.
@@ -10,9 +10,8 @@ pub const MILLISECOND: Nanos = 1_000_000;
 /// One second in nanoseconds.
 pub const SECOND: Nanos = 1_000_000_000;
 
-/// Rounds a span of fractional nanoseconds to whole ones; negative and not-a-number become 0.
+/// Rounds to the nearest nanosecond. Negative values and NaN become 0, and values that are too large saturate.
 #[must_use]
 pub fn nanos_from_f64(value: f64) -> Nanos {
-    // `as` saturates: NaN and negatives give 0, huge values the largest u64.
     (value + 0.5) as Nanos
 }

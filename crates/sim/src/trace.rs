@@ -1,48 +1,52 @@
-//! The trace (fixed-size records in a ring) and the rolling hash of a run.
+//! The event trace and the rolling hash of a run.
+//!
+//! The trace keeps the most recent events in a ring buffer, each with a link to the event that caused it. The hash
+//! covers every event since the start, so comparing two hashes tells whether two runs were identical.
 
-use crate::core::{Body, NONE};
+use crate::core::{Event, NONE};
 use crate::time::Nanos;
 
-/// What a record is about.
+/// The type of a trace record. The discriminants are part of the run's hash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Kind {
-    /// A life began.
+    /// A node's process started.
     Start = 0,
-    /// A message arrived (and was worked on at once, or joined the node's queue).
+    /// A message arrived. The node either handled it immediately or passed it to its workers.
     Arrive = 1,
-    /// A worker finished with a message, or (without a peer) a piece of work that the node began itself is done.
+    /// A worker finished processing a message. If the record has no peer, a job started with
+    /// [`Context::start_work`](crate::Context::start_work) finished instead.
     Served = 2,
     /// A timer fired.
     Timer = 3,
-    /// A sync finished.
+    /// A disk sync completed.
     Synced = 4,
-    /// A stream broke at this end.
+    /// The node learned that its connection to `peer` was refused, reset or timed out.
     Broken = 5,
-    /// A fault began or ended, or an action ran.
+    /// A fault started or ended, or an action ran.
     Schedule = 6,
-    /// A message was lost; `peer` sent it.
+    /// A message from `peer` was lost.
     Lost = 7,
 }
 
-/// One record: 40 bytes.
+/// One entry of the trace. It occupies 40 bytes.
 #[derive(Clone, Copy, Debug)]
 pub struct Record {
-    /// Number of the event, from 1.
+    /// The event number, counted from 1. Records of messages lost during an event share that event's number.
     pub event: u64,
-    /// When (ns).
+    /// The time of the event.
     pub time: Nanos,
-    /// When the message was sent that this is about (ns); 0 where it is about none.
+    /// The time at which the message was sent, or 0 if the event involves no message.
     pub sent: Nanos,
-    /// Where; `u32::MAX` for the time line of faults and actions.
+    /// The node at which the event happened, or `u32::MAX` for faults and actions.
     pub node: u32,
-    /// The other node (sender of a message), or `u32::MAX`.
+    /// The other node involved, such as the sender of a message, or `u32::MAX` if there is none.
     pub peer: u32,
-    /// The low half of its cause's number; 0 for none. A run ends long before that number has 32 bits.
+    /// The low 32 bits of the causing event's number, or 0 if there is none. [`Record::cause`] restores the rest.
     cause: u32,
-    /// What.
+    /// The type of the event.
     pub kind: Kind,
-    /// Kind of message.
+    /// The message's [`kind`](crate::node::Message::kind), if the event involves a message.
     pub label: u8,
 }
 
@@ -50,110 +54,115 @@ impl Record {
     const BLANK: Self =
         Self { event: 0, time: 0, sent: 0, node: NONE, peer: NONE, cause: 0, kind: Kind::Start, label: 0 };
 
-    /// A record of this event.
     #[inline]
-    pub(crate) fn new(event: u64, time: Nanos, kind: Kind, body: &Body) -> Self {
+    pub(crate) fn new(number: u64, time: Nanos, kind: Kind, event: &Event) -> Self {
         Self {
-            event,
+            event: number,
             time,
-            sent: body.sent,
-            node: body.node,
-            peer: body.peer,
-            cause: body.cause as u32,
+            sent: event.sent,
+            node: event.node,
+            peer: event.peer,
+            cause: event.cause as u32,
             kind,
-            label: body.label,
+            label: event.message_kind,
         }
     }
 
-    /// Number of the event that caused this one, 0 for none.
+    /// Returns the number of the event that caused this one, or 0 if there is none.
     #[must_use]
     pub fn cause(&self) -> u64 {
-        if self.cause == 0 { 0 } else { self.event - u64::from((self.event as u32).wrapping_sub(self.cause)) }
+        if self.cause == 0 {
+            return 0;
+        }
+        // Correct as long as the cause is fewer than 2^32 events back.
+        let distance = (self.event as u32).wrapping_sub(self.cause);
+        self.event - u64::from(distance)
     }
 }
 
-/// The last records.
+/// A ring buffer of the most recent records.
 #[derive(Debug)]
 pub struct Ring {
-    /// Grows up to `size`; what is not yet written is blank.
+    /// Grows on demand up to `capacity`. Unused entries are blank.
     records: Vec<Record>,
-    size: usize,
-    /// Where the next record goes.
-    next: usize,
-    /// Whether the records from `next` on are the oldest ones, not blank.
-    full: bool,
+    capacity: usize,
+    write_index: usize,
+    /// Whether the buffer has wrapped around, so that the entries from `write_index` on are the oldest records.
+    wrapped: bool,
 }
 
 impl Ring {
-    /// Holds the last `1 << bits` records.
+    /// Creates a buffer for the last `1 << bits` records.
     #[must_use]
     pub fn new(bits: u32) -> Self {
-        Self { records: vec![Record::BLANK], size: 1 << bits, next: 0, full: false }
+        Self { records: vec![Record::BLANK], capacity: 1 << bits, write_index: 0, wrapped: false }
     }
 
     #[inline]
     pub(crate) fn push(&mut self, record: Record) {
-        let next = self.next;
-        self.next = next + 1;
-        match self.records.get_mut(next) {
-            Some(place) => *place = record,
-            None => *self.make_room(next) = record,
+        let index = self.write_index;
+        self.write_index = index + 1;
+        match self.records.get_mut(index) {
+            Some(entry) => *entry = record,
+            None => *self.grow_or_wrap(index) = record,
         }
     }
 
-    /// The place of the record after so many: a new one, or that of the oldest.
+    /// Returns the entry for the next record when all `len` allocated entries are in use.
     #[cold]
     #[inline(never)]
-    fn make_room(&mut self, held: usize) -> &mut Record {
-        if held < self.size {
-            self.records.resize((2 * held).max(64).min(self.size), Record::BLANK);
+    fn grow_or_wrap(&mut self, len: usize) -> &mut Record {
+        if len < self.capacity {
+            self.records.resize((2 * len).max(64).min(self.capacity), Record::BLANK);
         } else {
-            (self.next, self.full) = (1, true);
+            self.write_index = 1;
+            self.wrapped = true;
         }
-        &mut self.records[self.next - 1]
+        &mut self.records[self.write_index - 1]
     }
 
-    /// Newer and older ones.
-    fn parts(&self) -> (&[Record], &[Record]) {
-        let (newer, rest) = self.records.split_at(self.next);
-        (newer, if self.full { rest } else { &[] })
+    /// Returns the records as two slices, `(newer, older)`.
+    fn as_slices(&self) -> (&[Record], &[Record]) {
+        let (newer, rest) = self.records.split_at(self.write_index);
+        (newer, if self.wrapped { rest } else { &[] })
     }
 
-    /// The records that are still held, oldest first.
+    /// Iterates over the buffered records, oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Record> {
-        let (newer, older) = self.parts();
+        let (newer, older) = self.as_slices();
         older.iter().chain(newer)
     }
 
-    /// The first record of an event, where it is still held.
+    /// Returns the first buffered record with this event number.
     #[must_use]
-    pub fn of(&self, event: u64) -> Option<&Record> {
-        let (newer, older) = self.parts();
-        let part = if older.last().is_some_and(|last| last.event >= event) { older } else { newer };
-        part.get(part.partition_point(|record| record.event < event)).filter(|found| found.event == event)
+    pub fn find_event(&self, event: u64) -> Option<&Record> {
+        let (newer, older) = self.as_slices();
+        let records = if older.last().is_some_and(|last| last.event >= event) { older } else { newer };
+        let index = records.partition_point(|record| record.event < event);
+        records.get(index).filter(|record| record.event == event)
     }
 
-    /// How many bytes it holds at most.
+    /// Returns the size of the buffer in bytes once it is full.
     #[must_use]
-    pub fn most(&self) -> usize {
-        self.size * size_of::<Record>()
+    pub fn max_bytes(&self) -> usize {
+        self.capacity * size_of::<Record>()
     }
 
-    /// The newest record.
+    /// Returns the newest record.
     #[must_use]
     pub fn last(&self) -> Option<&Record> {
         self.iter().next_back()
     }
 }
 
-/// A snapshot holds no trace: older windows are made again by replay.
+/// A clone is empty. This keeps snapshots small, and replaying from a snapshot recreates the records.
 impl Clone for Ring {
     fn clone(&self) -> Self {
-        Self { records: vec![Record::BLANK], size: self.size, next: 0, full: false }
+        Self { records: vec![Record::BLANK], capacity: self.capacity, write_index: 0, wrapped: false }
     }
 }
 
-/// Rolling hash in two lanes.
+/// A 128-bit rolling hash, kept in two 64-bit lanes. It is not cryptographic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hash {
     a: u64,
@@ -162,32 +171,34 @@ pub struct Hash {
 
 impl Default for Hash {
     fn default() -> Self {
+        // The first 128 fractional bits of pi.
         Self { a: 0x243f_6a88_85a3_08d3, b: 0x1319_8a2e_0370_7344 }
     }
 }
 
 impl Hash {
-    /// Adds one event. The parts are spread independently and joined with one multiplication a lane.
+    /// Adds an event to the hash. `digest` is the digest of its message, or 0.
     #[inline]
-    pub fn event(&mut self, time: Nanos, kind: Kind, node: u32, peer: u32, digest: u64) {
-        let place = (u64::from(node) << 32) | u64::from(peer);
+    pub fn add_event(&mut self, time: Nanos, kind: Kind, node: u32, peer: u32, digest: u64) {
+        // `x` and `y` do not depend on the hash so far, so each lane waits for only one multiplication per event.
+        let nodes = (u64::from(node) << 32) | u64::from(peer);
         let x = time ^ digest.rotate_left(17) ^ ((kind as u64) << 56);
-        let y = place.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ digest;
+        let y = nodes.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ digest;
         self.a = (self.a.rotate_left(23) ^ x).wrapping_mul(0x9fb2_1c65_1e98_df25).wrapping_add(y);
         self.b = (self.b.rotate_left(41) ^ y).wrapping_mul(0xd6e8_feb8_6659_fd93).wrapping_add(x ^ (x >> 32));
     }
 
-    /// Adds a word (the digest of a node's state).
-    pub fn word(&mut self, word: u64) {
-        self.event(word, Kind::Start, 0, 0, word.rotate_left(32));
+    /// Adds a value, such as the digest of a node's state, to the hash.
+    pub fn add_u64(&mut self, value: u64) {
+        self.add_event(value, Kind::Start, 0, 0, value.rotate_left(32));
     }
 
-    /// The hash so far.
+    /// Returns the hash of everything added so far.
     #[must_use]
     pub fn value(&self) -> u128 {
-        let a = crate::draw::mix(self.a ^ self.b.rotate_left(32));
-        let b = crate::draw::mix(self.b.wrapping_add(self.a.rotate_left(7)));
-        (u128::from(a) << 64) | u128::from(b)
+        let high = crate::draw::mix(self.a ^ self.b.rotate_left(32));
+        let low = crate::draw::mix(self.b.wrapping_add(self.a.rotate_left(7)));
+        (u128::from(high) << 64) | u128::from(low)
     }
 }
 
@@ -196,18 +207,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_event_is_found_while_the_ring_holds_it() {
+    fn finds_an_event_until_it_is_overwritten() {
         let mut ring = Ring::new(3);
-        for at in 0..13 {
-            let event = 1 + at / 2;
-            ring.push(Record::new(event, at, Kind::Timer, &Body::default()));
+        for time in 0..13 {
+            let event = 1 + time / 2;
+            ring.push(Record::new(event, time, Kind::Timer, &Event::default()));
         }
-        // The eight newest are left: 6 to 12, the first of event 4 is the seventh record.
+        // Each event has two records, and the buffer holds the last eight.
         assert_eq!(ring.iter().map(|record| record.time).collect::<Vec<_>>(), [5, 6, 7, 8, 9, 10, 11, 12]);
-        for (event, first) in
+        for (event, first_time) in
             [(3, Some(5)), (4, Some(6)), (5, Some(8)), (6, Some(10)), (7, Some(12)), (2, None), (8, None)]
         {
-            assert_eq!(ring.of(event).map(|record| record.time), first, "{event}");
+            assert_eq!(ring.find_event(event).map(|record| record.time), first_time, "{event}");
         }
     }
 }

@@ -1,27 +1,39 @@
-//! How a node wants to be seen: a closed vocabulary that every face draws. Texts are message ids with arguments.
+//! The data that nodes provide for display.
+//!
+//! A protocol never draws anything. It describes each node with a [`NodeView`] and the whole system with a
+//! [`ClusterView`], using a fixed set of building blocks that every frontend can render.
+//!
+//! - Translatable text is a [`Text`] or a `&'static str` label. Both hold the id of a message in the locale files.
+//! - A *hue* is an index into the frontend's color palette, which repeats. Protocols typically use a term or a shard
+//!   number. Hue 0 is neutral.
+//! - A node is identified by the number in its [`NodeId`](crate::NodeId).
 
 use crate::small::{self, Map, Set};
 use crate::time::Nanos;
 
-/// A sentence: an id in the locale's file with its arguments, in order of their names there.
+pub use crate::compat::view::*;
+
+/// Translatable text: the id of a message in the locale files, and its arguments.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Text {
-    /// Message id, for example `raft-vote-refused`.
+    /// The message id, such as `raft-vote-refused`.
     pub id: &'static str,
-    /// (argument name, value).
+    /// The arguments, as `(name, value)`.
     pub args: Vec<(&'static str, Arg)>,
 }
 
 impl Text {
-    /// The name of the argument that holds the id of a wrapping message, which gets this sentence as `$sentence`.
+    /// The name of a reserved argument, set by [`Context::labeled`](crate::Context::labeled). Its value is the id of
+    /// an outer message, which receives this text as `$sentence`.
     pub const LABEL: &'static str = "note-label";
 
-    /// A sentence without arguments.
+    /// Creates a text without arguments.
     #[must_use]
     pub fn new(id: &'static str) -> Self {
         Self { id, args: Vec::new() }
     }
-    /// With one more argument.
+
+    /// Adds an argument.
     #[must_use]
     pub fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
         self.args.push((name, value.into()));
@@ -29,16 +41,16 @@ impl Text {
     }
 }
 
-/// An argument of a sentence.
+/// An argument of a [`Text`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Arg {
-    /// A node, shown by its name.
+    /// A node, displayed by name.
     Node(u32),
-    /// A whole number.
+    /// An integer.
     Number(i64),
-    /// A span or an instant.
+    /// A time or a duration.
     Time(Nanos),
-    /// Text as it is.
+    /// A literal string.
     Word(String),
 }
 impl From<crate::NodeId> for Arg {
@@ -72,329 +84,388 @@ impl From<String> for Arg {
     }
 }
 
-/// How much a face wants to know. A node has the same role at each.
+/// The level of detail that a frontend requests. A node must report the same role at every level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Detail {
-    /// Role, mark and hue only.
+    /// Only the role, mark and hue.
     Dot,
-    /// What fits beside the node on the stage.
+    /// A summary that fits on a small card next to the node.
     Card,
-    /// Everything, for the inspector.
+    /// Everything, for the inspector panel.
     Full,
 }
 
-/// What sets a node apart at a glance.
+/// A marker on a node that shows its status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// Nothing.
+    /// No marker.
     None,
-    /// Solid crown: leader or primary that can act.
+    /// A working leader or primary. Drawn as a solid crown.
     Leader,
-    /// Hollow crown: believes that it leads, but has lost its majority or right.
+    /// A node that considers itself the leader but has lost its majority or authority. Drawn as a hollow crown.
     LeaderInDoubt,
-    /// Dashed inner ring: candidate.
+    /// A candidate in an election. Drawn as a dashed inner ring.
     Candidate,
-    /// Joining or catching up, with the share done in parts per thousand.
+    /// A node that is joining or catching up, with its progress in thousandths.
     Joining(u16),
 }
 
-/// Outline of a node's glyph.
+/// The shape in which a node is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Body {
-    /// A ring: a server.
+    /// A server. Drawn as a ring.
     Ring,
-    /// Rounded square: a client.
+    /// A client. Drawn as a rounded square.
     Client,
-    /// Plain circle: a load balancer or coordinator.
+    /// A load balancer or coordinator. Drawn as a plain circle.
     Balancer,
-    /// Rounded rectangle: a backend.
+    /// A backend. Drawn as a rounded rectangle.
     Backend,
 }
 
-/// How a node looks in a crowd, where it has no more than a dot.
+/// The style of a node in a cluster so large that each node is drawn as a dot.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Dot {
-    /// Full, in its hue.
+    /// The normal style: filled with the node's hue.
     #[default]
     Full,
-    /// Hardly there: nothing has happened to it yet.
+    /// Faded, for a node that has not been involved yet.
     Faint,
-    /// Full, in the colour of text: something has just happened to it.
+    /// Filled with the text color, for a node that just changed.
     Fresh,
-    /// A ring in its hue: it is done.
+    /// Outlined in the node's hue, for a node that has finished.
     Ring,
 }
 
-/// One cell of a log or strip.
+/// One entry of a log, drawn as a small box.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// Printed inside (a term, say).
+    /// The text inside the box, such as a term number.
     pub label: String,
-    /// Hue class (term or shard number; cycles).
+    /// The color of the box.
     pub hue: u32,
-    /// Committed: drawn solid; else dashed.
+    /// Whether the entry is committed. Uncommitted entries have a dashed outline.
     pub solid: bool,
 }
 
-/// Writes that clients were told are saved, and that are not safe.
+/// Writes that a node acknowledged to clients but that are unreplicated or lost.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Told {
-    /// So many are on this node alone.
+pub struct UnsafeWrites {
+    /// The number of acknowledged writes that exist only on this node.
     pub alone: u64,
-    /// So many entries follow them in its log.
+    /// The number of log entries that follow those writes.
     pub after: u64,
-    /// So many this node has given up.
+    /// The number of acknowledged writes that this node has discarded.
     pub lost: u64,
-    /// The last of those, as long as that is news.
+    /// The most recently discarded writes. Empty unless the loss is recent.
     pub gone: Vec<Cell>,
 }
 
-/// A part of a ring owned by one node: positions are fractions of the circle times 2^32.
+impl UnsafeWrites {
+    /// Returns the number of acknowledged writes that exist only on this node.
+    #[must_use]
+    pub fn unreplicated(&self) -> u64 {
+        self.alone
+    }
+
+    /// Returns the most recently discarded writes.
+    #[must_use]
+    pub fn recently_lost(&self) -> &[Cell] {
+        &self.gone
+    }
+}
+
+/// A section of a hash ring and its owner. A full circle is 2^32 positions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Arc {
-    /// Start, included.
+pub struct RingArc {
+    /// The start position, inclusive.
     pub from: u32,
-    /// End, excluded (wraps).
+    /// The end position, exclusive. The arc can wrap around zero.
     pub to: u32,
-    /// Owner's node number.
+    /// The node that owns the arc.
     pub owner: u32,
-    /// Previous owner while the range is being handed over.
+    /// The previous owner, while the arc's keys are being transferred.
     pub moving_from: Option<u32>,
 }
 
-/// A range of keys, or a partition: a part of a strip.
+/// A key range or partition, drawn as one segment of a horizontal strip.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Range {
-    /// Printed in it, where there is room.
+pub struct KeyRange {
+    /// The text inside the segment, shown if it fits.
     pub label: String,
-    /// How wide it is, beside the others of its strip.
+    /// The width, relative to the other segments of the strip.
     pub width: u32,
-    /// Hue class (its owner's, say).
+    /// The color, typically that of the owner.
     pub hue: u32,
-    /// Settled: drawn solid; else dashed (on its way to somebody else, say).
+    /// Whether the range is stable. A range in transition, such as one being moved, has a dashed outline.
     pub solid: bool,
 }
 
-/// A row of a tree. Its children follow it, one level deeper.
+/// One row of a tree that is listed in preorder.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Branch {
-    /// Level, 0 for the root.
+pub struct TreeRow {
+    /// The nesting level. The root has depth 0.
     pub depth: u8,
-    /// What it is ("rack r2", "/lock").
+    /// The name, such as "rack r2" or "/lock".
     pub label: String,
-    /// What it holds, or nothing.
+    /// The contents. May be empty.
     pub value: String,
-    /// Hue class; 0 for none.
+    /// The color, or 0 for none.
     pub hue: u32,
 }
 
-/// How something that lasts is drawn along a node's line.
+/// How a [`TimelineInterval`] is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
-    /// A right that ends by itself, such as a lease: a band around the line.
+pub enum IntervalStyle {
+    /// A right that expires, such as a lease. Drawn as a band around the node's line.
     Lease,
-    /// Something that others have to wait for, such as a locked row: a thick line.
+    /// Something that blocks others, such as a row lock. Drawn as a thick line.
     Lock,
-    /// The node waits on purpose, until a date has surely passed: a hatched box with its length.
+    /// A deliberate wait until a timestamp is certain to be in the past. Drawn as a hatched box with its duration.
     Wait,
 }
 
-/// Something that a node has, or does, for a time. The space-time diagram draws it on the node's line: from the first event
-/// after which the node shows it to the first one after which it does not.
+/// A lease, lock or wait that the space-time diagram draws along a node's line.
+///
+/// The interval starts at the first event after which the node reports it, and ends at the first event after which
+/// the node no longer does.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lasting {
-    /// How it is drawn.
-    pub form: Form,
-    /// What it is, in a few words.
+pub struct TimelineInterval {
+    /// The drawing style.
+    pub form: IntervalStyle,
+    /// A short description.
     pub text: Text,
-    /// Hue class.
+    /// The color.
     pub hue: u32,
-    /// When it is over by the node's own wall clock, where that is settled; of a wait, the date that has to pass (ns).
+    /// The expiry time on the node's wall clock, if known. For a wait, this is the timestamp that must pass.
     pub until: Option<Nanos>,
 }
 
-/// One of the closed set of things that a node can show besides its body.
+/// A piece of a node's state to display. A `label` is a message id.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Item {
-    /// Labelled value (inspector row; the first two also on the card).
+    /// `(label, value)`: a row in the inspector. The first two facts also appear on the node's card.
     Fact(&'static str, String),
-    /// A timer: (label, time left, of how long), by the node's own clock; drawn as an arc around it.
+    /// `(label, remaining, total)`: a timer on the node's own clock, drawn as an arc around the node.
     Timer(&'static str, Nanos, Nanos),
-    /// Work in progress and waiting, drawn as dots: (in service, waiting, limit or 0).
+    /// `(in_service, waiting, limit)`: a work queue, drawn as dots. A limit of 0 means unbounded.
     Queue(u32, u32, u32),
-    /// A span of the node's own wall clock, such as a lease: (label, from, to). One that is on the card is a [`Lasting`] as well,
-    /// in the node's hue.
+    /// `(label, start, end)`: a period on the node's wall clock, such as a lease. If the node reports it at
+    /// [`Detail::Card`], it is also drawn as a [`TimelineInterval`] in the node's hue.
     Interval(&'static str, Nanos, Nanos),
-    /// What its clock says of the time: (label, not before, not after). The space-time diagram has it where a wait begins and
-    /// where it ends.
+    /// `(label, earliest, latest)`: the clock's bounds on the current time. The space-time diagram shows them at the
+    /// start and the end of a wait.
     Clock(&'static str, Nanos, Nanos),
-    /// Something that lasts; only the space-time diagram draws it, and asks for no more than the card.
-    Lasting(Lasting),
-    /// A log: cells in order, the last of many.
+    /// An interval that appears only in the space-time diagram. Report it at [`Detail::Card`], which is the level
+    /// that the diagram requests.
+    Lasting(TimelineInterval),
+    /// `(label, cells)`: the last entries of a log, oldest first.
     Cells(&'static str, Vec<Cell>),
-    /// What of its log clients take for saved, though it is on this node alone or gone.
-    Told(Told),
-    /// The ring as this node believes it to be.
-    Ring(Vec<Arc>),
-    /// Ranges side by side, in the order of their keys.
-    Strip(&'static str, Vec<Range>),
-    /// A tree, each row before its children: racks and hosts, a Merkle tree, paths.
-    Tree(&'static str, Vec<Branch>),
-    /// Rows: (label, value, hue class).
+    /// Acknowledged log entries that are unreplicated or lost.
+    Told(UnsafeWrites),
+    /// This node's view of the hash ring.
+    Ring(Vec<RingArc>),
+    /// `(label, ranges)`: key ranges drawn side by side, in key order.
+    Strip(&'static str, Vec<KeyRange>),
+    /// `(label, rows)`: a hierarchy, such as racks and hosts, a Merkle tree or file paths.
+    Tree(&'static str, Vec<TreeRow>),
+    /// `(label, rows)`: a table whose rows are `(name, value, hue)`.
     Table(&'static str, Vec<(String, String, u32)>),
-    /// This node's view of its peers: (node, state label, hue class).
+    /// `(label, peers)`: this node's view of its peers, each as `(node, state, hue)`.
     Matrix(&'static str, Vec<(u32, String, u32)>),
-    /// A sentence.
+    /// A line of text.
     Line(Text),
 }
 
-/// What one node shows.
+/// The displayed state of one node, returned by [`Node::observe`](crate::Node::observe).
+///
+/// ```
+/// use netsplit_sim::view::{Body, Item, Mark, NodeView};
+///
+/// let mut view = NodeView::new(Body::Ring, "role-leader");
+/// view.mark = Mark::Leader;
+/// view.hue = 3;
+/// view.items.push(Item::Fact("commit-index", 17.to_string()));
+/// ```
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeView {
-    /// Outline.
+    /// The node's shape.
     pub body: Body,
-    /// Role as text id ("role-leader").
+    /// The message id of the node's current role, such as `role-leader`.
     pub role: &'static str,
-    /// Crown or ring.
+    /// The status marker.
     pub mark: Mark,
-    /// Hue class (a term, a shard, a version), 0 for neutral.
+    /// The color, typically a term, shard or version number. 0 is neutral.
     pub hue: u32,
-    /// How it looks in a crowd.
+    /// The style to use if the node is drawn as a dot.
     pub dot: Dot,
-    /// Second line inside the node ("term 3"), or empty.
+    /// A second line of text inside the node, such as "term 3". May be empty.
     pub caption: String,
-    /// The rest, by detail.
+    /// Further state, as much as the requested [`Detail`] calls for.
     pub items: Vec<Item>,
 }
 
 impl NodeView {
-    /// A neutral node of this outline and role.
+    /// Creates a view with a neutral color and no marker, caption or items.
     #[must_use]
     pub fn new(body: Body, role: &'static str) -> Self {
-        let (caption, items) = (String::new(), Vec::new());
-        Self { body, role, mark: Mark::None, hue: 0, dot: Dot::Full, caption, items }
+        Self {
+            body,
+            role,
+            mark: Mark::None,
+            hue: 0,
+            dot: Dot::Full,
+            caption: String::new(),
+            items: Vec::new(),
+        }
     }
 }
 
-/// How keys are split over servers, as nobody alone knows it. Faces show it beside the stage.
+/// A global view of how keys are partitioned across servers.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Split {
-    /// Who has how much: every server that has, or is to have, keys of its own.
-    pub shares: Vec<Share>,
-    /// Who has what, in the order of the keys: ranges, or slots. Empty where [`ClusterView::ring`] says it.
-    pub map: Vec<Range>,
-    /// Keys that had to move so far.
-    pub moved: Option<Moved>,
-    /// Requests that came to a server that had to send them on, or back, so far.
+pub struct Partitioning {
+    /// One entry for each server that owns keys or is about to.
+    pub shares: Vec<ServerShare>,
+    /// The ranges or slots in key order. Empty if the system uses [`ClusterView::ring`] instead.
+    pub map: Vec<KeyRange>,
+    /// The fraction of keys that has moved so far.
+    pub moved: Option<KeyMovement>,
+    /// The number of requests so far that reached the wrong server and were forwarded or redirected.
     pub misrouted: Option<u64>,
 }
 
-/// What one server has of all keys and of all requests.
+/// One server's share of the keys and requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Share {
-    /// Its number.
+pub struct ServerShare {
+    /// The server.
     pub node: u32,
-    /// Keys that are its own.
+    /// The number of keys that it owns.
     pub keys: u64,
-    /// Requests that it answered in this life. Faces make the load of the last seconds of it.
+    /// The number of requests that it has answered since it last started. Frontends derive the recent load from it.
     pub requests: u64,
 }
 
-/// Shares of all keys that moved since the start, 0 to 1 for each change of the members.
+/// The fraction of keys that changed owner since the start. Each membership change adds between 0 and 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Moved {
-    /// Those that did, or had to.
+pub struct KeyMovement {
+    /// The fraction that moved, or had to move, in this run.
     pub share: f64,
-    /// Those that have to on average, as theory has it.
+    /// The fraction that theory predicts on average.
     pub theory: f64,
-    /// Those that would have if keys were placed by hash modulo the number of servers.
+    /// The fraction that would move if keys were placed by hash modulo the number of servers.
     pub modulo: f64,
 }
 
-/// Where a key is, for somebody who looks it up.
+/// The result of looking up where a key is stored, returned by [`Node::find`](crate::Node::find).
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Whereabouts {
-    /// What is computed of it, step by step: (label, value).
+pub struct KeyLocation {
+    /// The steps that map the key to its partition, each as `(label, value)`.
     pub hash: Vec<(&'static str, String)>,
-    /// Its place on [`ClusterView::ring`], as a fraction of the circle times 2^32.
+    /// The key's position on [`ClusterView::ring`], out of 2^32.
     pub at: Option<u32>,
-    /// Who answers for it now, if anybody does.
+    /// The node that currently serves the key, if any.
     pub owner: Option<u32>,
-    /// Who has further copies.
+    /// The other nodes that store a copy.
     pub replicas: Vec<u32>,
-    /// Who is to have it, while it moves.
+    /// The future owner, while the key is being moved.
     pub heir: Option<u32>,
-    /// How a request gets there, step by step.
+    /// The steps by which a request reaches the owner.
     pub way: Vec<Text>,
 }
 
-/// Nodes that belong together, such as the replicas of a shard.
+impl KeyLocation {
+    /// Returns the key's position on [`ClusterView::ring`], out of 2^32.
+    #[must_use]
+    pub fn ring_position(&self) -> Option<u32> {
+        self.at
+    }
+
+    /// Returns the future owner, while the key is being moved.
+    #[must_use]
+    pub fn next_owner(&self) -> Option<u32> {
+        self.heir
+    }
+
+    /// Returns the steps by which a request reaches the owner.
+    #[must_use]
+    pub fn route(&self) -> &[Text] {
+        &self.way
+    }
+}
+
+/// A set of related nodes, such as the replicas of a shard.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
-    /// Its name, in a few words ("shard 2").
+    /// A short name, such as "shard 2".
     pub label: String,
-    /// Hue class.
+    /// The color.
     pub hue: u32,
-    /// Its nodes' numbers.
+    /// The members.
     pub nodes: Vec<u32>,
-    /// Somebody still waits for one of them.
+    /// Whether a request is still waiting for a reply from this group.
     pub awaited: bool,
 }
 
-/// Truths that no node knows: bands over time (who leads), totals (keys moved, divergence).
+/// Global state that no single node knows, returned by [`Node::overview`](crate::Node::overview).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClusterView {
-    /// Bands in force now, by lane id: (lane, label, hue class); several at once are drawn stacked.
+    /// The current states to draw as bands on the timeline, such as the leader, each as `(lane_id, label, hue)`.
+    /// Simultaneous bands are stacked.
     pub bands: Vec<(&'static str, String, u32)>,
-    /// Totals and ratios: (series id, value).
+    /// The current value of each [`Series`](crate::declare::Series), as `(series_id, value)`.
     pub values: Vec<(&'static str, f64)>,
-    /// The true ring, where there is one.
-    pub ring: Vec<Arc>,
-    /// How keys are split, where they are.
-    pub split: Split,
-    /// Which nodes belong together. Where nodes stand in columns, those of a group stand side by side, in a box.
+    /// The actual hash ring. Empty if the system has none.
+    pub ring: Vec<RingArc>,
+    /// The partitioning of keys. Empty if the system does not partition them.
+    pub split: Partitioning,
+    /// Groups of related nodes. In a column layout, each group is drawn in a box.
     pub groups: Vec<Group>,
-    /// What others hold of a node, which it does not know itself: (node, "left_out" …), drawn as a badge.
+    /// Badges that show how other nodes regard a node, each as `(node, badge_id)`. An example is `left_out`.
     pub held: Vec<(u32, &'static str)>,
-    /// The choice just made and why.
+    /// An explanation of the system's latest decision.
     pub line: Option<Text>,
-    /// The step that an operator has to take, while the system cannot recover on its own.
+    /// The action that an operator must take, if the system cannot recover by itself.
     pub remedy: Option<Remedy>,
 }
 
-/// The step that an operator has to take before a system serves again.
+/// An action that an operator must take before a system can serve requests again.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Remedy {
     /// Why the system is stuck, and what to do about it.
     pub text: Text,
-    /// The id of the action that does it, one of the system's own.
+    /// The id of one of the system's [actions](crate::declare::ActionKind).
     pub action: &'static str,
     /// The node to apply the action to, if it takes one.
     pub node: Option<u32>,
 }
 
-/// The data that a system holds, for the judges: what no client can know.
+/// The data that a system actually stores, returned by [`Node::data`](crate::Node::data). Checkers compare it with
+/// the results that clients saw.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Data {
-    /// Of each key the values of its versions, oldest first, where the protocol orders them: those that count now.
+pub struct StoredData {
+    /// The surviving versions of each key, as `(key, values)` with the oldest value first. `None` if the protocol
+    /// does not order versions.
     pub versions: Option<Vec<(u64, Vec<u64>)>>,
-    /// What each replica holds, by key; empty where there are no replicas of everything.
+    /// The `(key, value)` pairs on each replica. Empty unless every replica stores all keys.
     pub replicas: Vec<Vec<(u64, u64)>>,
 }
 
-impl Data {
-    /// From all writes (key and value) in their order. One that is there twice was asked, and done, again: what it did
-    /// last counts.
+impl StoredData {
+    /// Builds the version history from `(key, value)` writes in the order in which they were applied.
+    ///
+    /// Written values are unique, so a repeated value is a retry that was applied again. Only its last occurrence
+    /// is kept.
     #[must_use]
-    pub fn of_writes(writes: Vec<(u64, u64)>) -> Self {
+    pub fn from_writes(writes: Vec<(u64, u64)>) -> Self {
         let mut versions: Map<u64, Vec<u64>> = Map::new();
         for (key, value) in writes {
-            versions.slot(key, Vec::new).push(value);
+            versions.get_or_insert_with(key, Vec::new).push(value);
         }
         for (_, values) in versions.iter_mut() {
-            let mut order = values.clone();
-            small::sort_by_key(&mut order, |value| *value);
-            if order.windows(2).any(|pair| pair[0] == pair[1]) {
+            let mut sorted = values.clone();
+            small::sort_by_key(&mut sorted, |value| *value);
+            let has_duplicates = sorted.windows(2).any(|pair| pair[0] == pair[1]);
+            if has_duplicates {
                 let mut seen: Set<u64> = Set::new();
                 values.reverse();
                 values.retain(|value| seen.add(*value));

@@ -1,44 +1,49 @@
-//! Invariants that are checked while a run goes on, by somebody who sees every node.
+//! Invariant checking during a run.
 //!
-//! A system's `Node::Watch` sees all nodes after each event that a node handled, and may report a `Breach`. `()` compiles
-//! to nothing. The cluster keeps the watch beside the nodes: it is cloned and rewound with the world and is not part of
-//! the hash. The lab runs it wherever it keeps a way back, in sweeps, and while the past is replayed, because a watch
-//! depends on everything that came before. A watch written for servers also works for any node that hosts a server
-//! (`protocols::parts::host::Holds`).
+//! A [`Watch`] inspects the state of all nodes after each event and reports a [`Violation`] if an invariant no longer
+//! holds. A system selects its watch with [`Node::Watch`](crate::Node::Watch), and
+//! [`Simulation::watch`](crate::Simulation::watch) turns it on.
+//!
+//! A watch can accumulate state, so it must be on from the start of the run, including while the past is replayed.
 
 use crate::node::NodeId;
 use crate::view::Text;
 
-/// An invariant does not hold any more.
+pub use crate::compat::watch::*;
+
+/// A report that an invariant was violated.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Breach {
-    /// Which one ("election_safety").
+pub struct Violation {
+    /// The id of the invariant, such as `election_safety`.
     pub invariant: &'static str,
-    /// The nodes whose states contradict it.
+    /// The nodes whose states violate it.
     pub nodes: Vec<NodeId>,
-    /// What is wrong, for people.
+    /// An explanation for the user.
     pub text: Text,
 }
 
-impl Breach {
-    /// A breach that these nodes show.
+impl Violation {
+    /// Creates a violation that involves the nodes at these indices.
     #[must_use]
     pub fn new(invariant: &'static str, nodes: &[usize], text: Text) -> Self {
         Self { invariant, nodes: nodes.iter().map(|node| NodeId(*node as u32)).collect(), text }
     }
 }
 
-/// Looks at all nodes after each event that one of them handled. It is cloned with the world and rewound with it, takes
-/// no part in the hash, and decides nothing: no node sees it.
+/// An invariant checker for nodes of type `N`. Use `()` if there is nothing to check.
+///
+/// A watch is included in snapshots, so it rewinds with the simulation. It cannot influence the run: nodes never see
+/// it, and it is not part of the trace hash.
 pub trait Watch<N>: Clone + Default + 'static {
-    /// Whether there is anything to look at; otherwise not even the call is compiled.
+    /// Whether the watch checks anything. If false, the call to [`Watch::after`] is compiled out.
     const ACTIVE: bool = true;
 
-    /// Called after `who` handled an event; `up[i]` says whether node i is running. An invariant that is broken is
-    /// told once, not after every event from then on.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach>;
+    /// Checks the invariants after `node` has handled an event. `up[i]` is true if node `i` is running.
+    ///
+    /// Report each violation once, not after every later event.
+    fn after(&mut self, nodes: &[N], node: NodeId, up: &[bool]) -> Option<Violation>;
 
-    /// About how many bytes a copy of it takes beyond its own size and a few KB; what copies share does not count.
+    /// Estimates the heap bytes that a clone allocates. Leave out shared data; a few kilobytes can be ignored.
     fn heap(&self) -> usize {
         0
     }
@@ -47,7 +52,7 @@ pub trait Watch<N>: Clone + Default + 'static {
 impl<N> Watch<N> for () {
     const ACTIVE: bool = false;
 
-    fn after(&mut self, _: &[N], _: NodeId, _: &[bool]) -> Option<Breach> {
+    fn after(&mut self, _: &[N], _: NodeId, _: &[bool]) -> Option<Violation> {
         None
     }
 }

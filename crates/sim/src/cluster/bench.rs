@@ -1,138 +1,207 @@
-//! One node on the bench: a test hands it a message or a timer and looks at what it does, without a cluster.
+//! A harness for unit-testing a single node.
 
-use crate::core::{Due, NodeMeta};
+use crate::core::{EventKind, NodeMeta};
 use crate::distribution::Distribution;
-use crate::history::{Observation, What};
+use crate::history::ObservationKind;
 use crate::network::{Network, Profile, Transport};
 use crate::node::{Ctx, Node, NodeId, Storage};
 use crate::time::Nanos;
 use crate::view::Text;
 
 use super::Cluster;
-use super::nodes::{Payload, Population};
+use super::nodes::{AnyNodes, Payload};
 
-/// A node alone. It believes that the others are there; what it sends them is kept instead of delivered. Nothing happens by
-/// itself: no timer fires, no disk syncs, no time passes unless the test says so.
+/// Runs one node in isolation, one event at a time.
+///
+/// Each method delivers one event and returns the node's reaction as a [`StepOutput`]. Nothing happens by itself:
+/// messages are not delivered, timers do not fire, syncs do not complete, and time stands still.
+///
+/// # Example
+///
+/// ```
+/// # use netsplit_sim::node::{Message, NodeStatus};
+/// # use netsplit_sim::view::{Body, Detail, NodeView};
+/// use netsplit_sim::{Bench, Ctx, Node, NodeId};
+///
+/// #[derive(Clone, Debug, PartialEq)]
+/// struct Number(u64);
+/// # impl Message for Number {
+/// #     fn kind(&self) -> u8 { 0 }
+/// #     fn digest(&self) -> u64 { self.0 }
+/// # }
+///
+/// /// Replies with the sum of all numbers received so far.
+/// #[derive(Clone)]
+/// struct Adder {
+///     sum: u64,
+/// }
+///
+/// impl Node for Adder {
+///     fn receive(&mut self, from: NodeId, number: Number, ctx: &mut Ctx<'_, Self>) {
+///         self.sum += number.0;
+///         ctx.send(from, Number(self.sum));
+///     }
+///     // The other required items are omitted here.
+/// #     type Message = Number;
+/// #     type Timer = ();
+/// #     type Disk = ();
+/// #     type Watch = ();
+/// #     fn start(&mut self, _: &(), _: &mut Ctx<'_, Self>) {}
+/// #     fn timer(&mut self, _: (), _: &mut Ctx<'_, Self>) {}
+/// #     fn digest(&self) -> u64 { self.sum }
+/// #     fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView { NodeView::new(Body::Ring, "role-server") }
+/// }
+///
+/// let client = NodeId(1);
+/// let (mut bench, _) = Bench::new(&Adder { sum: 0 }, NodeId(0), 2);
+/// bench.receive(client, Number(2));
+/// assert_eq!(bench.receive(client, Number(3)).sent, [(client, Number(5))]);
+///
+/// // The sum was only in memory, so it does not survive a crash.
+/// bench.kill();
+/// assert_eq!(bench.node().sum, 0);
+/// ```
 pub struct Bench<N: Node> {
     cluster: Cluster<N>,
     me: NodeId,
-    /// Tickets of syncs that are not finished, and how many writes each covers.
-    syncs: Vec<(u64, u64)>,
+    /// The syncs that have not completed yet, oldest first.
+    pending_syncs: Vec<PendingSync>,
 }
 
-/// What a node did in one step.
+struct PendingSync {
+    ticket: u64,
+    /// The sync makes all writes numbered below this durable.
+    covers: u64,
+}
+
+/// Everything that a node did while handling one event on a [`Bench`].
 #[derive(Clone, Debug)]
-pub struct Done<M, T> {
-    /// Messages, and to whom, in the order in which it sent them.
+pub struct StepOutput<M, T> {
+    /// The messages that it sent, each as `(receiver, message)`, in order.
     pub sent: Vec<(NodeId, M)>,
-    /// Timers that it set and did not cancel, each with its delay (ns).
+    /// The timers that it set and did not cancel, each as `(delay, timer)`.
     pub set: Vec<(Nanos, T)>,
-    /// How many writes it made to its disk.
+    /// The number of disk writes that it made.
     pub written: u64,
-    /// How many syncs it asked for.
+    /// The number of syncs that it requested.
     pub syncs: usize,
-    /// What it told people.
+    /// The notes that it recorded.
     pub notes: Vec<Text>,
 }
 
-impl<N: Node> Bench<N> {
-    /// Node `me` of so many, as it was set up, and what it does when its first life begins.
+impl<M, T> StepOutput<M, T> {
+    /// Returns the timers that the node set and did not cancel, each as `(delay, timer)`.
     #[must_use]
-    pub fn new(node: &N, me: NodeId, nodes: u32) -> (Self, Done<N::Message, N::Timer>) {
+    pub fn timers(&self) -> &[(Nanos, T)] {
+        &self.set
+    }
+}
+
+impl<N: Node> Bench<N> {
+    /// Starts a clone of `node` as node `me` in a cluster of `node_count`. Returns the bench and the output of
+    /// [`Node::start`].
+    #[must_use]
+    pub fn new(node: &N, me: NodeId, node_count: u32) -> (Self, StepOutput<N::Message, N::Timer>) {
         let network = Network::uniform(Profile::new(Distribution::Constant(0), Transport::Datagram));
-        let seat = |at: u32| {
-            let meta = NodeMeta { absent: true, ..NodeMeta::new(format!("n{}", at + 1), 0) };
+        // Absent nodes get no start event, so the queue contains only what the node under test schedules.
+        let absent_node = |index: u32| {
+            let meta = NodeMeta { absent: true, ..NodeMeta::new(format!("n{}", index + 1), 0) };
             (meta, node.clone())
         };
-        let mut cluster = Cluster::new(1, network, (0..nodes).map(seat).collect());
+        let mut cluster = Cluster::new(1, network, (0..node_count).map(absent_node).collect());
         cluster.core.listening = true;
         let state = &mut cluster.core.nodes[me.index()];
-        (state.absent, state.up) = (false, true);
-        let mut bench = Self { cluster, me, syncs: Vec::new() };
-        let done = bench.step(|node, disk, ctx| node.start(disk, ctx));
-        (bench, done)
+        state.absent = false;
+        state.up = true;
+        let mut bench = Self { cluster, me, pending_syncs: Vec::new() };
+        let output = bench.step(|node, disk, ctx| node.start(disk, ctx));
+        (bench, output)
     }
 
-    /// Lets the node handle something.
-    fn step(&mut self, handle: impl FnOnce(&mut N, &N::Disk, &mut Ctx<'_, N>)) -> Done<N::Message, N::Timer> {
+    /// Runs a handler, then drains the event queue to collect what the node did.
+    fn step(
+        &mut self,
+        handler: impl FnOnce(&mut N, &N::Disk, &mut Ctx<'_, N>),
+    ) -> StepOutput<N::Message, N::Timer> {
         let Cluster { core, nodes } = &mut self.cluster;
-        let (before, _) = core.writes(self.me);
-        nodes.with_disk(core, self.me.0, handle);
-        let mut done = Done {
+        let (writes_before, _) = core.write_counts(self.me);
+        nodes.run_handler_with_disk(core, self.me.0, handler);
+        let mut output = StepOutput {
             sent: Vec::new(),
             set: Vec::new(),
-            written: core.writes(self.me).0 - before,
+            written: core.write_counts(self.me).0 - writes_before,
             syncs: 0,
             notes: Vec::new(),
         };
         while let Some((at, slot)) = core.queue.pop(Nanos::MAX) {
-            let body = core.bodies[slot as usize];
+            let event = core.slots[slot as usize];
             let payload = std::mem::replace(
                 nodes.payloads.get_mut(slot as usize).unwrap_or(&mut Payload::None),
                 Payload::None,
             );
             core.release(slot);
             match payload {
-                _ if body.due == Due::Cancelled => {}
-                Payload::Message(message) => done.sent.push((NodeId(body.node), message)),
-                Payload::Timer(timer) => done.set.push((at - core.now, timer)),
-                Payload::None if body.due == Due::Synced => {
-                    done.syncs += 1;
-                    self.syncs.push((body.aux, body.sent));
+                _ if event.kind == EventKind::Canceled => {}
+                Payload::Message(message) => output.sent.push((NodeId(event.node), message)),
+                Payload::Timer(timer) => output.set.push((at - core.now, timer)),
+                Payload::None if event.kind == EventKind::Synced => {
+                    output.syncs += 1;
+                    self.pending_syncs.push(PendingSync { ticket: event.aux, covers: event.sent });
                 }
                 Payload::None => {}
             }
         }
-        let told = core.observations.drain(..).filter_map(|Observation { what, .. }| match what {
-            What::Note(text, _) => Some(text),
+        let notes = core.observations.drain(..).filter_map(|observation| match observation.what {
+            ObservationKind::Note(text, _) => Some(text),
             _ => None,
         });
-        done.notes.extend(told);
-        done
+        output.notes.extend(notes);
+        output
     }
 
-    /// A message arrives.
-    pub fn receive(&mut self, from: NodeId, message: N::Message) -> Done<N::Message, N::Timer> {
+    /// Delivers a message.
+    pub fn receive(&mut self, from: NodeId, message: N::Message) -> StepOutput<N::Message, N::Timer> {
         self.step(|node, _, ctx| node.receive(from, message, ctx))
     }
 
-    /// So much time passes (ns), then a timer fires.
-    pub fn fire(&mut self, after: Nanos, timer: N::Timer) -> Done<N::Message, N::Timer> {
+    /// Advances the time by `after`, then fires a timer.
+    pub fn fire(&mut self, after: Nanos, timer: N::Timer) -> StepOutput<N::Message, N::Timer> {
         self.cluster.core.now += after;
         self.step(|node, _, ctx| node.timer(timer, ctx))
     }
 
-    /// The oldest sync that is under way finishes; nothing where there is none.
-    pub fn sync(&mut self) -> Option<Done<N::Message, N::Timer>> {
-        let (ticket, covers) = (!self.syncs.is_empty()).then(|| self.syncs.remove(0))?;
-        self.cluster.nodes.harden(self.me.0, covers);
-        self.cluster.core.disk_settle(self.me, covers);
+    /// Completes the oldest pending sync. Returns `None` if there is none.
+    pub fn sync(&mut self) -> Option<StepOutput<N::Message, N::Timer>> {
+        let PendingSync { ticket, covers } =
+            (!self.pending_syncs.is_empty()).then(|| self.pending_syncs.remove(0))?;
+        self.cluster.nodes.make_durable(self.me.0, covers);
+        self.cluster.core.mark_durable(self.me, covers);
         Some(self.step(|node, _, ctx| node.synced(ticket, ctx)))
     }
 
-    /// Its machine loses power, and it starts again with what is durable on its disk.
-    pub fn restart(&mut self) -> Done<N::Message, N::Timer> {
-        self.cluster.nodes.drop_cache(&mut self.cluster.core, self.me.0);
+    /// Simulates a power failure: the node restarts with only its durable writes.
+    pub fn restart(&mut self) -> StepOutput<N::Message, N::Timer> {
+        self.cluster.nodes.drop_page_cache(&mut self.cluster.core, self.me.0);
         self.kill()
     }
 
-    /// Its process is killed, and it starts again with everything that it has written.
-    pub fn kill(&mut self) -> Done<N::Message, N::Timer> {
-        self.syncs.clear();
-        self.cluster.nodes.forget(self.me.0);
+    /// Simulates a killed process: the node restarts with all of its writes, including unsynced ones.
+    pub fn kill(&mut self) -> StepOutput<N::Message, N::Timer> {
+        self.pending_syncs.clear();
+        self.cluster.nodes.reset_state(self.me.0);
         self.cluster.core.abandon_syncs(self.me);
         self.cluster.nodes.recover(&mut self.cluster.core, self.me.0);
         self.cluster.core.nodes[self.me.index()].life += 1;
         self.step(|node, disk, ctx| node.start(disk, ctx))
     }
 
-    /// The node.
+    /// Returns the node's state.
     #[must_use]
     pub fn node(&self) -> &N {
         &self.cluster.nodes()[self.me.index()]
     }
 
-    /// What is durable on its disk.
+    /// Returns the durable contents of the node's disk.
     #[must_use]
     pub fn disk(&self) -> &N::Disk
     where

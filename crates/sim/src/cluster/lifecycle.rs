@@ -1,9 +1,10 @@
-//! What happens rarely: lives begin and end, disks finish their syncs, streams break.
+//! Starting and ending processes, and the dispatch of other rare events.
 
-use super::nodes::Population;
-use crate::core::{Body, Core, Due};
+use super::nodes::AnyNodes;
+use super::schedule::Edge;
+use crate::core::{Core, Event, EventKind};
 use crate::draw;
-use crate::history::What;
+use crate::history::ObservationKind;
 use crate::node::NodeId;
 use crate::time::Nanos;
 use crate::trace::Kind;
@@ -11,177 +12,194 @@ use crate::trace::Kind;
 /// How a process ends.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Failure {
-    /// Only the process ends. The kernel resets its connections and keeps its page cache.
+    /// Only the process ends. The kernel resets its connections and keeps the page cache.
     Process,
-    /// The machine loses power and stays silent.
+    /// The machine loses power and stops responding.
     PowerCut,
-    /// The machine loses power and is back at once, so peers see their connections reset.
+    /// The machine loses power but comes back immediately, so peers see their connections reset.
     Reboot,
 }
 
-/// The engine and the nodes, without their type.
-pub(super) struct World<'a> {
+/// A cluster with its node type erased, so that the code for rare events is compiled only once.
+pub(super) struct Engine<'a> {
     pub(super) core: &'a mut Core,
-    pub(super) nodes: &'a mut dyn Population,
+    pub(super) nodes: &'a mut dyn AnyNodes,
 }
 
-impl World<'_> {
-    /// Runs an event that is neither a message, a timer nor a worker's; false where nothing of the run happened.
-    pub(super) fn rare(&mut self, slot: u32, body: Body) -> bool {
-        match body.due {
-            Due::Start => {
+impl Engine<'_> {
+    /// Processes an event other than a message, timer, worker or job. Returns false if it was ignored or
+    /// postponed.
+    pub(super) fn dispatch_rare(&mut self, slot: u32, event: Event) -> bool {
+        match event.kind {
+            EventKind::Start => {
                 self.core.release(slot);
-                // A crash at the very start comes first: then there is no life to begin yet.
-                if self.core.nodes[body.node as usize].crashes == 0 {
-                    self.begin_life(body.node, 0);
+                // A crash scheduled for time 0 has already run. The node then starts when that fault ends.
+                if self.core.nodes[event.node as usize].crashes == 0 {
+                    self.start_process(event.node, 0);
                 }
                 true
             }
-            Due::Restart => {
+            EventKind::Restart => {
                 self.core.release(slot);
-                // A crash during the start cancels it.
-                let due = self.core.starts_at(NodeId(body.node)) == Some(self.core.now);
-                if due {
-                    self.begin_life(body.node, body.cause);
+                // Another crash during the restart cancels it.
+                let is_due = self.core.starts_at(NodeId(event.node)) == Some(self.core.now);
+                if is_due {
+                    self.start_process(event.node, event.cause);
                 }
-                due
+                is_due
             }
-            Due::Exit => {
+            EventKind::Exit => {
                 if !self.core.fire(slot, Kind::Timer) {
                     return false;
                 }
-                self.end_life(body.node, Failure::Process);
-                self.restart(body.node, body.aux);
+                self.end_process(event.node, Failure::Process);
+                self.restart(event.node, event.aux);
                 true
             }
-            Due::Synced => self.synced(slot, body),
-            Due::Broken => {
-                if !self.core.alive(slot) {
+            EventKind::Synced => self.complete_sync(slot, event),
+            EventKind::ConnectionLost => {
+                if !self.core.check_runnable(slot) {
                     return false;
                 }
                 self.core.release(slot);
-                if body.stream && !self.core.lapse(&body) {
+                if event.on_stream && !self.core.expire_half_open(&event) {
                     return false;
                 }
-                self.core.record(Kind::Broken, &body);
-                self.nodes.connection_lost(self.core, body.node, NodeId(body.peer));
+                self.core.record(Kind::Broken, &event);
+                self.nodes.connection_lost(self.core, event.node, NodeId(event.peer));
                 true
             }
-            Due::Begin | Due::End => {
+            EventKind::EntryStart | EventKind::FaultEnd => {
                 self.core.release(slot);
-                let index = body.place as usize;
-                let begins = body.due == Due::Begin;
-                // An end that was moved is no event of the run: only the latest one counts.
-                if !begins && (self.core.ends[index] != body.aux || !self.core.active.contains(&body.place)) {
+                let index = event.position as usize;
+                let edge = if event.kind == EventKind::EntryStart { Edge::Start } else { Edge::End };
+                // Ignore an end that has been rescheduled, or whose fault is not active.
+                if edge == Edge::End
+                    && (self.core.end_versions[index] != event.aux
+                        || !self.core.active.contains(&event.position))
+                {
                     return false;
                 }
-                self.core.record(Kind::Schedule, &body);
-                self.schedule_event(index, begins);
+                self.core.record(Kind::Schedule, &event);
+                self.run_entry(index, edge);
                 true
             }
-            Due::Cancelled => {
+            EventKind::Canceled => {
                 self.core.release(slot);
                 false
             }
-            Due::Message | Due::Timer | Due::Served | Due::Work | Due::Shared | Due::Tick | Due::Free => {
-                false
-            }
+            EventKind::Message
+            | EventKind::Timer
+            | EventKind::Served
+            | EventKind::JobDone
+            | EventKind::SharedJob
+            | EventKind::SharedJobDue
+            | EventKind::Free => false,
         }
     }
 
-    fn synced(&mut self, slot: u32, body: Body) -> bool {
-        if !self.core.alive(slot) {
+    fn complete_sync(&mut self, slot: u32, event: Event) -> bool {
+        if !self.core.check_runnable(slot) {
             return false;
         }
-        if self.core.nodes[body.node as usize].stalled {
-            self.core.gear[body.node as usize].disk.held.push(slot);
+        if self.core.nodes[event.node as usize].stalled {
+            self.core.machines[event.node as usize].disk.stalled_syncs.push(slot);
             return false;
         }
         self.core.release(slot);
-        // `sent` holds the number of writes that this sync covers.
-        self.core.record(Kind::Synced, &Body { sent: 0, ..body });
-        self.core.disk_settle(NodeId(body.node), body.sent);
-        self.nodes.harden(body.node, body.sent);
-        self.nodes.synced(self.core, body.node, body.aux);
+        // For a sync, `sent` is a number of writes. It must not appear in the trace as a time.
+        self.core.record(Kind::Synced, &Event { sent: 0, ..event });
+        self.core.mark_durable(NodeId(event.node), event.sent);
+        self.nodes.make_durable(event.node, event.sent);
+        self.nodes.synced(self.core, event.node, event.aux);
         true
     }
 
-    /// Starts a node's process again, after `delay` and its restart time. Until then its machine refuses connections.
+    /// Restarts a node's process after `delay` plus its restart time. Until then, its machine refuses
+    /// connections.
     pub(super) fn restart(&mut self, node: u32, delay: Nanos) {
-        let (at, cause) = (node as usize, self.core.events);
-        let delay = delay.saturating_add(self.core.gear[at].restart_time);
+        let index = node as usize;
+        let cause = self.core.events;
+        let delay = delay.saturating_add(self.core.machines[index].restart_time);
         if delay == 0 {
-            self.begin_life(node, cause);
-        } else if !self.core.nodes[at].up && self.core.gear[at].starts_at.is_none() {
-            let (slot, starts_at) = (self.core.allocate(), self.core.now.saturating_add(delay));
-            self.core.nodes[at].silent = false;
-            self.core.gear[at].starts_at = Some(starts_at);
-            self.core.enqueue(slot, starts_at, Body { due: Due::Restart, node, cause, ..Body::default() });
+            self.start_process(node, cause);
+        } else if !self.core.nodes[index].up && self.core.machines[index].starts_at.is_none() {
+            let slot = self.core.allocate();
+            let starts_at = self.core.now.saturating_add(delay);
+            self.core.nodes[index].silent = false;
+            self.core.machines[index].starts_at = Some(starts_at);
+            self.core.enqueue(
+                slot,
+                starts_at,
+                Event { kind: EventKind::Restart, node, cause, ..Event::default() },
+            );
         }
     }
 
-    /// `cause` is the number of the event that brings it about, 0 for none.
-    pub(super) fn begin_life(&mut self, node: u32, cause: u64) {
-        let at = node as usize;
-        let state = &mut self.core.nodes[at];
+    /// Starts a node's process, unless it is running. `cause` is the number of the causing event, or 0 for none.
+    pub(super) fn start_process(&mut self, node: u32, cause: u64) {
+        let index = node as usize;
+        let state = &mut self.core.nodes[index];
         if state.up {
             return;
         }
-        self.core.gear[at].starts_at = None;
+        self.core.machines[index].starts_at = None;
         state.absent = false;
         state.up = true;
-        state.derive(&self.core.effects);
+        state.refresh_flags(&self.core.link_effects);
         state.silent = false;
-        state.key = draw::join(state.wire, u64::from(state.life) + 1);
-        state.born = self.core.gear[at].clock.local(self.core.now);
-        self.core.record(Kind::Start, &Body { node, cause, ..Body::default() });
-        self.core.observe(NodeId(node), What::Born);
-        if self.core.nodes[at].life > 0 {
-            self.core.refuse_orphans(NodeId(node));
+        state.incarnation_key = draw::join(state.node_key, u64::from(state.incarnation()) + 1);
+        state.started_at = self.core.machines[index].clock.monotonic(self.core.now);
+        self.core.record(Kind::Start, &Event { node, cause, ..Event::default() });
+        self.core.observe(NodeId(node), ObservationKind::Born);
+        if self.core.nodes[index].incarnation() > 0 {
+            self.core.resolve_half_open(NodeId(node));
         }
         self.nodes.start(self.core, node);
     }
 
-    pub(super) fn end_life(&mut self, node: u32, failure: Failure) {
-        let at = node as usize;
+    /// Ends a node's process, and discards its connections, work, open operations and in-memory state.
+    pub(super) fn end_process(&mut self, node: u32, failure: Failure) {
+        let index = node as usize;
         let silent = failure == Failure::PowerCut;
-        let mut lost = 0;
+        let mut lost_writes = 0;
         if failure != Failure::Process {
-            lost = self.nodes.drop_cache(self.core, node);
+            lost_writes = self.nodes.drop_page_cache(self.core, node);
             self.core.drop_send_buffers(NodeId(node));
         }
-        self.core.gear[at].starts_at = None;
-        if !self.core.nodes[at].up {
-            self.core.nodes[at].silent |= silent;
+        self.core.machines[index].starts_at = None;
+        if !self.core.nodes[index].up {
+            self.core.nodes[index].silent |= silent;
             return;
         }
         self.core.reset_streams(NodeId(node), silent);
-        while let Some(slot) = self.core.next_work(NodeId(node)) {
+        while let Some(slot) = self.core.pop_waiting(NodeId(node)) {
             self.nodes.drop_payload(slot);
             self.core.release(slot);
         }
-        self.core.drop_shared(node);
-        let state = &mut self.core.nodes[at];
+        self.core.drop_shared_jobs(node);
+        let state = &mut self.core.nodes[index];
         state.up = false;
-        state.derive(&self.core.effects);
+        state.refresh_flags(&self.core.link_effects);
         state.silent = silent;
         state.life += 1;
-        // A node that schedules its own work reports both.
+        // Also clear any load that the node reported itself.
         (state.busy, state.queued) = (0, 0);
-        let parked = std::mem::take(&mut self.core.gear[at].parked);
+        let parked = std::mem::take(&mut self.core.machines[index].parked);
         for slot in parked {
-            // What waited for a paused process dies with it: it had been delivered to its machine.
+            // Parked messages had already reached the machine, so they are not retransmitted.
             self.core.release(slot);
         }
         self.core.abandon_syncs(NodeId(node));
-        self.core.abandon(NodeId(node));
-        // Also where nobody listens: a lock that it had is free again some day.
-        self.core.observe(NodeId(node), What::Died(lost));
-        self.nodes.forget(node);
+        self.core.abandon_operations(NodeId(node));
+        // Record this even when not listening: checkers need to know that the process's locks may be released.
+        self.core.observe(NodeId(node), ObservationKind::Died(lost_writes));
+        self.nodes.reset_state(node);
     }
 
+    /// Reschedules the events that were parked while a node was paused.
     pub(super) fn resume(&mut self, node: u32) {
-        let parked = std::mem::take(&mut self.core.gear[node as usize].parked);
+        let parked = std::mem::take(&mut self.core.machines[node as usize].parked);
         for slot in parked {
             self.core.queue.push_first(self.core.now, slot);
         }

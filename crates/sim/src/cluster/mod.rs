@@ -1,18 +1,22 @@
-//! The generic part of the engine: nodes, the payloads behind the core's handles, and dispatch. Thin, so that
-//! each algorithm adds little code; everything else sees it through one object-safe trait.
+//! The event loop, and the part of the engine that depends on the node type.
 //!
-//! # One event
+//! [`Cluster`] runs a set of nodes. The object-safe [`Simulation`] trait lets other code control it without
+//! knowing their type.
 //!
-//! `Cluster::run` pops a 16-byte key from [`crate::queue`]. The key's slot names a body in the core (who, when, cause,
-//! digest) and a payload here (the message or the timer). `dispatch` applies crashes, pauses, cuts and the processor's
-//! queue, records the event in trace and hash, and calls the node. What the node does through its [`Context`] goes
-//! straight back into the core. A node that schedules its own work (`Context::work`) bypasses the processor's queue.
+//! # Processing an event
 //!
-//! Within one instant the order is: faults and actions in the document's order; then what was waiting (a resumed node, a
-//! repaired stream); then everything else in the order in which it was scheduled.
+//! 1. [`Simulation::run`] pops the next slot number from the [queue](crate::queue).
+//! 2. The [`Core`] applies crashes, pauses, link faults and worker queues, and records the event in the trace.
+//! 3. The cluster passes the slot's payload, a message or a timer value, to the node's handler.
+//! 4. The handler schedules further events through its [`Context`](crate::Context).
 //!
-//! Messages, timers and workers are compiled for each system. Everything rarer (lives, syncs, faults, actions) is
-//! compiled once and reaches the nodes through `nodes::Population`.
+//! Events at the same time run in this order: faults and actions in schedule order; then events that were
+//! blocked, for example by a pause; then all others in the order in which they were scheduled.
+//!
+//! # Code size
+//!
+//! Only messages, timers and workers are dispatched by generic code. Rarer events, such as restarts, syncs and
+//! faults, reach the nodes through a trait object, so that their code is compiled once for all systems.
 
 mod bench;
 mod lifecycle;
@@ -21,86 +25,89 @@ mod schedule;
 
 use std::ops::ControlFlow;
 
-use crate::core::{Body, Core, Due, NodeMeta};
+use crate::core::{Core, Event, EventKind, NodeMeta};
 use crate::fault::{Entry, Fault};
 use crate::history::Observation;
 use crate::network::Network;
 use crate::node::{Action, Node, NodeId};
 use crate::time::Nanos;
 use crate::trace::Kind;
-use crate::view::{ClusterView, Data, Detail, NodeView, Whereabouts};
-pub use bench::{Bench, Done};
-use lifecycle::World;
-use nodes::{Nodes, Payload, Population};
+use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
+use lifecycle::Engine;
+use nodes::{AnyNodes, Nodes, Payload};
 
-/// Every so many events, the digests of all nodes' states join the hash.
-const CHECKPOINT: u64 = 1 << 14;
+pub use crate::compat::cluster::*;
+pub use bench::{Bench, StepOutput};
 
-/// Why a run stopped.
+/// The number of events between checkpoints, at which the digests of all nodes are added to the hash.
+const CHECKPOINT_INTERVAL: u64 = 1 << 14;
+
+/// The reason why [`Simulation::run`] returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stop {
-    /// Everything due up to the given time has run.
+    /// All events up to the requested time have run, and later ones are pending.
     Time,
-    /// The budget of events is used up; more is due.
+    /// The maximum number of events has run.
     Events,
-    /// Nothing will ever happen again.
+    /// No events are pending.
     Idle,
-    /// A documented limit was reached.
+    /// The run exceeded a limit of the engine. [`Core::limit_reached`] describes it.
     Limit,
 }
 
-/// A run, whatever its algorithm. Virtual calls are per batch or per view, never per event.
+/// A running simulation of any system. Dynamic dispatch costs one call per batch of events, not one per event.
 pub trait Simulation {
-    /// Runs everything due up to `until` (included), but at most so many events.
+    /// Runs events up to and including time `until`, but no more than `max_events` of them.
     fn run(&mut self, until: Nanos, max_events: u64) -> Stop;
-    /// The part of the engine that is the same for all.
+    /// Returns the engine's state.
     fn core(&self) -> &Core;
-    /// Now (ns).
+    /// Returns the current true time.
     fn now(&self) -> Nanos {
         self.core().now
     }
-    /// Events processed.
+    /// Returns the number of events processed so far.
     fn events(&self) -> u64 {
         self.core().events
     }
-    /// Hash of all events so far and of every node's state now.
+    /// Returns a hash of all events so far and of every node's current state. Identical runs have equal hashes.
     fn trace_hash(&self) -> u128;
-    /// Adds a fault to the time line; its index in [`Core::entries`]. It must not begin before now.
+    /// Schedules a fault, and returns its index in [`Core::entries`]. It must not start in the past.
     fn schedule_fault(&mut self, fault: Fault) -> usize;
-    /// Adds an action to the time line.
+    /// Schedules an action, and returns its index in [`Core::entries`].
     fn schedule_action(&mut self, at: Nanos, action: Action) -> usize;
-    /// Ends the fault at this index at `at` instead of when it was to end.
+    /// Changes the end time of the fault at `index` to `at`.
     fn end_fault(&mut self, index: usize, at: Nanos);
-    /// Sets how long a node's process takes to start after a crash. The default is no time at all.
+    /// Sets how long a node's process takes to restart. The default is 0.
     fn set_restart_time(&mut self, _node: NodeId, _time: Nanos) {}
-    /// Whether notes, losses and faults are observed as well as operations and the starts and ends of processes.
+    /// Turns the recording of notes, lost messages and faults on or off. Operations, and the starts and ends of
+    /// processes, are always recorded.
     fn listen(&mut self, listening: bool);
-    /// Whether invariants are watched. What a watch knows hangs on all that came before: where it is to be right, it
-    /// watches from the start of the run, also while nobody listens.
+    /// Turns invariant checking on or off. A [`Watch`](crate::watch::Watch) can depend on all earlier events, so
+    /// turn it on at the start of the run. It works independently of [`Simulation::listen`].
     fn watch(&mut self, watching: bool);
-    /// Takes the observations made since the last call.
+    /// Moves the observations recorded since the last call to the end of `into`.
     fn drain(&mut self, into: &mut Vec<Observation>);
-    /// How a node wants to be seen.
+    /// Describes a node for display. See [`Node::observe`].
     fn observe(&self, node: NodeId, detail: Detail) -> NodeView;
-    /// Truths that no node knows.
+    /// Describes the whole system for display. See [`Node::overview`].
     fn overview(&self) -> ClusterView;
-    /// What data there is, and in which order it was written.
-    fn data(&self) -> Data;
-    /// Whether [`Self::data`] takes the disks of nodes that are down into account.
+    /// Returns the data that the system stores. See [`Node::data`].
+    fn data(&self) -> StoredData;
+    /// Returns true if [`Simulation::data`] includes the disks of nodes that are down.
     fn data_covers_disks(&self) -> bool {
         false
     }
-    /// The node that alone answers for a key now.
+    /// Returns the node that is currently the sole owner of a key. See [`Node::keeps`].
     fn keeper(&self, key: u64) -> Option<u32>;
-    /// Where the key of this name is, in a system that splits its keys.
-    fn find(&self, key: &str) -> Option<Whereabouts>;
-    /// A copy of this moment, without the trace.
+    /// Looks up where the named key is stored. See [`Node::find`].
+    fn find(&self, key: &str) -> Option<KeyLocation>;
+    /// Takes a snapshot that can run independently. Its trace starts out empty.
     fn fork(&self) -> Box<dyn Simulation>;
-    /// About how many bytes a copy takes: what it does not share with this one.
+    /// Estimates the bytes that a snapshot occupies, excluding the data that it shares with this simulation.
     fn footprint(&self) -> usize;
 }
 
-/// Nodes of one algorithm in one simulated world.
+/// A simulation of nodes of type `N`. Run it through the [`Simulation`] trait; [`Node`] has an example.
 #[derive(Clone)]
 pub struct Cluster<N: Node> {
     core: Core,
@@ -108,7 +115,8 @@ pub struct Cluster<N: Node> {
 }
 
 impl<N: Node> Cluster<N> {
-    /// A world at time 0: every node that is not absent starts there.
+    /// Creates a simulation at time 0, in which all nodes that are not [absent](NodeMeta::absent) are about to
+    /// start.
     #[must_use]
     pub fn new(seed: u64, network: Network, nodes: Vec<(NodeMeta, N)>) -> Self {
         let (meta, nodes): (Vec<NodeMeta>, Vec<N>) = nodes.into_iter().unzip();
@@ -116,74 +124,86 @@ impl<N: Node> Cluster<N> {
         for index in 0..nodes.len() {
             if !core.nodes[index].absent {
                 let slot = core.allocate();
-                core.enqueue(slot, 0, Body { due: Due::Start, node: index as u32, ..Body::default() });
+                core.enqueue(
+                    slot,
+                    0,
+                    Event { kind: EventKind::Start, node: index as u32, ..Event::default() },
+                );
             }
         }
         Self { core, nodes: Nodes::new(nodes) }
     }
 
-    /// The nodes' states, for invariants that look at all of them.
+    /// Returns the current state of each node.
     #[must_use]
     pub fn nodes(&self) -> &[N] {
         &self.nodes.states
     }
 
-    /// A node's state, to set it up before the run.
+    /// Returns a node's state for modification before the run. A crash reverts the changes.
     pub fn node_mut(&mut self, node: NodeId) -> &mut N {
         &mut self.nodes.states[node.index()]
     }
 
-    /// Gives a node so many workers (0: unlimited) and a queue of at most so much work (0: unlimited).
+    /// Sets a node's number of workers and the length limit of their queue. For both, 0 means unlimited.
     pub fn set_workers(&mut self, node: NodeId, workers: u32, queue_limit: u32) {
         let meta = &mut std::sync::Arc::make_mut(&mut self.core.meta)[node.index()];
-        (meta.workers, meta.queue_limit) = (workers, queue_limit);
+        meta.workers = workers;
+        meta.queue_limit = queue_limit;
         self.core.nodes[node.index()].workers = workers;
-        self.core.gear[node.index()].queue_limit = queue_limit;
+        self.core.machines[node.index()].queue_limit = queue_limit;
     }
 
-    /// What a node's disk holds durably.
+    /// Returns the contents of a node's disk, without the writes that are only in the page cache.
     #[must_use]
     pub fn disk(&self, node: NodeId) -> &N::Disk {
         &self.nodes.disks[node.index()].durable
     }
 
-    fn world(&mut self) -> World<'_> {
-        World { core: &mut self.core, nodes: &mut self.nodes }
+    fn up_flags(&self) -> Vec<bool> {
+        self.core.nodes.iter().map(|node| node.up).collect()
     }
 
-    /// Runs one event; false where nothing of the run happened (cancelled, parked, lost).
+    fn engine(&mut self) -> Engine<'_> {
+        Engine { core: &mut self.core, nodes: &mut self.nodes }
+    }
+
+    /// Processes the event in `slot`. Returns false if nothing was recorded, for example because it was canceled
+    /// or parked.
     #[inline]
     fn dispatch(&mut self, mut slot: u32) -> bool {
-        let Body { due, node, peer, .. } = self.core.bodies[slot as usize];
-        let kind = match due {
-            Due::Message => return self.arrive(slot, node, NodeId(peer)),
-            Due::Timer => Kind::Timer,
-            Due::Served => return self.serve(slot, node, NodeId(peer)),
+        let Event { kind, node, peer, .. } = self.core.slots[slot as usize];
+        let record_kind = match kind {
+            EventKind::Message => return self.arrive(slot, node, NodeId(peer)),
+            EventKind::Timer => Kind::Timer,
+            EventKind::Served => return self.serve(slot, node, NodeId(peer)),
             _ => match self.dispatch_other(slot) {
-                ControlFlow::Break(happened) => return happened,
-                ControlFlow::Continue(work) => {
-                    slot = work;
+                ControlFlow::Break(recorded) => return recorded,
+                ControlFlow::Continue(job_slot) => {
+                    slot = job_slot;
                     Kind::Served
                 }
             },
         };
-        self.fire(slot, node, kind)
+        self.fire(slot, node, record_kind)
     }
 
-    /// Runs a rare event, or gives the slot of the work that is done: that goes the way of a timer, also where the node is paused.
+    /// Processes a rare event and returns `Break(recorded)`. For a completed job, returns `Continue(job_slot)`
+    /// instead, so that the caller handles it like a timer.
     #[inline(never)]
     fn dispatch_other(&mut self, slot: u32) -> ControlFlow<bool, u32> {
-        let body = self.core.bodies[slot as usize];
-        match body.due {
-            Due::Work => ControlFlow::Continue(slot),
-            Due::Tick => {
-                self.core.end_shared(slot, body.node).map_or(ControlFlow::Break(false), ControlFlow::Continue)
-            }
-            _ => ControlFlow::Break(self.world().rare(slot, body)),
+        let event = self.core.slots[slot as usize];
+        match event.kind {
+            EventKind::JobDone => ControlFlow::Continue(slot),
+            EventKind::SharedJobDue => self
+                .core
+                .complete_shared_job(slot, event.node)
+                .map_or(ControlFlow::Break(false), ControlFlow::Continue),
+            _ => ControlFlow::Break(self.engine().dispatch_rare(slot, event)),
         }
     }
 
-    /// A timer fires, or work that the node began itself is done.
+    /// Delivers an expired timer or a completed job to its node.
     #[inline(always)]
     fn fire(&mut self, slot: u32, node: u32, kind: Kind) -> bool {
         if !self.core.fire(slot, kind) {
@@ -191,26 +211,26 @@ impl<N: Node> Cluster<N> {
         }
         let payload = std::mem::replace(&mut self.nodes.payloads[slot as usize], Payload::None);
         if let Payload::Timer(timer) = payload {
-            self.nodes.with(&mut self.core, node, |node, ctx| node.timer(timer, ctx));
+            self.nodes.run_handler(&mut self.core, node, |node, ctx| node.timer(timer, ctx));
         }
         true
     }
 
     #[inline]
     fn arrive(&mut self, slot: u32, node: u32, from: NodeId) -> bool {
-        if let ControlFlow::Break(happened) = self.core.arrive(slot) {
-            return happened;
+        if let ControlFlow::Break(recorded) = self.core.arrive(slot) {
+            return recorded;
         }
         let demand = match &self.nodes.payloads[slot as usize] {
             Payload::Message(message) => self.nodes.states[node as usize].demand(from, message),
             _ => 0,
         };
-        if demand > 0 && self.core.take_on(slot, NodeId(node), demand) {
+        if demand > 0 && self.core.submit_to_workers(slot, NodeId(node), demand) {
             return true;
         }
         self.core.release(slot);
         if let Some(message) = self.nodes.take_message(slot) {
-            self.nodes.with(&mut self.core, node, |node, ctx| {
+            self.nodes.run_handler(&mut self.core, node, |node, ctx| {
                 if demand == 0 { node.receive(from, message, ctx) } else { node.overflow(from, message, ctx) }
             });
         }
@@ -222,15 +242,15 @@ impl<N: Node> Cluster<N> {
             return false;
         }
         if let Some(message) = self.nodes.take_message(slot) {
-            self.nodes.with(&mut self.core, node, |node, ctx| node.receive(from, message, ctx));
+            self.nodes.run_handler(&mut self.core, node, |node, ctx| node.receive(from, message, ctx));
         }
         true
     }
 }
 
-/// Nothing more is due up to this instant: time goes on to it.
+/// Advances the time to `until` after all events up to that time have run.
 #[inline(never)]
-fn rest(core: &mut Core, until: Nanos) -> Stop {
+fn advance_to(core: &mut Core, until: Nanos) -> Stop {
     if until != Nanos::MAX {
         core.now = core.now.max(until);
     }
@@ -242,14 +262,14 @@ impl<N: Node> Simulation for Cluster<N> {
         for _ in (0..max_events).rev() {
             loop {
                 let Some((time, slot)) = self.core.queue.pop(until) else {
-                    return rest(&mut self.core, until);
+                    return advance_to(&mut self.core, until);
                 };
                 self.core.now = time;
                 if self.dispatch(slot) {
                     break;
                 }
             }
-            if self.core.events.is_multiple_of(CHECKPOINT) {
+            if self.core.events.is_multiple_of(CHECKPOINT_INTERVAL) {
                 self.nodes.hash_states(&mut self.core.hash);
                 if self.core.overflowed {
                     return Stop::Limit;
@@ -271,34 +291,34 @@ impl<N: Node> Simulation for Cluster<N> {
 
     fn schedule_fault(&mut self, fault: Fault) -> usize {
         let index = self.core.entries.len();
-        self.core.place(index, Due::Begin, fault.at, 0);
+        self.core.schedule_entry(index, EventKind::EntryStart, fault.at, 0);
         if let Some(duration) = fault.duration {
-            self.core.place(index, Due::End, fault.at.saturating_add(duration), 0);
+            self.core.schedule_entry(index, EventKind::FaultEnd, fault.at.saturating_add(duration), 0);
         }
         self.core.entries.push(Entry::Fault(fault));
-        self.core.ends.push(0);
+        self.core.end_versions.push(0);
         index
     }
 
     fn schedule_action(&mut self, at: Nanos, action: Action) -> usize {
         let index = self.core.entries.len();
-        self.core.place(index, Due::Begin, at, 0);
+        self.core.schedule_entry(index, EventKind::EntryStart, at, 0);
         self.core.entries.push(Entry::Action(at, action));
-        self.core.ends.push(0);
+        self.core.end_versions.push(0);
         index
     }
 
     fn end_fault(&mut self, index: usize, at: Nanos) {
         if let Some(Entry::Fault(fault)) = self.core.entries.get_mut(index) {
             fault.duration = Some(at.saturating_sub(fault.at));
-            self.core.ends[index] += 1;
-            let stamp = self.core.ends[index];
-            self.core.place(index, Due::End, at, stamp);
+            self.core.end_versions[index] += 1;
+            let version = self.core.end_versions[index];
+            self.core.schedule_entry(index, EventKind::FaultEnd, at, version);
         }
     }
 
     fn set_restart_time(&mut self, node: NodeId, time: Nanos) {
-        self.core.gear[node.index()].restart_time = time;
+        self.core.machines[node.index()].restart_time = time;
     }
 
     fn listen(&mut self, listening: bool) {
@@ -314,18 +334,18 @@ impl<N: Node> Simulation for Cluster<N> {
     }
 
     fn observe(&self, node: NodeId, detail: Detail) -> NodeView {
-        self.nodes.observe(node.0, &self.core.look(node), detail)
+        self.nodes.observe(node.0, &self.core.status(node), detail)
     }
 
     fn overview(&self) -> ClusterView {
-        let up: Vec<bool> = self.core.nodes.iter().map(|node| node.up).collect();
+        let up = self.up_flags();
         self.nodes.overview(&up)
     }
 
-    fn data(&self) -> Data {
-        let up: Vec<bool> = self.core.nodes.iter().map(|node| node.up).collect();
+    fn data(&self) -> StoredData {
+        let up = self.up_flags();
         if self.data_covers_disks() && up.contains(&false) {
-            return N::data(&self.nodes.with_remains(&up), &up);
+            return N::data(&self.nodes.with_recalled_state(&up), &up);
         }
         N::data(&self.nodes.states, &up)
     }
@@ -335,11 +355,11 @@ impl<N: Node> Simulation for Cluster<N> {
     }
 
     fn keeper(&self, key: u64) -> Option<u32> {
-        self.nodes.states.iter().position(|node| node.keeps(key)).map(|at| at as u32)
+        self.nodes.states.iter().position(|node| node.keeps(key)).map(|index| index as u32)
     }
 
-    fn find(&self, key: &str) -> Option<Whereabouts> {
-        let up: Vec<bool> = self.core.nodes.iter().map(|node| node.up).collect();
+    fn find(&self, key: &str) -> Option<KeyLocation> {
+        let up = self.up_flags();
         N::find(&self.nodes.states, &up, key)
     }
 

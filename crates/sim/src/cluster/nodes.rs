@@ -1,14 +1,15 @@
-//! What depends on the nodes' type: their states, disks, and the payloads behind the core's handles.
+//! The data whose type depends on the protocol: node states, disk contents and event payloads.
 
 use std::sync::Arc;
 
 use crate::core::Core;
-use crate::history::What;
-use crate::node::{Action, Context, Ctx, Look, Message, Node, NodeId, Sink, Storage};
+use crate::history::ObservationKind;
+use crate::node::{Action, Context, Ctx, Message, Node, NodeId, NodeStatus, Sink, Storage};
 use crate::trace::Hash;
 use crate::view::{ClusterView, Detail, NodeView};
 use crate::watch::Watch;
 
+/// The typed data that belongs to the event in a slot.
 #[derive(Clone)]
 pub(super) enum Payload<M, T> {
     None,
@@ -16,26 +17,27 @@ pub(super) enum Payload<M, T> {
     Timer(T),
 }
 
+/// The contents of a node's disk and page cache.
 #[derive(Clone)]
 pub(super) struct DiskState<D: Storage> {
     pub(super) durable: D,
-    /// The page cache: writes that are not durable yet, in order.
+    /// The page cache: the writes that are not yet durable, in order.
     pending: Vec<D::Write>,
-    /// Number of the first pending write.
-    first: u64,
+    /// The number of the first write in `pending`.
+    first_pending: u64,
 }
 
 impl<D: Storage> DiskState<D> {
-    /// Makes the writes before this number durable.
-    fn harden(&mut self, before: u64) {
-        let covered = before.saturating_sub(self.first) as usize;
+    /// Makes all writes numbered below `before` durable.
+    fn make_durable(&mut self, before: u64) {
+        let covered = before.saturating_sub(self.first_pending) as usize;
         for write in self.pending.drain(..covered.min(self.pending.len())) {
             self.durable.apply(write);
-            self.first += 1;
+            self.first_pending += 1;
         }
     }
 
-    /// The files as a process reads them, page cache included; nothing if the cache is clean.
+    /// Returns the contents including the page cache, as a process reads them, or `None` if the cache is clean.
     fn with_cache(&self) -> Option<D> {
         (!self.pending.is_empty()).then(|| {
             let mut files = self.durable.clone();
@@ -45,44 +47,44 @@ impl<D: Storage> DiskState<D> {
     }
 }
 
-/// The nodes and what belongs to them.
+/// All nodes of a cluster. `payloads` is indexed by slot, and the other lists by node.
 #[derive(Clone)]
 pub(super) struct Nodes<N: Node> {
     pub(super) states: Vec<N>,
-    /// What each was when the run was set up; copies share it.
-    newborn: Arc<[N]>,
+    /// The states to which crashes reset the nodes.
+    initial_states: Arc<[N]>,
     pub(super) payloads: Vec<Payload<N::Message, N::Timer>>,
     pub(super) disks: Vec<DiskState<N::Disk>>,
     watch: N::Watch,
-    /// Which nodes run, for the watch.
+    /// Which nodes are running, in the form that the watch takes.
     up: Vec<bool>,
 }
 
-/// What the rare events (lives, faults, actions) need of the nodes, whatever their type: one copy of that code
-/// serves every algorithm.
-pub(super) trait Population {
+/// An object-safe interface to [`Nodes`], used for rare events.
+pub(super) trait AnyNodes {
     fn start(&mut self, core: &mut Core, node: u32);
-    /// The process has ended, and its memory is gone.
-    fn forget(&mut self, node: u32);
-    /// The machine has lost power, and its page cache is gone. Returns the number of writes lost.
-    fn drop_cache(&mut self, core: &mut Core, node: u32) -> u64;
+    /// Resets a node to its initial state, because its process has ended.
+    fn reset_state(&mut self, node: u32);
+    /// Discards a node's page cache after a power failure. Returns the number of writes lost.
+    fn drop_page_cache(&mut self, core: &mut Core, node: u32) -> u64;
     fn lose_disk(&mut self, node: u32);
-    /// The writes before this number are durable.
-    fn harden(&mut self, node: u32, before: u64);
+    /// Makes all of a node's writes numbered below `before` durable.
+    fn make_durable(&mut self, node: u32, before: u64);
     fn synced(&mut self, core: &mut Core, node: u32, ticket: u64);
     fn connection_lost(&mut self, core: &mut Core, node: u32, peer: NodeId);
     fn environment(&mut self, core: &mut Core, node: u32);
     fn act(&mut self, core: &mut Core, node: u32, action: &Action) -> bool;
     fn copy_payload(&mut self, from: u32, to: u32);
     fn drop_payload(&mut self, slot: u32);
-    fn observe(&self, node: u32, look: &Look, detail: Detail) -> NodeView;
+    fn observe(&self, node: u32, status: &NodeStatus, detail: Detail) -> NodeView;
     fn overview(&self, up: &[bool]) -> ClusterView;
-    /// Adds every node's state to a hash.
+    /// Adds the digest of every node's state to a hash.
     fn hash_states(&self, hash: &mut Hash);
-    /// About how many bytes a copy takes.
+    /// Estimates the bytes that a clone occupies.
     fn footprint(&self) -> usize;
 }
 
+/// The [`Sink`] for the node at index `me`.
 struct Outbox<'a, N: Node> {
     payloads: &'a mut Vec<Payload<N::Message, N::Timer>>,
     disks: &'a mut Vec<DiskState<N::Disk>>,
@@ -90,18 +92,19 @@ struct Outbox<'a, N: Node> {
 }
 
 impl<M, T> Payload<M, T> {
-    /// Where the payload of a slot goes. (Handed over as an argument, a payload would be copied through the stack.)
+    /// Returns the entry for a slot. Callers assign to it, because passing a payload in would copy it through the
+    /// stack.
     #[inline]
-    fn place(payloads: &mut Vec<Self>, slot: u32) -> &mut Self {
+    fn entry(payloads: &mut Vec<Self>, slot: u32) -> &mut Self {
         if (slot as usize) < payloads.len() {
             return &mut payloads[slot as usize];
         }
-        Self::make_room(payloads, slot)
+        Self::grow(payloads, slot)
     }
 
     #[cold]
     #[inline(never)]
-    fn make_room(payloads: &mut Vec<Self>, slot: u32) -> &mut Self {
+    fn grow(payloads: &mut Vec<Self>, slot: u32) -> &mut Self {
         payloads.resize_with(slot as usize + 1, || Payload::None);
         &mut payloads[slot as usize]
     }
@@ -111,28 +114,31 @@ impl<N: Node> Sink<N::Message, N::Timer, <N::Disk as Storage>::Write> for Outbox
     #[inline]
     fn send(&mut self, core: &mut Core, from: NodeId, to: NodeId, message: N::Message) -> u32 {
         let slot = core.send(from, to, message.kind(), message.digest(), message.bytes());
-        *Payload::place(self.payloads, slot) = Payload::Message(message);
+        *Payload::entry(self.payloads, slot) = Payload::Message(message);
         slot
     }
     #[inline]
     fn timer(&mut self, slot: u32, timer: N::Timer) {
-        *Payload::place(self.payloads, slot) = Payload::Timer(timer);
+        *Payload::entry(self.payloads, slot) = Payload::Timer(timer);
     }
     fn write(&mut self, write: <N::Disk as Storage>::Write) {
         self.disks[self.me].pending.push(write);
     }
     fn written_back(&mut self, before: u64) {
-        self.disks[self.me].harden(before);
+        self.disks[self.me].make_durable(before);
     }
 }
 
 impl<N: Node> Nodes<N> {
     pub(super) fn new(states: Vec<N>) -> Self {
-        let disks =
-            states.iter().map(|_| DiskState { durable: N::Disk::default(), pending: Vec::new(), first: 0 });
+        let disks = states.iter().map(|_| DiskState {
+            durable: N::Disk::default(),
+            pending: Vec::new(),
+            first_pending: 0,
+        });
         Self {
             disks: disks.collect(),
-            newborn: states.clone().into(),
+            initial_states: states.clone().into(),
             watch: N::Watch::default(),
             up: vec![false; states.len()],
             states,
@@ -140,73 +146,80 @@ impl<N: Node> Nodes<N> {
         }
     }
 
-    /// Lets a node handle something, then does what the network duplicated.
+    /// Runs a handler on a node. Then clones the payloads of duplicated messages, and checks the invariants.
     #[inline]
-    pub(super) fn with(&mut self, core: &mut Core, node: u32, handle: impl FnOnce(&mut N, &mut Ctx<'_, N>)) {
-        let at = node as usize;
-        let mut outbox = Outbox::<N> { payloads: &mut self.payloads, disks: &mut self.disks, me: at };
-        let mut context = Context { core: &mut *core, sink: &mut outbox, me: NodeId(node), scope: 0 };
-        handle(&mut self.states[at], &mut context);
-        if !core.copies.is_empty() {
-            self.copy_duplicates(core);
-        }
-        if N::Watch::ACTIVE && core.watching {
-            self.look(core, node);
-        }
-    }
-
-    /// The same for a node that reads its files.
-    pub(super) fn with_disk(
+    pub(super) fn run_handler(
         &mut self,
         core: &mut Core,
         node: u32,
-        handle: impl FnOnce(&mut N, &N::Disk, &mut Ctx<'_, N>),
+        handler: impl FnOnce(&mut N, &mut Ctx<'_, N>),
     ) {
+        let index = node as usize;
+        let mut outbox = Outbox::<N> { payloads: &mut self.payloads, disks: &mut self.disks, me: index };
+        let mut context = Context { core: &mut *core, sink: &mut outbox, me: NodeId(node), scope: 0 };
+        handler(&mut self.states[index], &mut context);
+        if !core.pending_copies.is_empty() {
+            self.copy_duplicates(core);
+        }
+        if N::Watch::ACTIVE && core.watching {
+            self.check_invariants(core, node);
+        }
+    }
+
+    /// Like `run_handler`, but also passes the node's files to the handler.
+    pub(super) fn run_handler_with_disk(
+        &mut self,
+        core: &mut Core,
+        node: u32,
+        handler: impl FnOnce(&mut N, &N::Disk, &mut Ctx<'_, N>),
+    ) {
+        // The handler also needs mutable access to the disk, so a clean disk's contents are moved out and back.
         let disk = &mut self.disks[node as usize];
         let cached = disk.with_cache();
         let clean = cached.is_none();
         let files = cached.unwrap_or_else(|| std::mem::take(&mut disk.durable));
-        self.with(core, node, |state, ctx| handle(state, &files, ctx));
+        self.run_handler(core, node, |state, ctx| handler(state, &files, ctx));
         if clean {
             self.disks[node as usize].durable = files;
         }
     }
 
-    /// Syncs what a killed process left in the page cache, if the product's crash recovery does.
+    /// Syncs what a killed process left in the page cache, if [`Storage::recovery_syncs`] asks for it.
     pub(super) fn recover(&mut self, core: &mut Core, node: u32) {
         let disk = &mut self.disks[node as usize];
         if disk.with_cache().is_some_and(|files| files.recovery_syncs()) {
-            let (written, _) = core.writes(NodeId(node));
-            core.disk_settle(NodeId(node), written);
-            disk.harden(written);
+            let (written, _) = core.write_counts(NodeId(node));
+            core.mark_durable(NodeId(node), written);
+            disk.make_durable(written);
         }
     }
 
-    /// Lets the watch look at what a node did. What it finds is observed whether anybody listens to notes or not.
-    fn look(&mut self, core: &mut Core, node: u32) {
-        if let Some(breach) = self.watch.after(&self.states, NodeId(node), &self.up) {
-            core.observe(NodeId(node), What::Breach(breach));
+    /// Runs the watch. Violations are recorded even when not listening.
+    fn check_invariants(&mut self, core: &mut Core, node: u32) {
+        if let Some(violation) = self.watch.after(&self.states, NodeId(node), &self.up) {
+            core.observe(NodeId(node), ObservationKind::Breach(violation));
         }
     }
 
-    /// What a node that is down has left; nothing where it keeps nothing on a disk.
-    fn remains(&self, at: usize) -> Option<N> {
-        let mut state = self.newborn[at].clone();
-        let disk = &self.disks[at];
+    /// Returns the state that a crashed node would restore from its disk, or `None` if it persists nothing.
+    fn recalled_state(&self, index: usize) -> Option<N> {
+        let mut state = self.initial_states[index].clone();
+        let disk = &self.disks[index];
         state.recall(disk.with_cache().as_ref().unwrap_or(&disk.durable)).then_some(state)
     }
 
-    /// All nodes, where one that is down is replaced by what it left on its disk.
-    pub(super) fn with_remains(&self, up: &[bool]) -> Vec<N> {
-        let left = |at: usize| self.remains(at).unwrap_or_else(|| self.states[at].clone());
+    /// Clones all states, replacing that of each crashed node with what it would restore from its disk.
+    pub(super) fn with_recalled_state(&self, up: &[bool]) -> Vec<N> {
+        let crashed_state =
+            |index: usize| self.recalled_state(index).unwrap_or_else(|| self.states[index].clone());
         let states = self.states.iter().zip(up).enumerate();
-        states.map(|(at, (state, up))| if *up { state.clone() } else { left(at) }).collect()
+        states.map(|(index, (state, up))| if *up { state.clone() } else { crashed_state(index) }).collect()
     }
 
     #[cold]
     fn copy_duplicates(&mut self, core: &mut Core) {
-        while let Some((from, to)) = core.copies.pop() {
-            self.copy_payload(from, to);
+        while let Some(copy) = core.pending_copies.pop() {
+            self.copy_payload(copy.original_slot, copy.copy_slot);
         }
     }
 
@@ -219,25 +232,25 @@ impl<N: Node> Nodes<N> {
     }
 }
 
-impl<N: Node> Population for Nodes<N> {
+impl<N: Node> AnyNodes for Nodes<N> {
     fn start(&mut self, core: &mut Core, node: u32) {
         self.up[node as usize] = true;
         self.recover(core, node);
-        self.with_disk(core, node, |state, disk, ctx| state.start(disk, ctx));
+        self.run_handler_with_disk(core, node, |state, disk, ctx| state.start(disk, ctx));
     }
 
-    fn forget(&mut self, node: u32) {
+    fn reset_state(&mut self, node: u32) {
         self.up[node as usize] = false;
-        self.states[node as usize] = self.newborn[node as usize].clone();
+        self.states[node as usize] = self.initial_states[node as usize].clone();
     }
 
-    fn drop_cache(&mut self, core: &mut Core, node: u32) -> u64 {
-        let (written, lost) = core.writes(NodeId(node));
+    fn drop_page_cache(&mut self, core: &mut Core, node: u32) -> u64 {
+        let (written, lost) = core.write_counts(NodeId(node));
         let disk = &mut self.disks[node as usize];
-        disk.harden(written - lost);
+        disk.make_durable(written - lost);
         disk.pending.clear();
-        disk.first = written;
-        core.disk_settle(NodeId(node), written);
+        disk.first_pending = written;
+        core.mark_durable(NodeId(node), written);
         lost
     }
 
@@ -245,45 +258,45 @@ impl<N: Node> Population for Nodes<N> {
         self.disks[node as usize].durable = N::Disk::default();
     }
 
-    fn harden(&mut self, node: u32, before: u64) {
-        self.disks[node as usize].harden(before);
+    fn make_durable(&mut self, node: u32, before: u64) {
+        self.disks[node as usize].make_durable(before);
     }
 
     fn synced(&mut self, core: &mut Core, node: u32, ticket: u64) {
-        self.with(core, node, |state, ctx| state.synced(ticket, ctx));
+        self.run_handler(core, node, |state, ctx| state.synced(ticket, ctx));
     }
 
     fn connection_lost(&mut self, core: &mut Core, node: u32, peer: NodeId) {
-        self.with(core, node, |state, ctx| state.connection_lost(peer, ctx));
+        self.run_handler(core, node, |state, ctx| state.connection_lost(peer, ctx));
     }
 
     fn environment(&mut self, core: &mut Core, node: u32) {
-        self.with(core, node, |state, ctx| state.environment(ctx));
+        self.run_handler(core, node, |state, ctx| state.environment(ctx));
     }
 
     fn act(&mut self, core: &mut Core, node: u32, action: &Action) -> bool {
-        let mut done = false;
-        self.with(core, node, |state, ctx| done = state.act(action, ctx));
-        done
+        let mut handled = false;
+        self.run_handler(core, node, |state, ctx| handled = state.act(action, ctx));
+        handled
     }
 
     fn copy_payload(&mut self, from: u32, to: u32) {
         let payload = self.payloads[from as usize].clone();
-        *Payload::place(&mut self.payloads, to) = payload;
+        *Payload::entry(&mut self.payloads, to) = payload;
     }
 
     fn drop_payload(&mut self, slot: u32) {
         self.payloads[slot as usize] = Payload::None;
     }
 
-    fn observe(&self, node: u32, look: &Look, detail: Detail) -> NodeView {
-        let at = node as usize;
-        if look.up {
-            return self.states[at].observe(look, detail);
+    fn observe(&self, node: u32, status: &NodeStatus, detail: Detail) -> NodeView {
+        let index = node as usize;
+        if status.up {
+            return self.states[index].observe(status, detail);
         }
-        match self.remains(at) {
-            Some(state) => state.observe(look, detail),
-            None => self.states[at].observe(look, Detail::Dot),
+        match self.recalled_state(index) {
+            Some(state) => state.observe(status, detail),
+            None => self.states[index].observe(status, Detail::Dot),
         }
     }
 
@@ -291,7 +304,7 @@ impl<N: Node> Population for Nodes<N> {
         if size_of::<N::Disk>() == 0 || up.iter().all(|up| *up) {
             return N::overview(&self.states, up);
         }
-        N::overview(&self.with_remains(up), up)
+        N::overview(&self.with_recalled_state(up), up)
     }
 
     fn footprint(&self) -> usize {
@@ -304,9 +317,9 @@ impl<N: Node> Population for Nodes<N> {
             + self.watch.heap()
     }
 
-    // In the cluster's loop its constants would take registers from every event.
+    // If inlined into the event loop, the hash constants would occupy registers during every event.
     #[inline(never)]
     fn hash_states(&self, hash: &mut Hash) {
-        self.states.iter().for_each(|state| hash.word(state.digest()));
+        self.states.iter().for_each(|state| hash.add_u64(state.digest()));
     }
 }

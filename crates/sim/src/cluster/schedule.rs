@@ -1,131 +1,141 @@
-//! Faults and actions take effect.
+//! Applies scheduled faults and actions.
+//!
+//! One-time consequences, such as killing a process or dropping a message, are handled here. The core derives the
+//! ongoing ones, such as cut links or slow nodes, from the list of active faults.
 
-use super::lifecycle::{Failure, World};
-use crate::core::{Body, Due};
+use super::lifecycle::{Engine, Failure};
+use crate::core::{Event, EventKind};
 use crate::fault::{Entry, Fault, FaultKind, MessageName};
-use crate::history::What;
+use crate::history::ObservationKind;
 use crate::node::{Action, NodeId};
 
-impl World<'_> {
-    /// A fault begins or ends, or an action runs.
-    pub(super) fn schedule_event(&mut self, index: usize, begins: bool) {
-        let entry = self.core.entries[index].clone();
-        match entry {
-            Entry::Action(_, action) => self.act(index, &action),
-            Entry::Fault(fault) => {
-                self.core.tell(NodeId(0), What::Fault(index as u32, begins));
-                if begins {
-                    self.core.active.push(index as u32);
-                    crate::small::sort(&mut self.core.active);
-                } else {
-                    self.core.active.retain(|at| *at != index as u32);
-                }
-                let had_effect = self.apply(&fault, begins);
-                if begins && !had_effect {
-                    self.core.tell(NodeId(0), What::NoEffect(index as u32));
-                }
-                let traffic = self.core.traffic;
-                self.core.recompute();
-                if begins && fault.duration.is_none() && fault.kind.is_instant() {
-                    self.core.active.retain(|at| *at != index as u32);
-                }
-                if traffic != self.core.traffic {
-                    for node in 0..self.core.nodes.len() as u32 {
-                        if self.core.nodes[node as usize].up {
-                            self.nodes.environment(self.core, node);
-                        }
-                    }
+/// The node under which observations about the schedule are recorded.
+const SCHEDULE_NODE: NodeId = NodeId(0);
+
+/// Whether a fault is starting or ending.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Edge {
+    Start,
+    End,
+}
+
+impl Engine<'_> {
+    /// Starts or ends the fault at `index`, or runs the action there.
+    pub(super) fn run_entry(&mut self, index: usize, edge: Edge) {
+        match self.core.entries[index].clone() {
+            Entry::Action(_, action) => self.run_action(index as u32, &action),
+            Entry::Fault(fault) => self.run_fault(index as u32, &fault, edge),
+        }
+    }
+
+    fn run_fault(&mut self, index: u32, fault: &Fault, edge: Edge) {
+        let starts = edge == Edge::Start;
+        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault(index, starts));
+        if starts {
+            self.core.active.push(index);
+            crate::small::sort(&mut self.core.active);
+        } else {
+            self.core.active.retain(|active| *active != index);
+        }
+        let had_effect = self.apply_fault(fault, edge);
+        if starts && !had_effect {
+            self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::NoEffect(index));
+        }
+        let old_traffic = self.core.traffic;
+        self.core.recompute_effects();
+        if starts && fault.duration.is_none() && fault.kind.is_instant() {
+            self.core.active.retain(|active| *active != index);
+        }
+        if old_traffic != self.core.traffic {
+            for node in 0..self.core.nodes.len() as u32 {
+                if self.core.nodes[node as usize].up {
+                    self.nodes.environment(self.core, node);
                 }
             }
         }
     }
 
-    fn apply(&mut self, fault: &Fault, begins: bool) -> bool {
-        let targets = self.core.selected(&fault.from);
-        let mut effect = false;
+    /// Applies the one-time consequences of a fault. Returns true if the fault found a target.
+    fn apply_fault(&mut self, fault: &Fault, edge: Edge) -> bool {
         match &fault.kind {
+            FaultKind::DropMessage | FaultKind::DelayMessage(_) | FaultKind::DuplicateMessage(_) => {
+                fault.message.is_some_and(|name| self.apply_to_message(&name, &fault.kind))
+            }
+            FaultKind::Partition(_) | FaultKind::TrafficSpike(_) | FaultKind::HotKey(..) => true,
+            kind => {
+                let mut had_effect = false;
+                for node in self.core.selected(&fault.from) {
+                    had_effect |= self.apply_to_node(node, kind, edge);
+                }
+                had_effect
+            }
+        }
+    }
+
+    /// Applies a fault to one node. Returns false if the node is not in a state that the fault can affect.
+    fn apply_to_node(&mut self, node: NodeId, kind: &FaultKind, edge: Edge) -> bool {
+        let state = &mut self.core.nodes[node.index()];
+        let was_up = state.up;
+        match kind {
+            FaultKind::Crash { .. } | FaultKind::Restart | FaultKind::LoseDisk | FaultKind::LoseUnsynced
+                if state.absent =>
+            {
+                return false;
+            }
             FaultKind::Crash { host } => {
-                for node in targets {
-                    let state = &mut self.core.nodes[node.index()];
-                    if state.absent {
-                        continue;
+                if edge == Edge::Start {
+                    state.crashes += 1;
+                    self.end_process(node.0, if *host { Failure::PowerCut } else { Failure::Process });
+                } else {
+                    state.crashes = state.crashes.saturating_sub(1);
+                    if state.crashes == 0 {
+                        self.restart(node.0, 0);
                     }
-                    effect = true;
-                    if begins {
-                        state.crashes += 1;
-                        self.end_life(node.0, if *host { Failure::PowerCut } else { Failure::Process });
-                    } else {
-                        state.crashes = state.crashes.saturating_sub(1);
-                        if state.crashes == 0 {
-                            self.restart(node.0, 0);
-                        }
-                    }
-                    if !self.core.nodes[node.index()].up {
-                        self.core.nodes[node.index()].silent = self.is_powered_off(node);
-                    }
+                }
+                if !self.core.nodes[node.index()].up {
+                    self.core.nodes[node.index()].silent = self.is_powered_off(node);
                 }
             }
             FaultKind::Restart => {
-                for node in targets {
-                    let state = &mut self.core.nodes[node.index()];
-                    if state.absent || (state.crashes == 0 && state.pauses == 0) {
-                        continue;
-                    }
-                    effect = true;
-                    (state.crashes, state.pauses) = (0, 0);
-                    if state.up {
-                        self.resume(node.0);
-                    } else {
-                        self.restart(node.0, 0);
-                    }
+                if state.crashes == 0 && state.pauses == 0 {
+                    return false;
+                }
+                state.crashes = 0;
+                state.pauses = 0;
+                if was_up {
+                    self.resume(node.0);
+                } else {
+                    self.restart(node.0, 0);
                 }
             }
             FaultKind::Pause => {
-                for node in targets {
-                    let state = &mut self.core.nodes[node.index()];
-                    effect |= state.up;
-                    if begins {
-                        state.pauses += 1;
-                    } else {
-                        state.pauses = state.pauses.saturating_sub(1);
-                        if state.pauses == 0 {
-                            self.resume(node.0);
-                        }
+                if edge == Edge::Start {
+                    state.pauses += 1;
+                } else {
+                    state.pauses = state.pauses.saturating_sub(1);
+                    if state.pauses == 0 {
+                        self.resume(node.0);
                     }
                 }
+                return was_up;
             }
             FaultKind::LoseDisk | FaultKind::LoseUnsynced => {
-                for node in targets {
-                    if self.core.nodes[node.index()].absent {
-                        continue;
-                    }
-                    effect = true;
-                    let runs = self.core.nodes[node.index()].up || self.core.starts_at(node).is_some();
-                    self.end_life(node.0, Failure::Reboot);
-                    if fault.kind == FaultKind::LoseDisk {
-                        self.nodes.lose_disk(node.0);
-                    }
-                    if runs {
-                        self.restart(node.0, 0);
-                    }
+                let should_restart = was_up || self.core.starts_at(node).is_some();
+                self.end_process(node.0, Failure::Reboot);
+                if *kind == FaultKind::LoseDisk {
+                    self.nodes.lose_disk(node.0);
+                }
+                if should_restart {
+                    self.restart(node.0, 0);
                 }
             }
-            FaultKind::ClockJump(by) => {
-                for node in targets {
-                    effect = true;
-                    self.core.gear[node.index()].clock.jumped += by;
-                }
-            }
-            FaultKind::DropMessage | FaultKind::DelayMessage(_) | FaultKind::DuplicateMessage(_) => {
-                effect = fault.message.is_some_and(|name| self.touch(&name, &fault.kind));
-            }
-            FaultKind::Partition(_) | FaultKind::TrafficSpike(_) | FaultKind::HotKey(..) => effect = true,
-            _ => effect = !targets.is_empty(),
+            FaultKind::ClockJump(jump) => self.core.machines[node.index()].clock.total_jumps += jump,
+            _ => {}
         }
-        effect
+        true
     }
 
-    /// Whether one of the crashes that keep a node down is a power cut.
+    /// Returns true if one of the crashes that keep a node down is a power cut.
     fn is_powered_off(&self, node: NodeId) -> bool {
         let cuts_power = |index: &u32| match &self.core.entries[*index as usize] {
             Entry::Fault(Fault { kind: FaultKind::Crash { host: true }, from, .. }) => {
@@ -136,67 +146,59 @@ impl World<'_> {
         self.core.nodes[node.index()].crashes > 0 && self.core.active.iter().any(cuts_power)
     }
 
-    /// A fault on one message in flight; false where there is no such message (any more).
-    fn touch(&mut self, name: &MessageName, kind: &FaultKind) -> bool {
+    /// Drops, delays or duplicates a message. Returns false if it is not in flight, or if it cannot be duplicated
+    /// because it is on a stream.
+    fn apply_to_message(&mut self, name: &MessageName, kind: &FaultKind) -> bool {
         let Some(slot) = self.core.find_message(name) else { return false };
-        let body = self.core.bodies[slot as usize];
-        let (later, copies) = match kind {
-            // A stream sends a lost segment again.
-            FaultKind::DropMessage if body.stream => (self.core.network.retransmit, false),
+        let event = self.core.slots[slot as usize];
+        let (delay, keep_original) = match kind {
+            // A stream retransmits a lost segment.
+            FaultKind::DropMessage if event.on_stream => (self.core.network.retransmit, false),
             FaultKind::DropMessage => {
-                self.core.bodies[slot as usize].due = Due::Cancelled;
-                self.core.lost(&body);
+                self.core.slots[slot as usize].kind = EventKind::Canceled;
+                self.core.report_loss(&event);
                 return true;
             }
-            FaultKind::DelayMessage(by) => (*by, false),
-            FaultKind::DuplicateMessage(after) => (*after, true),
+            FaultKind::DelayMessage(delay) => (*delay, false),
+            FaultKind::DuplicateMessage(delay) if !event.on_stream => (*delay, true),
             _ => return false,
         };
-        if copies && body.stream {
-            return false;
-        }
-        let new = self.core.allocate();
-        // One that waits at a paused node has arrived: what is done to it counts from now.
-        let at = body.at.max(self.core.now).saturating_add(later);
-        self.nodes.copy_payload(slot, new);
-        let copy = if copies { body.copy + 1 } else { body.copy };
-        self.core.enqueue(new, at, Body { copy, ..body });
-        if !copies {
-            self.core.bodies[slot as usize].due = Due::Cancelled;
+        // A queued event cannot be moved, so a delay schedules a copy and cancels the original.
+        let new_slot = self.core.allocate();
+        // A message that is parked at a paused node is already overdue, so its delay counts from now.
+        let at = event.at.max(self.core.now).saturating_add(delay);
+        self.nodes.copy_payload(slot, new_slot);
+        let copy = if keep_original { event.copy + 1 } else { event.copy };
+        self.core.enqueue(new_slot, at, Event { copy, ..event });
+        if !keep_original {
+            self.core.slots[slot as usize].kind = EventKind::Canceled;
         }
         true
     }
 
-    fn act(&mut self, index: usize, action: &Action) {
-        self.core.tell(NodeId(0), What::Fault(index as u32, true));
-        let effect = match (action.id.as_str(), action.node) {
-            // Joining is the engine's: an absent node's first life begins.
-            ("add_node", named) => {
-                let node = named.map(NodeId::index).or_else(|| self.core.nodes.iter().position(|n| n.absent));
-                match node {
-                    Some(at) if self.core.nodes[at].absent => {
-                        self.begin_life(at as u32, self.core.events);
-                        true
-                    }
-                    _ => false,
-                }
-            }
-            (_, Some(node)) if self.core.nodes.get(node.index()).is_some_and(|n| n.awake) => {
-                self.nodes.act(self.core, node.0, action)
-            }
-            (_, None) => {
-                let mut done = false;
-                for node in 0..self.core.nodes.len() as u32 {
-                    if !done && self.core.nodes[node as usize].awake {
-                        done = self.nodes.act(self.core, node, action);
-                    }
-                }
-                done
-            }
-            _ => false,
+    fn run_action(&mut self, index: u32, action: &Action) {
+        self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault(index, true));
+        let had_effect = match (action.id.as_str(), action.node) {
+            ("add_node", node) => self.add_node(node),
+            (_, Some(node)) => self.offer_action(node.0, action),
+            (_, None) => (0..self.core.nodes.len() as u32).any(|node| self.offer_action(node, action)),
         };
-        if !effect {
-            self.core.tell(NodeId(0), What::NoEffect(index as u32));
+        if !had_effect {
+            self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::NoEffect(index));
         }
+    }
+
+    /// Passes an action to a node, if the node is runnable. Returns true if the node performed it.
+    fn offer_action(&mut self, node: u32, action: &Action) -> bool {
+        self.core.nodes.get(node as usize).is_some_and(|state| state.runnable)
+            && self.nodes.act(self.core, node, action)
+    }
+
+    /// Starts the given absent node, or the first absent node. Returns false if there is no such node.
+    fn add_node(&mut self, node: Option<NodeId>) -> bool {
+        let index = node.map(NodeId::index).or_else(|| self.core.nodes.iter().position(|state| state.absent));
+        let Some(index) = index.filter(|index| self.core.nodes[*index].absent) else { return false };
+        self.start_process(index as u32, self.core.events);
+        true
     }
 }

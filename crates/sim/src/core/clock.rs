@@ -1,85 +1,95 @@
-//! Each node's own clocks.
+//! Per-node clocks.
+//!
+//! A node's monotonic clock can drift relative to true time. Its wall clock is the monotonic clock plus an
+//! offset.
 
 use super::Core;
 use crate::node::NodeId;
 use crate::time::Nanos;
 
-/// A clock: local time runs on from (`base_true`, `base_local`) at a rate; the wall clock adds an offset.
-/// Timers that run when the rate changes keep their old end.
+/// A clock that read `base_local` at true time `base_true`, and has run at a constant rate since.
+///
+/// Changing the rate does not reschedule timers that are already set.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Clock {
     base_true: Nanos,
     base_local: Nanos,
-    /// Parts per billion fast.
-    ppb: i64,
-    /// Offsets in force and jumps made, together (ns).
+    /// How fast the clock runs, in parts per billion. Negative if it runs slow.
+    drift_ppb: i64,
+    /// The wall clock's offset in nanoseconds: the active offset faults plus `total_jumps`.
     pub(crate) offset: i64,
-    /// Sum of the jumps made (ns).
-    pub(crate) jumped: i64,
+    /// The sum of all jumps so far, in nanoseconds.
+    pub(crate) total_jumps: i64,
 }
 
 impl Clock {
-    /// Whether it shows the true time.
-    pub(crate) fn is_true(&self) -> bool {
-        self.ppb == 0 && self.offset == 0 && self.base_local == self.base_true
+    pub(crate) fn shows_true_time(&self) -> bool {
+        self.drift_ppb == 0 && self.offset == 0 && self.base_local == self.base_true
     }
 
-    pub(crate) fn local(&self, now: Nanos) -> Nanos {
-        let span = now - self.base_true;
-        if self.ppb == 0 {
-            return self.base_local + span;
+    pub(crate) fn monotonic(&self, now: Nanos) -> Nanos {
+        let duration = now - self.base_true;
+        if self.drift_ppb == 0 {
+            return self.base_local + duration;
         }
-        let drift = i128::from(span) * i128::from(self.ppb) / 1_000_000_000;
-        (i128::from(self.base_local) + i128::from(span) + drift) as Nanos
+        let drift = i128::from(duration) * i128::from(self.drift_ppb) / 1_000_000_000;
+        (i128::from(self.base_local) + i128::from(duration) + drift) as Nanos
     }
 
-    pub(crate) fn set_rate(&mut self, now: Nanos, ppb: i64) {
-        if ppb != self.ppb {
-            self.base_local = self.local(now);
+    pub(crate) fn set_drift(&mut self, now: Nanos, drift_ppb: i64) {
+        if drift_ppb != self.drift_ppb {
+            self.base_local = self.monotonic(now);
             self.base_true = now;
-            self.ppb = ppb;
+            self.drift_ppb = drift_ppb;
         }
     }
 
-    /// True time after which a span of local time has passed: to the next whole nanosecond, so that no timer of a
-    /// clock that drifts fires before its time by that clock (and is set again at the same instant for ever).
-    fn true_span(&self, local: Nanos) -> Nanos {
-        if self.ppb == 0 {
+    /// Converts a duration on this clock to true time.
+    ///
+    /// The result is rounded up. Otherwise a timer could fire just before its deadline on this clock, and a node
+    /// that sets it again for the remainder could loop forever without time advancing.
+    fn true_duration(&self, local: Nanos) -> Nanos {
+        if self.drift_ppb == 0 {
             return local;
         }
-        let rate = (1_000_000_000 + i128::from(self.ppb)).max(1) as u128;
+        let rate = (1_000_000_000 + i128::from(self.drift_ppb)).max(1) as u128;
         (u128::from(local) * 1_000_000_000).div_ceil(rate) as Nanos
     }
 }
 
 impl Core {
-    /// How far jumps and drift have moved a node's wall clock ahead (ns).
+    /// Returns how many nanoseconds jumps and drift have moved a node's wall clock ahead.
     pub(crate) fn clock_error(&self, node: NodeId) -> i64 {
-        let clock = &self.gear[node.index()].clock;
-        clock.jumped.saturating_add(clock.local(self.now) as i64 - self.now as i64)
+        let clock = &self.machines[node.index()].clock;
+        clock.total_jumps.saturating_add(clock.monotonic(self.now) as i64 - self.now as i64)
     }
 
-    /// A node's wall clock (ns); it is never before 0.
+    /// Returns the reading of a node's wall clock, which saturates at 0.
     #[must_use]
     pub fn clock(&self, node: NodeId) -> Nanos {
-        if self.nodes[node.index()].steady {
+        if self.nodes[node.index()].nominal {
             return self.now;
         }
-        let clock = &self.gear[node.index()].clock;
-        clock.local(self.now).saturating_add_signed(clock.offset)
+        let clock = &self.machines[node.index()].clock;
+        clock.monotonic(self.now).saturating_add_signed(clock.offset)
     }
 
-    /// A node's monotonic clock since its life began (ns).
+    /// Returns the time since a node's current incarnation started, on its monotonic clock.
     #[must_use]
     pub fn elapsed(&self, node: NodeId) -> Nanos {
         let state = &self.nodes[node.index()];
-        let local = if state.steady { self.now } else { self.gear[node.index()].clock.local(self.now) };
-        local - state.born
+        let local =
+            if state.nominal { self.now } else { self.machines[node.index()].clock.monotonic(self.now) };
+        local - state.started_at
     }
 
-    /// True time after which a span of a node's own time has passed.
+    /// Converts a duration on a node's clock to true time.
     #[inline]
-    pub(crate) fn true_span(&self, node: NodeId, span: Nanos) -> Nanos {
-        if self.nodes[node.index()].steady { span } else { self.gear[node.index()].clock.true_span(span) }
+    pub(crate) fn true_duration(&self, node: NodeId, duration: Nanos) -> Nanos {
+        if self.nodes[node.index()].nominal {
+            duration
+        } else {
+            self.machines[node.index()].clock.true_duration(duration)
+        }
     }
 }

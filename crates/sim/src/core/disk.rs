@@ -1,11 +1,14 @@
-//! Disks: each node has one device, which handles writes and syncs in order, behind the operating system's page cache.
+//! Disks and the page cache.
 //!
-//! A write goes to the page cache. It survives a killed process there, and is lost when the machine loses power. It becomes
-//! durable when a later sync finishes, or when the kernel writes it back. Write-back follows Linux's defaults: every 5 s
-//! (`vm.dirty_writeback_centisecs`) the kernel flushes files that have been dirty for 30 s (`vm.dirty_expire_centisecs`).
-//! A node cannot observe write-back, so it is computed on demand and is not an event of the run.
+//! Each node has one disk, which performs writes and syncs in order. This module tracks their timing and which
+//! writes are durable; the cluster stores the data. Writes are numbered from 0.
+//!
+//! A write goes to the page cache, where it survives a killed process but not a power failure. It becomes durable
+//! when a later sync completes, or when the kernel writes it back. Write-back follows Linux's defaults: every 5
+//! s, the kernel flushes files that have been dirty for 30 s. A node cannot observe write-back, so it is computed
+//! on demand instead of being an event.
 
-use super::{Body, Core, Due};
+use super::{Core, Event, EventKind};
 use crate::draw::{self, Purpose};
 use crate::node::{DiskFull, NodeId};
 use crate::time::{Nanos, SECOND};
@@ -13,111 +16,112 @@ use crate::time::{Nanos, SECOND};
 const WRITE: Purpose = Purpose::named("sim.disk.write");
 const SYNC: Purpose = Purpose::named("sim.disk.sync");
 
-/// `vm.dirty_expire_centisecs`.
+/// How long data stays dirty before it is written back (`vm.dirty_expire_centisecs`).
 const DIRTY_EXPIRE: Nanos = 30 * SECOND;
-/// `vm.dirty_writeback_centisecs`.
+/// How often the kernel checks for such data (`vm.dirty_writeback_centisecs`).
 const WRITEBACK_INTERVAL: Nanos = 5 * SECOND;
 
-/// What the core keeps of a disk; its content is in the cluster.
+/// The timing and durability state of a disk.
 #[derive(Clone, Debug, Default)]
-pub struct Device {
+pub(crate) struct Disk {
+    /// When the device finishes the operations queued so far.
     free_at: Nanos,
-    /// Writes made in all.
+    /// The number of writes so far.
     pub(crate) written: u64,
-    /// How many of them are durable, or were lost in a power failure.
+    /// The number of writes that are durable, or were lost in a power failure.
     settled: u64,
     /// When the page cache last became dirty. Meaningless while it is clean.
     dirty_since: Nanos,
+    /// The number of syncs started so far.
     syncs: u64,
-    /// Syncs that finish once the stall ends.
-    pub(crate) held: Vec<u32>,
+    /// The slots of the syncs that are waiting for a stall to end.
+    pub(crate) stalled_syncs: Vec<u32>,
 }
 
 impl Core {
     pub(crate) fn disk_write(&mut self, node: NodeId) -> Result<(), DiskFull> {
-        let key = self.key(node);
+        let key = self.draw_key(node);
         if self.nodes[node.index()].full {
             return Err(DiskFull);
         }
-        let disk = &mut self.gear[node.index()].disk;
-        let word = draw::word(draw::join(key, WRITE.0), disk.written);
-        let takes = self.meta[node.index()].write.sample(word);
+        let disk = &mut self.machines[node.index()].disk;
+        let bits = draw::keyed(draw::join(key, WRITE.0), disk.written);
+        let duration = self.meta[node.index()].write.sample(bits);
         if disk.settled == disk.written {
             disk.dirty_since = self.now;
         }
         disk.written += 1;
-        disk.free_at = disk.free_at.max(self.now).saturating_add(takes);
+        disk.free_at = disk.free_at.max(self.now).saturating_add(duration);
         Ok(())
     }
 
     pub(crate) fn disk_sync(&mut self, node: NodeId, ticket: u64) {
-        self.disk_sync_before(node, ticket, self.gear[node.index()].disk.written);
+        self.disk_sync_before(node, ticket, self.machines[node.index()].disk.written);
     }
 
-    /// Starts a sync that makes the writes before number `covers` durable.
-    pub(crate) fn disk_sync_before(&mut self, node: NodeId, ticket: u64, covers: u64) {
-        let key = self.key(node);
-        let disk = &mut self.gear[node.index()].disk;
-        let word = draw::word(draw::join(key, SYNC.0), disk.syncs);
-        let takes = self.meta[node.index()].sync.sample(word);
+    /// Starts a sync that makes all writes numbered below `before` durable.
+    pub(crate) fn disk_sync_before(&mut self, node: NodeId, ticket: u64, before: u64) {
+        let key = self.draw_key(node);
+        let disk = &mut self.machines[node.index()].disk;
+        let bits = draw::keyed(draw::join(key, SYNC.0), disk.syncs);
+        let duration = self.meta[node.index()].sync.sample(bits);
         disk.syncs += 1;
-        let at = disk.free_at.max(self.now).saturating_add(takes);
+        let at = disk.free_at.max(self.now).saturating_add(duration);
         disk.free_at = at;
-        let life = self.nodes[node.index()].life;
         let slot = self.allocate();
-        let cause = self.events;
-        let body =
-            Body { due: Due::Synced, node: node.0, life, sent: covers, aux: ticket, cause, ..Body::BLANK };
-        self.enqueue(slot, at, body);
+        let event = Event { sent: before, aux: ticket, ..self.local_event(EventKind::Synced, node) };
+        self.enqueue(slot, at, event);
     }
 
-    /// The writes before this number are durable.
-    pub(crate) fn disk_settle(&mut self, node: NodeId, before: u64) {
-        let disk = &mut self.gear[node.index()].disk;
+    /// Marks all writes numbered below `before` as durable.
+    pub(crate) fn mark_durable(&mut self, node: NodeId, before: u64) {
+        let disk = &mut self.machines[node.index()].disk;
         if before > disk.settled {
             (disk.settled, disk.dirty_since) = (before, self.now);
         }
     }
 
-    /// Whether the kernel has flushed the node's dirty pages by now.
+    /// Returns true if the kernel's write-back of the node's dirty pages is due.
     fn is_written_back(&self, node: NodeId) -> bool {
-        let disk = &self.gear[node.index()].disk;
-        let expired = disk.dirty_since.saturating_add(DIRTY_EXPIRE);
+        let disk = &self.machines[node.index()].disk;
+        let expires_at = disk.dirty_since.saturating_add(DIRTY_EXPIRE);
         disk.settled < disk.written
             && !self.nodes[node.index()].stalled
-            && self.now >= expired.next_multiple_of(WRITEBACK_INTERVAL)
+            && self.now >= expires_at.next_multiple_of(WRITEBACK_INTERVAL)
     }
 
-    /// Applies a write-back that is due, and returns the number of writes that are durable because of it.
+    /// Applies the write-back if it is due, and then returns the total number of writes, which are now all
+    /// durable.
     pub(crate) fn write_back(&mut self, node: NodeId) -> Option<u64> {
-        let written = self.is_written_back(node).then_some(self.gear[node.index()].disk.written)?;
-        self.disk_settle(node, written);
+        let written = self.is_written_back(node).then_some(self.machines[node.index()].disk.written)?;
+        self.mark_durable(node, written);
         Some(written)
     }
 
-    /// Writes that a node made in all, and how many of them a power failure would lose now.
+    /// Returns `(total, at_risk)`: how many writes a node has made, and how many of them a power failure would
+    /// lose now.
     #[must_use]
-    pub fn writes(&self, node: NodeId) -> (u64, u64) {
-        let disk = &self.gear[node.index()].disk;
+    pub fn write_counts(&self, node: NodeId) -> (u64, u64) {
+        let disk = &self.machines[node.index()].disk;
         (disk.written, if self.is_written_back(node) { 0 } else { disk.written - disk.settled })
     }
 
-    /// When a node's next sync will be done; nothing where none is under way or its disk is stalled.
+    /// Returns the time at which a node's next sync completes, or `None` if there is none or its disk is stalled.
     #[must_use]
     pub fn next_sync(&self, node: NodeId) -> Option<Nanos> {
         let state = &self.nodes[node.index()];
-        let own = |body: &&Body| {
-            let due = body.due == Due::Synced && body.at >= self.now;
-            due && body.node == node.0 && body.life == state.life && !state.stalled
+        let is_pending_sync = |event: &&Event| {
+            let upcoming = event.kind == EventKind::Synced && event.at >= self.now;
+            upcoming && event.node == node.0 && event.incarnation == state.incarnation() && !state.stalled
         };
-        self.bodies.iter().filter(own).map(|body| body.at).min()
+        self.slots.iter().filter(is_pending_sync).map(|event| event.at).min()
     }
 
-    /// Forgets the syncs of a process that has ended.
+    /// Discards the pending disk operations of a process that has ended.
     pub(crate) fn abandon_syncs(&mut self, node: NodeId) {
-        let disk = &mut self.gear[node.index()].disk;
+        let disk = &mut self.machines[node.index()].disk;
         disk.free_at = 0;
-        for slot in std::mem::take(&mut disk.held) {
+        for slot in std::mem::take(&mut disk.stalled_syncs) {
             self.release(slot);
         }
     }

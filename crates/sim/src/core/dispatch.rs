@@ -1,57 +1,92 @@
-//! The core's part of the three most frequent events: a timer fires, a message arrives, a worker is done. Each has one caller,
-//! the cluster's loop, and is compiled into it.
+//! The core's bookkeeping for the three most frequent events: timers, message arrivals and finished workers.
+//!
+//! These functions are inlined into the cluster's event loop, which then calls the node's handler.
 
 use std::ops::ControlFlow;
 
-use super::{Body, Core};
+use super::{Core, Event};
 use crate::node::NodeId;
 use crate::trace::Kind;
 
 impl Core {
-    /// A timer fires, or work that the node began itself is done; its slot is free then. False where that does not happen now.
+    /// Returns true if the event's node can handle it now. Otherwise parks or discards the event.
+    #[inline(always)]
+    pub(crate) fn check_runnable(&mut self, slot: u32) -> bool {
+        let event = &self.slots[slot as usize];
+        let state = &self.nodes[event.node as usize];
+        if event.incarnation == state.incarnation() && state.runnable {
+            return true;
+        }
+        self.park_or_discard(slot);
+        false
+    }
+
+    /// Parks an event if its node is paused, or discards it if its incarnation has ended.
+    #[cold]
+    #[inline(never)]
+    fn park_or_discard(&mut self, slot: u32) {
+        let event = &self.slots[slot as usize];
+        let state = &self.nodes[event.node as usize];
+        if event.incarnation == state.incarnation() && state.up {
+            self.machines[event.node as usize].parked.push(slot);
+        } else {
+            self.release(slot);
+        }
+    }
+
+    /// Records an expired timer or a completed job, and frees its slot. Returns false if the node cannot handle it now.
     #[inline(always)]
     pub(crate) fn fire(&mut self, slot: u32, kind: Kind) -> bool {
-        if !self.alive(slot) {
+        if !self.check_runnable(slot) {
             return false;
         }
-        // No message belongs to it, so that most of what is hashed and recorded is known beforehand.
-        let Body { node, cause, .. } = self.bodies[slot as usize];
+        // The slot's message fields are stale. Using constants instead also lets the compiler simplify the hashing.
+        let Event { node, cause, .. } = self.slots[slot as usize];
         self.release(slot);
-        self.record(kind, &Body { node, cause, ..Body::BLANK });
+        self.record(kind, &Event { node, cause, ..Event::BLANK });
         true
     }
 
-    /// A message is due. Breaks where it is lost or has to wait, with whether that was an event of the run.
+    /// Records the arrival of a message, and returns `Continue` if the caller should deliver it.
+    ///
+    /// Returns `Break(recorded)` if the message was lost or has to wait. `recorded` is true if an event was recorded.
     #[inline(always)]
     pub(crate) fn arrive(&mut self, slot: u32) -> ControlFlow<bool> {
-        if !self.is_in_order(slot) {
-            return self.arrive_with_care(slot);
+        if !self.is_unobstructed_datagram(slot) {
+            return self.arrive_slow(slot);
         }
-        let body = self.bodies[slot as usize];
-        self.record(Kind::Arrive, &body);
+        let event = self.slots[slot as usize];
+        self.record(Kind::Arrive, &event);
         ControlFlow::Continue(())
+    }
+
+    #[inline(always)]
+    fn is_unobstructed_datagram(&self, slot: u32) -> bool {
+        let event = &self.slots[slot as usize];
+        self.nodes[event.node as usize].unobstructed && !event.on_stream
     }
 
     #[inline(never)]
-    fn arrive_with_care(&mut self, slot: u32) -> ControlFlow<bool> {
-        let (body, before) = (self.bodies[slot as usize], self.events);
-        if !self.admit(slot, &body) {
-            return ControlFlow::Break(self.events != before);
+    fn arrive_slow(&mut self, slot: u32) -> ControlFlow<bool> {
+        let event = self.slots[slot as usize];
+        let events_before = self.events;
+        if !self.admit(slot, &event) {
+            return ControlFlow::Break(self.events != events_before);
         }
-        self.record(Kind::Arrive, &body);
+        self.record(Kind::Arrive, &event);
         ControlFlow::Continue(())
     }
 
-    /// A worker of this node is done with a message; its slot is free then. False where that does not happen now.
+    /// Records that a worker finished a message, and frees its slot. Returns false if the node cannot handle it now.
     #[inline(always)]
     pub(crate) fn serve(&mut self, slot: u32, node: NodeId) -> bool {
-        if !self.alive(slot) {
+        if !self.check_runnable(slot) {
             return false;
         }
-        let body = self.bodies[slot as usize];
+        let event = self.slots[slot as usize];
         self.release(slot);
-        self.record(Kind::Served, &body);
-        self.end_work(node);
+        self.record(Kind::Served, &event);
+        self.release_worker(node);
         true
     }
 }

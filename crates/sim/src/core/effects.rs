@@ -1,25 +1,32 @@
-//! Faults in force, as effects on links and nodes. They are computed anew whenever a fault begins or ends, so
-//! that overlapping faults need no bookkeeping of their own.
+//! Translates the active faults into effects on links, nodes and client traffic.
+//!
+//! All effects are recomputed from scratch whenever a fault starts or ends, so overlapping faults need no undo logic.
 
-use super::Core;
+use super::{Core, NORMAL_TRAFFIC};
 use crate::fault::{Entry, Fault, FaultKind, Selector};
-use crate::node::{NodeId, Traffic};
+use crate::node::NodeId;
 use crate::time::Nanos;
 
-/// What an active fault does to links.
+/// The flag for a node that [`Fault::from`] selects.
+const FROM_SIDE: u16 = 1;
+/// The flag for a node that [`Fault::to`] selects.
+const TO_SIDE: u16 = 2;
+
+/// The effect of one fault on a set of links.
 #[derive(Clone, Debug)]
-pub struct Effect {
-    /// Group of each node for a partition, or side: bit 0 "from", bit 1 "to".
-    pub(crate) side: Vec<u16>,
-    pub(crate) what: Work,
-    pub(crate) since: Nanos,
-    /// Only what goes from the one side to the other.
-    pub(crate) directed: bool,
+pub struct LinkEffect {
+    /// For each node, its group number in a partition, or otherwise its `FROM_SIDE` and `TO_SIDE` flags.
+    sides: Vec<u16>,
+    pub(super) kind: EffectKind,
+    start_time: Nanos,
+    /// Whether only messages from `FROM_SIDE` to `TO_SIDE` are affected.
+    directed: bool,
 }
 
+/// The subset of [`FaultKind`] that affects links.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Work {
-    Split,
+pub(super) enum EffectKind {
+    Partition,
     Cut,
     Flap(Nanos),
     Loss(f64),
@@ -29,20 +36,48 @@ pub(crate) enum Work {
     Bandwidth(u64),
 }
 
-impl Effect {
-    /// Whether messages between these nodes are concerned, in this direction.
+impl LinkEffect {
+    /// Returns true if the effect applies to messages from node `from` to node `to`.
     #[must_use]
-    pub fn concerns(&self, from: usize, to: usize) -> bool {
-        let (a, b) = (self.side[from], self.side[to]);
-        match self.what {
-            Work::Split => a != b,
-            _ => (a & 1 != 0 && b & 2 != 0) || (!self.directed && a & 2 != 0 && b & 1 != 0),
+    pub fn applies_to(&self, from: usize, to: usize) -> bool {
+        let (sender, receiver) = (self.sides[from], self.sides[to]);
+        if matches!(self.kind, EffectKind::Partition) {
+            return sender != receiver;
+        }
+        let forward = sender & FROM_SIDE != 0 && receiver & TO_SIDE != 0;
+        let backward = sender & TO_SIDE != 0 && receiver & FROM_SIDE != 0;
+        forward || (backward && !self.directed)
+    }
+}
+
+/// The combined effect of the active faults on one node.
+#[derive(Clone, Copy)]
+struct NodeEffects {
+    slowdown: f64,
+    disk_stalled: bool,
+    disk_full: bool,
+    clock_offset: i64,
+    drift_ppm: f64,
+}
+
+impl NodeEffects {
+    const NONE: Self =
+        Self { slowdown: 1.0, disk_stalled: false, disk_full: false, clock_offset: 0, drift_ppm: 0.0 };
+
+    fn add(&mut self, fault: &FaultKind) {
+        match fault {
+            FaultKind::Slow(factor) => self.slowdown *= factor,
+            FaultKind::StallDisk => self.disk_stalled = true,
+            FaultKind::FillDisk => self.disk_full = true,
+            FaultKind::ClockOffset(offset) => self.clock_offset += offset,
+            FaultKind::ClockDrift(ppm) => self.drift_ppm += ppm,
+            _ => {}
         }
     }
 }
 
 impl Core {
-    /// The nodes that a selector means now.
+    /// Returns the nodes that match any of the selectors, in ascending order.
     #[must_use]
     pub fn selected(&self, selectors: &[Selector]) -> Vec<NodeId> {
         let matches = |index: usize| {
@@ -56,124 +91,119 @@ impl Core {
         (0..self.nodes.len()).filter(|index| matches(*index)).map(|index| NodeId(index as u32)).collect()
     }
 
-    fn sides(&self, fault: &Fault) -> Vec<u16> {
-        let mut side = vec![0u16; self.nodes.len()];
-        for node in self.selected(&fault.from) {
-            side[node.index()] |= 1;
-        }
-        if fault.to.is_empty() {
-            // No other end named: all links of these nodes.
-            side.iter_mut().for_each(|s| *s |= 2);
-        } else {
-            for node in self.selected(&fault.to) {
-                side[node.index()] |= 2;
-            }
-        }
-        side
-    }
-
-    /// Whether a link is cut now.
+    /// Returns true if a fault currently blocks messages from `from` to `to`.
     #[must_use]
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        self.effects.iter().any(|effect| {
-            let cuts = match effect.what {
-                Work::Split | Work::Cut => true,
-                Work::Flap(period) => ((self.now - effect.since) / period.max(1)).is_multiple_of(2),
+        self.link_effects.iter().any(|effect| {
+            let blocks = match effect.kind {
+                EffectKind::Partition | EffectKind::Cut => true,
+                EffectKind::Flap(period) => {
+                    ((self.now - effect.start_time) / period.max(1)).is_multiple_of(2)
+                }
                 _ => false,
             };
-            cuts && from != to && effect.concerns(from.index(), to.index())
+            blocks && from != to && effect.applies_to(from.index(), to.index())
         })
     }
 
-    /// What a fault that cuts links does to them while it is in force; nothing for any other fault.
+    /// Returns the effect that a fault has while active, if it is a kind that cuts links.
     #[must_use]
-    pub fn cut(&self, fault: &Fault) -> Option<Effect> {
-        let work = match &fault.kind {
+    pub fn cut_effect(&self, fault: &Fault) -> Option<LinkEffect> {
+        let kind = match &fault.kind {
             FaultKind::Partition(groups) => {
-                let mut side = vec![0u16; self.nodes.len()];
+                // Nodes that are not listed stay in group 0.
+                let mut sides = vec![0u16; self.nodes.len()];
                 for (group, selectors) in groups.iter().enumerate() {
                     for node in self.selected(selectors) {
-                        side[node.index()] = group as u16 + 1;
+                        sides[node.index()] = group as u16 + 1;
                     }
                 }
-                return Some(Effect { side, what: Work::Split, since: fault.at, directed: false });
+                return Some(LinkEffect {
+                    sides,
+                    kind: EffectKind::Partition,
+                    start_time: fault.at,
+                    directed: false,
+                });
             }
-            FaultKind::OneWay | FaultKind::Cut => Work::Cut,
-            FaultKind::Flap(period) => Work::Flap(*period),
+            FaultKind::OneWay | FaultKind::Cut => EffectKind::Cut,
+            FaultKind::Flap(period) => EffectKind::Flap(*period),
             _ => return None,
         };
-        Some(self.on_links(fault, work))
+        Some(self.link_effect(fault, kind))
     }
 
-    fn on_links(&self, fault: &Fault, what: Work) -> Effect {
+    fn link_effect(&self, fault: &Fault, kind: EffectKind) -> LinkEffect {
+        // An empty `to` selects all nodes.
+        let mut sides = vec![if fault.to.is_empty() { TO_SIDE } else { 0 }; self.nodes.len()];
+        for node in self.selected(&fault.from) {
+            sides[node.index()] |= FROM_SIDE;
+        }
+        for node in self.selected(&fault.to) {
+            sides[node.index()] |= TO_SIDE;
+        }
         let directed = fault.directed || fault.kind == FaultKind::OneWay;
-        Effect { side: self.sides(fault), what, since: fault.at, directed }
+        LinkEffect { sides, kind, start_time: fault.at, directed }
     }
 
-    /// Derives everything that active faults imply.
-    pub(crate) fn recompute(&mut self) {
-        let mut effects = Vec::new();
-        let mut traffic = Traffic { extra_permille: 0, hot_permille: 0, hot_key: 0 };
-        let count = self.nodes.len();
-        let (mut slow, mut stalled, mut full) = (vec![1.0; count], vec![false; count], vec![false; count]);
-        let (mut offset, mut ppm) = (vec![0i64; count], vec![0.0; count]);
+    /// Recomputes and applies the effects of all active faults.
+    pub(crate) fn recompute_effects(&mut self) {
+        let mut link_effects = Vec::new();
+        let mut node_effects = vec![NodeEffects::NONE; self.nodes.len()];
+        let mut traffic = NORMAL_TRAFFIC;
         for &index in &self.active {
             let Entry::Fault(fault) = &self.entries[index as usize] else { continue };
-            if let Some(cut) = self.cut(fault) {
-                effects.push(cut);
+            if let Some(cut) = self.cut_effect(fault) {
+                link_effects.push(cut);
                 continue;
             }
-            let work = match &fault.kind {
-                FaultKind::Loss(p) => Work::Loss(*p),
-                FaultKind::Duplicate(p) => Work::Duplicate(*p),
-                FaultKind::Reorder(p, by) => Work::Reorder(*p, *by),
-                FaultKind::Latency(add) => Work::Latency(*add),
-                FaultKind::Bandwidth(bytes) => Work::Bandwidth(*bytes),
+            let kind = match &fault.kind {
+                FaultKind::Loss(probability) => EffectKind::Loss(*probability),
+                FaultKind::Duplicate(probability) => EffectKind::Duplicate(*probability),
+                FaultKind::Reorder(probability, delay) => EffectKind::Reorder(*probability, *delay),
+                FaultKind::Latency(extra) => EffectKind::Latency(*extra),
+                FaultKind::Bandwidth(limit) => EffectKind::Bandwidth(*limit),
                 FaultKind::TrafficSpike(factor) => {
                     traffic.extra_permille += ((factor - 1.0).max(0.0) * 1000.0) as u32;
                     continue;
                 }
-                FaultKind::HotKey(key, share) => {
+                FaultKind::HotKey(key, fraction) => {
                     traffic.hot_key = *key;
-                    traffic.hot_permille = (share * 1000.0) as u32;
+                    traffic.hot_permille = (fraction * 1000.0) as u32;
                     continue;
                 }
-                other => {
+                node_fault => {
                     for node in self.selected(&fault.from) {
-                        let at = node.index();
-                        match other {
-                            FaultKind::Slow(factor) => slow[at] *= factor,
-                            FaultKind::StallDisk => stalled[at] = true,
-                            FaultKind::FillDisk => full[at] = true,
-                            FaultKind::ClockOffset(by) => offset[at] += by,
-                            FaultKind::ClockDrift(by) => ppm[at] += by,
-                            _ => {}
-                        }
+                        node_effects[node.index()].add(node_fault);
                     }
                     continue;
                 }
             };
-            effects.push(self.on_links(fault, work));
+            link_effects.push(self.link_effect(fault, kind));
         }
-        self.plain = effects.is_empty() && self.network.is_plain();
-        self.constant = self.network.constant().filter(|_| self.plain);
-        self.effects = effects;
+        self.delay_only = link_effects.is_empty() && self.network.is_delay_only();
+        self.constant_latency = self.network.constant_latency().filter(|_| self.delay_only);
+        self.link_effects = link_effects;
         self.traffic = traffic;
-        for at in 0..count {
-            self.set_slow(at as u32, slow[at]);
-            // A disk that stalls now cannot undo a write-back that was due earlier.
-            self.write_back(NodeId(at as u32));
-            let (node, gear) = (&mut self.nodes[at], &mut self.gear[at]);
-            node.derive(&self.effects);
-            node.full = full[at];
-            gear.clock.offset = offset[at] + gear.clock.jumped;
-            gear.clock.set_rate(self.now, (ppm[at] * 1000.0) as i64);
-            node.steady = gear.clock.is_true() && !gear.is_slowed();
-            node.stalled = stalled[at];
-            if !node.stalled {
-                for slot in std::mem::take(&mut gear.disk.held) {
-                    self.queue.push_first(self.now, slot);
-                }
+        for (node, effects) in (0u32..).zip(node_effects) {
+            self.apply_node_effects(NodeId(node), effects);
+        }
+    }
+
+    fn apply_node_effects(&mut self, node: NodeId, effects: NodeEffects) {
+        self.set_slowdown(node.0, effects.slowdown);
+        // Apply any overdue write-back first, so that a stall that starts now does not suppress it.
+        self.write_back(node);
+        let state = &mut self.nodes[node.index()];
+        let machine = &mut self.machines[node.index()];
+        state.refresh_flags(&self.link_effects);
+        state.full = effects.disk_full;
+        machine.clock.offset = effects.clock_offset + machine.clock.total_jumps;
+        machine.clock.set_drift(self.now, (effects.drift_ppm * 1000.0) as i64);
+        state.nominal = machine.clock.shows_true_time() && !machine.is_slowed();
+        state.stalled = effects.disk_stalled;
+        if !state.stalled {
+            for slot in std::mem::take(&mut machine.disk.stalled_syncs) {
+                self.queue.push_first(self.now, slot);
             }
         }
     }

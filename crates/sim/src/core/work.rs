@@ -1,203 +1,248 @@
-//! Work that nodes schedule themselves: each piece on its own, or all of them sharing a node's cores.
+//! Jobs that nodes start themselves, with [`Context::start_work`](crate::Context::start_work).
 //!
-//! Sharing is kept as progress: how much each piece that has been there since the node was last idle has got done
-//! of its demand. All pieces advance alike, so one number serves them all, and a piece is done when the progress
-//! has grown by its demand since it began.
+//! A job on a dedicated core is simply an event at its completion time. Jobs on shared cores follow the
+//! *processor sharing* model, in which all of them advance at the same rate. A single counter, `progress`,
+//! therefore tracks them all: a job completes when the counter has grown by the job's demand. Only the earliest
+//! completion has an event in the queue.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use super::{Body, Core, Due, NONE};
+use super::{Core, Event, EventKind, NONE};
 use crate::node::{NodeId, WorkId};
 use crate::queue::SLOT_BITS;
 use crate::time::Nanos;
 
-/// Progress is counted in parts of a nanosecond, so many to the power of two.
-const PART_BITS: u32 = 32;
-/// A slow factor is taken as a decimal fraction with this denominator at most: so people write it.
-const SLOW_UNIT: u32 = 1_000_000;
-/// Rounding may leave the progress a little short of what it should be, by less than a part for each change of the
-/// number of pieces. An end that is within two to minus this power after a whole nanosecond is that nanosecond.
-const SLACK_BITS: u32 = 12;
+/// Progress is a fixed-point number of nanoseconds with this many fractional bits.
+const FRACTION_BITS: u32 = 32;
+/// Slowdown factors are written in decimal, so they are converted to exact fractions with up to six decimal
+/// places.
+const MAX_DENOMINATOR: u32 = 1_000_000;
+/// Each update rounds the progress down slightly. To compensate, a completion that falls within 2^-12 ns after a
+/// whole nanosecond is rounded down instead of up.
+const TOLERANCE_BITS: u32 = 12;
 
-/// The pieces of work that share a node's cores.
-#[derive(Clone, Debug)]
-pub(crate) struct Sharing {
-    /// (Progress at which it is done, sequence and slot). What was stopped stays until it comes first.
-    pieces: BinaryHeap<Reverse<(u128, u64)>>,
-    /// Pieces under way: those that were not stopped.
-    count: u32,
-    /// Pieces begun since the node was idle.
-    begun: u64,
-    progress: u128,
-    /// When the progress was that.
-    since: Nanos,
-    /// The event at the next end, and when that is.
-    tick: u32,
-    tick_at: Nanos,
+/// A job on shared cores. Jobs are ordered by when they complete, then by when they started.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Job {
+    /// The value of `SharedCores::progress` at which the job completes.
+    finish: u128,
+    /// The job's start order in the high bits, and its slot in the low `SLOT_BITS`.
+    order: u64,
 }
 
-impl Sharing {
+impl Job {
+    const fn slot(&self) -> u32 {
+        (self.order as u32) & ((1 << SLOT_BITS) - 1)
+    }
+}
+
+/// A job advances by `progress` units every `nanos` nanoseconds.
+struct Rate {
+    progress: u128,
+    nanos: u128,
+}
+
+/// The jobs that share a node's cores.
+#[derive(Clone, Debug)]
+pub(crate) struct SharedCores {
+    /// A min-heap. A stopped job stays in it until it reaches the top.
+    jobs: BinaryHeap<Reverse<Job>>,
+    /// The number of jobs that have not been stopped.
+    running: u32,
+    /// The number of jobs started since the node was last idle.
+    started: u64,
+    progress: u128,
+    /// The time at which `progress` was last updated.
+    updated_at: Nanos,
+    /// The slot of the event for the next completion, or `NONE`.
+    due_slot: u32,
+    /// The time of that event.
+    due_at: Nanos,
+}
+
+impl SharedCores {
     const fn new() -> Self {
-        Self { pieces: BinaryHeap::new(), count: 0, begun: 0, progress: 0, since: 0, tick: NONE, tick_at: 0 }
+        Self {
+            jobs: BinaryHeap::new(),
+            running: 0,
+            started: 0,
+            progress: 0,
+            updated_at: 0,
+            due_slot: NONE,
+            due_at: 0,
+        }
     }
 
-    /// Progress of each piece in a nanosecond, as a fraction.
-    fn rate(&self, cores: u32, slow: f64) -> (u128, u128) {
-        // As few digits as hold the factor: small numbers divide faster.
-        let mut unit = 1;
-        while unit < SLOW_UNIT && (slow < 1.0 / f64::from(unit) || (slow * f64::from(unit)).fract() != 0.0) {
-            unit *= 10;
+    /// Returns the rate at which each job currently advances.
+    fn rate(&self, cores: u32, slowdown: f64) -> Rate {
+        // Use the smallest power of ten that represents the factor, because small numbers divide faster.
+        let mut denominator = 1;
+        while denominator < MAX_DENOMINATOR
+            && (slowdown < 1.0 / f64::from(denominator) || (slowdown * f64::from(denominator)).fract() != 0.0)
+        {
+            denominator *= 10;
         }
-        let factor = ((slow * f64::from(unit) + 0.5) as u64).clamp(1, 1 << 48);
-        let (parts, per) = (u128::from(unit) << PART_BITS, u128::from(factor));
-        if self.count <= cores {
-            (parts, per)
+        let numerator = ((slowdown * f64::from(denominator) + 0.5) as u64).clamp(1, 1 << 48);
+        let full_speed =
+            Rate { progress: u128::from(denominator) << FRACTION_BITS, nanos: u128::from(numerator) };
+        if self.running <= cores {
+            full_speed
         } else {
-            (parts * u128::from(cores), per * u128::from(self.count))
+            Rate {
+                progress: full_speed.progress * u128::from(cores),
+                nanos: full_speed.nanos * u128::from(self.running),
+            }
         }
     }
 
-    fn advance(&mut self, now: Nanos, cores: u32, slow: f64) {
-        let span = u128::from(now - self.since);
-        self.since = now;
-        if span > 0 && self.count > 0 {
-            let (parts, per) = self.rate(cores, slow);
-            self.progress += span.saturating_mul(parts) / per;
+    fn advance(&mut self, now: Nanos, cores: u32, slowdown: f64) {
+        let duration = u128::from(now - self.updated_at);
+        self.updated_at = now;
+        if duration > 0 && self.running > 0 {
+            let rate = self.rate(cores, slowdown);
+            self.progress += duration.saturating_mul(rate.progress) / rate.nanos;
         }
     }
 
-    /// When a piece that is done at this progress ends, if nothing changes.
-    fn end(&self, finish: u128, cores: u32, slow: f64) -> Nanos {
-        let (parts, per) = self.rate(cores, slow);
-        let left = finish.saturating_sub(self.progress).saturating_mul(per);
-        let span = left.saturating_add(parts - 1 - (parts >> SLACK_BITS)) / parts;
-        self.since.saturating_add(Nanos::try_from(span).unwrap_or(Nanos::MAX))
+    /// Returns the time at which the progress reaches `finish`, at the current rate.
+    fn completion_time(&self, finish: u128, cores: u32, slowdown: f64) -> Nanos {
+        let rate = self.rate(cores, slowdown);
+        let remaining = finish.saturating_sub(self.progress);
+        let round_up = rate.progress - 1 - (rate.progress >> TOLERANCE_BITS);
+        let duration = remaining.saturating_mul(rate.nanos).saturating_add(round_up) / rate.progress;
+        self.updated_at.saturating_add(Nanos::try_from(duration).unwrap_or(Nanos::MAX))
     }
 }
 
 impl Core {
-    /// A node begins with a piece of work; its timer goes under the same slot.
+    /// Starts a job. The caller stores its timer value under the returned slot.
     #[inline(never)]
-    pub(crate) fn begin_work(&mut self, node: NodeId, demand: Nanos) -> WorkId {
+    pub(crate) fn start_work(&mut self, node: NodeId, demand: Nanos) -> WorkId {
         let slot = self.allocate();
-        let at = node.index();
-        let (life, cause) = (self.nodes[at].life, self.events);
-        let body = Body { node: node.0, life, cause, aux: demand, ..Body::BLANK };
-        let cores = self.meta[at].cores;
+        let event = Event { aux: demand, ..self.local_event(EventKind::JobDone, node) };
+        let cores = self.meta[node.index()].cores;
         if cores == 0 {
-            let end = self.now.saturating_add(self.slowed(node, demand));
-            self.enqueue(slot, end, Body { due: Due::Work, ..body });
+            let end = self.now.saturating_add(self.work_duration(node, demand));
+            self.enqueue(slot, end, event);
         } else {
-            self.fill(slot, Nanos::MAX, Body { due: Due::Shared, ..body });
-            let gear = &mut self.gear[at];
-            let sharing = gear.sharing.get_or_insert_with(|| Box::new(Sharing::new()));
-            sharing.advance(self.now, cores, gear.slow);
-            let finish = sharing.progress + (u128::from(demand) << PART_BITS);
-            sharing.pieces.push(Reverse((finish, (sharing.begun << SLOT_BITS) | u64::from(slot))));
-            sharing.begun += 1;
-            sharing.count += 1;
-            self.set_tick(node.0);
+            self.fill(slot, Nanos::MAX, Event { kind: EventKind::SharedJob, ..event });
+            let machine = &mut self.machines[node.index()];
+            let shared = machine.shared_cores.get_or_insert_with(|| Box::new(SharedCores::new()));
+            shared.advance(self.now, cores, machine.slowdown);
+            let finish = shared.progress + (u128::from(demand) << FRACTION_BITS);
+            let order = (shared.started << SLOT_BITS) | u64::from(slot);
+            shared.jobs.push(Reverse(Job { finish, order }));
+            shared.started += 1;
+            shared.running += 1;
+            self.reschedule_completion(node.0);
         }
-        WorkId { slot, stamp: self.bodies[slot as usize].stamp }
+        WorkId { slot, generation: self.slots[slot as usize].generation }
     }
 
-    /// Stops a piece of work of this node; false where it is not under way.
+    /// Stops one of the node's jobs. Returns false if there is no such job.
     #[inline(never)]
     pub(crate) fn stop_work(&mut self, node: NodeId, work: WorkId) -> bool {
-        let gear = &mut self.gear[node.index()];
-        let body = &mut self.bodies[work.slot as usize];
-        let life = self.nodes[node.index()].life;
-        let known = body.stamp == work.stamp && body.node == node.0 && body.life == life;
-        if !known || !matches!(body.due, Due::Work | Due::Shared) {
+        let machine = &mut self.machines[node.index()];
+        let event = &mut self.slots[work.slot as usize];
+        let incarnation = self.nodes[node.index()].incarnation();
+        let is_current =
+            event.generation == work.generation && event.node == node.0 && event.incarnation == incarnation;
+        if !is_current || !matches!(event.kind, EventKind::JobDone | EventKind::SharedJob) {
             return false;
         }
-        if std::mem::replace(&mut body.due, Due::Cancelled) == Due::Shared
-            && let Some(sharing) = &mut gear.sharing
+        if std::mem::replace(&mut event.kind, EventKind::Canceled) == EventKind::SharedJob
+            && let Some(shared) = &mut machine.shared_cores
         {
-            sharing.advance(self.now, self.meta[node.index()].cores, gear.slow);
-            sharing.count = sharing.count.saturating_sub(1);
-            self.set_tick(node.0);
+            shared.advance(self.now, self.meta[node.index()].cores, machine.slowdown);
+            shared.running = shared.running.saturating_sub(1);
+            self.reschedule_completion(node.0);
         }
         true
     }
 
-    /// The event at the end of a shared piece of work: the piece's slot, which is now as that of work on its own
-    /// that is done.
+    /// Handles a `SharedJobDue` event. Turns the job that completed into a `JobDone` event, and returns its slot.
     #[inline(never)]
-    pub(crate) fn end_shared(&mut self, tick: u32, node: u32) -> Option<u32> {
-        self.release(tick);
-        let gear = &mut self.gear[node as usize];
-        let sharing = gear.sharing.as_mut()?;
-        sharing.tick = NONE;
-        sharing.advance(self.now, self.meta[node as usize].cores, gear.slow);
-        let Reverse((_, place)) = sharing.pieces.pop()?;
-        sharing.count = sharing.count.saturating_sub(1);
-        let slot = slot_of(place);
-        self.bodies[slot as usize].due = Due::Work;
-        // Before the node hears of it: what ends at the same instant comes before what the node does now.
-        self.set_tick(node);
+    pub(crate) fn complete_shared_job(&mut self, due_slot: u32, node: u32) -> Option<u32> {
+        self.release(due_slot);
+        let machine = &mut self.machines[node as usize];
+        let shared = machine.shared_cores.as_mut()?;
+        shared.due_slot = NONE;
+        shared.advance(self.now, self.meta[node as usize].cores, machine.slowdown);
+        let Reverse(job) = shared.jobs.pop()?;
+        shared.running = shared.running.saturating_sub(1);
+        let slot = job.slot();
+        self.slots[slot as usize].kind = EventKind::JobDone;
+        // Do this before the node's handler runs, so that simultaneous completions precede the events that it
+        // schedules.
+        self.reschedule_completion(node);
         Some(slot)
     }
 
-    /// Work takes so many times as long from now on, also what is shared and under way.
-    pub(crate) fn set_slow(&mut self, node: u32, slow: f64) {
-        let gear = &mut self.gear[node as usize];
-        let old = std::mem::replace(&mut gear.slow, slow);
-        #[expect(clippy::float_cmp, reason = "the same faults give the same factor")]
-        if old != slow
-            && let Some(sharing) = &mut gear.sharing
+    /// Sets the node's slowdown factor, which also affects the shared jobs that are already running.
+    pub(crate) fn set_slowdown(&mut self, node: u32, slowdown: f64) {
+        let machine = &mut self.machines[node as usize];
+        let old_slowdown = std::mem::replace(&mut machine.slowdown, slowdown);
+        #[expect(clippy::float_cmp, reason = "the same faults give exactly the same factor")]
+        if old_slowdown != slowdown
+            && let Some(shared) = &mut machine.shared_cores
         {
-            sharing.advance(self.now, self.meta[node as usize].cores, old);
-            self.set_tick(node);
+            shared.advance(self.now, self.meta[node as usize].cores, old_slowdown);
+            self.reschedule_completion(node);
         }
     }
 
-    /// A life ended: its shared work is gone. (Work on its own is dropped when it would have been done.)
-    pub(crate) fn drop_shared(&mut self, node: u32) {
-        let Some(mut sharing) = self.gear[node as usize].sharing.take() else { return };
-        for Reverse((_, place)) in sharing.pieces.drain() {
-            self.release(slot_of(place));
+    /// Discards the shared jobs of a process that has ended. Jobs on dedicated cores are discarded when they come
+    /// due.
+    pub(crate) fn drop_shared_jobs(&mut self, node: u32) {
+        let Some(mut shared) = self.machines[node as usize].shared_cores.take() else { return };
+        for Reverse(job) in shared.jobs.drain() {
+            self.release(job.slot());
         }
-        if sharing.tick != NONE {
-            self.bodies[sharing.tick as usize].due = Due::Cancelled;
+        if shared.due_slot != NONE {
+            self.slots[shared.due_slot as usize].kind = EventKind::Canceled;
         }
-        // The room that it has is kept.
-        *sharing = Sharing { pieces: sharing.pieces, ..Sharing::new() };
-        self.gear[node as usize].sharing = Some(sharing);
+        // Keep the heap's allocation.
+        *shared = SharedCores { jobs: shared.jobs, ..SharedCores::new() };
+        self.machines[node as usize].shared_cores = Some(shared);
     }
 
-    /// Schedules the event at the next end, wherever that has moved.
-    fn set_tick(&mut self, node: u32) {
-        let gear = &mut self.gear[node as usize];
-        let (slow, cores) = (gear.slow, self.meta[node as usize].cores);
-        let Some(mut sharing) = gear.sharing.take() else { return };
-        let mut next = None;
-        while let Some(Reverse((finish, place))) = sharing.pieces.peek() {
-            let slot = slot_of(*place);
-            if self.bodies[slot as usize].due != Due::Cancelled {
-                next = Some(sharing.end(*finish, cores, slow));
+    /// Updates the `SharedJobDue` event after the set of jobs or their rate has changed.
+    fn reschedule_completion(&mut self, node: u32) {
+        let machine = &mut self.machines[node as usize];
+        let slowdown = machine.slowdown;
+        let cores = self.meta[node as usize].cores;
+        let Some(mut shared) = machine.shared_cores.take() else { return };
+        let mut next_completion = None;
+        while let Some(Reverse(job)) = shared.jobs.peek() {
+            let slot = job.slot();
+            if self.slots[slot as usize].kind != EventKind::Canceled {
+                next_completion = Some(shared.completion_time(job.finish, cores, slowdown));
                 break;
             }
             self.release(slot);
-            sharing.pieces.pop();
+            shared.jobs.pop();
         }
-        if sharing.tick != NONE && next != Some(sharing.tick_at) {
-            self.bodies[sharing.tick as usize].due = Due::Cancelled;
-            sharing.tick = NONE;
+        if shared.due_slot != NONE && next_completion != Some(shared.due_at) {
+            self.slots[shared.due_slot as usize].kind = EventKind::Canceled;
+            shared.due_slot = NONE;
         }
-        match next {
-            None => (sharing.progress, sharing.begun) = (0, 0),
-            Some(at) if sharing.tick == NONE => {
-                (sharing.tick, sharing.tick_at) = (self.allocate(), at);
-                self.enqueue(sharing.tick, at, Body { due: Due::Tick, node, ..Body::BLANK });
+        match next_completion {
+            None => {
+                shared.progress = 0;
+                shared.started = 0;
+            }
+            Some(at) if shared.due_slot == NONE => {
+                shared.due_slot = self.allocate();
+                shared.due_at = at;
+                self.enqueue(
+                    shared.due_slot,
+                    at,
+                    Event { kind: EventKind::SharedJobDue, node, ..Event::BLANK },
+                );
             }
             Some(_) => {}
         }
-        self.gear[node as usize].sharing = Some(sharing);
+        self.machines[node as usize].shared_cores = Some(shared);
     }
-}
-
-const fn slot_of(place: u64) -> u32 {
-    (place as u32) & ((1 << SLOT_BITS) - 1)
 }

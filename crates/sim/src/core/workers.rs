@@ -1,79 +1,94 @@
-//! Nodes' workers, and the messages that wait for them.
+//! Each node's pool of workers and its FIFO queue.
+//!
+//! A message with a nonzero [`demand`](crate::Node::demand) occupies a worker for that long before the node's
+//! handler sees it. If all workers are busy, the message waits in a list that is linked through the event slots.
 
-use super::{Body, Core, Due, Gear, NONE, NodeState};
+use super::{Core, Event, EventKind, Machine, NONE, NodeState};
 use crate::node::NodeId;
 use crate::time::{Nanos, nanos_from_f64};
 
 impl Core {
-    /// A message that costs work has arrived: a worker begins with it, or it waits. False where the queue is full.
+    /// Assigns a message to an idle worker, or queues it. Returns false if the queue is full.
     #[inline]
-    pub(crate) fn take_on(&mut self, slot: u32, node: NodeId, demand: Nanos) -> bool {
-        let (state, gear) = (&mut self.nodes[node.index()], &mut self.gear[node.index()]);
-        let free = state.workers == 0 || state.busy < state.workers;
-        if !free && gear.queue_limit > 0 && state.queued >= gear.queue_limit {
+    pub(crate) fn submit_to_workers(&mut self, slot: u32, node: NodeId, demand: Nanos) -> bool {
+        let state = &mut self.nodes[node.index()];
+        let machine = &mut self.machines[node.index()];
+        let has_idle_worker = state.workers == 0 || state.busy < state.workers;
+        if !has_idle_worker && machine.queue_limit > 0 && state.queued >= machine.queue_limit {
             return false;
         }
-        let body = &mut self.bodies[slot as usize];
-        (body.due, body.cause, body.aux) = (Due::Served, self.events, demand);
-        if free {
+        let event = &mut self.slots[slot as usize];
+        event.kind = EventKind::Served;
+        event.cause = self.events;
+        event.aux = demand;
+        if has_idle_worker {
             state.busy += 1;
-            self.queue.push(begin(body, state, gear, self.now), slot);
+            self.queue.push(start_service(event, state, machine, self.now), slot);
             return true;
         }
         state.queued += 1;
-        body.next = NONE;
-        match self.bodies.get_mut(std::mem::replace(&mut gear.queue_tail, slot) as usize) {
+        event.next = NONE;
+        match self.slots.get_mut(std::mem::replace(&mut machine.queue_tail, slot) as usize) {
             Some(last) => last.next = slot,
-            None => gear.queue_head = slot,
+            None => machine.queue_head = slot,
         }
         true
     }
 
-    /// A worker is done with a message; it begins with the next one that waits.
+    /// Moves a worker that has finished to the next waiting message, or makes it idle.
     #[inline(always)]
-    pub(super) fn end_work(&mut self, node: NodeId) {
-        let (state, gear) = (&mut self.nodes[node.index()], &mut self.gear[node.index()]);
-        match next(&mut self.bodies, state, gear) {
-            Some((slot, body)) => self.queue.push(begin(body, state, gear, self.now), slot),
+    pub(super) fn release_worker(&mut self, node: NodeId) {
+        let state = &mut self.nodes[node.index()];
+        let machine = &mut self.machines[node.index()];
+        match dequeue(&mut self.slots, state, machine) {
+            Some((slot, event)) => self.queue.push(start_service(event, state, machine, self.now), slot),
             None => state.busy -= 1,
         }
     }
 
-    /// How long work takes that begins now and has a processor of its own.
+    /// Returns how long work that starts now takes on a dedicated core.
     #[inline]
-    pub(crate) fn slowed(&self, node: NodeId, demand: Nanos) -> Nanos {
-        slowed(&self.nodes[node.index()], &self.gear[node.index()], demand)
+    pub(crate) fn work_duration(&self, node: NodeId, demand: Nanos) -> Nanos {
+        apply_slowdown(&self.nodes[node.index()], &self.machines[node.index()], demand)
     }
 
-    /// Takes the next work that waits at a node's processor; gives its slot.
-    pub(crate) fn next_work(&mut self, node: NodeId) -> Option<u32> {
-        next(&mut self.bodies, &mut self.nodes[node.index()], &mut self.gear[node.index()])
+    /// Removes the first message from a node's queue, and returns its slot.
+    pub(crate) fn pop_waiting(&mut self, node: NodeId) -> Option<u32> {
+        dequeue(&mut self.slots, &mut self.nodes[node.index()], &mut self.machines[node.index()])
             .map(|(slot, _)| slot)
     }
 }
 
-/// A worker begins with a message; gives the instant at which it is done.
+/// Starts processing a message, and returns the time at which the worker finishes.
 #[inline(always)]
-fn begin(body: &mut Body, state: &NodeState, gear: &Gear, now: Nanos) -> Nanos {
-    body.life = state.life;
-    now.saturating_add(slowed(state, gear, body.aux))
+fn start_service(event: &mut Event, state: &NodeState, machine: &Machine, now: Nanos) -> Nanos {
+    event.incarnation = state.incarnation();
+    now.saturating_add(apply_slowdown(state, machine, event.aux))
 }
 
 #[inline(always)]
-fn slowed(state: &NodeState, gear: &Gear, demand: Nanos) -> Nanos {
-    // Where nothing slows it, whole nanoseconds stay whole.
-    if state.steady || !gear.is_slowed() { demand } else { nanos_from_f64(demand as f64 * gear.slow) }
+fn apply_slowdown(state: &NodeState, machine: &Machine, demand: Nanos) -> Nanos {
+    // Avoid floating point unless necessary, so that the demand stays exact.
+    if state.nominal || !machine.is_slowed() {
+        demand
+    } else {
+        nanos_from_f64(demand as f64 * machine.slowdown)
+    }
 }
 
-/// Takes the first message out of a node's queue: its slot and its body.
+/// Removes the first message from a node's queue, and returns its slot and its event.
 #[inline(always)]
-fn next<'a>(bodies: &'a mut [Body], state: &mut NodeState, gear: &mut Gear) -> Option<(u32, &'a mut Body)> {
-    let slot = gear.queue_head;
-    let body = bodies.get_mut(slot as usize).filter(|_| state.queued > 0)?;
-    gear.queue_head = body.next;
-    if body.next == NONE {
-        gear.queue_tail = NONE;
+fn dequeue<'a>(
+    slots: &'a mut [Event],
+    state: &mut NodeState,
+    machine: &mut Machine,
+) -> Option<(u32, &'a mut Event)> {
+    let slot = machine.queue_head;
+    let event = slots.get_mut(slot as usize).filter(|_| state.queued > 0)?;
+    machine.queue_head = event.next;
+    if event.next == NONE {
+        machine.queue_tail = NONE;
     }
     state.queued -= 1;
-    Some((slot, body))
+    Some((slot, event))
 }

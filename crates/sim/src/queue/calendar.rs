@@ -1,138 +1,152 @@
-//! Events that are due soon, where many are pending: a ring of piles, each for a short span of time, so narrow that
-//! most hold one event or none. Adding and taking cost the same however many there are.
+//! A calendar queue for events in the near future.
+//!
+//! Time is divided into a circular array of buckets, each narrow enough that it usually holds at most one event. A
+//! bucket is a sorted linked list, and a bitmap finds the next nonempty one. Inserting and popping therefore take
+//! constant time.
 
-use super::{SLOT_BITS, slot_of, time_of};
+use super::{NO_KEY, SLOT_BITS, slot_of, time_of};
 use crate::time::Nanos;
 
-/// Fewest and most piles in the ring: powers of two.
-const PILES: (usize, usize) = (1 << 12, 1 << 14);
-/// A pile takes a key only where no more than so many would come before it.
-const FEW: usize = 8;
-/// No slot.
-const NONE: u32 = (1 << SLOT_BITS) - 1;
+const MIN_BUCKETS: usize = 1 << 12;
+const MAX_BUCKETS: usize = 1 << 14;
+/// A bucket rejects a key if more than this many keys would precede it.
+const MAX_SCAN: usize = 8;
+/// Marks the end of a bucket's list.
+const NO_SLOT: u32 = (1 << SLOT_BITS) - 1;
 
-/// The ring.
 #[derive(Clone, Debug)]
-pub(super) struct Ring {
-    /// The key that comes first; `u128::MAX` where there is none.
+pub(super) struct Calendar {
+    /// The smallest key, or `NO_KEY` if the calendar is empty.
     pub(super) first: u128,
-    /// Nothing in it is due before this instant.
+    /// A lower bound on the times of all keys.
     now: Nanos,
-    /// How far ahead of that the ring reaches (ns).
-    reach: Nanos,
-    /// A pile is so many nanoseconds wide, to the power of two.
-    width: u32,
-    /// How many keys it has.
-    count: usize,
-    /// Of each pile the slot that comes first.
-    piles: Vec<u32>,
-    /// By slot: its key, with the next slot of the pile in place of its own.
-    keys: Vec<u128>,
-    /// Which piles hold something, a bit each.
-    filled: Vec<u64>,
+    /// How far beyond `now` the buckets extend.
+    horizon: Nanos,
+    /// Each bucket covers `1 << width_bits` nanoseconds.
+    width_bits: u32,
+    len: usize,
+    /// The first slot in each bucket. The number of buckets is a power of two.
+    heads: Vec<u32>,
+    /// The list entries, indexed by slot. An entry is the slot's key, with the slot bits replaced by the next slot in
+    /// the list. XORing with `old ^ new` changes those bits from `old` to `new`.
+    entries: Vec<u128>,
+    /// One bit per bucket, set if the bucket is not empty.
+    occupied: Vec<u64>,
 }
 
-impl Default for Ring {
+impl Default for Calendar {
     fn default() -> Self {
-        let (piles, keys, filled) = (Vec::new(), Vec::new(), Vec::new());
-        Self { first: u128::MAX, now: 0, reach: 0, width: 0, count: 0, piles, keys, filled }
+        Self {
+            first: NO_KEY,
+            now: 0,
+            horizon: 0,
+            width_bits: 0,
+            len: 0,
+            heads: Vec::new(),
+            entries: Vec::new(),
+            occupied: Vec::new(),
+        }
     }
 }
 
-impl Ring {
-    /// Begins at this instant; there must be nothing in it. So many keys are to come, which are due in two to the power of
-    /// `bits` nanoseconds on average: a pile becomes as wide as it takes for one of them, about, and the ring reaches four
-    /// times as far at least.
-    pub(super) fn open(&mut self, now: Nanos, bits: u32, count: usize) {
-        let piles = (4 * count).next_power_of_two().clamp(PILES.0, PILES.1);
-        self.piles.resize(piles, NONE);
-        self.filled.resize(piles / 64, 0);
+impl Calendar {
+    /// Sizes an empty calendar for `count` keys that are typically due about `1 << delay_bits` nanoseconds after `now`.
+    ///
+    /// The result has roughly one key per bucket, and a horizon of about four times the typical delay or more.
+    pub(super) fn reset(&mut self, now: Nanos, delay_bits: u32, count: usize) {
+        let buckets = (4 * count).next_power_of_two().clamp(MIN_BUCKETS, MAX_BUCKETS);
+        self.heads.resize(buckets, NO_SLOT);
+        self.occupied.resize(buckets / 64, 0);
         self.now = now;
-        self.width = bits.saturating_sub(count.ilog2().min(piles.ilog2() - 2)).min(40);
-        self.reach = (piles as Nanos - 1) << self.width;
+        let buckets_per_delay_bits = count.ilog2().min(buckets.ilog2() - 2);
+        self.width_bits = delay_bits.saturating_sub(buckets_per_delay_bits).min(40);
+        self.horizon = (buckets as Nanos - 1) << self.width_bits;
     }
 
-    fn pile_of(&self, key: u128) -> usize {
-        (time_of(key) >> self.width) as usize & (self.piles.len() - 1)
+    fn bucket_of(&self, key: u128) -> usize {
+        (time_of(key) >> self.width_bits) as usize & (self.heads.len() - 1)
     }
 
-    /// Adds a key; false where it is out of reach, or its pile too high.
+    /// Inserts a key. Returns false if the key is beyond the horizon or its bucket is too crowded.
     #[inline(always)]
-    pub(super) fn add(&mut self, key: u128) -> bool {
-        if time_of(key).wrapping_sub(self.now) >= self.reach {
+    pub(super) fn try_insert(&mut self, key: u128) -> bool {
+        if time_of(key).wrapping_sub(self.now) >= self.horizon {
             return false;
         }
-        let (slot, pile) = (slot_of(key), self.pile_of(key));
-        let mut next = self.piles[pile];
-        if next == NONE {
-            self.piles[pile] = slot;
-            self.filled[pile / 64] |= 1 << (pile % 64);
-        } else if key < self.keys[next as usize] {
-            self.piles[pile] = slot;
+        let slot = slot_of(key);
+        let bucket = self.bucket_of(key);
+        let mut next = self.heads[bucket];
+        if next == NO_SLOT {
+            self.heads[bucket] = slot;
+            self.occupied[bucket / 64] |= 1 << (bucket % 64);
+        } else if key < self.entries[next as usize] {
+            self.heads[bucket] = slot;
         } else {
-            let mut before = next;
-            let mut steps = 0;
+            let mut previous = next;
+            let mut scanned = 0;
             loop {
-                next = slot_of(self.keys[before as usize]);
-                if next == NONE || key < self.keys[next as usize] {
+                next = slot_of(self.entries[previous as usize]);
+                if next == NO_SLOT || key < self.entries[next as usize] {
                     break;
                 }
-                steps += 1;
-                if steps == FEW {
+                scanned += 1;
+                if scanned == MAX_SCAN {
                     return false;
                 }
-                before = next;
+                previous = next;
             }
-            self.keys[before as usize] ^= u128::from(next ^ slot);
+            self.entries[previous as usize] ^= u128::from(next ^ slot);
         }
         let entry = key ^ u128::from(slot ^ next);
-        match self.keys.get_mut(slot as usize) {
+        match self.entries.get_mut(slot as usize) {
             Some(old) => *old = entry,
-            None => self.add_last(slot, entry),
+            None => self.append_entry(slot, entry),
         }
         self.first = self.first.min(key);
-        self.count += 1;
+        self.len += 1;
         true
     }
 
     #[cold]
     #[inline(never)]
-    fn add_last(&mut self, slot: u32, entry: u128) {
-        self.keys.resize(slot as usize, 0);
-        self.keys.push(entry);
+    fn append_entry(&mut self, slot: u32, entry: u128) {
+        self.entries.resize(slot as usize, 0);
+        self.entries.push(entry);
     }
 
-    /// Takes the first key out; there must be one.
+    /// Removes and returns the smallest key. The calendar must not be empty.
     #[inline(always)]
-    pub(super) fn take(&mut self) -> u128 {
+    pub(super) fn pop(&mut self) -> u128 {
         let key = self.first;
         self.now = time_of(key);
-        let pile = self.pile_of(key);
-        let mut slot = slot_of(self.keys[slot_of(key) as usize]);
-        self.piles[pile] = slot;
-        self.count -= 1;
-        if slot == NONE {
-            let mut word = pile / 64;
-            self.filled[word] &= !(1 << (pile % 64));
-            if self.count == 0 {
-                self.first = u128::MAX;
+        let bucket = self.bucket_of(key);
+        let mut next = slot_of(self.entries[slot_of(key) as usize]);
+        self.heads[bucket] = next;
+        self.len -= 1;
+        if next == NO_SLOT {
+            let mut chunk = bucket / 64;
+            self.occupied[chunk] &= !(1 << (bucket % 64));
+            if self.len == 0 {
+                self.first = NO_KEY;
                 return key;
             }
-            // On in the same word, or in the next one that has something, once around.
-            let mut bits = self.filled[word] & (u64::MAX << (pile % 64));
+            // Scan the bitmap for the next nonempty bucket, wrapping around at the end.
+            let mut bits = self.occupied[chunk] & (u64::MAX << (bucket % 64));
             while bits == 0 {
-                word = (word + 1) & (self.filled.len() - 1);
-                bits = self.filled[word];
+                chunk = (chunk + 1) & (self.occupied.len() - 1);
+                bits = self.occupied[chunk];
             }
-            slot = self.piles[word * 64 + bits.trailing_zeros() as usize];
+            next = self.heads[chunk * 64 + bits.trailing_zeros() as usize];
         }
-        let entry = self.keys[slot as usize];
-        self.first = entry ^ u128::from(slot_of(entry) ^ slot);
+        let entry = self.entries[next as usize];
+        self.first = entry ^ u128::from(slot_of(entry) ^ next);
         key
     }
 
-    /// About how many bytes a copy takes.
-    pub(super) fn footprint(&self) -> usize {
-        self.keys.len() * size_of::<u128>() + self.piles.len() * size_of::<u32>() + self.filled.len() * 8
+    /// Estimates the heap bytes that a clone allocates.
+    pub(super) fn heap_bytes(&self) -> usize {
+        self.entries.len() * size_of::<u128>()
+            + self.heads.len() * size_of::<u32>()
+            + self.occupied.len() * size_of::<u64>()
     }
 }
