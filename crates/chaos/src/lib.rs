@@ -1,8 +1,8 @@
-//! Generates random fault schedules. Scenario documents and the simulator both use this crate, and it depends on
-//! neither.
+//! Generates random fault schedules. Scenario documents and the simulator both use this crate, and it depends
+//! on neither.
 //!
-//! Call [`incidents`] with a [`Plan`]. Incidents arrive as a Poisson process, each with a random kind, victim and
-//! duration. All times are in nanoseconds.
+//! Call [`incidents`] with a [`Plan`]. Incidents arrive as a Poisson process, each with a random kind, victim
+//! and duration. All times are in nanoseconds.
 //!
 //! Saved links must reproduce the same faults, so the order of the random draws must never change.
 
@@ -156,11 +156,11 @@ impl Draws<'_> {
         ((u128::from(self.bits()) * u128::from(bound)) >> 64) as u64
     }
 
-    /// Samples an exponential distribution with mean 1 by von Neumann's method, which needs no logarithm and so
-    /// gives the same result on every target.
+    /// Samples an exponential distribution with mean 1 by von Neumann's method, which needs no logarithm and
+    /// so gives the same result on every target.
     ///
-    /// The method draws uniform numbers for as long as they decrease. If that run has an odd length, its first
-    /// number is the fractional part of the result. The number of rejected runs is the integer part.
+    /// The method draws uniform numbers for as long as they decrease. If that run has an odd length, its
+    /// first number is the fractional part of the result. The number of rejected runs is the integer part.
     fn exponential(&mut self) -> f64 {
         let mut rejections = 0u32;
         loop {

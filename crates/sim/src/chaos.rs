@@ -1,7 +1,7 @@
 //! Random faults for programs that use the simulator without a scenario document.
 //!
-//! [`netsplit_chaos`] generates the schedule, as it does for a document's `chaos` entry. This module converts its
-//! incidents to [`Fault`]s and draws their parameters.
+//! [`netsplit_chaos`] generates the schedule, as it does for a document's `chaos` entry. This module converts
+//! its incidents to [`Fault`]s and draws their parameters.
 
 use netsplit_chaos::{Incident, Kind, Plan, TargetKind, Victim};
 

@@ -21,8 +21,8 @@ macro_rules! conditions {
     ($($(#[$doc:meta])* $name:ident($id:literal, $kinds:expr),)*) => {
         /// An assumption under which a [`Promise`](crate::declare::Promise) holds.
         ///
-        /// [`Condition::broken_by`] lists the faults that can invalidate it. Its description in the locale files
-        /// has the id `condition-`, followed by [`Condition::id`].
+        /// [`Condition::broken_by`] lists the faults that can invalidate it. Its description in the locale
+        /// files has the id `condition-`, followed by [`Condition::id`].
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Condition {
             $($(#[$doc])* $name,)*
@@ -38,8 +38,8 @@ macro_rules! conditions {
                 match self { $(Self::$name => $id,)* }
             }
 
-            /// Returns the ids of the [faults](crate::fault::FAULTS) that can invalidate this condition. The list
-            /// is empty if only the workload, a setting or an operator can do so.
+            /// Returns the ids of the [faults](crate::fault::FAULTS) that can invalidate this condition. The
+            /// list is empty if only the workload, a setting or an operator can do so.
             #[must_use]
             pub const fn broken_by(self) -> &'static [&'static str] {
                 match self { $(Self::$name => $kinds,)* }
@@ -83,8 +83,8 @@ conditions! {
     NoMessageLost("no-message-lost", &["partition", "cut", "one_way", "flap", "loss", "drop_message"]),
     /// Nodes fail only by crashing (Stoller, as for `DelaysBounded`).
     ///
-    /// A node that is paused, has a lost, stalled or full disk, or has a drifting or jumping clock is faulty but
-    /// may keep running. The crash failure model does not cover that.
+    /// A node that is paused, has a lost, stalled or full disk, or has a drifting or jumping clock is faulty
+    /// but may keep running. The crash failure model does not cover that.
     OnlyCrashes("only-crashes", &["pause", "disk_lost", "disk_stalled", "disk_full", "clock_drift", "clock_jump"]),
     /// All clocks run at the same rate.
     SameRate("same-rate", &["clock_drift", "clock_jump"]),
@@ -98,8 +98,8 @@ conditions! {
     ClocksHonest("clocks-honest", &["clock_offset", "clock_jump", "clock_drift"]),
     /// No process is paused.
     NobodyPauses("nobody-pauses", &["pause"]),
-    /// A majority of the servers is up and connected. Any node fault, or any fault that drops or delays messages,
-    /// can break this.
+    /// A majority of the servers is up and connected. Any node fault, or any fault that drops or delays
+    /// messages, can break this.
     MajorityConnected("majority-connected", node_and_link_faults!()),
     /// A majority of the lock servers, and the store that they protect, are up and connected.
     LocksConnected("locks-connected", node_and_link_faults!()),
@@ -109,10 +109,11 @@ conditions! {
     QuickBesideTimeout("quick-beside-timeout", node_and_link_faults!("traffic_spike", "hot_key")),
     /// Message delays are far below one tick, the unit in which the system measures its timeouts.
     QuickBesideTick("quick-beside-tick", node_and_link_faults!("traffic_spike", "hot_key")),
-    /// Message delays are far below the session timeout. Recovery from a fault may have to wait for that timeout.
+    /// Message delays are far below the session timeout. Recovery from a fault may have to wait for that
+    /// timeout.
     QuickBesideSession("quick-beside-session", node_and_link_faults!()),
-    /// The primary is up, or its failover timeout has passed. Extra traffic can break this, as can node and link
-    /// faults.
+    /// The primary is up, or its failover timeout has passed. Extra traffic can break this, as can node and
+    /// link faults.
     PrimaryUp("primary-up", node_and_link_faults!("traffic_spike", "hot_key")),
     /// No other node takes over from the leader.
     LeaderStays("leader-stays", node_and_link_faults!("traffic_spike", "hot_key")),
@@ -121,9 +122,9 @@ conditions! {
     ChainConnected("chain-connected", node_and_link_faults!("traffic_spike", "hot_key")),
     /// The load is below the servers' capacity.
     ///
-    /// A failed server's load moves to the others and can overload them (Google, "Site Reliability Engineering",
-    /// chapter 22, "Server Overload"). `unsynced_lost` and `disk_lost` reboot a server, so they remove capacity
-    /// as a crash does.
+    /// A failed server's load moves to the others and can overload them (Google, "Site Reliability
+    /// Engineering", chapter 22, "Server Overload"). `unsynced_lost` and `disk_lost` reboot a server, so they
+    /// remove capacity as a crash does.
     LoadCarried("load-carried", &["traffic_spike", "hot_key", "slow", "crash", "unsynced_lost", "disk_lost", "pause"]),
     /// All backends are up and run at normal speed.
     BackendsWork("backends-work", node_and_link_faults!()),

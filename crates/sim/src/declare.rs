@@ -1,7 +1,7 @@
 //! Static descriptions of a system: its parameters, messages, node roles, charts, actions and promises.
 //!
-//! Frontends combine these tables into a catalog, from which they build controls and validate documents. Nothing
-//! here depends on a document format.
+//! Frontends combine these tables into a catalog, from which they build controls and validate documents.
+//! Nothing here depends on a document format.
 
 use crate::distribution::Distribution;
 use crate::time::Nanos;
@@ -105,7 +105,8 @@ impl Kind {
 
 /// The values of a table of parameters, by id.
 ///
-/// The typed getters never fail. They return a zero value if the id is unknown or the parameter has another type.
+/// The typed getters never fail. They return a zero value if the id is unknown or the parameter has another
+/// type.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
     values: Vec<(&'static str, Value)>,
@@ -214,8 +215,8 @@ pub enum Role {
     Gossip,
 }
 
-/// The name and appearance of one kind of message. [`Message::kind`](crate::node::Message::kind) is an index into
-/// a system's table of these.
+/// The name and appearance of one kind of message. [`Message::kind`](crate::node::Message::kind) is an index
+/// into a system's table of these.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageKind {
     /// The message's name in the protocol, such as "AppendEntries".
@@ -239,8 +240,8 @@ pub enum Layout {
     Graph,
 }
 
-/// A kind of node in a system. [`NodeMeta::role`](crate::core::NodeMeta::role) is an index into a system's table
-/// of these.
+/// A kind of node in a system. [`NodeMeta::role`](crate::core::NodeMeta::role) is an index into a system's
+/// table of these.
 #[derive(Clone, Copy, Debug)]
 pub struct NodeRole {
     /// The role's name, such as `server`, `client` or `balancer`.
@@ -259,8 +260,8 @@ pub struct NodeRole {
 pub struct Series {
     /// The name in documents and reports.
     pub id: &'static str,
-    /// The id of a shared chart, or empty for a separate chart. Series that share a chart must have the same unit
-    /// and the same value of `counts`.
+    /// The id of a shared chart, or empty for a separate chart. Series that share a chart must have the same
+    /// unit and the same value of `counts`.
     pub chart: &'static str,
     /// Whether the series is a cumulative counter. Charts show a counter as a rate per second.
     pub counts: bool,
@@ -299,7 +300,8 @@ pub enum Aspect {
 /// A guarantee that a system gives, or explicitly does not give, under its current settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Promise {
-    /// The name that a document's `expect` uses, such as `linearizable`, `eventual` or `survives_minority_crash`.
+    /// The name that a document's `expect` uses, such as `linearizable`, `eventual` or
+    /// `survives_minority_crash`.
     pub id: &'static str,
     /// The category of the guarantee.
     pub aspect: Aspect,

@@ -1,15 +1,15 @@
 //! Portable 64-bit digests of messages and node states.
 //!
-//! Digests feed the trace hash, so they must be equal on every target. They are sensitive to order, and never depend
-//! on addresses or on the standard library's hashers.
+//! Digests feed the trace hash, so they must be equal on every target. They are sensitive to order, and never
+//! depend on addresses or on the standard library's hashers.
 //!
 //! # `usize`
 //!
-//! `usize` has 32 bits in WebAssembly and 64 bits in native code. [`hashed`] widens each `usize` or `isize` to 64 bits,
-//! which covers plain fields, collection lengths and enum discriminants.
+//! `usize` has 32 bits in WebAssembly and 64 bits in native code. [`hashed`] widens each `usize` or `isize`
+//! to 64 bits, which covers plain fields, collection lengths and enum discriminants.
 //!
-//! It cannot widen the elements of a `[usize]` or `Vec<usize>`, because the standard library hashes a slice of
-//! integers as raw bytes. Use `u32` or `u64` elements in anything that is digested. No lint checks this.
+//! It cannot widen the elements of a `[usize]` or `Vec<usize>`, because the standard library hashes a slice
+//! of integers as raw bytes. Use `u32` or `u64` elements in anything that is digested. No lint checks this.
 
 use std::hash::{Hash, Hasher};
 
@@ -95,7 +95,8 @@ impl Hasher for DigestHasher {
 
 /// Returns the digest of a value, using its [`Hash`] implementation.
 ///
-/// The value must not contain a slice, array or vector of `usize` or `isize`; see the [module documentation](self).
+/// The value must not contain a slice, array or vector of `usize` or `isize`; see the [module
+/// documentation](self).
 #[must_use]
 pub fn hashed(value: &impl Hash) -> u64 {
     let mut hasher = DigestHasher(Digest::new());

@@ -1,6 +1,6 @@
 //! Probability distributions of durations, such as latencies and service times.
 //!
-//! Each sample is a pure function of one [draw](crate::draw), computed by inverse transform sampling.
+//! Each sample is a pure function of one [`draw`], computed by inverse transform sampling.
 
 use crate::draw;
 use crate::math;
@@ -53,15 +53,16 @@ pub enum Distribution {
     },
     /// A mixture of `(weight, distribution)` components, each chosen in proportion to its weight.
     Mixture(Vec<(f64, Distribution)>),
-    /// Evenly spaced quantiles of measured data, in ascending order. Samples interpolate linearly between them.
+    /// Evenly spaced quantiles of measured data, in ascending order. Samples interpolate linearly between
+    /// them.
     Empirical(Vec<Nanos>),
 }
 
 /// Samples an exponential distribution. This has a fast path because most arrival and service times use it.
 ///
-/// The result is rounded to whole nanoseconds, so [`math::quick_ln`] gives the same result as the exact logarithm
-/// except near a rounding boundary. Those cases (1 in 1,024) and means above about 4 s fall back to the exact
-/// one.
+/// The result is rounded to whole nanoseconds, so [`math::quick_ln`] gives the same result as the exact
+/// logarithm except near a rounding boundary. Those cases (1 in 1,024) and means above about 4 s fall back to
+/// the exact one.
 fn exponential(mean: Nanos, bits: u64) -> Nanos {
     /// The fixed-point resolution. The assertion shows that the error of `quick_ln` is below half a unit.
     const UNITS_PER_NANO: u64 = 1024;
@@ -183,7 +184,7 @@ mod tests {
             let x = draw::unit(bits);
             assert!((math::quick_ln(x) - math::ln(x)).abs() < math::QUICK_LN_ERROR, "{x}");
             for mean in [0, 1, 900_000, 1_000_000_000, u64::from(u32::MAX), 1 << 32, u64::MAX] {
-                assert_eq!(exponential(mean, bits), exact_exponential(mean, bits), "{mean} {word}");
+                assert_eq!(exponential(mean, bits), exact_exponential(mean, bits), "{mean} {bits}");
             }
         }
     }

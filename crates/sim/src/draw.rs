@@ -1,11 +1,11 @@
 //! Stateless pseudorandom numbers.
 //!
-//! A *draw* is 64 pseudorandom bits. Nodes get them from [`Context::draw`](crate::Context::draw), which hashes the
-//! seed, the node's name, its incarnation, a [`Purpose`] and an *occasion*. The occasion is any number that tells
-//! the draws for one purpose apart, such as a term or a request number.
+//! A *draw* is 64 pseudorandom bits. Nodes get them from [`Context::draw`](crate::Context::draw), which
+//! hashes the seed, the node's name, its incarnation, a [`Purpose`] and an *occasion*. The occasion is any
+//! number that tells the draws for one purpose apart, such as a term or a request number.
 //!
-//! No draw depends on an earlier one, so adding a fault, a node or a message leaves all other draws unchanged.
-//! Convert a draw with [`unit()`], [`below`], [`chance`] or
+//! No draw depends on an earlier one, so adding a fault, a node or a message leaves all other draws
+//! unchanged. Convert a draw with [`unit()`], [`below`], [`chance`] or
 //! [`Distribution::sample`](crate::distribution::Distribution::sample).
 
 pub use crate::compat::draw::*;
@@ -39,8 +39,8 @@ pub const fn hash_bytes(bytes: &[u8]) -> u64 {
     mix(hash)
 }
 
-/// Applies the SplitMix64 finalizer (Steele, Lea and Flood, 2014), a bijection in which every input bit affects
-/// every output bit.
+/// Applies the SplitMix64 finalizer (Steele, Lea and Flood, 2014), a bijection in which every input bit
+/// affects every output bit.
 #[must_use]
 #[inline]
 pub const fn mix(mut bits: u64) -> u64 {
@@ -70,7 +70,8 @@ pub fn unit(bits: u64) -> f64 {
     ((bits >> 12) as f64 + 0.5) * (1.0 / (1u64 << 52) as f64)
 }
 
-/// Converts a draw to a uniform integer in `0..bound`, or to 0 if `bound` is 0. The bias is below `bound / 2^32`.
+/// Converts a draw to a uniform integer in `0..bound`, or to 0 if `bound` is 0. The bias is below `bound /
+/// 2^32`.
 #[must_use]
 #[inline]
 pub const fn below(bits: u64, bound: u32) -> u32 {

@@ -35,7 +35,8 @@ pub struct MessageName {
     pub copy: u8,
 }
 
-/// The type of a fault, with its parameters. Probabilities range from 0 to 1, and a factor of 1 means no change.
+/// The type of a fault, with its parameters. Probabilities range from 0 to 1, and a factor of 1 means no
+/// change.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FaultKind {
     /// Kills the process. Its machine refuses connections, and unsynced writes survive in the page cache.
@@ -59,7 +60,8 @@ pub enum FaultKind {
     LoseUnsynced,
     /// Offsets the wall clock by this many nanoseconds while the fault is active.
     ClockOffset(i64),
-    /// Makes the wall clock and the monotonic clock run fast by this many parts per million, or slow if negative.
+    /// Makes the wall clock and the monotonic clock run fast by this many parts per million, or slow if
+    /// negative.
     ClockDrift(f64),
     /// Permanently moves the wall clock by this many nanoseconds.
     ClockJump(i64),
@@ -115,7 +117,8 @@ impl FaultKind {
 pub struct Fault {
     /// The start time.
     pub at: Nanos,
-    /// The duration. `None` means until the end of the run, unless the kind [is instant](FaultKind::is_instant).
+    /// The duration. `None` means until the end of the run, unless the kind [is
+    /// instant](FaultKind::is_instant).
     pub duration: Option<Nanos>,
     /// The type of fault.
     pub kind: FaultKind,

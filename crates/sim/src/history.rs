@@ -1,7 +1,8 @@
 //! The observable history of a run: client operations and their outcomes, notes, faults and restarts.
 //!
 //! The simulator records these as [`Observation`]s, which callers collect with
-//! [`Simulation::drain`](crate::Simulation::drain). It also keeps running totals of the operations in a [`Tally`].
+//! [`Simulation::drain`](crate::Simulation::drain). It also keeps running totals of the operations in a
+//! [`Tally`].
 
 use crate::node::NodeId;
 use crate::small::{Map, Window};
@@ -155,8 +156,8 @@ impl Tally {
         self.open_start_times().count() as u64
     }
 
-    /// Iterates over the start times of the overdue operations: those that have been open for more than a second, or
-    /// for more than eight times the mean latency of successful operations.
+    /// Iterates over the start times of the overdue operations: those that have been open for more than a
+    /// second, or for more than eight times the mean latency of successful operations.
     pub fn overdue_start_times(&self, now: Nanos) -> impl Iterator<Item = Nanos> {
         let mean_latency = self.total_latency.checked_div(self.ok).unwrap_or(OVERDUE_AFTER);
         let threshold = mean_latency.saturating_mul(OVERDUE_FACTOR).min(OVERDUE_AFTER);

@@ -1,8 +1,8 @@
 //! A deterministic discrete-event simulator for distributed systems.
 //!
-//! A simulated system is a set of state machines that perform no I/O. The simulator supplies their network, disks,
-//! processors and clocks, and injects faults into all four. The same seed, nodes and faults always produce the
-//! same run, in native code and in WebAssembly.
+//! A simulated system is a set of state machines that perform no I/O. The simulator supplies their network,
+//! disks, processors and clocks, and injects faults into all four. The same seed, nodes and faults always
+//! produce the same run, in native code and in WebAssembly.
 //!
 //! This crate implements no protocol and does not depend on JSON or the browser. A few of its enums, such as
 //! [`history::Function`] and [`declare::Condition`], have variants that only one kind of system uses.
@@ -10,7 +10,8 @@
 //! # Entry points
 //!
 //! - Implement [`Node`] to write a protocol. Its documentation has a complete example.
-//! - A node acts through its [`Context`]: it sends messages, sets timers, writes to disk and draws random numbers.
+//! - A node acts through its [`Context`]: it sends messages, sets timers, writes to disk and draws random
+//!   numbers.
 //! - [`Cluster`] runs a set of nodes. Control it through the [`Simulation`] trait.
 //! - [`Bench`] runs a single node step by step, for unit tests.
 //!
@@ -37,9 +38,10 @@
 //!
 //! # Determinism
 //!
-//! A protocol must avoid everything that differs between runs or targets. The workspace's Clippy configuration
-//! rejects hash maps, the system clock and the common transcendental `f64` methods. It does not check for code that
-//! depends on the width of `usize`; see [`digest`] for the one place where that is easy to miss.
+//! A protocol must avoid everything that differs between runs or targets. The workspace's Clippy
+//! configuration rejects hash maps, the system clock and the common transcendental `f64` methods. It does not
+//! check for code that depends on the width of `usize`; see [`digest`] for the one place where that is easy
+//! to miss.
 
 pub mod chaos;
 pub mod cluster;

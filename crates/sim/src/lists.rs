@@ -1,7 +1,7 @@
 //! Storage for operation arguments and results that do not fit in a `u64`.
 //!
-//! Operations and their results are copied into every message, log and disk, so they refer to a list by a 64-bit
-//! handle. A stored list is immutable, lasts as long as the run, and is shared between snapshots.
+//! Operations and their results are copied into every message, log and disk, so they refer to a list by a
+//! 64-bit handle. A stored list is immutable, lasts as long as the run, and is shared between snapshots.
 
 use std::sync::Arc;
 
@@ -22,7 +22,8 @@ pub struct Lists {
 impl Lists {
     /// Stores a list and returns its handle.
     ///
-    /// The handle's upper 32 bits come from a digest of the list, so hashing a handle also covers the contents.
+    /// The handle's upper 32 bits come from a digest of the list, so hashing a handle also covers the
+    /// contents.
     pub(crate) fn store(&mut self, values: &[u64]) -> u64 {
         self.open_block.push(values.into());
         let position = self.full_blocks.len() * BLOCK_LEN + self.open_block.len();

@@ -2,19 +2,19 @@
 //!
 //! # Stream timeouts
 //!
-//! Streams time out as they do in Linux (Documentation/networking/ip-sysctl.rst): after 131 s if the connection was
-//! never established (`tcp_syn_retries` = 6), and after 924.6 s if data is not acknowledged (`tcp_retries2` = 15).
-//! Real systems apply shorter timeouts of their own:
+//! Streams time out as they do in Linux (Documentation/networking/ip-sysctl.rst): after 131 s if the
+//! connection was never established (`tcp_syn_retries` = 6), and after 924.6 s if data is not acknowledged
+//! (`tcp_retries2` = 15). Real systems apply shorter timeouts of their own:
 //!
 //! - A system with keepalives sets [`NodeMeta::patience`](crate::core::NodeMeta::patience).
-//! - A system that opens a connection per request uses [`Context::send_within`](crate::Context::send_within), and can
-//!   model the handshake with [`Context::send_syn`](crate::Context::send_syn).
+//! - A system that opens a connection per request uses [`Context::send_within`](crate::Context::send_within),
+//!   and can model the handshake with [`Context::send_syn`](crate::Context::send_syn).
 //!
 //! # Simplification
 //!
-//! Linux doubles the retransmission timeout from 200 ms up to 120 s, so after a partition heals, a connection can
-//! stay silent for as long as the partition lasted. Here the backoff stops at 1.6 s, as if the system had opened a
-//! new connection in the meantime.
+//! Linux doubles the retransmission timeout from 200 ms up to 120 s, so after a partition heals, a connection
+//! can stay silent for as long as the partition lasted. Here the backoff stops at 1.6 s, as if the system had
+//! opened a new connection in the meantime.
 
 use crate::distribution::Distribution;
 use crate::draw;
@@ -28,8 +28,8 @@ pub use crate::compat::network::*;
 pub enum Transport {
     /// Like UDP: each message has an independent delay, and can be lost, duplicated or reordered.
     Datagram,
-    /// Like TCP: messages arrive in order and without duplicates, and packet loss only delays them. The connection
-    /// breaks if a node crashes or nothing gets through for too long.
+    /// Like TCP: messages arrive in order and without duplicates, and packet loss only delays them. The
+    /// connection breaks if a node crashes or nothing gets through for too long.
     Stream,
 }
 
@@ -102,13 +102,15 @@ pub struct Network {
     pub profiles: Vec<Profile>,
     /// The number of zones, at least 1.
     pub zones: u16,
-    /// The profile index for each pair of zones, stored at `from * zones + to`. If empty, the default applies.
+    /// The profile index for each pair of zones, stored at `from * zones + to`. If empty, the default
+    /// applies.
     pub by_zone: Vec<u16>,
     /// The profile index for individual `(from, to)` links. It takes precedence over `by_zone`.
     pub by_link: Map<(u32, u32), u16>,
     /// The initial retransmission timeout of a stream. It doubles up to three times.
     pub retransmit: Nanos,
-    /// The timeout for establishing a connection, capped by `give_up`. Both ends are notified when it expires.
+    /// The timeout for establishing a connection, capped by `give_up`. Both ends are notified when it
+    /// expires.
     pub connect: Nanos,
     /// The timeout for a stream that makes no progress. Both ends are notified when it expires.
     pub give_up: Nanos,

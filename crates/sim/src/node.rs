@@ -43,20 +43,22 @@ pub trait Message: Clone + 'static {
     }
 }
 
-/// The contents of a node's disk, modeled as a state to which writes are applied. Use `()` for a node without a
-/// disk.
+/// The contents of a node's disk, modeled as a state to which writes are applied. Use `()` for a node without
+/// a disk.
 ///
-/// A [write](Context::write) goes to the page cache, so it survives a killed process immediately. It survives a
-/// power failure only after it has been [synced](Context::sync) or written back by the kernel.
+/// A [write](Context::write) goes to the page cache, so it survives a killed process immediately. It survives
+/// a power failure only after it has been [synced](Context::sync) or written back by the kernel.
 pub trait Storage: Clone + Default + 'static {
-    /// Whether [`Node::data`] sees a crashed node with the state that [`Node::recall`] restores from its disk.
+    /// Whether [`Node::data`] sees a crashed node with the state that [`Node::recall`] restores from its
+    /// disk.
     const COUNTS_WHILE_DOWN: bool = false;
     /// A single change to the contents.
     type Write: Clone + 'static;
     /// Applies a write. Writes are applied in the order in which they were made.
     fn apply(&mut self, write: Self::Write);
-    /// Returns true if a restarted process syncs its files before relying on them, as databases do during crash
-    /// recovery. Otherwise, a later power failure can still lose what the killed process left in the page cache.
+    /// Returns true if a restarted process syncs its files before relying on them, as databases do during
+    /// crash recovery. Otherwise, a later power failure can still lose what the killed process left in the
+    /// page cache.
     fn recovery_syncs(&self) -> bool {
         true
     }
@@ -102,11 +104,11 @@ pub type Ctx<'a, N> =
 
 /// A simulated process: a state machine that reacts to messages, timers and disk syncs.
 ///
-/// A node cannot see true time or the state of another node. All nodes of a cluster have the same type, so a system
-/// with several kinds of node uses an enum.
+/// A node cannot see true time or the state of another node. All nodes of a cluster have the same type, so a
+/// system with several kinds of node uses an enum.
 ///
-/// A crash resets the node to a clone of its initial state, and a restart calls [`Node::start`] with the contents of
-/// its disk. No in-memory state can survive by accident.
+/// A crash resets the node to a clone of its initial state, and a restart calls [`Node::start`] with the
+/// contents of its disk. No in-memory state can survive by accident.
 ///
 /// # Example
 ///
@@ -215,8 +217,8 @@ pub trait Node: Clone + 'static {
     /// Called when the process starts: at the beginning of the run, after a restart, or when an absent node
     /// joins.
     fn start(&mut self, disk: &Self::Disk, ctx: &mut Ctx<'_, Self>);
-    /// Restores the state of a crashed node from its disk, for display and for checkers. It is called on a clone
-    /// of the initial state. Returns false if the node persists nothing.
+    /// Restores the state of a crashed node from its disk, for display and for checkers. It is called on a
+    /// clone of the initial state. Returns false if the node persists nothing.
     fn recall(&mut self, _disk: &Self::Disk) -> bool {
         false
     }
@@ -228,18 +230,20 @@ pub trait Node: Clone + 'static {
     /// Called when the [sync](Context::sync) with this ticket completes. All writes made before that sync are
     /// durable.
     fn synced(&mut self, _ticket: u64, _ctx: &mut Ctx<'_, Self>) {}
-    /// Returns the time that one worker needs to process a message at normal speed. A message with demand 0 needs
-    /// no worker and is delivered immediately.
+    /// Returns the time that one worker needs to process a message at normal speed. A message with demand 0
+    /// needs no worker and is delivered immediately.
     fn demand(&self, _from: NodeId, _message: &Self::Message) -> Nanos {
         0
     }
     /// Called instead of [`Node::receive`] if a message needs a worker and the node's queue is full.
     fn overflow(&mut self, _from: NodeId, _message: Self::Message, _ctx: &mut Ctx<'_, Self>) {}
-    /// Called when the connection to `peer` is refused, reset or timed out. Messages in flight on it are lost.
+    /// Called when the connection to `peer` is refused, reset or timed out. Messages in flight on it are
+    /// lost.
     fn connection_lost(&mut self, _peer: NodeId, _ctx: &mut Ctx<'_, Self>) {}
     /// Called when a traffic spike or hot key starts or ends. [`Context::traffic`] has the new values.
     fn environment(&mut self, _ctx: &mut Ctx<'_, Self>) {}
-    /// Performs a scheduled action. Returns false if it does not apply, which is reported as having no effect.
+    /// Performs a scheduled action. Returns false if it does not apply, which is reported as having no
+    /// effect.
     fn act(&mut self, _action: &Action, _ctx: &mut Ctx<'_, Self>) -> bool {
         false
     }
@@ -254,8 +258,8 @@ pub trait Node: Clone + 'static {
     }
     /// Describes the node for display. A node that is down should show only what [`Node::recall`] restored.
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView;
-    /// Describes the whole system for display. `up[i]` is true if node `i` is running; otherwise `nodes[i]` has
-    /// the state that [`Node::recall`] restored.
+    /// Describes the whole system for display. `up[i]` is true if node `i` is running; otherwise `nodes[i]`
+    /// has the state that [`Node::recall`] restored.
     fn overview(_nodes: &[Self], _up: &[bool]) -> ClusterView {
         ClusterView::default()
     }
@@ -276,8 +280,9 @@ pub trait Node: Clone + 'static {
 /// A command from an operator or the user, delivered to [`Node::act`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Action {
-    /// The id of one of the system's [actions](crate::declare::ActionKind), or `operation` for a client operation
-    /// that the user requested. The simulator itself handles `add_node`, by starting an absent node.
+    /// The id of one of the system's [actions](crate::declare::ActionKind), or `operation` for a client
+    /// operation that the user requested. The simulator itself handles `add_node`, by starting an absent
+    /// node.
     pub id: String,
     /// The target node. If `None`, the action is offered to each running node until one accepts it.
     pub node: Option<NodeId>,
@@ -342,8 +347,8 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// Sends a message on a dedicated connection, which this node closes after `timeout` on its own clock.
     ///
-    /// If a partition or an unresponsive machine is still blocking the message at that point, it never arrives.
-    /// On a datagram link, this is the same as [`Context::send`].
+    /// If a partition or an unresponsive machine is still blocking the message at that point, it never
+    /// arrives. On a datagram link, this is the same as [`Context::send`].
     pub fn send_within(&mut self, to: NodeId, message: M, timeout: Nanos) {
         let slot = self.sink.send(self.core, self.me, to, message);
         self.core.close_after(slot, self.me, timeout);
@@ -352,8 +357,8 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// Sends the SYN packet that opens a TCP connection. The caller must retransmit it if it is lost.
     ///
     /// The receiver's kernel handles a SYN, so it is delivered even to a paused node, and the handler must do
-    /// nothing but call [`Context::send_syn_ack`]. A machine whose process is down refuses it, which results in
-    /// [`Node::connection_lost`].
+    /// nothing but call [`Context::send_syn_ack`]. A machine whose process is down refuses it, which results
+    /// in [`Node::connection_lost`].
     pub fn send_syn(&mut self, to: NodeId, message: M) {
         let slot = self.send_handshake(to, message);
         self.core.mark_syn(slot);
@@ -397,12 +402,13 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// duration depends on [`NodeMeta::cores`](crate::core::NodeMeta::cores):
     ///
     /// - With 0 cores, each job has a dedicated core. A slowdown applies only if it is active when the job
-    /// starts.
-    /// - Otherwise, jobs share the cores equally and use at most one each. A slowdown affects them immediately.
+    ///   starts.
+    /// - Otherwise, jobs share the cores equally and use at most one each. A slowdown affects them
+    ///   immediately.
     ///
-    /// A job completes at the first whole nanosecond at which its demand is met. Jobs that complete together do
-    /// so in the order in which they started. A pause does not stop jobs, but delays their completion handlers
-    /// until it ends. A crash ends all jobs.
+    /// A job completes at the first whole nanosecond at which its demand is met. Jobs that complete together
+    /// do so in the order in which they started. A pause does not stop jobs, but delays their completion
+    /// handlers until it ends. A crash ends all jobs.
     pub fn start_work(&mut self, demand: Nanos, timer: T) -> WorkId {
         let id = self.core.start_work(self.me, demand);
         self.sink.timer(id.slot, timer);
@@ -411,8 +417,8 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// Stops a job, so that its timer never fires and other jobs get its share of the cores.
     ///
-    /// Returns true if the job was running, or had completed without the node being notified yet. Returns false
-    /// if it had already ended, or belongs to another node or an earlier incarnation.
+    /// Returns true if the job was running, or had completed without the node being notified yet. Returns
+    /// false if it had already ended, or belongs to another node or an earlier incarnation.
     pub fn stop_work(&mut self, work: WorkId) -> bool {
         self.core.stop_work(self.me, work)
     }
@@ -420,8 +426,8 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// Reports the numbers of jobs in service and waiting, for a node that schedules its own work.
     /// [`Context::load`] and [`NodeStatus`] show them until the next report, and a crash resets them to 0.
     ///
-    /// Do not call this on a node that uses [`Node::demand`], because the simulator maintains the numbers in that
-    /// case.
+    /// Do not call this on a node that uses [`Node::demand`], because the simulator maintains the numbers in
+    /// that case.
     pub fn report_load(&mut self, busy: u32, waiting: u32) {
         let node = &mut self.core.nodes[self.me.index()];
         node.busy = busy;
@@ -442,15 +448,15 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         self.core.clock_error(self.me)
     }
 
-    /// Returns the time since this incarnation started, on the node's monotonic clock. That clock can drift but
-    /// never jumps.
+    /// Returns the time since this incarnation started, on the node's monotonic clock. That clock can drift
+    /// but never jumps.
     #[must_use]
     pub fn elapsed(&self) -> Nanos {
         self.core.elapsed(self.me)
     }
 
-    /// Returns 64 pseudorandom bits. Within an incarnation, the same arguments always give the same bits, so use
-    /// a new `occasion` for each decision. See [`draw`].
+    /// Returns 64 pseudorandom bits. Within an incarnation, the same arguments always give the same bits, so
+    /// use a new `occasion` for each decision. See [`draw`].
     #[must_use]
     pub fn draw(&self, purpose: Purpose, occasion: u64) -> u64 {
         draw::keyed(draw::join(self.core.draw_key(self.me), purpose.0 ^ self.scope), occasion)
@@ -464,9 +470,9 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// Writes to this node's page cache, like `write(2)`.
     ///
-    /// The data survives a killed process. It survives a power failure once a later sync has completed, or after
-    /// the kernel's write-back 30 to 35 s later. To model a buffer inside the process, keep the data in the
-    /// node's state until the real product would write it.
+    /// The data survives a killed process. It survives a power failure once a later sync has completed, or
+    /// after the kernel's write-back 30 to 35 s later. To model a buffer inside the process, keep the data in
+    /// the node's state until the real product would write it.
     ///
     /// # Errors
     ///
@@ -486,7 +492,8 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         self.core.nodes[self.me.index()].full
     }
 
-    /// Starts making all writes so far durable, like `fsync(2)`. Completion calls [`Node::synced`] with `ticket`.
+    /// Starts making all writes so far durable, like `fsync(2)`. Completion calls [`Node::synced`] with
+    /// `ticket`.
     pub fn sync(&mut self, ticket: u64) {
         self.core.disk_sync(self.me, ticket);
     }
@@ -501,8 +508,8 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// Exits the process when the current handler returns, as on a fatal error. The page cache survives.
     ///
-    /// A supervisor such as systemd restarts the process after `restart_after`, but no sooner than after 1 ms. If
-    /// the system needs an operator to recover, also set [`ClusterView::remedy`].
+    /// A supervisor such as systemd restarts the process after `restart_after`, but no sooner than after 1
+    /// ms. If the system needs an operator to recover, also set [`ClusterView::remedy`].
     pub fn exit(&mut self, restart_after: Nanos) {
         self.core.exit(self.me, restart_after.max(crate::time::MILLISECOND));
     }
@@ -510,8 +517,8 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// Returns true if `peer` refuses connections because its process is not running. An unreachable or
     /// powered-off machine does not refuse them.
     ///
-    /// This models drivers that maintain connections in the background, and so know about a dead peer before they
-    /// send.
+    /// This models drivers that maintain connections in the background, and so know about a dead peer before
+    /// they send.
     #[must_use]
     pub fn is_refused_by(&self, peer: NodeId) -> bool {
         self.core.refuses_connections(self.me, peer)
@@ -558,24 +565,24 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// Records an explanation for the user, as in `ctx.note(|| Text::new("vote-granted").with("node",
     /// candidate))`.
     ///
-    /// The closure runs only while [listening](crate::Simulation::listen) is on, so it must not change the node's
-    /// state.
+    /// The closure runs only while [listening](crate::Simulation::listen) is on, so it must not change the
+    /// node's state.
     pub fn note(&mut self, text: impl FnOnce() -> Text) {
         if self.core.listening {
             self.core.note(self.me, text(), Importance::Routine);
         }
     }
 
-    /// Like [`Context::note`], for an event that is worth pausing playback for, such as a new leader or a lost
-    /// write.
+    /// Like [`Context::note`], for an event that is worth pausing playback for, such as a new leader or a
+    /// lost write.
     pub fn notable(&mut self, text: impl FnOnce() -> Text) {
         if self.core.listening {
             self.core.note(self.me, text(), Importance::Notable);
         }
     }
 
-    /// Labels the notes recorded during `run`, to show which part of the node they came from. `label` is the id
-    /// of a message that receives each note as `$sentence`.
+    /// Labels the notes recorded during `run`, to show which part of the node they came from. `label` is the
+    /// id of a message that receives each note as `$sentence`.
     pub fn labeled<R>(&mut self, label: &'static str, run: impl FnOnce(&mut Self) -> R) -> R {
         let outer = self.core.note_label.replace(label);
         let result = run(self);
@@ -583,11 +590,11 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         result
     }
 
-    /// Runs a *part*: a nested state machine, such as a replicated log or a client, with its own message, timer
-    /// and write types.
+    /// Runs a *part*: a nested state machine, such as a replicated log or a client, with its own message,
+    /// timer and write types.
     ///
-    /// `message`, `timer` and `write` convert those types to the host's. Give each part a different `scope`, so
-    /// that their draws are independent.
+    /// `message`, `timer` and `write` convert those types to the host's. Give each part a different `scope`,
+    /// so that their draws are independent.
     pub fn scoped<'b, PartMessage: Message, PartTimer: Copy, PartWrite, R>(
         &'b mut self,
         scope: u64,

@@ -2,16 +2,17 @@
 
 /// The type of an [`Operation`].
 ///
-/// Each variant defines the meaning of the operation's `key`, `value` and `expected` fields, and of its result.
-/// All of these are `u64`. A list is passed as a handle from [`Context::store_list`](crate::Context::store_list).
+/// Each variant defines the meaning of the operation's `key`, `value` and `expected` fields, and of its
+/// result. All of these are `u64`. A list is passed as a handle from
+/// [`Context::store_list`](crate::Context::store_list).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Function {
     /// Reads `key`. Returns its value, or `None` if it has none.
     Read,
     /// Writes `value` to `key`.
     Write,
-    /// Compare-and-set: writes `value` if `key` holds `expected`, where 0 means no value. Returns 1 on success,
-    /// otherwise 0.
+    /// Compare-and-set: writes `value` if `key` holds `expected`, where 0 means no value. Returns 1 on
+    /// success, otherwise 0.
     Cas,
     /// A request that involves no data, as in load balancing.
     Call,
@@ -29,8 +30,8 @@ pub enum Function {
     Poll,
     /// Adds `value` to a set or a counter. For a counter, it is an `i64` cast to `u64`.
     Add,
-    /// Transfers `value` from account `key` to account `expected`, which may be the same. Returns 1, or 0 if the
-    /// balance is too low.
+    /// Transfers `value` from account `key` to account `expected`, which may be the same. Returns 1, or 0 if
+    /// the balance is too low.
     Transfer,
     /// Returns all accounts as a list of alternating account numbers and balances.
     Balances,
@@ -52,8 +53,8 @@ pub enum Function {
     Deliver,
     /// Records that the consumers have processed everything before position `value` of partition `key`.
     Commit,
-    /// Runs the query `key` on a partitioned index. Returns a list: the number of partitions that answered, the
-    /// total number of partitions, and then the matches, best first.
+    /// Runs the query `key` on a partitioned index. Returns a list: the number of partitions that answered,
+    /// the total number of partitions, and then the matches, best first.
     Search,
 }
 

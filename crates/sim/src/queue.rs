@@ -8,11 +8,11 @@
 //!
 //! The slot is the index at which the caller stores the event's data. The queue has two strategies:
 //!
-//! - **Few events** are kept in a binary heap, with two shortcuts. A popped root stays in place until the next push
-//!   overwrites it; most events schedule one successor, so this saves one of two sifts. Also, one key can wait in a
-//!   *fast slot* outside the heap, where it needs no sift at all.
-//! - **Many events** go to a calendar queue, which has constant-time operations. The heap keeps only the keys that the
-//!   calendar does not accept.
+//! - **Few events** are kept in a binary heap, with two shortcuts. A popped root stays in place until the
+//!   next push overwrites it; most events schedule one successor, so this saves one of two sifts. Also, one
+//!   key can wait in a *fast slot* outside the heap, where it needs no sift at all.
+//! - **Many events** go to a calendar queue, which has constant-time operations. The heap keeps only the keys
+//!   that the calendar does not accept.
 
 mod calendar;
 mod heap;
@@ -123,8 +123,8 @@ impl Queue {
         }
     }
 
-    /// Like [`Queue::push`], but faster for an event that will probably run before most others, such as a message
-    /// among timeouts.
+    /// Like [`Queue::push`], but faster for an event that will probably run before most others, such as a
+    /// message among timeouts.
     #[inline(always)]
     pub fn push_soon(&mut self, time: Nanos, slot: u32) {
         let key = self.next_key(time, slot);
@@ -153,8 +153,8 @@ impl Queue {
         self.insert_into_heap(make_key(time, Class::Schedule, order, slot));
     }
 
-    /// Schedules an event after the faults and actions at the same time, but before ordinary events. Events added this
-    /// way keep their order, so blocked events resume in the order in which they were blocked.
+    /// Schedules an event after the faults and actions at the same time, but before ordinary events. Events
+    /// added this way keep their order, so blocked events resume in the order in which they were blocked.
     pub fn push_first(&mut self, time: Nanos, slot: u32) {
         /// The top sequence bit, which sorts these keys after those of `push_schedule`.
         const AFTER_SCHEDULE: u64 = 1 << 38;
@@ -180,7 +180,8 @@ impl Queue {
         self.heap.replace_top(key);
     }
 
-    /// Chooses the mode for the pending keys. If there are many, sizes the calendar for them and moves them there.
+    /// Chooses the mode for the pending keys. If there are many, sizes the calendar for them and moves them
+    /// there.
     #[cold]
     #[inline(never)]
     fn rebuild(&mut self) {
@@ -214,7 +215,8 @@ impl Queue {
         self.fast_slot = NO_KEY;
     }
 
-    /// Stops using the calendar for good. It requires unique slots, and they repeat beyond [`MAX_PENDING`] events.
+    /// Stops using the calendar for good. It requires unique slots, and they repeat beyond [`MAX_PENDING`]
+    /// events.
     #[cold]
     pub(crate) fn disable_calendar(&mut self) {
         self.move_all_to_heap();

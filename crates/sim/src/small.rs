@@ -1,8 +1,8 @@
 //! Ordered collections and sorts with a small code size.
 //!
 //! The standard library's trees and sorts add 5 to 10 KB of code for each type that they are used with, which
-//! adds up in WebAssembly. A protocol's collections are usually tiny or grow at the end, so sorted vectors serve
-//! them well. Unlike hash maps, these collections iterate in a deterministic order.
+//! adds up in WebAssembly. A protocol's collections are usually tiny or grow at the end, so sorted vectors
+//! serve them well. Unlike hash maps, these collections iterate in a deterministic order.
 
 use std::collections::VecDeque;
 
@@ -19,8 +19,8 @@ pub fn sort<T: Copy + PartialOrd>(items: &mut [T]) {
     }
 }
 
-/// Sorts stably by a `u64` key. It sorts `(key, index)` pairs, so all item types share one copy of the sorting
-/// code.
+/// Sorts stably by a `u64` key. It sorts `(key, index)` pairs, so all item types share one copy of the
+/// sorting code.
 pub fn sort_by_key<T>(items: &mut Vec<T>, key: impl Fn(&T) -> u64) {
     let mut order: Vec<(u64, u32)> = (0u32..).zip(&*items).map(|(index, item)| (key(item), index)).collect();
     // The indices make the pairs distinct, so an unstable sort gives a stable order.

@@ -1,7 +1,7 @@
 //! The event trace and the rolling hash of a run.
 //!
-//! The trace keeps the most recent events in a ring buffer, each with a link to the event that caused it. The hash
-//! covers every event since the start, so comparing two hashes tells whether two runs were identical.
+//! The trace keeps the most recent events in a ring buffer, each with a link to the event that caused it. The
+//! hash covers every event since the start, so comparing two hashes tells whether two runs were identical.
 
 use crate::core::{Event, NONE};
 use crate::time::Nanos;
@@ -42,7 +42,8 @@ pub struct Record {
     pub node: u32,
     /// The other node involved, such as the sender of a message, or `u32::MAX` if there is none.
     pub peer: u32,
-    /// The low 32 bits of the causing event's number, or 0 if there is none. [`Record::cause`] restores the rest.
+    /// The low 32 bits of the causing event's number, or 0 if there is none. [`Record::cause`] restores the
+    /// rest.
     cause: u32,
     /// The type of the event.
     pub kind: Kind,
@@ -87,7 +88,8 @@ pub struct Ring {
     records: Vec<Record>,
     capacity: usize,
     write_index: usize,
-    /// Whether the buffer has wrapped around, so that the entries from `write_index` on are the oldest records.
+    /// Whether the buffer has wrapped around, so that the entries from `write_index` on are the oldest
+    /// records.
     wrapped: bool,
 }
 
@@ -180,7 +182,8 @@ impl Hash {
     /// Adds an event to the hash. `digest` is the digest of its message, or 0.
     #[inline]
     pub fn add_event(&mut self, time: Nanos, kind: Kind, node: u32, peer: u32, digest: u64) {
-        // `x` and `y` do not depend on the hash so far, so each lane waits for only one multiplication per event.
+        // `x` and `y` do not depend on the hash so far, so each lane waits for only one multiplication per
+        // event.
         let nodes = (u64::from(node) << 32) | u64::from(peer);
         let x = time ^ digest.rotate_left(17) ^ ((kind as u64) << 56);
         let y = nodes.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ digest;

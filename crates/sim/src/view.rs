@@ -3,9 +3,10 @@
 //! A protocol never draws anything. It describes each node with a [`NodeView`] and the whole system with a
 //! [`ClusterView`], using a fixed set of building blocks that every frontend can render.
 //!
-//! - Translatable text is a [`Text`] or a `&'static str` label. Both hold the id of a message in the locale files.
-//! - A *hue* is an index into the frontend's color palette, which repeats. Protocols typically use a term or a shard
-//!   number. Hue 0 is neutral.
+//! - Translatable text is a [`Text`] or a `&'static str` label. Both hold the id of a message in the locale
+//!   files.
+//! - A *hue* is an index into the frontend's color palette, which repeats. Protocols typically use a term or
+//!   a shard number. Hue 0 is neutral.
 //! - A node is identified by the number in its [`NodeId`](crate::NodeId).
 
 use crate::small::{self, Map, Set};
@@ -23,8 +24,8 @@ pub struct Text {
 }
 
 impl Text {
-    /// The name of a reserved argument, set by [`Context::labeled`](crate::Context::labeled). Its value is the id of
-    /// an outer message, which receives this text as `$sentence`.
+    /// The name of a reserved argument, set by [`Context::labeled`](crate::Context::labeled). Its value is
+    /// the id of an outer message, which receives this text as `$sentence`.
     pub const LABEL: &'static str = "note-label";
 
     /// Creates a text without arguments.
@@ -102,7 +103,8 @@ pub enum Mark {
     None,
     /// A working leader or primary. Drawn as a solid crown.
     Leader,
-    /// A node that considers itself the leader but has lost its majority or authority. Drawn as a hollow crown.
+    /// A node that considers itself the leader but has lost its majority or authority. Drawn as a hollow
+    /// crown.
     LeaderInDoubt,
     /// A candidate in an election. Drawn as a dashed inner ring.
     Candidate,
@@ -221,14 +223,15 @@ pub enum IntervalStyle {
     Lease,
     /// Something that blocks others, such as a row lock. Drawn as a thick line.
     Lock,
-    /// A deliberate wait until a timestamp is certain to be in the past. Drawn as a hatched box with its duration.
+    /// A deliberate wait until a timestamp is certain to be in the past. Drawn as a hatched box with its
+    /// duration.
     Wait,
 }
 
 /// A lease, lock or wait that the space-time diagram draws along a node's line.
 ///
-/// The interval starts at the first event after which the node reports it, and ends at the first event after which
-/// the node no longer does.
+/// The interval starts at the first event after which the node reports it, and ends at the first event after
+/// which the node no longer does.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimelineInterval {
     /// The drawing style.
@@ -253,11 +256,11 @@ pub enum Item {
     /// `(label, start, end)`: a period on the node's wall clock, such as a lease. If the node reports it at
     /// [`Detail::Card`], it is also drawn as a [`TimelineInterval`] in the node's hue.
     Interval(&'static str, Nanos, Nanos),
-    /// `(label, earliest, latest)`: the clock's bounds on the current time. The space-time diagram shows them at the
-    /// start and the end of a wait.
+    /// `(label, earliest, latest)`: the clock's bounds on the current time. The space-time diagram shows them
+    /// at the start and the end of a wait.
     Clock(&'static str, Nanos, Nanos),
-    /// An interval that appears only in the space-time diagram. Report it at [`Detail::Card`], which is the level
-    /// that the diagram requests.
+    /// An interval that appears only in the space-time diagram. Report it at [`Detail::Card`], which is the
+    /// level that the diagram requests.
     Lasting(TimelineInterval),
     /// `(label, cells)`: the last entries of a log, oldest first.
     Cells(&'static str, Vec<Cell>),
@@ -341,7 +344,8 @@ pub struct ServerShare {
     pub node: u32,
     /// The number of keys that it owns.
     pub keys: u64,
-    /// The number of requests that it has answered since it last started. Frontends derive the recent load from it.
+    /// The number of requests that it has answered since it last started. Frontends derive the recent load
+    /// from it.
     pub requests: u64,
 }
 
@@ -409,8 +413,8 @@ pub struct Group {
 /// Global state that no single node knows, returned by [`Node::overview`](crate::Node::overview).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClusterView {
-    /// The current states to draw as bands on the timeline, such as the leader, each as `(lane_id, label, hue)`.
-    /// Simultaneous bands are stacked.
+    /// The current states to draw as bands on the timeline, such as the leader, each as `(lane_id, label,
+    /// hue)`. Simultaneous bands are stacked.
     pub bands: Vec<(&'static str, String, u32)>,
     /// The current value of each [`Series`](crate::declare::Series), as `(series_id, value)`.
     pub values: Vec<(&'static str, f64)>,
@@ -439,12 +443,12 @@ pub struct Remedy {
     pub node: Option<u32>,
 }
 
-/// The data that a system actually stores, returned by [`Node::data`](crate::Node::data). Checkers compare it with
-/// the results that clients saw.
+/// The data that a system actually stores, returned by [`Node::data`](crate::Node::data). Checkers compare it
+/// with the results that clients saw.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoredData {
-    /// The surviving versions of each key, as `(key, values)` with the oldest value first. `None` if the protocol
-    /// does not order versions.
+    /// The surviving versions of each key, as `(key, values)` with the oldest value first. `None` if the
+    /// protocol does not order versions.
     pub versions: Option<Vec<(u64, Vec<u64>)>>,
     /// The `(key, value)` pairs on each replica. Empty unless every replica stores all keys.
     pub replicas: Vec<Vec<(u64, u64)>>,
@@ -453,8 +457,8 @@ pub struct StoredData {
 impl StoredData {
     /// Builds the version history from `(key, value)` writes in the order in which they were applied.
     ///
-    /// Written values are unique, so a repeated value is a retry that was applied again. Only its last occurrence
-    /// is kept.
+    /// Written values are unique, so a repeated value is a retry that was applied again. Only its last
+    /// occurrence is kept.
     #[must_use]
     pub fn from_writes(writes: Vec<(u64, u64)>) -> Self {
         let mut versions: Map<u64, Vec<u64>> = Map::new();

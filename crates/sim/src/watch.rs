@@ -1,10 +1,11 @@
 //! Invariant checking during a run.
 //!
-//! A [`Watch`] inspects the state of all nodes after each event and reports a [`Violation`] if an invariant no longer
-//! holds. A system selects its watch with [`Node::Watch`](crate::Node::Watch), and
+//! A [`Watch`] inspects the state of all nodes after each event and reports a [`Violation`] if an invariant
+//! no longer holds. A system selects its watch with [`Node::Watch`](crate::Node::Watch), and
 //! [`Simulation::watch`](crate::Simulation::watch) turns it on.
 //!
-//! A watch can accumulate state, so it must be on from the start of the run, including while the past is replayed.
+//! A watch can accumulate state, so it must be on from the start of the run, including while the past is
+//! replayed.
 
 use crate::node::NodeId;
 use crate::view::Text;
@@ -32,8 +33,8 @@ impl Violation {
 
 /// An invariant checker for nodes of type `N`. Use `()` if there is nothing to check.
 ///
-/// A watch is included in snapshots, so it rewinds with the simulation. It cannot influence the run: nodes never see
-/// it, and it is not part of the trace hash.
+/// A watch is included in snapshots, so it rewinds with the simulation. It cannot influence the run: nodes
+/// never see it, and it is not part of the trace hash.
 pub trait Watch<N>: Clone + Default + 'static {
     /// Whether the watch checks anything. If false, the call to [`Watch::after`] is compiled out.
     const ACTIVE: bool = true;
@@ -43,7 +44,8 @@ pub trait Watch<N>: Clone + Default + 'static {
     /// Report each violation once, not after every later event.
     fn after(&mut self, nodes: &[N], node: NodeId, up: &[bool]) -> Option<Violation>;
 
-    /// Estimates the heap bytes that a clone allocates. Leave out shared data; a few kilobytes can be ignored.
+    /// Estimates the heap bytes that a clone allocates. Leave out shared data; a few kilobytes can be
+    /// ignored.
     fn heap(&self) -> usize {
         0
     }

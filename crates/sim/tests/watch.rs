@@ -1,15 +1,14 @@
-//! Invariants are watched without a trace: the run stays the same, costs nothing where nobody watches, and what the watch
-//! knows goes back with the world.
+//! Tests for invariant watches: they do not change the run, do not allocate, and are included in snapshots.
 
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::history::What;
+use netsplit_sim::history::ObservationKind;
 use netsplit_sim::network::{Network, Profile, Transport::Datagram};
-use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId};
+use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Body, Detail, NodeView, Text};
-use netsplit_sim::watch::{Breach, Watch};
+use netsplit_sim::watch::{Violation, Watch};
 use netsplit_sim::{Cluster, Simulation};
 
 #[derive(Clone, Copy)]
@@ -24,27 +23,28 @@ impl Message for Tick {
     }
 }
 
-/// Counts what it gets; the first sends, everybody passes on.
+/// Counts and echoes incoming messages. Node 0 starts the exchange with node 1.
 #[derive(Clone, Default)]
 struct Counter {
     count: u64,
 }
 
-/// No counter may reach a multiple of a thousand; and what it saw of who was up.
+/// Reports a violation whenever a node's count reaches a multiple of 1,000.
 #[derive(Clone, Default)]
 struct Thousands {
     events: u64,
+    /// The number of events during which a node was down.
     down: u64,
 }
 
 impl Watch<Counter> for Thousands {
-    fn after(&mut self, nodes: &[Counter], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[Counter], node: NodeId, up: &[bool]) -> Option<Violation> {
         self.events += 1;
         self.down += u64::from(up.contains(&false));
-        let count = nodes[who.index()].count;
-        (count > 0 && count.is_multiple_of(1_000)).then(|| Breach {
+        let count = nodes[node.index()].count;
+        (count > 0 && count.is_multiple_of(1_000)).then(|| Violation {
             invariant: "thousands",
-            nodes: vec![who],
+            nodes: vec![node],
             text: Text::new("test").with("events", self.events).with("down", self.down),
         })
     }
@@ -69,22 +69,21 @@ impl Node for Counter {
     fn digest(&self) -> u64 {
         self.count
     }
-    fn observe(&self, _: &Look, _: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         NodeView::new(Body::Ring, "role-server")
     }
 }
 
-fn world() -> Cluster<Counter> {
-    let nodes = (0..3).map(|n| (NodeMeta::new(format!("n{n}"), 0), Counter::default())).collect();
+/// Three nodes, of which the idle third one is down from 1 s to 2 s.
+fn cluster() -> Cluster<Counter> {
+    let nodes = (0..3).map(|index| (NodeMeta::new(format!("n{index}"), 0), Counter::default())).collect();
     let link = Profile::new(Distribution::Constant(MILLISECOND), Datagram);
     let mut sim = Cluster::new(1, Network::uniform(link), nodes);
-    let from = vec![Selector::Node(NodeId(2))];
-    let kind = FaultKind::Crash { host: true };
     sim.schedule_fault(Fault {
         at: SECOND,
         duration: Some(SECOND),
-        kind,
-        from,
+        kind: FaultKind::Crash { host: true },
+        from: vec![Selector::Node(NodeId(2))],
         to: Vec::new(),
         message: None,
         directed: false,
@@ -92,58 +91,67 @@ fn world() -> Cluster<Counter> {
     sim
 }
 
-fn breaches(sim: &mut dyn Simulation) -> Vec<(Nanos, u64, Breach)> {
-    let mut seen = Vec::new();
-    sim.drain(&mut seen);
-    let found = seen.into_iter().filter_map(|o| match o.what {
-        What::Breach(breach) => Some((o.time, o.event, breach)),
+#[derive(Debug, PartialEq)]
+struct Report {
+    time: Nanos,
+    event: u64,
+    violation: Violation,
+}
+
+fn drain_violations(sim: &mut dyn Simulation) -> Vec<Report> {
+    let mut observations = Vec::new();
+    sim.drain(&mut observations);
+    let reports = observations.into_iter().filter_map(|observation| match observation.what {
+        ObservationKind::Breach(violation) => {
+            Some(Report { time: observation.time, event: observation.event, violation })
+        }
         _ => None,
     });
-    found.collect()
+    reports.collect()
 }
 
 #[test]
-fn a_breach_is_told_with_its_event_and_changes_nothing() {
-    let (mut plain, mut watched) = (world(), world());
+fn violations_are_reported_without_changing_the_run() {
+    let (mut unwatched, mut watched) = (cluster(), cluster());
     watched.listen(true);
     watched.watch(true);
-    plain.run(6 * SECOND, u64::MAX);
+    unwatched.run(6 * SECOND, u64::MAX);
     watched.run(6 * SECOND, u64::MAX);
-    assert_eq!(plain.trace_hash(), watched.trace_hash());
-    assert!(breaches(&mut plain).is_empty());
-    let found = breaches(&mut watched);
-    // One message a millisecond, to one and the other in turn: the thousandth of the second node comes at 1,999 ms.
-    let times: Vec<Nanos> = found.iter().map(|(time, ..)| time / MILLISECOND).collect();
+    assert_eq!(unwatched.trace_hash(), watched.trace_hash());
+    assert!(drain_violations(&mut unwatched).is_empty());
+    let reports = drain_violations(&mut watched);
+    // The two nodes receive in turn, one message per millisecond, so node 1 gets its 1,000th at 1,999 ms.
+    let times: Vec<Nanos> = reports.iter().map(|report| report.time / MILLISECOND).collect();
     assert_eq!(times, [1_999, 2_000, 3_999, 4_000, 5_999, 6_000]);
-    assert!(found.iter().all(|(_, event, breach)| *event > 0 && breach.invariant == "thousands"));
+    assert!(reports.iter().all(|report| report.event > 0 && report.violation.invariant == "thousands"));
 }
 
 #[test]
-fn what_it_knows_goes_back_with_the_world() {
-    let mut sim = world();
+fn a_snapshot_includes_the_state_of_the_watch() {
+    let mut sim = cluster();
     sim.watch(true);
     sim.run(SECOND + SECOND / 2, u64::MAX);
-    let mut back = sim.fork();
+    let mut snapshot = sim.fork();
     sim.listen(true);
     sim.run(4 * SECOND, u64::MAX);
-    let first = breaches(&mut sim);
-    assert_eq!(first.len(), 4);
-    back.listen(true);
-    back.run(4 * SECOND, u64::MAX);
-    assert_eq!(breaches(back.as_mut()), first);
-    // It saw that a node was down for a second: in about a thousand events.
-    let text = &first[3].2.text;
+    let reports = drain_violations(&mut sim);
+    assert_eq!(reports.len(), 4);
+    snapshot.listen(true);
+    snapshot.run(4 * SECOND, u64::MAX);
+    assert_eq!(drain_violations(snapshot.as_mut()), reports);
+    // A node was down for one second, which is about 1,000 events.
+    let text = &reports[3].violation.text;
     let down = text.args.iter().find(|(name, _)| *name == "down");
     assert!(matches!(down, Some((_, netsplit_sim::view::Arg::Number(990..=1_010)))), "{text:?}");
 }
 
 #[test]
-fn watching_allocates_nothing() {
-    let mut sim = world();
+fn watching_does_not_allocate() {
+    let mut sim = cluster();
     sim.watch(true);
     sim.run(10 * SECOND, u64::MAX);
     let counted = allocation_counter::measure(|| {
-        // Between two breaches.
+        // No violation occurs in this interval, so nothing needs to be reported.
         sim.run(11 * SECOND, u64::MAX);
     });
     assert_eq!(counted.count_total, 0);

@@ -13,8 +13,8 @@ use super::nodes::{AnyNodes, Payload};
 
 /// Runs one node in isolation, one event at a time.
 ///
-/// Each method delivers one event and returns the node's reaction as a [`StepOutput`]. Nothing happens by itself:
-/// messages are not delivered, timers do not fire, syncs do not complete, and time stands still.
+/// Each method delivers one event and returns the node's reaction as a [`StepOutput`]. Nothing happens by
+/// itself: messages are not delivered, timers do not fire, syncs do not complete, and time stands still.
 ///
 /// # Example
 ///
@@ -98,8 +98,8 @@ impl<M, T> StepOutput<M, T> {
 }
 
 impl<N: Node> Bench<N> {
-    /// Starts a clone of `node` as node `me` in a cluster of `node_count`. Returns the bench and the output of
-    /// [`Node::start`].
+    /// Starts a clone of `node` as node `me` in a cluster of `node_count`. Returns the bench and the output
+    /// of [`Node::start`].
     #[must_use]
     pub fn new(node: &N, me: NodeId, node_count: u32) -> (Self, StepOutput<N::Message, N::Timer>) {
         let network = Network::uniform(Profile::new(Distribution::Constant(0), Transport::Datagram));

@@ -136,7 +136,8 @@ impl Engine<'_> {
         }
     }
 
-    /// Starts a node's process, unless it is running. `cause` is the number of the causing event, or 0 for none.
+    /// Starts a node's process, unless it is running. `cause` is the number of the causing event, or 0 for
+    /// none.
     pub(super) fn start_process(&mut self, node: u32, cause: u64) {
         let index = node as usize;
         let state = &mut self.core.nodes[index];
@@ -192,7 +193,8 @@ impl Engine<'_> {
         }
         self.core.abandon_syncs(NodeId(node));
         self.core.abandon_operations(NodeId(node));
-        // Record this even when not listening: checkers need to know that the process's locks may be released.
+        // Record this even when not listening: checkers need to know that the process's locks may be
+        // released.
         self.core.observe(NodeId(node), ObservationKind::Died(lost_writes));
         self.nodes.reset_state(node);
     }

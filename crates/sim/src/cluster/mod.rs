@@ -6,7 +6,8 @@
 //! # Processing an event
 //!
 //! 1. [`Simulation::run`] pops the next slot number from the [queue](crate::queue).
-//! 2. The [`Core`] applies crashes, pauses, link faults and worker queues, and records the event in the trace.
+//! 2. The [`Core`] applies crashes, pauses, link faults and worker queues, and records the event in the
+//!    trace.
 //! 3. The cluster passes the slot's payload, a message or a timer value, to the node's handler.
 //! 4. The handler schedules further events through its [`Context`](crate::Context).
 //!
@@ -15,8 +16,8 @@
 //!
 //! # Code size
 //!
-//! Only messages, timers and workers are dispatched by generic code. Rarer events, such as restarts, syncs and
-//! faults, reach the nodes through a trait object, so that their code is compiled once for all systems.
+//! Only messages, timers and workers are dispatched by generic code. Rarer events, such as restarts, syncs
+//! and faults, reach the nodes through a trait object, so that their code is compiled once for all systems.
 
 mod bench;
 mod lifecycle;
@@ -55,7 +56,8 @@ pub enum Stop {
     Limit,
 }
 
-/// A running simulation of any system. Dynamic dispatch costs one call per batch of events, not one per event.
+/// A running simulation of any system. Dynamic dispatch costs one call per batch of events, not one per
+/// event.
 pub trait Simulation {
     /// Runs events up to and including time `until`, but no more than `max_events` of them.
     fn run(&mut self, until: Nanos, max_events: u64) -> Stop;
@@ -69,7 +71,8 @@ pub trait Simulation {
     fn events(&self) -> u64 {
         self.core().events
     }
-    /// Returns a hash of all events so far and of every node's current state. Identical runs have equal hashes.
+    /// Returns a hash of all events so far and of every node's current state. Identical runs have equal
+    /// hashes.
     fn trace_hash(&self) -> u128;
     /// Schedules a fault, and returns its index in [`Core::entries`]. It must not start in the past.
     fn schedule_fault(&mut self, fault: Fault) -> usize;
@@ -79,11 +82,11 @@ pub trait Simulation {
     fn end_fault(&mut self, index: usize, at: Nanos);
     /// Sets how long a node's process takes to restart. The default is 0.
     fn set_restart_time(&mut self, _node: NodeId, _time: Nanos) {}
-    /// Turns the recording of notes, lost messages and faults on or off. Operations, and the starts and ends of
-    /// processes, are always recorded.
+    /// Turns the recording of notes, lost messages and faults on or off. Operations, and the starts and ends
+    /// of processes, are always recorded.
     fn listen(&mut self, listening: bool);
-    /// Turns invariant checking on or off. A [`Watch`](crate::watch::Watch) can depend on all earlier events, so
-    /// turn it on at the start of the run. It works independently of [`Simulation::listen`].
+    /// Turns invariant checking on or off. A [`Watch`](crate::watch::Watch) can depend on all earlier events,
+    /// so turn it on at the start of the run. It works independently of [`Simulation::listen`].
     fn watch(&mut self, watching: bool);
     /// Moves the observations recorded since the last call to the end of `into`.
     fn drain(&mut self, into: &mut Vec<Observation>);
@@ -115,8 +118,8 @@ pub struct Cluster<N: Node> {
 }
 
 impl<N: Node> Cluster<N> {
-    /// Creates a simulation at time 0, in which all nodes that are not [absent](NodeMeta::absent) are about to
-    /// start.
+    /// Creates a simulation at time 0, in which all nodes that are not [absent](NodeMeta::absent) are about
+    /// to start.
     #[must_use]
     pub fn new(seed: u64, network: Network, nodes: Vec<(NodeMeta, N)>) -> Self {
         let (meta, nodes): (Vec<NodeMeta>, Vec<N>) = nodes.into_iter().unzip();
@@ -168,8 +171,8 @@ impl<N: Node> Cluster<N> {
         Engine { core: &mut self.core, nodes: &mut self.nodes }
     }
 
-    /// Processes the event in `slot`. Returns false if nothing was recorded, for example because it was canceled
-    /// or parked.
+    /// Processes the event in `slot`. Returns false if nothing was recorded, for example because it was
+    /// canceled or parked.
     #[inline]
     fn dispatch(&mut self, mut slot: u32) -> bool {
         let Event { kind, node, peer, .. } = self.core.slots[slot as usize];
@@ -188,8 +191,8 @@ impl<N: Node> Cluster<N> {
         self.fire(slot, node, record_kind)
     }
 
-    /// Processes a rare event and returns `Break(recorded)`. For a completed job, returns `Continue(job_slot)`
-    /// instead, so that the caller handles it like a timer.
+    /// Processes a rare event and returns `Break(recorded)`. For a completed job, returns
+    /// `Continue(job_slot)` instead, so that the caller handles it like a timer.
     #[inline(never)]
     fn dispatch_other(&mut self, slot: u32) -> ControlFlow<bool, u32> {
         let event = self.core.slots[slot as usize];

@@ -37,7 +37,8 @@ impl<D: Storage> DiskState<D> {
         }
     }
 
-    /// Returns the contents including the page cache, as a process reads them, or `None` if the cache is clean.
+    /// Returns the contents including the page cache, as a process reads them, or `None` if the cache is
+    /// clean.
     fn with_cache(&self) -> Option<D> {
         (!self.pending.is_empty()).then(|| {
             let mut files = self.durable.clone();
@@ -92,8 +93,8 @@ struct Outbox<'a, N: Node> {
 }
 
 impl<M, T> Payload<M, T> {
-    /// Returns the entry for a slot. Callers assign to it, because passing a payload in would copy it through the
-    /// stack.
+    /// Returns the entry for a slot. Callers assign to it, because passing a payload in would copy it through
+    /// the stack.
     #[inline]
     fn entry(payloads: &mut Vec<Self>, slot: u32) -> &mut Self {
         if (slot as usize) < payloads.len() {
@@ -173,7 +174,8 @@ impl<N: Node> Nodes<N> {
         node: u32,
         handler: impl FnOnce(&mut N, &N::Disk, &mut Ctx<'_, N>),
     ) {
-        // The handler also needs mutable access to the disk, so a clean disk's contents are moved out and back.
+        // The handler also needs mutable access to the disk, so a clean disk's contents are moved out and
+        // back.
         let disk = &mut self.disks[node as usize];
         let cached = disk.with_cache();
         let clean = cached.is_none();

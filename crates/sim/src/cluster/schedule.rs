@@ -1,7 +1,7 @@
 //! Applies scheduled faults and actions.
 //!
-//! One-time consequences, such as killing a process or dropping a message, are handled here. The core derives the
-//! ongoing ones, such as cut links or slow nodes, from the list of active faults.
+//! One-time consequences, such as killing a process or dropping a message, are handled here. The core derives
+//! the ongoing ones, such as cut links or slow nodes, from the list of active faults.
 
 use super::lifecycle::{Engine, Failure};
 use crate::core::{Event, EventKind};
@@ -146,8 +146,8 @@ impl Engine<'_> {
         self.core.nodes[node.index()].crashes > 0 && self.core.active.iter().any(cuts_power)
     }
 
-    /// Drops, delays or duplicates a message. Returns false if it is not in flight, or if it cannot be duplicated
-    /// because it is on a stream.
+    /// Drops, delays or duplicates a message. Returns false if it is not in flight, or if it cannot be
+    /// duplicated because it is on a stream.
     fn apply_to_message(&mut self, name: &MessageName, kind: &FaultKind) -> bool {
         let Some(slot) = self.core.find_message(name) else { return false };
         let event = self.core.slots[slot as usize];

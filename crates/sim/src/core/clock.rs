@@ -46,8 +46,8 @@ impl Clock {
 
     /// Converts a duration on this clock to true time.
     ///
-    /// The result is rounded up. Otherwise a timer could fire just before its deadline on this clock, and a node
-    /// that sets it again for the remainder could loop forever without time advancing.
+    /// The result is rounded up. Otherwise a timer could fire just before its deadline on this clock, and a
+    /// node that sets it again for the remainder could loop forever without time advancing.
     fn true_duration(&self, local: Nanos) -> Nanos {
         if self.drift_ppb == 0 {
             return local;

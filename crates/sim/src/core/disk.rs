@@ -1,12 +1,12 @@
 //! Disks and the page cache.
 //!
-//! Each node has one disk, which performs writes and syncs in order. This module tracks their timing and which
-//! writes are durable; the cluster stores the data. Writes are numbered from 0.
+//! Each node has one disk, which performs writes and syncs in order. This module tracks their timing and
+//! which writes are durable; the cluster stores the data. Writes are numbered from 0.
 //!
-//! A write goes to the page cache, where it survives a killed process but not a power failure. It becomes durable
-//! when a later sync completes, or when the kernel writes it back. Write-back follows Linux's defaults: every 5
-//! s, the kernel flushes files that have been dirty for 30 s. A node cannot observe write-back, so it is computed
-//! on demand instead of being an event.
+//! A write goes to the page cache, where it survives a killed process but not a power failure. It becomes
+//! durable when a later sync completes, or when the kernel writes it back. Write-back follows Linux's
+//! defaults: every 5 s, the kernel flushes files that have been dirty for 30 s. A node cannot observe
+//! write-back, so it is computed on demand instead of being an event.
 
 use super::{Core, Event, EventKind};
 use crate::draw::{self, Purpose};
@@ -98,15 +98,16 @@ impl Core {
         Some(written)
     }
 
-    /// Returns `(total, at_risk)`: how many writes a node has made, and how many of them a power failure would
-    /// lose now.
+    /// Returns `(total, at_risk)`: how many writes a node has made, and how many of them a power failure
+    /// would lose now.
     #[must_use]
     pub fn write_counts(&self, node: NodeId) -> (u64, u64) {
         let disk = &self.machines[node.index()].disk;
         (disk.written, if self.is_written_back(node) { 0 } else { disk.written - disk.settled })
     }
 
-    /// Returns the time at which a node's next sync completes, or `None` if there is none or its disk is stalled.
+    /// Returns the time at which a node's next sync completes, or `None` if there is none or its disk is
+    /// stalled.
     #[must_use]
     pub fn next_sync(&self, node: NodeId) -> Option<Nanos> {
         let state = &self.nodes[node.index()];

@@ -34,13 +34,15 @@ impl Core {
         }
     }
 
-    /// Records an expired timer or a completed job, and frees its slot. Returns false if the node cannot handle it now.
+    /// Records an expired timer or a completed job, and frees its slot. Returns false if the node cannot
+    /// handle it now.
     #[inline(always)]
     pub(crate) fn fire(&mut self, slot: u32, kind: Kind) -> bool {
         if !self.check_runnable(slot) {
             return false;
         }
-        // The slot's message fields are stale. Using constants instead also lets the compiler simplify the hashing.
+        // The slot's message fields are stale. Using constants instead also lets the compiler simplify the
+        // hashing.
         let Event { node, cause, .. } = self.slots[slot as usize];
         self.release(slot);
         self.record(kind, &Event { node, cause, ..Event::BLANK });
@@ -49,7 +51,8 @@ impl Core {
 
     /// Records the arrival of a message, and returns `Continue` if the caller should deliver it.
     ///
-    /// Returns `Break(recorded)` if the message was lost or has to wait. `recorded` is true if an event was recorded.
+    /// Returns `Break(recorded)` if the message was lost or has to wait. `recorded` is true if an event was
+    /// recorded.
     #[inline(always)]
     pub(crate) fn arrive(&mut self, slot: u32) -> ControlFlow<bool> {
         if !self.is_unobstructed_datagram(slot) {
@@ -77,7 +80,8 @@ impl Core {
         ControlFlow::Continue(())
     }
 
-    /// Records that a worker finished a message, and frees its slot. Returns false if the node cannot handle it now.
+    /// Records that a worker finished a message, and frees its slot. Returns false if the node cannot handle
+    /// it now.
     #[inline(always)]
     pub(crate) fn serve(&mut self, slot: u32, node: NodeId) -> bool {
         if !self.check_runnable(slot) {

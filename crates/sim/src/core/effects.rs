@@ -1,6 +1,7 @@
 //! Translates the active faults into effects on links, nodes and client traffic.
 //!
-//! All effects are recomputed from scratch whenever a fault starts or ends, so overlapping faults need no undo logic.
+//! All effects are recomputed from scratch whenever a fault starts or ends, so overlapping faults need no
+//! undo logic.
 
 use super::{Core, NORMAL_TRAFFIC};
 use crate::fault::{Entry, Fault, FaultKind, Selector};

@@ -1,7 +1,7 @@
 //! Pending events: their representation, the allocation of slots, and scheduling.
 //!
-//! Freed slots are reused, so a run in a steady state does not allocate. An event is never removed from the queue
-//! early. Instead it is marked as canceled, and its slot is freed when it comes due.
+//! Freed slots are reused, so a run in a steady state does not allocate. An event is never removed from the
+//! queue early. Instead it is marked as canceled, and its slot is freed when it comes due.
 
 use super::{Core, NONE};
 use crate::node::{NodeId, TimerId};

@@ -1,10 +1,12 @@
-//! The part of the engine that does not depend on the node type: events, links, disks, processors, clocks and faults.
+//! The part of the engine that does not depend on the node type: events, links, disks, processors, clocks and
+//! faults.
 //!
-//! Nothing here is generic, so it is compiled once for all systems. Each pending event occupies a numbered *slot* in
-//! the [`Core`]. The event's payload, a message or a timer value, is stored by the [`Cluster`](crate::Cluster) under
-//! the same number.
+//! Nothing here is generic, so it is compiled once for all systems. Each pending event occupies a numbered
+//! *slot* in the [`Core`]. The event's payload, a message or a timer value, is stored by the
+//! [`Cluster`](crate::Cluster) under the same number.
 //!
-//! Most operations have an inlined fast path for the fault-free case, and a `_slow` function for everything else.
+//! Most operations have an inlined fast path for the fault-free case, and a `_slow` function for everything
+//! else.
 
 mod clock;
 mod disk;
@@ -176,7 +178,8 @@ impl Core {
         }
     }
 
-    /// Returns the longest restart delay that any node has passed to [`Context::exit`](crate::Context::exit) so far.
+    /// Returns the longest restart delay that any node has passed to [`Context::exit`](crate::Context::exit)
+    /// so far.
     #[must_use]
     pub fn longest_supervisor_delay(&self) -> Nanos {
         self.machines.iter().map(|machine| machine.max_supervisor_delay).max().unwrap_or(0)

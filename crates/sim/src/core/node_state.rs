@@ -1,7 +1,8 @@
 //! The engine's data about each node.
 //!
-//! [`NodeMeta`] is the configuration. The runtime state is split three ways for cache efficiency: [`NodeState`] has
-//! what every event needs, `Endpoint` has what a sender needs to know about a receiver, and `Machine` has the rest.
+//! [`NodeMeta`] is the configuration. The runtime state is split three ways for cache efficiency:
+//! [`NodeState`] has what every event needs, `Endpoint` has what a sender needs to know about a receiver, and
+//! `Machine` has the rest.
 
 use super::clock::Clock;
 use super::disk::Disk;
@@ -20,12 +21,13 @@ pub struct NodeMeta {
     pub role: u8,
     /// The index of the node's network zone.
     pub zone: u16,
-    /// The number of workers that process messages with a [`demand`](crate::Node::demand), or 0 for unlimited.
+    /// The number of workers that process messages with a [`demand`](crate::Node::demand), or 0 for
+    /// unlimited.
     pub workers: u32,
     /// The maximum number of messages that can wait for a worker, or 0 for unlimited.
     pub queue_limit: u32,
-    /// The number of cores that jobs from [`Context::start_work`](crate::Context::start_work) share, or 0 to give each
-    /// job a dedicated core. This is independent of `workers`.
+    /// The number of cores that jobs from [`Context::start_work`](crate::Context::start_work) share, or 0 to
+    /// give each job a dedicated core. This is independent of `workers`.
     pub cores: u32,
     /// Whether the node stays out of the run until an `add_node` action starts it.
     pub absent: bool,
@@ -33,10 +35,11 @@ pub struct NodeMeta {
     pub write: Distribution,
     /// The time that one disk sync takes.
     pub sync: Distribution,
-    /// Keepalive timeouts, as `(peer_role, timeout)`: the node closes a connection that has been silent for that long.
+    /// Keepalive timeouts, as `(peer_role, timeout)`: the node closes a connection that has been silent for
+    /// that long.
     ///
-    /// If both ends have a timeout, the shorter one applies. Leave this empty for a system without keepalives, so that
-    /// only the [network's timeouts](crate::network) apply.
+    /// If both ends have a timeout, the shorter one applies. Leave this empty for a system without
+    /// keepalives, so that only the [network's timeouts](crate::network) apply.
     pub patience: Vec<(u8, Nanos)>,
 }
 
@@ -104,7 +107,8 @@ pub struct NodeState {
     /// The reading of the node's clock when the current incarnation started.
     pub(crate) started_at: Nanos,
     pub(crate) last_send_time: Nanos,
-    /// The receiver of the only message sent at `last_send_time`, or `NONE` if [`Machine::receivers`] lists several.
+    /// The receiver of the only message sent at `last_send_time`, or `NONE` if [`Machine::receivers`] lists
+    /// several.
     pub(crate) sole_receiver: u32,
 }
 
@@ -155,12 +159,14 @@ impl NodeState {
     }
 }
 
-/// The data about a receiver that sending a message needs. It is small, so that thousands of these fit in the cache.
+/// The data about a receiver that sending a message needs. It is small, so that thousands of these fit in the
+/// cache.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Endpoint {
     /// A hash of the seed and the node's name. The draws for a link combine the keys of both ends.
     pub node_key: u64,
-    /// When this node was last added to any sender's [`Machine::receivers`]. It lets most sends skip searching there.
+    /// When this node was last added to any sender's [`Machine::receivers`]. It lets most sends skip
+    /// searching there.
     pub last_listed_at: Nanos,
 }
 

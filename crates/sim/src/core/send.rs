@@ -1,7 +1,8 @@
 //! Sending messages: latency, bandwidth, loss, reordering and duplication.
 //!
-//! A message's fate is derived from one draw, which depends only on its [`MessageName`]: sender, receiver, send time
-//! and count. Other traffic therefore cannot change it. The `stream` module handles the message when it comes due.
+//! A message's fate is derived from one draw, which depends only on its [`MessageName`]: sender, receiver,
+//! send time and count. Other traffic therefore cannot change it. The `stream` module handles the message
+//! when it comes due.
 
 use super::effects::EffectKind;
 use super::{Core, Event, EventKind, NONE, PendingCopy};
@@ -13,7 +14,8 @@ use crate::node::NodeId;
 use crate::time::{Nanos, SECOND};
 use crate::trace::{Kind, Record};
 
-// The occasions for the further draws that are derived from a message's draw. `Profile::sample_latency` uses 5.
+// The occasions for the further draws that are derived from a message's draw. `Profile::sample_latency` uses
+// 5.
 const LOSS_DRAW: u64 = 1;
 const REORDER_DRAW: u64 = 2;
 const DUPLICATE_DRAW: u64 = 3;
@@ -184,7 +186,8 @@ impl Core {
         self.send(from, to, kind, digest, bytes)
     }
 
-    /// Draws the latency of the message in `slot` and schedules its arrival. Returns `slot`, to allow a tail call.
+    /// Draws the latency of the message in `slot` and schedules its arrival. Returns `slot`, to allow a tail
+    /// call.
     #[inline(never)]
     fn send_with_draw(&mut self, slot: u32, from: NodeId, to: NodeId, bytes: u32) -> u32 {
         let now = self.now;
@@ -219,8 +222,8 @@ impl Core {
         slot
     }
 
-    /// Returns the `(count, latency)` of a message that a node sends to itself. Such a message arrives immediately,
-    /// unless its kind has a latency override.
+    /// Returns the `(count, latency)` of a message that a node sends to itself. Such a message arrives
+    /// immediately, unless its kind has a latency override.
     fn loopback(&mut self, node: NodeId, kind: u8) -> (u32, Nanos) {
         if self.network.profiles[0].own.iter().all(|entry| entry.kind != kind) {
             return (0, 0);
@@ -324,7 +327,8 @@ impl Core {
         }
     }
 
-    /// Reports a message that was lost during another event. The loss is traced, but is neither counted nor hashed.
+    /// Reports a message that was lost during another event. The loss is traced, but is neither counted nor
+    /// hashed.
     pub(crate) fn report_loss(&mut self, event: &Event) {
         self.trace.push(Record::new(self.events, self.now, Kind::Lost, event));
         self.observe_if_listening(
@@ -333,7 +337,8 @@ impl Core {
         );
     }
 
-    /// Drops a message that has come due, and frees its slot. This counts as an event, because time advanced to it.
+    /// Drops a message that has come due, and frees its slot. This counts as an event, because time advanced
+    /// to it.
     pub(super) fn drop_on_arrival(&mut self, slot: u32, event: &Event) {
         self.record(Kind::Lost, event);
         self.observe_if_listening(

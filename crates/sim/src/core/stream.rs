@@ -1,15 +1,17 @@
 //! Message delivery under faults, and TCP-like streams.
 //!
-//! A [`Stream`] carries messages in one direction between two nodes, and delivers them in order. Each message is one
-//! *segment*. If the receiver is unreachable, a segment is retransmitted until the connection times out. When a
-//! connection breaks, the stream's *epoch* advances, and all segments from earlier epochs are lost.
+//! A [`Stream`] carries messages in one direction between two nodes, and delivers them in order. Each message
+//! is one *segment*. If the receiver is unreachable, a segment is retransmitted until the connection times
+//! out. When a connection breaks, the stream's *epoch* advances, and all segments from earlier epochs are
+//! lost.
 
 use super::{Core, Event, EventKind};
 use crate::draw;
 use crate::node::NodeId;
 use crate::time::Nanos;
 
-/// The position of a segment that is no longer ordered with the rest of its stream. See [`Stream::per_request`].
+/// The position of a segment that is no longer ordered with the rest of its stream. See
+/// [`Stream::per_request`].
 const UNORDERED: u32 = u32::MAX;
 /// How many times the retransmission timeout doubles.
 const MAX_BACKOFF_DOUBLINGS: u8 = 3;
@@ -29,7 +31,8 @@ pub(super) struct Stream {
     out_of_order: Vec<BufferedSegment>,
     /// Whether the receiver's process has ended without the sender being able to notice.
     half_open: bool,
-    /// Whether the nodes open a connection per request, so that a retransmitted segment does not block later ones.
+    /// Whether the nodes open a connection per request, so that a retransmitted segment does not block later
+    /// ones.
     pub(super) per_request: bool,
 }
 
@@ -45,7 +48,8 @@ impl Core {
         self.streams[from.index()].get_or_insert_with(to.0, Stream::default)
     }
 
-    /// Appends the message in `slot` to its stream, to arrive at `at` or later. A cut link costs one retransmission.
+    /// Appends the message in `slot` to its stream, to arrive at `at` or later. A cut link costs one
+    /// retransmission.
     #[inline(always)]
     pub(super) fn send_segment(&mut self, slot: u32, from: NodeId, to: NodeId, mut at: Nanos, cut: bool) {
         if cut {
@@ -65,7 +69,8 @@ impl Core {
         self.queue.push_soon(event.at, slot);
     }
 
-    /// Returns true if a message that has come due can be delivered now. Otherwise drops, buffers or reschedules it.
+    /// Returns true if a message that has come due can be delivered now. Otherwise drops, buffers or
+    /// reschedules it.
     #[inline]
     pub(super) fn admit(&mut self, slot: u32, event: &Event) -> bool {
         let cut = self.is_cut(NodeId(event.peer), NodeId(event.node));
@@ -102,7 +107,8 @@ impl Core {
         let now = self.now;
         let stream = self.stream_mut(from, to);
 
-        // The common case: the segment is next in line, nothing blocks it, and no other segment is waiting for it.
+        // The common case: the segment is next in line, nothing blocks it, and no other segment is waiting
+        // for it.
         let is_next = event.epoch == stream.epoch
             && event.position == stream.expected
             && stream.out_of_order.is_empty();
@@ -175,8 +181,8 @@ impl Core {
         }
     }
 
-    /// Moves past the expected segment, and schedules its successor if that is buffered. Drops buffered successors
-    /// whose connections the sender has closed in the meantime.
+    /// Moves past the expected segment, and schedules its successor if that is buffered. Drops buffered
+    /// successors whose connections the sender has closed in the meantime.
     fn advance_stream(&mut self, from: NodeId, to: NodeId) {
         loop {
             let stream = self.stream_mut(from, to);
@@ -194,7 +200,8 @@ impl Core {
         }
     }
 
-    /// Returns true if `to` refuses connections from `from`: its machine is reachable, but its process is down.
+    /// Returns true if `to` refuses connections from `from`: its machine is reachable, but its process is
+    /// down.
     pub(crate) fn refuses_connections(&self, from: NodeId, to: NodeId) -> bool {
         let state = &self.nodes[to.index()];
         !state.up && !state.silent && !self.is_cut(from, to) && !self.is_cut(to, from)
@@ -241,8 +248,8 @@ impl Core {
         }
     }
 
-    /// Schedules a call to `connection_lost` on `node`, if it is up. With `half_open_epoch`, the call happens only if
-    /// that connection is still half-open at that time.
+    /// Schedules a call to `connection_lost` on `node`, if it is up. With `half_open_epoch`, the call happens
+    /// only if that connection is still half-open at that time.
     fn notify_connection_lost(
         &mut self,
         node: NodeId,
@@ -282,8 +289,9 @@ impl Core {
 
     /// Breaks the connections of a node whose process has ended.
     ///
-    /// Each peer is notified after the segments that the node already sent have arrived. Normally a reset does this. If
-    /// the machine is `silent` or cut off, the connection stays half-open until a timeout expires.
+    /// Each peer is notified after the segments that the node already sent have arrived. Normally a reset
+    /// does this. If the machine is `silent` or cut off, the connection stays half-open until a timeout
+    /// expires.
     pub(crate) fn reset_streams(&mut self, node: NodeId, silent: bool) {
         for peer in self.stream_peers(node).into_iter().map(NodeId) {
             self.start_new_epoch(peer, node);
@@ -311,8 +319,8 @@ impl Core {
         }
     }
 
-    /// Discards the kernel's send buffers after a power failure. Packets already in transit still arrive, but a stream
-    /// that is waiting to retransmit delivers nothing more.
+    /// Discards the kernel's send buffers after a power failure. Packets already in transit still arrive, but
+    /// a stream that is waiting to retransmit delivers nothing more.
     pub(crate) fn drop_send_buffers(&mut self, node: NodeId) {
         let blocked = self.in_flight().filter(|message| message.from == node && message.held);
         let mut peers: Vec<u32> = blocked.map(|message| message.to.0).collect();
@@ -325,8 +333,8 @@ impl Core {
 
     /// Resolves the half-open connections to a node that has just restarted.
     ///
-    /// A peer with keepalives receives a reset, and loses what it sent in the meantime. Any other peer continues on a
-    /// new connection without noticing.
+    /// A peer with keepalives receives a reset, and loses what it sent in the meantime. Any other peer
+    /// continues on a new connection without noticing.
     pub(crate) fn resolve_half_open(&mut self, node: NodeId) {
         for peer in (0..self.streams.len() as u32).map(NodeId) {
             let has_keepalive = self.keepalive_timeout(peer, node).is_some();
@@ -341,14 +349,16 @@ impl Core {
         }
     }
 
-    /// Handles the timeout of a half-open connection. Returns false if that connection has already been resolved.
+    /// Handles the timeout of a half-open connection. Returns false if that connection has already been
+    /// resolved.
     pub(crate) fn expire_half_open(&mut self, event: &Event) -> bool {
         let stream = self.streams[event.node as usize].get_mut(&event.peer);
         let Some(stream) = stream.filter(|stream| stream.half_open && stream.epoch == event.epoch) else {
             return false;
         };
         if stream.expected > 0 {
-            // The restarted peer has received segments. They count as a new connection, which must stay intact.
+            // The restarted peer has received segments. They count as a new connection, which must stay
+            // intact.
             stream.half_open = false;
         } else {
             self.start_new_epoch(NodeId(event.node), NodeId(event.peer));

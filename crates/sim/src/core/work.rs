@@ -2,8 +2,8 @@
 //!
 //! A job on a dedicated core is simply an event at its completion time. Jobs on shared cores follow the
 //! *processor sharing* model, in which all of them advance at the same rate. A single counter, `progress`,
-//! therefore tracks them all: a job completes when the counter has grown by the job's demand. Only the earliest
-//! completion has an event in the queue.
+//! therefore tracks them all: a job completes when the counter has grown by the job's demand. Only the
+//! earliest completion has an event in the queue.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -18,8 +18,8 @@ const FRACTION_BITS: u32 = 32;
 /// Slowdown factors are written in decimal, so they are converted to exact fractions with up to six decimal
 /// places.
 const MAX_DENOMINATOR: u32 = 1_000_000;
-/// Each update rounds the progress down slightly. To compensate, a completion that falls within 2^-12 ns after a
-/// whole nanosecond is rounded down instead of up.
+/// Each update rounds the progress down slightly. To compensate, a completion that falls within 2^-12 ns
+/// after a whole nanosecond is rounded down instead of up.
 const TOLERANCE_BITS: u32 = 12;
 
 /// A job on shared cores. Jobs are ordered by when they complete, then by when they started.
@@ -161,7 +161,8 @@ impl Core {
         true
     }
 
-    /// Handles a `SharedJobDue` event. Turns the job that completed into a `JobDone` event, and returns its slot.
+    /// Handles a `SharedJobDue` event. Turns the job that completed into a `JobDone` event, and returns its
+    /// slot.
     #[inline(never)]
     pub(crate) fn complete_shared_job(&mut self, due_slot: u32, node: u32) -> Option<u32> {
         self.release(due_slot);
@@ -192,8 +193,8 @@ impl Core {
         }
     }
 
-    /// Discards the shared jobs of a process that has ended. Jobs on dedicated cores are discarded when they come
-    /// due.
+    /// Discards the shared jobs of a process that has ended. Jobs on dedicated cores are discarded when they
+    /// come due.
     pub(crate) fn drop_shared_jobs(&mut self, node: u32) {
         let Some(mut shared) = self.machines[node as usize].shared_cores.take() else { return };
         for Reverse(job) in shared.jobs.drain() {

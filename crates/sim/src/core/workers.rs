@@ -1,7 +1,8 @@
 //! Each node's pool of workers and its FIFO queue.
 //!
 //! A message with a nonzero [`demand`](crate::Node::demand) occupies a worker for that long before the node's
-//! handler sees it. If all workers are busy, the message waits in a list that is linked through the event slots.
+//! handler sees it. If all workers are busy, the message waits in a list that is linked through the event
+//! slots.
 
 use super::{Core, Event, EventKind, Machine, NONE, NodeState};
 use crate::node::NodeId;

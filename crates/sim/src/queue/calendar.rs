@@ -1,8 +1,8 @@
 //! A calendar queue for events in the near future.
 //!
-//! Time is divided into a circular array of buckets, each narrow enough that it usually holds at most one event. A
-//! bucket is a sorted linked list, and a bitmap finds the next nonempty one. Inserting and popping therefore take
-//! constant time.
+//! Time is divided into a circular array of buckets, each narrow enough that it usually holds at most one
+//! event. A bucket is a sorted linked list, and a bitmap finds the next nonempty one. Inserting and popping
+//! therefore take constant time.
 
 use super::{NO_KEY, SLOT_BITS, slot_of, time_of};
 use crate::time::Nanos;
@@ -27,8 +27,8 @@ pub(super) struct Calendar {
     len: usize,
     /// The first slot in each bucket. The number of buckets is a power of two.
     heads: Vec<u32>,
-    /// The list entries, indexed by slot. An entry is the slot's key, with the slot bits replaced by the next slot in
-    /// the list. XORing with `old ^ new` changes those bits from `old` to `new`.
+    /// The list entries, indexed by slot. An entry is the slot's key, with the slot bits replaced by the next
+    /// slot in the list. XORing with `old ^ new` changes those bits from `old` to `new`.
     entries: Vec<u128>,
     /// One bit per bucket, set if the bucket is not empty.
     occupied: Vec<u64>,
@@ -50,9 +50,11 @@ impl Default for Calendar {
 }
 
 impl Calendar {
-    /// Sizes an empty calendar for `count` keys that are typically due about `1 << delay_bits` nanoseconds after `now`.
+    /// Sizes an empty calendar for `count` keys that are typically due about `1 << delay_bits` nanoseconds
+    /// after `now`.
     ///
-    /// The result has roughly one key per bucket, and a horizon of about four times the typical delay or more.
+    /// The result has roughly one key per bucket, and a horizon of about four times the typical delay or
+    /// more.
     pub(super) fn reset(&mut self, now: Nanos, delay_bits: u32, count: usize) {
         let buckets = (4 * count).next_power_of_two().clamp(MIN_BUCKETS, MAX_BUCKETS);
         self.heads.resize(buckets, NO_SLOT);

@@ -1,7 +1,7 @@
 //! A binary min-heap of event keys.
 //!
-//! Comparisons between random times defeat the branch predictor, so sifting down is branchless. The CPU can then start
-//! on the next event while the sift is still in progress.
+//! Comparisons between random times defeat the branch predictor, so sifting down is branchless. The CPU can
+//! then start on the next event while the sift is still in progress.
 
 use std::hint::select_unpredictable;
 
@@ -56,8 +56,8 @@ impl Heap {
     fn sift_down(&mut self, mut key: u128) {
         let keys = &mut self.0[..];
         let mut index = 0;
-        // An early exit would be a branch, so the loop always descends to a leaf. After the new key has been placed,
-        // each remaining step writes a child back to where it already was.
+        // An early exit would be a branch, so the loop always descends to a leaf. After the new key has been
+        // placed, each remaining step writes a child back to where it already was.
         while let Some(&[left, right]) = keys.get(2 * index + 1..2 * index + 3) {
             let child_index = 2 * index + 1 + usize::from(right < left);
             let child = select_unpredictable(right < left, right, left);

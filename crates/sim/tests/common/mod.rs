@@ -1,4 +1,4 @@
-//! Small nodes for tests of the engine itself.
+//! A configurable node, and cluster builders, for testing the engine.
 #![allow(dead_code, missing_docs)]
 
 use netsplit_sim::Cluster;
@@ -7,14 +7,14 @@ use netsplit_sim::digest;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId, Storage};
+use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus, Storage};
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::view::{Body, Detail, NodeView};
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Ball(pub u64);
+pub struct Packet(pub u64);
 
-impl Message for Ball {
+impl Message for Packet {
     fn kind(&self) -> u8 {
         0
     }
@@ -33,74 +33,78 @@ impl Storage for Log {
     }
 }
 
-/// What a test node does.
+/// The behavior of a test node.
 #[derive(Clone, Debug)]
-pub enum Habit {
-    /// Sends each ball back, one higher.
-    Return,
-    /// Passes each ball to a random one of so many nodes.
-    Pass(u32),
-    /// Sends balls 0.. to the next node, one a millisecond.
-    Count,
-    /// The same, and closes each ball's connection after so long.
-    Hurry(u64),
-    /// Keeps what it hears.
-    Listen,
-    /// Writes what it hears and syncs.
-    Record,
+pub enum Behavior {
+    /// Returns each packet to its sender with the number incremented. Node 0 sends the first one.
+    Echo,
+    /// Forwards each packet to a random node, out of this many.
+    Forward(u32),
+    /// Sends packets numbered 0, 1, 2 and so on to node 1, one per millisecond.
+    SendSequence,
+    /// Like `SendSequence`, but closes each packet's connection after this timeout.
+    SendWithTimeout(u64),
+    /// Collects the numbers of incoming packets in `received`.
+    Collect,
+    /// Writes the number of each incoming packet to disk, and syncs.
+    Persist,
 }
 
 #[derive(Clone, Debug)]
-pub struct Tester {
-    pub habit: Habit,
-    pub heard: Vec<u64>,
+pub struct TestNode {
+    pub behavior: Behavior,
+    pub received: Vec<u64>,
+    /// The tickets of the completed syncs.
     pub synced: Vec<u64>,
-    pub lost: Vec<u32>,
-    pub lives: Vec<u64>,
+    /// The peer of each connection that broke.
+    pub lost_peers: Vec<u32>,
+    /// The contents of the disk when the current incarnation started.
+    pub disk_at_start: Vec<u64>,
     pub counter: u64,
-    pub work: u64,
+    /// The worker time that each incoming message needs.
+    pub demand: u64,
 }
 
-const PASS: Purpose = Purpose::named("test.pass");
+const FORWARD: Purpose = Purpose::named("test.pass");
 
-impl Node for Tester {
-    type Message = Ball;
+impl Node for TestNode {
+    type Message = Packet;
     type Timer = ();
     type Disk = Log;
     type Watch = ();
 
     fn start(&mut self, disk: &Log, ctx: &mut Ctx<'_, Self>) {
-        self.lives = disk.0.clone();
-        match self.habit {
-            Habit::Return if ctx.me().0 == 0 => ctx.send(NodeId(1), Ball(0)),
-            Habit::Pass(_) => ctx.send(ctx.me(), Ball(0)),
-            Habit::Count | Habit::Hurry(_) => {
+        self.disk_at_start = disk.0.clone();
+        match self.behavior {
+            Behavior::Echo if ctx.me().0 == 0 => ctx.send(NodeId(1), Packet(0)),
+            Behavior::Forward(_) => ctx.send(ctx.me(), Packet(0)),
+            Behavior::SendSequence | Behavior::SendWithTimeout(_) => {
                 ctx.set_timer(MILLISECOND, ());
             }
             _ => {}
         }
     }
 
-    fn receive(&mut self, from: NodeId, ball: Ball, ctx: &mut Ctx<'_, Self>) {
-        match self.habit {
-            Habit::Return => ctx.send(from, Ball(ball.0 + 1)),
-            Habit::Pass(nodes) => {
+    fn receive(&mut self, from: NodeId, packet: Packet, ctx: &mut Ctx<'_, Self>) {
+        match self.behavior {
+            Behavior::Echo => ctx.send(from, Packet(packet.0 + 1)),
+            Behavior::Forward(nodes) => {
                 self.counter += 1;
-                let to = netsplit_sim::draw::below(ctx.draw(PASS, self.counter), nodes);
-                ctx.send(NodeId(to), ball);
+                let to = netsplit_sim::draw::below(ctx.draw(FORWARD, self.counter), nodes);
+                ctx.send(NodeId(to), packet);
             }
-            Habit::Record => {
-                let _ = ctx.write(ball.0);
-                ctx.sync(ball.0);
+            Behavior::Persist => {
+                let _ = ctx.write(packet.0);
+                ctx.sync(packet.0);
             }
-            _ => self.heard.push(ball.0),
+            _ => self.received.push(packet.0),
         }
     }
 
     fn timer(&mut self, (): (), ctx: &mut Ctx<'_, Self>) {
-        match self.habit {
-            Habit::Hurry(span) => ctx.send_within(NodeId(1), Ball(self.counter), span),
-            _ => ctx.send(NodeId(1), Ball(self.counter)),
+        match self.behavior {
+            Behavior::SendWithTimeout(timeout) => ctx.send_within(NodeId(1), Packet(self.counter), timeout),
+            _ => ctx.send(NodeId(1), Packet(self.counter)),
         }
         self.counter += 1;
         ctx.set_timer(MILLISECOND, ());
@@ -111,59 +115,59 @@ impl Node for Tester {
     }
 
     fn connection_lost(&mut self, peer: NodeId, _: &mut Ctx<'_, Self>) {
-        self.lost.push(peer.0);
+        self.lost_peers.push(peer.0);
     }
 
-    fn demand(&self, _: NodeId, _: &Ball) -> u64 {
-        self.work
+    fn demand(&self, _: NodeId, _: &Packet) -> u64 {
+        self.demand
     }
 
     fn digest(&self) -> u64 {
-        digest::Digest::new().add(self.counter).all(self.heard.iter().copied()).end()
+        digest::Digest::new().add(self.counter).all(self.received.iter().copied()).end()
     }
 
-    fn observe(&self, _: &Look, _: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         NodeView::new(Body::Ring, "role-server")
     }
 }
 
-/// A cluster of these habits over links of this profile.
-pub fn cluster(seed: u64, profile: Profile, habits: &[Habit]) -> Cluster<Tester> {
-    cluster_of(seed, profile, habits, |_| ())
+/// Builds a cluster with one node per behavior, in which every link has this profile.
+pub fn cluster(seed: u64, profile: Profile, behaviors: &[Behavior]) -> Cluster<TestNode> {
+    cluster_with(seed, profile, behaviors, |_| ())
 }
 
-/// The same, of nodes that are set up otherwise.
-pub fn cluster_of(
+/// Like `cluster`, but lets `configure` adjust the configuration of each node.
+pub fn cluster_with(
     seed: u64,
     profile: Profile,
-    habits: &[Habit],
-    set: impl Fn(&mut NodeMeta),
-) -> Cluster<Tester> {
-    let nodes = habits
+    behaviors: &[Behavior],
+    configure: impl Fn(&mut NodeMeta),
+) -> Cluster<TestNode> {
+    let nodes = behaviors
         .iter()
         .enumerate()
-        .map(|(i, habit)| {
-            let tester = Tester {
-                habit: habit.clone(),
-                heard: Vec::new(),
+        .map(|(index, behavior)| {
+            let node = TestNode {
+                behavior: behavior.clone(),
+                received: Vec::new(),
                 synced: Vec::new(),
-                lost: Vec::new(),
-                lives: Vec::new(),
+                lost_peers: Vec::new(),
+                disk_at_start: Vec::new(),
                 counter: 0,
-                work: 0,
+                demand: 0,
             };
-            let mut meta = NodeMeta::new(format!("n{}", i + 1), 0);
-            set(&mut meta);
-            (meta, tester)
+            let mut meta = NodeMeta::new(format!("n{}", index + 1), 0);
+            configure(&mut meta);
+            (meta, node)
         })
         .collect();
     Cluster::new(seed, Network::uniform(profile), nodes)
 }
 
-pub fn constant(ms: u64, transport: Transport) -> Profile {
+pub fn constant_link(ms: u64, transport: Transport) -> Profile {
     Profile::new(Distribution::Constant(ms * MILLISECOND), transport)
 }
 
-pub fn uniform(transport: Transport) -> Profile {
+pub fn uniform_link(transport: Transport) -> Profile {
     Profile::new(Distribution::Uniform { min: MILLISECOND / 2, max: 3 * MILLISECOND / 2 }, transport)
 }
