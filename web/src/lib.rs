@@ -1,46 +1,94 @@
-//! The page: a Yew application around the simulator.
+//! The netsplit web app: a Yew frontend for the simulator.
 //!
-//! - [`model`]: what the page knows and how it changes, in plain Rust without a browser;
-//! - [`stage`]: the picture of the cluster on a canvas, drawn from a frame;
-//! - [`app`]: the component that owns both, and its loop;
-//! - [`view`]: the panels around the stage;
-//! - [`pages`]: the gallery and the glossary;
-//! - [`language`]: the language that the page speaks;
-//! - [`parts`]: systems, which are fetched when they are asked for;
-//! - [`source`]: a scenario from another site;
-//! - [`browser`]: what the page asks of the browser;
-//! - [`frame`]: the page around this one, where it is in a frame;
-//! - `worker`: what the program does where there is no page: some seeds of a sweep.
+//! # Layout
+//!
+//! Each feature has a folder. In it, `model.rs` holds the state and a `…Msg` enum, `update.rs` holds the
+//! `App` methods that handle those messages, and `view.rs` builds the DOM. Models use no browser APIs, so
+//! their tests run natively.
+//!
+//! | Folder | Contents |
+//! |---|---|
+//! | `app` | The root component, the message router and the render loop. Start here. |
+//! | `shell` | Modes, tabs, dialogs, toasts and the top bar |
+//! | `navigation`, `loading` | Opening scenarios, browser history, and fetching systems on demand |
+//! | `run` | The open run: the simulation session, edits and undo |
+//! | `playback`, `timeline` | Playing, seeking, and the lanes under the stage |
+//! | `stage`, `faults` | The cluster drawing and the fault injection tools |
+//! | `setup` | The parameter panel |
+//! | `verdict`, `sheets` | The checker's results, and explanations of violations and partitions |
+//! | `charts`, `inspector`, `event_log`, `spacetime` | The four tabs of the side panel |
+//! | `breakpoints`, `branches`, `compare`, `sweep` | Tools for exploring a run |
+//! | `welcome`, `story`, `lesson`, `embed` | Guided and embedded presentations of a run |
+//! | `share`, `language` | Links, exports and the choice of language |
+//! | `pages` | The course, the gallery and the glossary |
+//! | `widgets`, `browser`, `util` | Shared DOM builders, browser bindings and formatting |
+//!
+//! # How a message flows
+//!
+//! 1. A view emits a feature's message through the `dispatch` callback, for example
+//!    `el("button").emit_on_click(dispatch, PlaybackMsg::TogglePlay)`. `From` wraps it in `app::msg::Msg`.
+//! 2. `app::update` defers the message if it needs a system that is not loaded yet, and rejects it if the
+//!    current lesson step forbids it. Otherwise it routes the message to its feature.
+//! 3. The feature updates its model. An edit to the run returns `Effects`, which tell the other features
+//!    what to invalidate.
+//! 4. `App::refresh_panels` takes a new snapshot of the run, and Yew renders `app::view`.
+//!
+//! Playback bypasses the virtual DOM. On each animation frame, `app::render_loop` advances the simulation
+//! and draws the canvases, and it refreshes the panels only a few times per second.
 
-pub mod app;
-pub mod browser;
-pub mod frame;
-pub mod language;
-pub mod model;
-pub mod pages;
-pub mod parts;
-pub mod source;
-pub mod stage;
-pub mod view;
-mod worker;
+mod app;
+mod branches;
+mod breakpoints;
+mod browser;
+mod charts;
+mod compare;
+mod embed;
+mod event_log;
+mod faults;
+mod inspector;
+mod language;
+mod lesson;
+mod loading;
+mod navigation;
+mod pages;
+mod playback;
+mod run;
+mod setup;
+mod share;
+mod sheets;
+mod shell;
+mod spacetime;
+mod stage;
+mod story;
+mod sweep;
+mod timeline;
+mod util;
+mod verdict;
+mod welcome;
+mod widgets;
 
 use netsplit_lab::scenario::address::{Asked, asked};
 use netsplit_lab::text;
 
+use crate::app::App;
+use crate::loading::systems;
+use crate::navigation::{remote, startup};
+use crate::sweep::worker;
+
 /// Puts the page into its document, once what its address asks for is there.
 pub fn run() {
-    if worker::inside() {
+    if worker::is_worker_thread() {
         return worker::serve();
     }
     browser::install_panic_hook();
-    browser::arrive();
-    browser::load_words(|words| {
-        language::speak(words);
-        language::note();
-        browser::set_language(&text::language());
-        match asked(&browser::wanted()) {
-            Asked::Source(source) => source::bring(source, prepare),
-            _ => prepare(),
+    browser::discard_saved_run_on_navigation();
+    browser::fetch_locale(|words| {
+        language::install_locale(words);
+        language::record_explicit_choice();
+        browser::set_document_language(&text::language());
+        match asked(&browser::requested_run()) {
+            Asked::Source(source) => remote::fetch(source, load_systems_then_mount),
+            _ => load_systems_then_mount(),
         }
     });
 }
@@ -48,17 +96,17 @@ pub fn run() {
 /// Keeps what a first screen does not need out of its caller's code. A browser compiles a function when it is first called,
 /// all of it, and the optimiser joins a function with its only caller.
 #[inline(never)]
-fn apart<T>(work: impl FnOnce() -> T) -> T {
+fn out_of_line<T>(work: impl FnOnce() -> T) -> T {
     work()
 }
 
-fn prepare() {
-    let (opening, face) = app::opening();
-    parts::bring(&parts::run(&app::opens(&opening, face)), |good| {
+fn load_systems_then_mount() {
+    let (opening, mode) = startup::initial_request();
+    systems::load_all(&systems::for_scenario(&startup::initial_scenario(&opening, mode)), |good| {
         if good {
             mount();
         } else {
-            browser::not_started(&text::say("boot-part", &[]));
+            browser::show_startup_error(&text::say("boot-part", &[]));
         }
     });
 }
@@ -66,6 +114,6 @@ fn prepare() {
 fn mount() {
     if let Some(root) = browser::document().get_element_by_id("app") {
         root.set_inner_html("");
-        yew::Renderer::<app::App>::with_root(root).render();
+        yew::Renderer::<App>::with_root(root).render();
     }
 }

@@ -1,5 +1,8 @@
 //! The program that the page loads.
 
+
+
+
 fn main() {
     netsplit_web::run();
 }

@@ -1,149 +1,93 @@
-//! The component that has the page's rooms, and its loop.
+//! The root Yew component.
 //!
-//! - [`msg`](self::Msg): what happens, and in which room;
-//! - `hear`: what follows from it; `open`: another run is opened, or the same one set up anew;
-//! - `page`: the panels, each with the rooms that it reads;
-//! - `picture`: one picture; `glass`, `readouts`: what it is drawn on;
-//! - `places`: the pages of their own over the run;
-//! - `lesson`: a lesson that has the page;
-//! - `story`: the run's own pace, and a story that has the page to itself;
-//! - `needs`: what waits for a system; `delays`: what happens after a while.
+//! [`App`] owns the state of every feature, along with the browser resources: elements, canvases, listeners
+//! and workers. Features add their message handlers to it in their own `update.rs`. Views never see it; they
+//! borrow the models that they read.
 //!
-//! The component owns the rooms of [`crate::model`] and what only a browser has: elements, canvases, listeners, workers.
-//! A view never sees the component: it reads the rooms that `page` hands it, and sends deeds, `el("button").sends(on,
-//! TimeDeed::Toggle)`. `hear` lets a room do its deed and then does what follows in the other rooms.
+//! - `msg` defines the messages, `update` routes them, and `view` lays out the page.
+//! - `render_loop` runs once per animation frame and draws on the canvases in `surfaces`.
+//! - `listeners`, `keyboard` and `timers` turn browser events into messages, and `focus` manages keyboard
+//!   focus.
 
-mod breaks;
-mod course;
-mod delays;
-mod diagram;
-mod eventlog;
 mod focus;
-mod gesture;
-mod glass;
-mod hear;
-mod host;
-mod kept;
-mod keys;
-mod language;
-mod lesson;
-mod menu;
-mod msg;
-mod needs;
-mod open;
-mod page;
-mod picture;
-mod places;
-mod readouts;
-mod roam;
-mod share;
-mod sheet;
-mod story;
-mod sweep;
-mod visit;
+mod keyboard;
+pub mod listeners;
+pub mod msg;
+mod render_loop;
+pub mod surfaces;
+pub mod timers;
+mod update;
+mod view;
 
 use std::rc::Rc;
 
-use netsplit_lab::scenario::Scenario;
-use web_sys::{Element, Event, HtmlCanvasElement};
-use yew::html::Scope;
+use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
 
-use crate::apart;
-use crate::browser::{self, Listener, Pictures};
-use crate::frame;
-use crate::model::charts::Charts;
-use crate::model::course::Comparison;
-use crate::model::eventlog::EventLog;
-use crate::model::face::{self, Face, Wishes};
-use crate::model::opening::{self, Opening};
-use crate::model::run::Run;
-use crate::model::scene::{Phase, Scene, StageDeed};
-use crate::model::sheets::Sheets;
-use crate::model::spacetime::Diagram;
-use crate::model::sweep::Sweeping;
-use crate::model::ui::{Dialog, Ui};
-use crate::source;
-use delays::Delays;
-use focus::Focus;
-use glass::Glass;
-pub use glass::Refs;
-pub use msg::{Msg, Told};
-
-/// What the address asks for, and the face that shows it.
-pub fn opening() -> (Opening, Face) {
-    let opening = match opening::opening(&browser::wanted()) {
-        Opening::Elsewhere(source) => source::opened(&source),
-        other => other,
-    };
-    let known = browser::stored("netsplit-known").is_some();
-    let wishes = Wishes::read(&browser::asked(), frame::small());
-    // A first screen stays one in another language.
-    let first = browser::kept().is_some_and(|kept| kept.entry.starts_with(language::FIRST));
-    let face = wishes.face(opening != Opening::Nothing && !first, known && !first);
-    // A run that is kept has a moment, at which it was left.
-    let story = match browser::kept() {
-        Some(_) => story::opens(&opening::opening(&browser::asked())),
-        None => story::opens(&opening),
-    };
-    let told = story && wishes.tells(face, story::workbench());
-    (opening, if told { Face::Story } else { face })
-}
-
-/// The scenario that is opened.
-pub fn opens(opening: &Opening, face: Face) -> Scenario {
-    match opening {
-        Opening::Scenario(scenario) => {
-            lesson::played(scenario).map_or_else(|| Scenario::clone(scenario), |play| play.opened())
-        }
-        Opening::Nothing if face == Face::First => match opening::from_gallery(face::welcome().1) {
-            Opening::Scenario(welcome) => *welcome,
-            _ => opening::first(),
-        },
-        _ => opening::first(),
-    }
-}
+use self::focus::FocusState;
+use self::listeners::{cancelable_handler, global_listeners};
+use self::msg::{BrowserMsg, Msg};
+use self::surfaces::{Refs, Surfaces};
+use self::timers::Timers;
+use crate::browser::{AnimationLoop, Listener, iframe};
+use crate::charts::model::ChartSettings;
+use crate::compare::model::Comparison;
+use crate::embed::update::HostConnection;
+use crate::event_log::model::EventLog;
+use crate::event_log::update::LogScroller;
+use crate::navigation::request::OpenRequest;
+use crate::navigation::startup::{initial_request, initial_scenario};
+use crate::run::model::Run;
+use crate::sheets::model::SheetData;
+use crate::shell::mode::{Mode, UrlOptions};
+use crate::shell::model::{Dialog, Ui};
+use crate::spacetime::model::Diagram;
+use crate::spacetime::update::DiagramCanvas;
+use crate::stage::model::{PointerPhase, StageMsg, StageState};
+use crate::sweep::model::SweepSheet;
+use crate::sweep::pool::WorkerPool;
+use crate::{browser, out_of_line};
 
 /// The page: its rooms, and what only the browser has.
 pub struct App {
     /// Hears what happens. Made once: the rail is made anew whenever it is another one, and takes away what is being
     /// typed.
-    on: Callback<Msg>,
-    run: Run,
-    ui: Ui,
-    scene: Scene,
-    compared: Comparison,
-    charts: Charts,
-    sheets: Sheets,
-    log: EventLog,
-    diagram: Diagram,
+    pub dispatch: Callback<Msg>,
+    pub run: Run,
+    pub ui: Ui,
+    pub stage: StageState,
+    pub comparison: Comparison,
+    pub charts: ChartSettings,
+    pub sheets: SheetData,
+    pub event_log: EventLog,
+    pub diagram: Diagram,
     /// Once its sheet was open.
-    sweeping: Option<Sweeping>,
+    pub sweep: Option<SweepSheet>,
 
-    refs: Refs,
-    glass: Glass,
-    focus: Focus,
-    delays: Delays,
-    scroller: eventlog::Scroller,
-    drawn: diagram::Drawn,
-    workers: sweep::Workers,
+    pub refs: Refs,
+    pub surfaces: Surfaces,
+    pub focus: FocusState,
+    timers: Timers,
+    pub log_scroller: LogScroller,
+    pub diagram_canvas: DiagramCanvas,
+    pub workers: WorkerPool,
     /// The page around this one, where it is in a frame.
-    host: Option<host::Host>,
+    pub host: Option<HostConnection>,
     /// When the latest picture was, the panels were made, and the nodes of a crowd (wall ms).
-    wall: f64,
-    panels_at: f64,
-    nodes_at: f64,
+    last_frame_ms: f64,
+    panels_updated_ms: f64,
+    nodes_updated_ms: f64,
     /// When the latest picture's work was done (wall ms).
-    worked_at: f64,
+    work_finished_ms: f64,
     /// The next picture is to be drawn even if time stands still.
-    fresh: bool,
+    pub needs_redraw: bool,
     /// Nobody can see it: time stands still.
-    unseen: bool,
+    offscreen: bool,
     /// The entry of the browser's history with which the run is kept.
-    entry: String,
+    pub history_id: String,
     /// The open dialog has stopped a run that goes on when it is closed.
-    resumes: bool,
-    _pictures: Pictures,
+    pub resume_after_dialog: bool,
+    _animation_loop: AnimationLoop,
     listeners: Vec<Listener>,
 }
 
@@ -152,166 +96,135 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
-        let on = ctx.link().callback(|msg| msg);
-        let pictures = Pictures::start({
-            let on = on.clone();
-            move |time| on.emit(Msg::Picture(time))
+        let dispatch = ctx.link().callback(|msg| msg);
+        let animation_loop = AnimationLoop::start({
+            let dispatch = dispatch.clone();
+            move |time| dispatch.emit(Msg::AnimationFrame(time))
         });
         let mut app = Self {
-            listeners: listeners(ctx.link(), &on),
-            on,
+            listeners: global_listeners(ctx.link(), &dispatch),
+            dispatch,
             run: Run::default(),
-            ui: Ui::new(Wishes::read(&browser::asked(), frame::small())),
-            scene: Scene::default(),
-            compared: Comparison::default(),
-            charts: Charts::default(),
-            sheets: Sheets::default(),
-            log: EventLog::default(),
+            ui: Ui::new(UrlOptions::parse(&browser::url_suffix(), iframe::is_small())),
+            stage: StageState::default(),
+            comparison: Comparison::default(),
+            charts: ChartSettings::default(),
+            sheets: SheetData::default(),
+            event_log: EventLog::default(),
             diagram: Diagram::default(),
-            sweeping: None,
+            sweep: None,
             refs: Refs::default(),
-            glass: Glass::default(),
-            focus: Focus::default(),
-            delays: Delays::default(),
-            scroller: eventlog::Scroller::default(),
-            drawn: diagram::Drawn::default(),
-            workers: sweep::Workers::default(),
+            surfaces: Surfaces::default(),
+            focus: FocusState::default(),
+            timers: Timers::default(),
+            log_scroller: LogScroller::default(),
+            diagram_canvas: DiagramCanvas::default(),
+            workers: WorkerPool::default(),
             host: None,
-            wall: browser::wall(),
-            panels_at: 0.0,
-            nodes_at: 0.0,
-            worked_at: browser::wall(),
-            fresh: true,
-            unseen: false,
-            entry: browser::kept().map_or_else(browser::new_entry, |kept| kept.entry),
-            resumes: false,
-            _pictures: pictures,
+            last_frame_ms: browser::now_ms(),
+            panels_updated_ms: 0.0,
+            nodes_updated_ms: 0.0,
+            work_finished_ms: browser::now_ms(),
+            needs_redraw: true,
+            offscreen: false,
+            history_id: browser::saved_run().map_or_else(browser::new_history_id, |kept| kept.history_id),
+            resume_after_dialog: false,
+            _animation_loop: animation_loop,
         };
-        app.present();
-        let playing = app.ui.wishes.autoplay;
-        let left = browser::kept().and_then(|kept| kept.left);
-        let (opening, face) = opening();
-        app.ui.face = face;
-        if !browser::is_there(":root[data-first]") {
-            app.unveil();
+        app.apply_url_options();
+        let playing = app.ui.options.autoplay;
+        let left = browser::saved_run().and_then(|kept| kept.cursor);
+        let (opening, mode) = initial_request();
+        app.ui.mode = mode;
+        if !browser::element_exists(":root[data-first]") {
+            app.remove_placeholder();
         }
-        let scenario = opens(&opening, face);
+        let scenario = initial_scenario(&opening, mode);
         match opening {
-            Opening::Scenario(scenario) => {
-                let scenario = app.teach(*scenario);
-                let chosen = scenario.view.cursor.is_some() && face != Face::First;
+            OpenRequest::Scenario(scenario) => {
+                let scenario = app.enter_lesson(*scenario);
+                let chosen = scenario.view.cursor.is_some() && mode != Mode::Welcome;
                 let at_moment = chosen || app.ui.lesson.is_some();
-                if app.open(scenario, playing && !at_moment) && !at_moment {
-                    app.tell_notes();
+                if app.open_scenario(scenario, playing && !at_moment) && !at_moment {
+                    app.show_notes();
                 }
             }
-            Opening::Nothing | Opening::Elsewhere(_) => drop(app.open(scenario, playing)),
-            Opening::Bad(bad) => {
-                app.open(scenario, false);
-                app.resumes = playing;
+            OpenRequest::Empty | OpenRequest::Remote(_) => drop(app.open_scenario(scenario, playing)),
+            OpenRequest::Invalid(bad) => {
+                app.open_paused(scenario);
+                app.resume_after_dialog = playing;
                 app.ui.dialog = Some(Dialog::BadLink(Rc::new(bad)));
             }
         }
         if let Some(session) = app.run.session.as_mut() {
-            session.playback.own |= app.ui.wishes.own;
-            app.ui.wishes.speed.into_iter().for_each(|speed| session.playback.set_speed(speed));
+            session.playback.auto_speed |= app.ui.options.auto_speed;
+            app.ui.options.speed.into_iter().for_each(|speed| session.playback.set_speed(speed));
         }
-        app.keep_run();
-        app.go_where_left(left.filter(|_| app.ui.lesson.is_none()));
-        app.begin_page();
-        if frame::framed() {
-            app.greet();
+        app.save_run_to_history();
+        app.restore_cursor(left.filter(|_| app.ui.lesson.is_none()));
+        app.open_initial_route();
+        if iframe::is_framed() {
+            app.connect_to_host();
         }
-        app.refresh();
+        app.refresh_panels();
         app
     }
 
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Picture(time) => self.picture(time),
-            Msg::Due(due) => apart(|| self.due(due)),
-            Msg::Brought(good, waited) => {
-                self.focus.before = browser::document().active_element();
-                apart(|| self.brought(good, waited.map(|msg| *msg)));
+            Msg::AnimationFrame(time) => self.on_animation_frame(time),
+            Msg::TimerFired(due) => out_of_line(|| self.on_timer(due)),
+            Msg::SystemsLoaded { success: good, deferred: waited } => {
+                self.focus.previous = browser::document().active_element();
+                out_of_line(|| self.on_systems_loaded(good, waited.map(|msg| *msg)));
                 true
             }
             // A finger that is not down has nothing to move.
-            Msg::Stage(StageDeed::Pointer(pointer))
-                if pointer.phase == Phase::Move && !self.scene.pressed() =>
+            Msg::Stage(StageMsg::Pointer(pointer))
+                if pointer.phase == PointerPhase::Move && !self.stage.is_pressed() =>
             {
                 false
             }
-            msg => apart(|| self.hear(msg)),
+            msg => out_of_line(|| self.update_guarded(msg)),
         }
     }
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
-        self.page()
+        self.view_page()
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         // Yew's own listeners for the wheel cannot keep the page from scrolling.
-        if let Some(stage) = self.canvas().filter(|_| first).and_then(|canvas| canvas.parent_element()) {
-            let ears = [
-                Listener::new(&stage, "wheel", ear(ctx.link(), Self::takes_wheel, Told::Wheel)),
-                Listener::new(&stage, "contextmenu", ear(ctx.link(), Self::takes_menu, Told::Context)),
+        if let Some(stage) = self.stage_canvas().filter(|_| first).and_then(|canvas| canvas.parent_element())
+        {
+            let listeners = [
+                Listener::new(
+                    &stage,
+                    "wheel",
+                    cancelable_handler(ctx.link(), Self::captures_wheel, BrowserMsg::StageWheel),
+                ),
+                Listener::new(
+                    &stage,
+                    "contextmenu",
+                    cancelable_handler(ctx.link(), Self::captures_context_menu, BrowserMsg::ContextMenu),
+                ),
             ];
-            self.listeners.extend(ears);
-            self.glass.watch(&stage);
+            self.listeners.extend(listeners);
+            self.surfaces.watch(&stage);
         }
-        self.glaze();
+        self.sync_surfaces();
         if let Some(root) = self.refs.root.cast::<Element>() {
-            browser::apply_css(&root);
+            browser::apply_data_css(&root);
         }
-        self.scroll_log();
-        self.hear_diagram(ctx.link());
-        self.put_focus();
+        self.sync_event_log_scroll();
+        self.attach_diagram_wheel(ctx.link());
+        self.restore_focus();
     }
-}
-
-/// Hears an event that the browser has an answer of its own to, and keeps that back where the page `takes` the event. It
-/// cannot wait for the event's turn: on a busy page Yew gives way first, and the browser answers.
-fn ear(
-    link: &Scope<App>,
-    takes: fn(&App, &Event) -> bool,
-    tell: fn(Event) -> Told,
-) -> impl Fn(Event) + use<> {
-    let link = link.clone();
-    move |event| {
-        if event.default_prevented() {
-            return;
-        }
-        if link.get_component().is_some_and(|app| takes(&app, &event)) {
-            event.prevent_default();
-        }
-        link.send_message(tell(event));
-    }
-}
-
-/// What the page hears besides its own elements.
-fn listeners(link: &Scope<App>, on: &Callback<Msg>) -> Vec<Listener> {
-    let (window, document) = (browser::window(), browser::document());
-    let tell = |told: fn() -> Told| {
-        let on = on.clone();
-        move |_: Event| on.emit(told().into())
-    };
-    let mut all = vec![
-        Listener::new(&document, "keydown", ear(link, App::takes_key, Told::Key)),
-        Listener::new(&document, "fullscreenchange", tell(|| Told::Screen)),
-        Listener::new(&window, "popstate", tell(|| Told::HashChanged)),
-        Listener::new(&window, "pagehide", |_| browser::leave()),
-    ];
-    for query in ["(prefers-color-scheme: light)", "(forced-colors: active)"] {
-        if let Ok(Some(list)) = window.match_media(query) {
-            all.push(Listener::new(&list, "change", tell(|| Told::ThemeChanged)));
-        }
-    }
-    all
 }
 
 impl App {
     /// The stage's canvas, once it is there.
-    fn canvas(&self) -> Option<HtmlCanvasElement> {
-        self.refs.canvas.cast()
+    pub fn stage_canvas(&self) -> Option<HtmlCanvasElement> {
+        self.refs.stage_lower.cast()
     }
 }

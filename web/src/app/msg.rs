@@ -2,106 +2,112 @@
 
 use web_sys::Event;
 
-use super::delays::Due;
-use crate::model::charts::ChartDeed;
-use crate::model::course::{BranchDeed, CompareDeed};
-use crate::model::run::{RunDeed, TimeDeed};
-use crate::model::scene::StageDeed;
-use crate::model::setting::SetupDeed;
-use crate::model::sheets::SheetDeed;
-use crate::model::ui::PageDeed;
-use crate::model::{breaks, eventlog, lesson, spacetime, sweep};
+use super::timers::Timer;
+use crate::branches::model::BranchMsg;
+use crate::breakpoints::model::BreakpointMsg;
+use crate::charts::model::ChartMsg;
+use crate::compare::model::CompareMsg;
+use crate::event_log::model::EventLogMsg;
+use crate::lesson::model::LessonMsg;
+use crate::playback::model::PlaybackMsg;
+use crate::run::actions::RunMsg;
+use crate::setup::model::SetupMsg;
+use crate::sheets::model::SheetMsg;
+use crate::shell::model::ShellMsg;
+use crate::spacetime::model::DiagramMsg;
+use crate::stage::model::StageMsg;
+use crate::sweep::model::SweepMsg;
 
 /// What happens on the page.
 #[derive(Clone, Debug)]
 pub enum Msg {
     /// A picture is due (wall ms).
-    Picture(f64),
+    AnimationFrame(f64),
     /// A delay is over.
-    Due(Due),
+    TimerFired(Timer),
     /// A system has come, or could not be fetched; what waited for it, if anything.
-    Brought(bool, Option<Box<Msg>>),
+    SystemsLoaded { success: bool, deferred: Option<Box<Msg>> },
     /// The browser says something.
-    Told(Told),
+    Browser(BrowserMsg),
     /// Time in the run.
-    Time(TimeDeed),
+    Playback(PlaybackMsg),
     /// What happens in the run.
-    Run(RunDeed),
+    Run(RunMsg),
     /// Its set-up.
-    Setup(SetupDeed),
+    Setup(SetupMsg),
     /// Its branches.
-    Branch(BranchDeed),
+    Branch(BranchMsg),
     /// The run beside it.
-    Compare(CompareDeed),
+    Compare(CompareMsg),
     /// Its breakpoints.
-    Breaks(breaks::Deed),
+    Breakpoints(BreakpointMsg),
     /// The stage.
-    Stage(StageDeed),
+    Stage(StageMsg),
     /// The charts.
-    Charts(ChartDeed),
+    Charts(ChartMsg),
     /// The event log.
-    Log(eventlog::Deed),
+    EventLog(EventLogMsg),
     /// The space-time diagram.
-    Diagram(spacetime::Deed),
+    Diagram(DiagramMsg),
     /// The sheets beside the stage.
-    Sheets(SheetDeed),
+    Sheets(SheetMsg),
     /// The sweep over seeds.
-    Sweep(sweep::Deed),
+    Sweep(SweepMsg),
     /// The lesson.
-    Lesson(lesson::Deed),
+    Lesson(LessonMsg),
     /// Opens a scenario of the gallery, by its id.
-    Gallery(String),
+    OpenGalleryScenario(String),
     /// What is around all that.
-    Page(PageDeed),
+    Shell(ShellMsg),
 }
 
 /// What the browser says, or the page around this one.
 #[derive(Clone, Debug)]
-pub enum Told {
+pub enum BrowserMsg {
     /// A key went down.
-    Key(Event),
+    KeyDown(Event),
     /// The wheel over the stage.
-    Wheel(Event),
+    StageWheel(Event),
     /// The wheel over the space-time diagram.
     DiagramWheel(Event),
     /// The browser would show its menu on the stage.
-    Context(Event),
+    ContextMenu(Event),
     /// The address has another fragment.
-    HashChanged,
+    UrlChanged,
     /// The system's theme changed.
     ThemeChanged,
     /// The page has got the whole screen, or lost it.
-    Screen,
+    FullscreenChanged,
     /// An embed came into view, or left it.
-    Seen(bool),
+    VisibilityChanged(bool),
     /// The page around this one says something (JSON).
-    Host(String),
+    HostMessage(String),
 }
 
-macro_rules! rooms {
-    ($($room:ident: $deed:ty,)*) => {$(
-        impl From<$deed> for Msg {
-            fn from(deed: $deed) -> Self {
-                Self::$room(deed)
+macro_rules! impl_from_feature_msg {
+    ($($variant:ident: $payload:ty,)*) => {$(
+        impl From<$payload> for Msg {
+            fn from(msg: $payload) -> Self {
+                Self::$variant(msg)
             }
         }
     )*};
 }
 
-rooms! {
-    Told: Told,
-    Time: TimeDeed,
-    Run: RunDeed,
-    Setup: SetupDeed,
-    Branch: BranchDeed,
-    Compare: CompareDeed,
-    Breaks: breaks::Deed,
-    Stage: StageDeed,
-    Charts: ChartDeed,
-    Log: eventlog::Deed,
-    Diagram: spacetime::Deed,
-    Sheets: SheetDeed,
-    Sweep: sweep::Deed,
-    Lesson: lesson::Deed,
-    Page: PageDeed,
+impl_from_feature_msg! {
+    Browser: BrowserMsg,
+    Playback: PlaybackMsg,
+    Run: RunMsg,
+    Setup: SetupMsg,
+    Branch: BranchMsg,
+    Compare: CompareMsg,
+    Breakpoints: BreakpointMsg,
+    Stage: StageMsg,
+    Charts: ChartMsg,
+    EventLog: EventLogMsg,
+    Diagram: DiagramMsg,
+    Sheets: SheetMsg,
+    Sweep: SweepMsg,
+    Lesson: LessonMsg,
+    Shell: ShellMsg,
 }

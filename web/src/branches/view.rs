@@ -4,89 +4,110 @@ use netsplit_lab::BranchFrame;
 use netsplit_lab::text::plain;
 use yew::prelude::*;
 
-use super::{row, title};
-use crate::app::Msg;
-use crate::model::course::{BranchDeed, CompareDeed};
-use crate::model::run::Run;
-use crate::model::ui::{PageDeed, Selection, Ui};
-use crate::model::{compare, format};
-use crate::view::controls::{field, typed};
-use crate::view::dom::{El, el, fragment};
-use crate::view::icons::icon;
+use super::model::{BranchMsg, branch_title};
+use crate::app::msg::Msg;
+use crate::compare::model::CompareMsg;
+use crate::compare::view::shows_two_runs;
+use crate::inspector::view::{property_row, section_title};
+use crate::run::model::Run;
+use crate::shell::model::{Selection, ShellMsg, Ui};
+use crate::util::format;
+use crate::widgets::controls::{input_value, text_field};
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
 
 /// A branch, and the others.
-pub fn branch(run: &Run, on: &Callback<Msg>, id: u32) -> El {
+pub fn branch_inspector(run: &Run, dispatch: &Callback<Msg>, id: u32) -> El {
     let all = &run.panels.branches;
     let Some(shown) = all.iter().find(|branch| branch.id == id) else {
-        return el("p").class("empty").with(plain("branch-missing"));
+        return el("p").class("empty").child(plain("branch-missing"));
     };
-    let button = |deed: BranchDeed, id: &str, label: &'static str| {
-        el("button").class("btn line sm").sends(on, deed).with(icon(id, "i16")).with(plain(label))
+    let button = |msg: BranchMsg, id: &str, label: &'static str| {
+        el("button")
+            .class("btn line sm")
+            .emit_on_click(dispatch, msg)
+            .child(icon(id, "i16"))
+            .child(plain(label))
     };
     let parent = all.iter().find(|branch| Some(branch.id) == shown.parent);
     let main = parent.is_none();
     let name = || {
-        let on = on.clone();
-        let heard = Callback::from(move |event: Event| {
-            on.emit(BranchDeed::Name(id, typed(&event)).into());
+        let dispatch = dispatch.clone();
+        let on_change = Callback::from(move |event: Event| {
+            dispatch.emit(BranchMsg::Rename { id, name: input_value(&event) }.into());
         });
-        let field = field(&format!("branch {id}"), shown.name.clone(), heard)
+        let field = text_field(&format!("branch {id}"), shown.name.clone(), on_change)
             .class("box")
-            .set("aria-label", plain("label-name"));
-        el("div").class("kv").with(el("span").with(plain("label-name"))).with(field)
+            .attr("aria-label", plain("label-name"));
+        el("div").class("kv").child(el("span").child(plain("label-name"))).child(field)
     };
     let left = parent.map(|parent| {
         fragment()
-            .with(row(plain("branch-leaves"), compare::title(&parent.name)))
-            .with(row(plain("label-at"), format::instant(shown.from.saturating_sub(1))))
-            .with(el("p").class("differs").with(&shown.differs))
+            .child(property_row(plain("branch-leaves"), branch_title(&parent.name)))
+            .child(property_row(plain("label-at"), format::time(shown.from.saturating_sub(1))))
+            .child(el("p").class("differs").child(&shown.differs))
     });
     let acts = el("div")
         .class("acts")
-        .with((!shown.current).then(|| button(BranchDeed::Show(id), "i-eye", "branch-show")))
-        .with((all.len() > 1).then(|| button(BranchDeed::Compare(id), "i-compare", "button-compare")))
-        .with((!main).then(|| button(BranchDeed::Delete(id), "i-x", "branch-delete")));
+        .child((!shown.current).then(|| button(BranchMsg::Switch(id), "i-eye", "branch-show")))
+        .child((all.len() > 1).then(|| button(BranchMsg::CompareWith(id), "i-compare", "button-compare")))
+        .child((!main).then(|| button(BranchMsg::Delete(id), "i-x", "branch-delete")));
     let state = if shown.current { plain("branch-shown") } else { plain("branch-kept") };
     let body = el("section")
-        .with(title(&compare::title(&shown.name), state.to_owned()))
-        .with((!main).then(name))
-        .with(left)
-        .with(row(plain("branch-reached"), format::instant(shown.reached)))
-        .with(acts);
-    el("div").class("ins").with(body).with(list(run, on))
+        .child(section_title(&branch_title(&shown.name), state.to_owned()))
+        .child((!main).then(name))
+        .child(left)
+        .child(property_row(plain("branch-reached"), format::time(shown.reached)))
+        .child(acts);
+    el("div").class("ins").child(body).child(branch_list(run, dispatch))
 }
 
 /// Other courses of events, and the ways to one.
-pub fn begin(run: &Run, ui: &Ui, on: &Callback<Msg>) -> El {
+pub fn branch_actions(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let button = |msg: Msg, id: &str, label: &'static str| {
-        el("button").class("btn line sm").sends(on, msg).with(icon(id, "i16")).with(plain(label))
+        el("button")
+            .class("btn line sm")
+            .emit_on_click(dispatch, msg)
+            .child(icon(id, "i16"))
+            .child(plain(label))
     };
-    let compare = if crate::view::compare::two(run, ui) { "compare-end" } else { "button-compare" };
+    let compare = if shows_two_runs(run, ui) { "compare-end" } else { "button-compare" };
     let acts = el("div")
         .class("acts")
-        .with(button(BranchDeed::Fork.into(), "i-fork", "button-fork"))
-        .with(button(CompareDeed::Toggle.into(), "i-compare", compare));
-    let others = (run.panels.branches.len() > 1).then(|| list(run, on));
-    fragment().with(others).with(el("div").class("ins").with(el("section").with(acts)))
+        .child(button(BranchMsg::Fork.into(), "i-fork", "button-fork"))
+        .child(button(CompareMsg::Toggle.into(), "i-compare", compare));
+    let others = (run.panels.branches.len() > 1).then(|| branch_list(run, dispatch));
+    fragment().child(others).child(el("div").class("ins").child(el("section").child(acts)))
 }
 
 /// All courses of events: where there is no room for the time line's lane, this is the way to one.
-pub fn list(run: &Run, on: &Callback<Msg>) -> El {
+pub fn branch_list(run: &Run, dispatch: &Callback<Msg>) -> El {
     let chip = |branch: &BranchFrame| {
         el("button")
             .class("chip")
-            .set("aria-pressed", branch.current)
-            .sends(
-                on,
+            .attr("aria-pressed", branch.current)
+            .emit_on_click(
+                dispatch,
                 if branch.current {
-                    Msg::from(PageDeed::Select(Selection::Branch(branch.id)))
+                    Msg::from(ShellMsg::Select(Selection::Branch(branch.id)))
                 } else {
-                    Msg::from(BranchDeed::Show(branch.id))
+                    Msg::from(BranchMsg::Switch(branch.id))
                 },
             )
-            .with(compare::title(&branch.name))
+            .child(branch_title(&branch.name))
     };
     fragment()
-        .with(el("p").class("empty").with(plain("branch-all")))
-        .with(el("div").class("nodepick").each(run.panels.branches.iter().map(chip)))
+        .child(el("p").class("empty").child(plain("branch-all")))
+        .child(el("div").class("nodepick").children(run.panels.branches.iter().map(chip)))
+}
+
+/// The way into a branch, beside the transport.
+pub fn fork_button(dispatch: &Callback<Msg>) -> El {
+    el("button")
+        .class("btn line opt fork")
+        .attr("title", plain("compare-fork"))
+        .attr("aria-keyshortcuts", "F")
+        .emit_on_click(dispatch, BranchMsg::Fork)
+        .child(icon("i-fork", "i16"))
+        .child(plain("button-fork"))
 }

@@ -2,46 +2,48 @@
 
 use netsplit_lab::text::say;
 
-use super::App;
-use super::delays::{Due, KEEP};
-use crate::model::breaks::{Deed, sentence};
-use crate::model::format;
-use crate::model::ui::{Drawer, Tab, Toast};
+use super::model::{BreakpointHit, BreakpointMsg, describe_breakpoint};
+use crate::app::App;
+use crate::app::timers::{SAVE_DEBOUNCE_MS, Timer};
+use crate::shell::model::{Drawer, Tab, Toast};
+use crate::util::format;
 
 impl App {
-    pub(super) fn breaks(&mut self, deed: Deed) {
-        if deed == Deed::Show {
+    pub fn update_breakpoints(&mut self, msg: BreakpointMsg) {
+        if msg == BreakpointMsg::OpenForm {
             self.ui.tab = Tab::Events;
             self.ui.sheet = None;
-            if self.is_slim() {
+            if self.is_compact() {
                 self.ui.drawer = Drawer::Analysis;
             }
         }
-        match deed {
-            Deed::Show | Deed::Edit(_) => self.focus.goal = Some(".brkform select"),
+        match msg {
+            BreakpointMsg::OpenForm | BreakpointMsg::Edit(_) => {
+                self.focus.pending_selector = Some(".brkform select")
+            }
             // What had the focus is no longer there.
-            Deed::Remove(_) => self.focus.goal = Some(".breaks .fold"),
+            BreakpointMsg::Remove(_) => self.focus.pending_selector = Some(".breaks .fold"),
             _ => {}
         }
-        self.run.breaks.does(deed);
+        self.run.breakpoints.update(msg);
         // The run is told where to stop.
         if let Some(session) = self.run.session.as_mut() {
-            session.breaks.clone_from(&self.run.breaks.list);
+            session.breakpoints.clone_from(&self.run.breakpoints.list);
         }
-        self.after(Due::Keep, KEEP);
+        self.start_timer(Timer::SaveRun, SAVE_DEBOUNCE_MS);
     }
 
     /// A breakpoint has stopped the run: says so. True where one has.
-    pub(super) fn broke(&mut self) -> bool {
+    pub fn report_breakpoint_hit(&mut self) -> bool {
         let Some(session) = self.run.session.as_mut() else { return false };
-        let Some(at) = session.take_break() else { return false };
-        let Some(point) = self.run.breaks.list.get(at) else { return false };
-        let words = sentence(&point.at, session.experiment(), &session.legend);
+        let Some(at) = session.take_breakpoint_hit() else { return false };
+        let Some(point) = self.run.breakpoints.list.get(at) else { return false };
+        let words = describe_breakpoint(&point.at, session.experiment(), &session.legend);
         let now = session.now();
-        self.run.breaks.hit = Some((at, now));
-        let facts = [("time", format::exact(now)), ("number", (at + 1).to_string()), ("what", words)];
-        self.ui.alarm = say("break-stopped", &facts);
-        self.toast(Toast::new(&self.ui.alarm, false, 6000.0));
+        self.run.breakpoints.hit = Some(BreakpointHit { index: at, time: now });
+        let facts = [("time", format::precise_time(now)), ("number", (at + 1).to_string()), ("what", words)];
+        self.ui.alert = say("break-stopped", &facts);
+        self.show_toast(Toast::notice(&self.ui.alert, 6000.0));
         true
     }
 }

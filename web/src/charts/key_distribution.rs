@@ -5,29 +5,30 @@ use netsplit_lab::text::{counted, plain, say};
 use netsplit_lab::{KeyFrame, SplitFrame};
 use yew::prelude::*;
 
-use super::controls::{field, typed};
-use super::dom::{El, el, fragment};
-use super::inspector::{row, shapes};
-use super::timeline::{path, px, text};
-use crate::app::Msg;
-use crate::model::charts::{ChartDeed, Charts};
-use crate::model::format;
-use crate::model::run::Run;
+use super::model::{ChartMsg, ChartSettings};
+use crate::app::msg::Msg;
+use crate::inspector::structures;
+use crate::inspector::view::property_row;
+use crate::run::model::Run;
 use crate::stage::theme;
+use crate::util::format;
+use crate::widgets::controls::{input_value, text_field};
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::svg::{path, px, svg_text};
 
 /// Servers with a bar each; of more, those with the most requests.
 const BARS: usize = 16;
 /// Height of a bar's row, and where bars begin and end, in a drawing 312 wide.
 const ROW: f64 = 20.0;
-const ROOM: (f64, f64) = (96.0, 262.0);
+const BAR_X_RANGE: (f64, f64) = (96.0, 262.0);
 
 /// What stands above the charts of a system that splits its keys.
-pub fn split(run: &Run, charts: &Charts, on: &Callback<Msg>) -> Option<El> {
+pub fn key_distribution(run: &Run, charts: &ChartSettings, dispatch: &Callback<Msg>) -> Option<El> {
     let split = run.frame.split.as_deref()?;
     let shards = hues_are_shards(&run.scenario);
-    let found = run.session.as_ref().and_then(|session| session.find(&charts.key));
+    let found = run.session.as_ref().and_then(|session| session.find_key(&charts.lookup_key));
     let map = (!split.map.is_empty())
-        .then(|| shapes::strip(&(plain("split-map").to_owned(), split.map.clone()), shards));
+        .then(|| structures::range_strip(&(plain("split-map").to_owned(), split.map.clone()), shards));
     let moved = split.moved.map(|(share, theory, modulo)| {
         let rows = [
             (plain("split-moved"), share, 1),
@@ -37,19 +38,19 @@ pub fn split(run: &Run, charts: &Charts, on: &Callback<Msg>) -> Option<El> {
         let rows: Vec<Bar> = rows.into_iter().map(|(name, share, hue)| Bar::new(name, share, hue)).collect();
         section("split-moves", bars(&rows, None, shards))
     });
-    let wrong = split.misrouted.map(|count| row(plain("split-wrong"), format::count(count)));
+    let wrong = split.misrouted.map(|count| property_row(plain("split-wrong"), format::count(count)));
     Some(
         el("div")
             .class("ins")
-            .with((!split.shares.is_empty()).then(|| load(split, shards).with(wrong)))
-            .with(map)
-            .with(moved)
-            .with(look_up(charts, found.as_ref(), on)),
+            .child((!split.shares.is_empty()).then(|| load(split, shards).child(wrong)))
+            .child(map)
+            .child(moved)
+            .child(look_up(charts, found.as_ref(), dispatch)),
     )
 }
 
 fn section(name: &'static str, body: El) -> El {
-    el("section").with(el("h3").with(plain(name))).with(body)
+    el("section").child(el("h3").child(plain(name))).child(body)
 }
 
 /// A bar with its name, and its share of the whole.
@@ -76,67 +77,70 @@ fn load(split: &SplitFrame, shards: bool) -> El {
         rows.truncate(BARS);
     }
     section("split-load", bars(&rows, Some(even), shards))
-        .with((more > 0).then(|| el("p").class("muted").with(counted("split-more", more as u64))))
+        .child((more > 0).then(|| el("p").class("muted").child(counted("split-more", more as u64))))
 }
 
 fn bars(rows: &[Bar], even: Option<f64>, shards: bool) -> El {
     let most = rows.iter().map(|row| row.share).fold(even.unwrap_or(0.01) * 1.25, f64::max);
-    let x = |share: f64| ROOM.0 + (ROOM.1 - ROOM.0) * share / most;
+    let x = |share: f64| BAR_X_RANGE.0 + (BAR_X_RANGE.1 - BAR_X_RANGE.0) * share / most;
     let top = if even.is_some() { 16.0 } else { 0.0 };
     let foot = top + ROW * rows.len() as f64;
     let drawn = rows.iter().zip(0u32..).map(|(row, at)| {
         let y = top + ROW * f64::from(at);
         let bar = el("rect")
-            .class(theme::hue(row.hue, shards))
-            .set("x", px(ROOM.0))
-            .set("y", px(y + 3.0))
-            .set("width", px((x(row.share) - ROOM.0).max(1.0)))
-            .set("height", px(ROW - 6.0));
-        let share = text("tv n", "312".to_owned(), px(y + 14.0)).set("text-anchor", "end");
+            .class(theme::hue_class(row.hue, shards))
+            .attr("x", px(BAR_X_RANGE.0))
+            .attr("y", px(y + 3.0))
+            .attr("width", px((x(row.share) - BAR_X_RANGE.0).max(1.0)))
+            .attr("height", px(ROW - 6.0));
+        let share = svg_text("tv n", "312".to_owned(), px(y + 14.0)).attr("text-anchor", "end");
         fragment()
-            .with(text("tv", "0".to_owned(), px(y + 14.0)).with(&row.name))
-            .with(bar)
-            .with(share.with(format::percent(row.share)))
+            .child(svg_text("tv", "0".to_owned(), px(y + 14.0)).child(&row.name))
+            .child(bar)
+            .child(share.child(format::percent(row.share)))
     });
     let ideal = even.map(|even| {
         let words = say("split-even", &[("share", format::percent(even))]);
         fragment()
-            .with(path("ln dots", format!("M{0:.1} {top}V{foot}", x(even))))
-            .with(text("ax", px(x(even)), "11".to_owned()).set("text-anchor", "middle").with(words))
+            .child(path("ln dots", format!("M{0:.1} {top}V{foot}", x(even))))
+            .child(svg_text("ax", px(x(even)), "11".to_owned()).attr("text-anchor", "middle").child(words))
     });
     let said: Vec<String> =
         rows.iter().map(|row| format!("{} {}", row.name, format::percent(row.share))).collect();
     el("svg")
         .class("shares")
-        .set("viewBox", format!("0 0 312 {foot:.0}"))
-        .set("role", "img")
-        .set("aria-label", said.join(", "))
-        .each(drawn)
-        .with(ideal)
+        .attr("viewBox", format!("0 0 312 {foot:.0}"))
+        .attr("role", "img")
+        .attr("aria-label", said.join(", "))
+        .children(drawn)
+        .child(ideal)
 }
 
 /// A box that takes a key, and what is known of that key.
-fn look_up(charts: &Charts, found: Option<&KeyFrame>, on: &Callback<Msg>) -> El {
-    let heard = {
-        let on = on.clone();
-        Callback::from(move |event: Event| on.emit(ChartDeed::Find(typed(&event)).into()))
+fn look_up(charts: &ChartSettings, found: Option<&KeyFrame>, dispatch: &Callback<Msg>) -> El {
+    let on_change = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |event: Event| dispatch.emit(ChartMsg::LookUpKey(input_value(&event)).into()))
     };
-    let field = field("key", charts.key.clone(), heard)
+    let field = text_field("key", charts.lookup_key.clone(), on_change)
         .class("box")
-        .set("placeholder", "k7")
-        .set("autocomplete", "off")
-        .set("autocapitalize", "off")
-        .set("spellcheck", "false")
-        .set("aria-label", plain("split-field"));
+        .attr("placeholder", "k7")
+        .attr("autocomplete", "off")
+        .attr("autocapitalize", "off")
+        .attr("spellcheck", "false")
+        .attr("aria-label", plain("split-field"));
     let answer = |key: &KeyFrame| {
         let nobody = || plain("split-nobody").to_owned();
         fragment()
-            .each(key.hash.iter().map(|(label, value)| row(label, value)))
-            .with(row(plain("split-owner"), key.owner.clone().unwrap_or_else(nobody)))
-            .with((!key.replicas.is_empty()).then(|| row(plain("split-copies"), key.replicas.join(", "))))
-            .with(key.heir.as_ref().map(|heir| row(plain("split-heir"), heir)))
-            .each(key.way.iter().map(|step| el("p").class("muted").with(step)))
+            .children(key.hash.iter().map(|(label, value)| property_row(label, value)))
+            .child(property_row(plain("split-owner"), key.owner.clone().unwrap_or_else(nobody)))
+            .child(
+                (!key.replicas.is_empty())
+                    .then(|| property_row(plain("split-copies"), key.replicas.join(", "))),
+            )
+            .child(key.heir.as_ref().map(|heir| property_row(plain("split-heir"), heir)))
+            .children(key.way.iter().map(|step| el("p").class("muted").child(step)))
     };
-    section("split-look", row(plain("split-key"), field))
-        .with(el("div").set("role", "status").with(found.map(answer)))
+    section("split-look", property_row(plain("split-key"), field))
+        .child(el("div").attr("role", "status").child(found.map(answer)))
 }

@@ -1,95 +1,90 @@
-//! Courses of events: branches, and the run that is laid beside the one that is shown.
+//! Handles comparison messages and draws run B's stage.
 
-use super::App;
-use super::roam::BESIDE;
+use super::model::CompareMsg;
+use crate::app::App;
 use crate::browser;
-use crate::model::course::{BranchDeed, CompareDeed};
-use crate::model::session::Session;
-use crate::model::tool::Hit;
-use crate::model::ui::{Selection, Tab};
-use crate::stage::draw::{CROWD, Layers, Overlay};
+use crate::faults::tool::Hit;
+use crate::run::session::Session;
+use crate::shell::model::Tab;
 use crate::stage::hit;
+use crate::stage::keyboard::SECOND_PANE_SELECTOR;
+use crate::stage::render::{CROWD_THRESHOLD, Layers, Overlay};
 
 impl App {
-    pub(super) fn branch(&mut self, deed: &BranchDeed) {
-        let done = self.run.branch(deed);
-        if let (BranchDeed::Fork, Some(branch)) = (deed, &done.selects) {
-            self.ui.inspect(Selection::clone(branch));
-        }
-        self.done(done);
-    }
-
-    pub(super) fn compare(&mut self, deed: &CompareDeed) {
-        if let CompareDeed::Click(x, y) = *deed {
+    pub fn update_comparison(&mut self, msg: &CompareMsg) {
+        if let CompareMsg::ClickStage { x, y } = *msg {
             // It means the node of that name in both.
-            let at = hit::node(&self.compared.stage.layout, x, y);
-            let name = at.and_then(|at| self.compared.frame.nodes.get(at)).map(|node| node.name.clone());
-            return self.hit(name.map(Hit::Node));
+            let at = hit::node_at(&self.comparison.renderer.layout, x, y);
+            let name = at.and_then(|at| self.comparison.frame.nodes.get(at)).map(|node| node.name.clone());
+            return self.click_target(name.map(Hit::Node));
         }
-        let done = self.run.compare(deed);
-        self.done(done);
+        let done = self.run.update_comparison(msg);
+        self.apply_effects(done);
     }
 
     /// A comparison has begun, or is no more: two stages take the place of one, or one that of two.
-    pub(super) fn begun(&mut self) {
-        self.compared.begin(self.scene.stage.theme());
-        self.scene.overlay.drag = None;
+    pub fn reset_comparison(&mut self) {
+        self.comparison.reset(self.stage.renderer.theme());
+        self.stage.overlay.dragged_line = None;
         self.ui.sheet = None;
-        if self.ui.in_space_time() {
+        if self.ui.shows_diagram() {
             self.ui.tab = Tab::Metrics;
         }
-        self.fresh = true;
+        self.needs_redraw = true;
     }
 
     /// Draws the compared run's stage.
-    pub(super) fn paint_beside(&mut self, wall: f64) {
-        let Some(beside) = self.run.session.as_ref().and_then(Session::beside) else { return };
-        let ((width, height), ratio) = self.laid_out(self.glass.beside, self.compared.frame.nodes.len());
-        let canvases = (&self.refs.canvas_beside, &self.refs.above_beside);
-        let Some((below, above)) = self.glass.canvases_beside.fit(canvases, (width, height), ratio) else {
+    pub fn draw_second_stage(&mut self, wall: f64) {
+        let Some(beside) = self.run.session.as_ref().and_then(Session::second_run) else { return };
+        let ((width, height), ratio) =
+            self.stage_layout_size(self.surfaces.second_stage_size, self.comparison.frame.nodes.len());
+        let canvases = (&self.refs.second_stage_lower, &self.refs.second_stage_upper);
+        let Some((below, above)) = self.surfaces.second_stage.contexts(canvases, (width, height), ratio)
+        else {
             return;
         };
-        let over = &self.scene.overlay;
+        let over = &self.stage.overlay;
         // Nodes are the same by their names.
-        let name = over.node.and_then(|id| self.run.frame.nodes.iter().find(|node| node.id == id));
-        let node = name.and_then(|name| self.compared.frame.nodes.iter().find(|node| node.name == name.name));
+        let name = over.selected_node.and_then(|id| self.run.frame.nodes.iter().find(|node| node.id == id));
+        let node =
+            name.and_then(|name| self.comparison.frame.nodes.iter().find(|node| node.name == name.name));
         let overlay = Overlay {
-            picked: over.picked.clone(),
-            aim: over.aim,
-            still: over.still,
-            shards: over.shards,
+            picked_nodes: over.picked_nodes.clone(),
+            tool_targets_nodes: over.tool_targets_nodes,
+            reduced_motion: over.reduced_motion,
+            hues_are_shards: over.hues_are_shards,
             playing: over.playing,
-            loud: over.loud,
-            node: node.map(|node| node.id),
-            drawn: over.drawn.clone(),
-            wall,
+            presenting: over.presenting,
+            selected_node: node.map(|node| node.id),
+            drawn_lines: over.drawn_lines.clone(),
+            wall_ms: wall,
             ..Overlay::default()
         };
-        let compared = &mut self.compared;
-        compared.stage.scale = ratio / self.glass.ratio;
-        let moved = compared.stage.place(&compared.frame, width, height);
-        let layers = Layers { below, above, width, height, ratio };
-        compared.stage.draw(&layers, &compared.frame, &beside.legend, &overlay);
-        if moved || self.fresh || !self.glass.canvases_beside.placed {
-            self.place_buttons(BESIDE, &self.compared.stage);
-            self.glass.canvases_beside.placed = true;
+        let comparison = &mut self.comparison;
+        comparison.renderer.scale = ratio / self.surfaces.pixel_ratio;
+        let moved = comparison.renderer.update_layout(&comparison.frame, width, height);
+        let layers = Layers { lower: below, upper: above, width, height, pixel_ratio: ratio };
+        comparison.renderer.draw(&layers, &comparison.frame, &beside.legend, &overlay);
+        if moved || self.needs_redraw || !self.surfaces.second_stage.buttons_placed {
+            self.position_node_buttons(SECOND_PANE_SELECTOR, &self.comparison.renderer);
+            self.surfaces.second_stage.buttons_placed = true;
         }
     }
 
     /// Brings the compared run's picture up to now.
-    pub(super) fn glance_beside(&mut self, all: bool) {
-        let Some(beside) = self.run.session.as_ref().and_then(Session::beside) else { return };
-        let all = all || self.compared.frame.nodes.len() <= CROWD;
-        beside.experiment().glance(&mut self.compared.frame, all, false);
+    pub fn update_second_frame(&mut self, all: bool) {
+        let Some(beside) = self.run.session.as_ref().and_then(Session::second_run) else { return };
+        let all = all || self.comparison.frame.nodes.len() <= CROWD_THRESHOLD;
+        beside.experiment().glance(&mut self.comparison.frame, all, false);
     }
 
     /// Works out how the compared runs differ.
-    pub(super) fn refresh_results(&mut self) {
+    pub fn refresh_comparison(&mut self) {
         match self.run.session.as_ref() {
-            Some(session) if session.beside().is_some() => {
-                self.compared.bring(session, browser::wall());
+            Some(session) if session.second_run().is_some() => {
+                self.comparison.refresh_results(session, browser::now_ms());
             }
-            _ => self.compared.results = None,
+            _ => self.comparison.results = None,
         }
     }
 }

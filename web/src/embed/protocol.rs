@@ -6,33 +6,33 @@ use netsplit_lab::scenario::record::Field;
 use netsplit_lab::scenario::{Action, Fault, from_value};
 use serde_json::{Map, Value, json};
 
-use super::opening::{self, Opening};
+use crate::navigation::request::{self, OpenRequest};
 
 /// The name and version of what is spoken.
 pub const NAMESPACE: &str = "netsplit/1";
 
 /// Something that the host asks for.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Ask {
+pub enum HostCommand {
     /// To open a scenario; it stands still.
-    Open(Opening),
+    Open(OpenRequest),
     /// To play, or to stop.
-    Play(bool),
+    SetPlaying(bool),
     /// To go to an instant (ns).
     Seek(u64),
     /// Another speed: simulated seconds for each second; nothing for the run's own pace.
-    Speed(Option<f64>),
+    SetSpeed(Option<f64>),
     /// To break something now.
     Inject(Fault),
     /// To let the operator do something now.
     Act(Action),
     /// An answer.
-    Get(What),
+    Get(Resource),
 }
 
 /// What can be asked about a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum Resource {
     /// The document, with what was done by hand.
     Scenario,
     /// The address of this very moment.
@@ -43,24 +43,24 @@ pub enum What {
 
 /// A message, as far as it is understood, with the `id` that its answer is to have.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Asked {
+pub struct HostRequest {
     /// The `id` of the message: what is answered bears it.
     pub id: Option<Value>,
     /// What is asked for, or why that is not clear.
-    pub ask: Result<Ask, String>,
+    pub command: Result<HostCommand, String>,
 }
 
 /// Reads a message.
-pub fn read(text: &str) -> Asked {
+pub fn parse_request(text: &str) -> HostRequest {
     let message = match parse(text) {
         Ok(Value::Object(message)) => message,
-        _ => return Asked { id: None, ask: Err("a message is an object".to_owned()) },
+        _ => return HostRequest { id: None, command: Err("a message is an object".to_owned()) },
     };
     let id = message.get("id").filter(|id| id.is_string() || id.is_number()).cloned();
-    Asked { id, ask: ask(&message) }
+    HostRequest { id, command: parse_command(&message) }
 }
 
-fn ask(message: &Map<String, Value>) -> Result<Ask, String> {
+fn parse_command(message: &Map<String, Value>) -> Result<HostCommand, String> {
     let text = |name: &str| message.get(name).and_then(Value::as_str);
     let number = |name: &str| {
         let given = message.get(name).and_then(Value::as_f64).filter(|given| *given >= 0.0);
@@ -72,26 +72,26 @@ fn ask(message: &Map<String, Value>) -> Result<Ask, String> {
     match text("type").ok_or("`type` is missing")? {
         // A message's `id` is that of its answer as well: a name may stand under `scenario`.
         "open" => match (message.get("scenario"), text("link"), text("id")) {
-            (Some(Value::String(id)), ..) => Ok(Ask::Open(opening::from_gallery(id))),
-            (Some(scenario), ..) => Ok(Ask::Open(opening::from_text(&line(scenario), "scenario"))),
-            (None, Some(link), _) => Ok(Ask::Open(opening::link(link))),
-            (None, None, Some(id)) => Ok(Ask::Open(opening::from_gallery(id))),
+            (Some(Value::String(id)), ..) => Ok(HostCommand::Open(request::from_gallery(id))),
+            (Some(scenario), ..) => Ok(HostCommand::Open(request::from_json(&line(scenario), "scenario"))),
+            (None, Some(link), _) => Ok(HostCommand::Open(request::from_link(link))),
+            (None, None, Some(id)) => Ok(HostCommand::Open(request::from_gallery(id))),
             (None, None, None) => Err("`open` wants a `scenario`, a `link` or an `id`".to_owned()),
         },
-        "play" => Ok(Ask::Play(true)),
-        "pause" => Ok(Ask::Play(false)),
-        "seek" => number("at").map(|at| Ask::Seek((at * 1e9).round() as u64)),
-        "speed" if text("factor") == Some("auto") => Ok(Ask::Speed(None)),
+        "play" => Ok(HostCommand::SetPlaying(true)),
+        "pause" => Ok(HostCommand::SetPlaying(false)),
+        "seek" => number("at").map(|at| HostCommand::Seek((at * 1e9).round() as u64)),
+        "speed" if text("factor") == Some("auto") => Ok(HostCommand::SetSpeed(None)),
         "speed" => match number("factor")? {
-            factor if factor > 0.0 => Ok(Ask::Speed(Some(factor))),
+            factor if factor > 0.0 => Ok(HostCommand::SetSpeed(Some(factor))),
             _ => Err("`factor` is to be above 0, or \"auto\"".to_owned()),
         },
-        "inject" => now::<Fault>(message, "fault").map(Ask::Inject),
-        "act" => now::<Action>(message, "action").map(Ask::Act),
+        "inject" => parse_immediate::<Fault>(message, "fault").map(HostCommand::Inject),
+        "act" => parse_immediate::<Action>(message, "action").map(HostCommand::Act),
         "get" => match text("what") {
-            Some("scenario") => Ok(Ask::Get(What::Scenario)),
-            Some("link") => Ok(Ask::Get(What::Link)),
-            Some("report") => Ok(Ask::Get(What::Report)),
+            Some("scenario") => Ok(HostCommand::Get(Resource::Scenario)),
+            Some("link") => Ok(HostCommand::Get(Resource::Link)),
+            Some("report") => Ok(HostCommand::Get(Resource::Report)),
             _ => Err("`what` is to be \"scenario\", \"link\" or \"report\"".to_owned()),
         },
         other => Err(format!("`{}` is not understood", other.chars().take(40).collect::<String>())),
@@ -99,7 +99,7 @@ fn ask(message: &Map<String, Value>) -> Result<Ask, String> {
 }
 
 /// An entry of the time line; what happens now needs no `at`.
-fn now<T: Field + Default>(message: &Map<String, Value>, name: &str) -> Result<T, String> {
+fn parse_immediate<T: Field + Default>(message: &Map<String, Value>, name: &str) -> Result<T, String> {
     let mut entry = message
         .get(name)
         .and_then(Value::as_object)
@@ -110,7 +110,7 @@ fn now<T: Field + Default>(message: &Map<String, Value>, name: &str) -> Result<T
 }
 
 /// A message of this type with these fields, as JSON.
-pub fn tell(kind: &str, fields: Value) -> String {
+pub fn encode_message(kind: &str, fields: Value) -> String {
     let mut message = Map::new();
     message.insert("ns".to_owned(), NAMESPACE.into());
     message.insert("type".to_owned(), kind.into());
@@ -121,7 +121,7 @@ pub fn tell(kind: &str, fields: Value) -> String {
 }
 
 /// The answer to what was asked.
-pub fn reply(id: Option<Value>, result: Result<Value, String>) -> String {
+pub fn encode_reply(id: Option<Value>, result: Result<Value, String>) -> String {
     let mut fields = match result {
         Ok(value) => json!({ "ok": true, "value": value }),
         Err(error) => json!({ "ok": false, "error": error }),
@@ -129,11 +129,11 @@ pub fn reply(id: Option<Value>, result: Result<Value, String>) -> String {
     if let (Some(id), Some(fields)) = (id, fields.as_object_mut()) {
         fields.insert("id".to_owned(), id);
     }
-    tell("reply", fields)
+    encode_message("reply", fields)
 }
 
 /// An instant (ns) in seconds.
-pub fn seconds(at: u64) -> f64 {
+pub fn to_seconds(at: u64) -> f64 {
     at as f64 / 1e9
 }
 
@@ -141,31 +141,38 @@ pub fn seconds(at: u64) -> f64 {
 mod tests {
     use super::*;
 
-    fn asked(text: &str) -> Result<Ask, String> {
-        read(text).ask
+    fn asked(text: &str) -> Result<HostCommand, String> {
+        parse_request(text).command
     }
 
     #[test]
     fn what_is_asked_for_is_understood() {
         let of = |rest: &str| asked(&format!(r#"{{"ns":"netsplit/1",{rest}}}"#));
-        assert_eq!(of(r#""type":"play""#), Ok(Ask::Play(true)));
-        assert_eq!(of(r#""type":"pause""#), Ok(Ask::Play(false)));
-        assert_eq!(of(r#""type":"seek","at":12.48"#), Ok(Ask::Seek(12_480_000_000)));
-        assert_eq!(of(r#""type":"speed","factor":0.1"#), Ok(Ask::Speed(Some(0.1))));
-        assert_eq!(of(r#""type":"speed","factor":"auto""#), Ok(Ask::Speed(None)));
-        assert_eq!(of(r#""type":"get","what":"link""#), Ok(Ask::Get(What::Link)));
-        let Ok(Ask::Inject(fault)) = of(r#""type":"inject","fault":{"kind":"crash","node":"n1"}"#) else {
+        assert_eq!(of(r#""type":"play""#), Ok(HostCommand::SetPlaying(true)));
+        assert_eq!(of(r#""type":"pause""#), Ok(HostCommand::SetPlaying(false)));
+        assert_eq!(of(r#""type":"seek","at":12.48"#), Ok(HostCommand::Seek(12_480_000_000)));
+        assert_eq!(of(r#""type":"speed","factor":0.1"#), Ok(HostCommand::SetSpeed(Some(0.1))));
+        assert_eq!(of(r#""type":"speed","factor":"auto""#), Ok(HostCommand::SetSpeed(None)));
+        assert_eq!(of(r#""type":"get","what":"link""#), Ok(HostCommand::Get(Resource::Link)));
+        let Ok(HostCommand::Inject(fault)) = of(r#""type":"inject","fault":{"kind":"crash","node":"n1"}"#)
+        else {
             panic!("a fault")
         };
         assert_eq!(fault.kind, "crash");
-        assert!(matches!(of(r#""type":"open","id":"slow-backend""#), Ok(Ask::Open(Opening::Scenario(_)))));
+        assert!(matches!(
+            of(r#""type":"open","id":"slow-backend""#),
+            Ok(HostCommand::Open(OpenRequest::Scenario(_)))
+        ));
         assert!(matches!(
             of(r#""type":"open","id":7,"scenario":"slow-backend""#),
-            Ok(Ask::Open(Opening::Scenario(_)))
+            Ok(HostCommand::Open(OpenRequest::Scenario(_)))
         ));
-        assert!(matches!(of(r#""type":"open","id":"no-such""#), Ok(Ask::Open(Opening::Bad(_)))));
+        assert!(matches!(
+            of(r#""type":"open","id":"no-such""#),
+            Ok(HostCommand::Open(OpenRequest::Invalid(_)))
+        ));
         let scenario = r#""type":"open","scenario":{"version":1,"system":{"pattern":"leader_election","algorithm":"raft"}}"#;
-        assert!(matches!(of(scenario), Ok(Ask::Open(Opening::Scenario(_)))));
+        assert!(matches!(of(scenario), Ok(HostCommand::Open(OpenRequest::Scenario(_)))));
     }
 
     #[test]
@@ -193,9 +200,9 @@ mod tests {
 
     #[test]
     fn an_answer_bears_the_id_of_the_question() {
-        let read = read(r#"{"ns":"netsplit/1","type":"get","what":"x","id":7}"#);
-        let answer = reply(read.id, Ok("y".into()));
+        let read = parse_request(r#"{"ns":"netsplit/1","type":"get","what":"x","id":7}"#);
+        let answer = encode_reply(read.id, Ok("y".into()));
         assert_eq!(answer, r#"{"ns":"netsplit/1","type":"reply","ok":true,"value":"y","id":7}"#);
-        assert!(reply(None, Err("no".into())).contains(r#""ok":false,"error":"no""#));
+        assert!(encode_reply(None, Err("no".into())).contains(r#""ok":false,"error":"no""#));
     }
 }

@@ -3,49 +3,49 @@
 use netsplit_lab::text::plain;
 use yew::prelude::*;
 
-use super::dom::{El, el};
-use super::icons::icon;
-use super::top;
-use crate::app::Msg;
-use crate::model::run::Run;
-use crate::model::ui::{Drawer, PageDeed, Ui};
+use crate::app::msg::Msg;
+use crate::run::model::Run;
+use crate::shell::model::{Drawer, ShellMsg, Ui};
+use crate::shell::top_bar;
+use crate::widgets::dom::{El, el};
+use crate::widgets::icons::icon;
 
 /// The bar above an embed.
-pub fn head(run: &Run, ui: &Ui, on: &Callback<Msg>) -> El {
+pub fn embed_header(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let toggle = |drawer: Drawer, id: &str, name: &'static str| {
         el("button")
             .class("btn sm")
-            .set("aria-label", name)
-            .set("aria-expanded", ui.lies(drawer))
-            .sends(on, PageDeed::Drawer(drawer))
-            .with(icon(id, "i16"))
-            .with(el("span").class("word").with(name))
+            .attr("aria-label", name)
+            .attr("aria-expanded", ui.is_drawer_open(drawer))
+            .emit_on_click(dispatch, ShellMsg::ToggleDrawer(drawer))
+            .child(icon(id, "i16"))
+            .child(el("span").class("word").child(name))
     };
-    let panel = ui.wishes.panel.map(|_| toggle(Drawer::Analysis, "i-chart", plain("label-analysis")));
-    let faults = ui.wishes.editable.then(|| toggle(Drawer::Faults, "i-partition", plain("label-faults")));
+    let panel = ui.options.panel.map(|_| toggle(Drawer::Analysis, "i-chart", plain("label-analysis")));
+    let faults = ui.options.editable.then(|| toggle(Drawer::Faults, "i-partition", plain("label-faults")));
     let ask = || {
-        let on = on.clone();
-        Callback::from(move |_: PointerEvent| on.emit(PageDeed::Away.into()))
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: PointerEvent| dispatch.emit(ShellMsg::RefreshExternalLink.into()))
     };
     let focus = {
-        let on = on.clone();
-        Callback::from(move |_: FocusEvent| on.emit(PageDeed::Away.into()))
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: FocusEvent| dispatch.emit(ShellMsg::RefreshExternalLink.into()))
     };
     let away = el("a")
         .class("btn sm away")
-        .set("href", "./")
-        .set("target", "_blank")
-        .set("rel", "noopener")
-        .sends(on, PageDeed::Away)
+        .attr("href", "./")
+        .attr("target", "_blank")
+        .attr("rel", "noopener")
+        .emit_on_click(dispatch, ShellMsg::RefreshExternalLink)
         .on_focus(focus)
         .on_pointer(ask(), Callback::noop(), Callback::noop())
-        .with(plain("embed-open"))
-        .with(icon("i-ext", "i16"));
-    let (title, _) = top::names(run);
+        .child(plain("embed-open"))
+        .child(icon("i-ext", "i16"));
+    let title = top_bar::run_title(run).title;
     el("header")
         .class("top")
-        .with(el("h1").set("title", &title).with(title))
-        .with(panel)
-        .with(faults)
-        .with(away)
+        .child(el("h1").attr("title", &title).child(title))
+        .child(panel)
+        .child(faults)
+        .child(away)
 }

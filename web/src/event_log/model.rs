@@ -7,7 +7,7 @@ use netsplit_lab::log_view::{LogFilter, LogView};
 use netsplit_lab::{Experiment, LogEntry};
 
 /// Height of a row (px).
-pub const ROW: f64 = 30.0;
+pub const ROW_HEIGHT: f64 = 30.0;
 /// Rows that are made beyond what is seen, at either side.
 const BEYOND: usize = 20;
 /// Entries after the cursor that are seen above it.
@@ -17,7 +17,7 @@ const GO: usize = 6_000;
 
 /// Which entries are listed, by what they are.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Filter {
+pub enum KindFilter {
     /// All.
     #[default]
     All,
@@ -31,7 +31,7 @@ pub enum Filter {
     Failed,
 }
 
-impl Filter {
+impl KindFilter {
     /// All of them, each with the message that names it.
     pub const ALL: [(Self, &'static str); 5] = [
         (Self::All, "log-all"),
@@ -42,7 +42,7 @@ impl Filter {
     ];
 
     /// The kinds of the entries that are listed; empty for all. A fault is notable.
-    pub fn kind(self) -> &'static str {
+    pub fn entry_kinds(self) -> &'static str {
         match self {
             Self::All => "",
             Self::Notable => "notable fault",
@@ -66,21 +66,21 @@ impl Filter {
 
 /// What a hand does.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Deed {
+pub enum EventLogMsg {
     /// What is listed.
-    Filter(Filter),
+    SetKindFilter(KindFilter),
     /// Letters that are looked for.
-    Text(String),
+    SetSearchText(String),
     /// About this node, or about any.
-    Node(Option<u32>),
+    SetNodeFilter(Option<u32>),
     /// So many rows down (towards older ones), or up.
-    Walk(i64),
+    MoveSelection(i64),
     /// To the moment of the row that the keys are at.
-    Go,
+    GoToSelected,
     /// To an entry: its instant (ns), its event, its node, and the number of its line.
-    Moment(u64, u64, Option<u32>, u64),
+    GoToEntry { time: u64, event: u64, node: Option<u32>, line: u64 },
     /// Back to where the cursor is.
-    Follow,
+    FollowCursor,
 }
 
 /// The list.
@@ -88,197 +88,212 @@ pub enum Deed {
 pub struct EventLog {
     view: LogView,
     /// What is listed.
-    pub shown: Filter,
+    pub kind_filter: KindFilter,
     /// A hand chose that.
-    chosen: bool,
+    filter_chosen: bool,
     /// What is listed.
     pub filter: LogFilter,
     /// The rows that are made, with the numbers of their lines; the newest first.
     pub rows: Vec<(u64, LogEntry)>,
     /// How many rows are before them.
-    pub first: usize,
+    pub first_row: usize,
     /// How many there are in all, and how many of them are after the cursor.
-    pub of: usize,
+    pub total_rows: usize,
     /// How many of them are after the cursor.
-    pub later: usize,
+    pub future_rows: usize,
     /// The line that the keys are at.
-    pub line: Option<u64>,
+    pub selected_line: Option<u64>,
     /// It follows the cursor.
-    pub follows: bool,
+    pub follows_cursor: bool,
     /// All lines have been looked at.
-    pub done: bool,
+    pub search_complete: bool,
     /// Where the list is to be scrolled to: so far below its upper edge (px); its whole panel's top where it is negative.
-    pub wanted: Option<f64>,
+    pub pending_scroll: Option<f64>,
     /// What is seen of it: from its upper edge (px), and how much.
-    seen: (f64, f64),
+    viewport: (f64, f64),
 }
 
 impl Default for EventLog {
     fn default() -> Self {
         Self {
             view: LogView::default(),
-            shown: Filter::default(),
-            chosen: false,
+            kind_filter: KindFilter::default(),
+            filter_chosen: false,
             filter: LogFilter::default(),
             rows: Vec::new(),
-            first: 0,
-            of: 0,
-            later: 0,
-            line: None,
-            follows: true,
-            done: true,
-            wanted: None,
-            seen: (0.0, 600.0),
+            first_row: 0,
+            total_rows: 0,
+            future_rows: 0,
+            selected_line: None,
+            follows_cursor: true,
+            search_complete: true,
+            pending_scroll: None,
+            viewport: (0.0, 600.0),
         }
     }
 }
 
 impl EventLog {
-    /// Does something to the list; to where in the run that leads, as a [`Deed::Moment`].
-    pub fn does(&mut self, deed: Deed, x: &Experiment) -> Option<Deed> {
-        match deed {
-            Deed::Filter(shown) => {
-                self.chosen = true;
-                self.show(shown);
+    /// Does something to the list; to where in the run that leads, as a [`EventLogMsg::GoToEntry`].
+    pub fn update(&mut self, msg: EventLogMsg, x: &Experiment) -> Option<EventLogMsg> {
+        match msg {
+            EventLogMsg::SetKindFilter(shown) => {
+                self.filter_chosen = true;
+                self.set_kind_filter(shown);
             }
-            Deed::Text(text) => self.filter.text = text,
-            Deed::Node(node) => self.filter.node = node,
-            Deed::Walk(by) => self.walk(x, by),
-            Deed::Follow => self.follow(),
-            Deed::Go => {
-                let entry = self.entry(x)?;
+            EventLogMsg::SetSearchText(text) => self.filter.text = text,
+            EventLogMsg::SetNodeFilter(node) => self.filter.node = node,
+            EventLogMsg::MoveSelection(by) => self.move_selection(x, by),
+            EventLogMsg::FollowCursor => self.follow_cursor(),
+            EventLogMsg::GoToSelected => {
+                let entry = self.selected_entry(x)?;
                 let node = x.frame().nodes.into_iter().find(|node| node.name == entry.node);
-                let line = self.line.unwrap_or(0);
-                return self.does(Deed::Moment(entry.time, entry.event, node.map(|node| node.id), line), x);
+                let line = self.selected_line.unwrap_or(0);
+                return self.update(
+                    EventLogMsg::GoToEntry {
+                        time: entry.time,
+                        event: entry.event,
+                        node: node.map(|node| node.id),
+                        line,
+                    },
+                    x,
+                );
             }
-            Deed::Moment(.., line) => {
-                self.line = Some(line);
+            EventLogMsg::GoToEntry { line, .. } => {
+                self.selected_line = Some(line);
                 // Who reads the list wants it to stay.
-                self.follows = false;
-                return Some(deed);
+                self.follows_cursor = false;
+                return Some(msg);
             }
         }
         None
     }
 
-    fn show(&mut self, shown: Filter) {
-        self.shown = shown;
-        self.filter.kind = shown.kind().to_owned();
+    fn set_kind_filter(&mut self, shown: KindFilter) {
+        self.kind_filter = shown;
+        self.filter.kind = shown.entry_kinds().to_owned();
     }
 
     /// Until a hand has chosen, what is notable is listed, where anything is; given how many entries there are of each kind.
-    pub fn suit(&mut self, counts: &[u64; 6]) {
-        if !self.chosen {
-            self.show(if Filter::Notable.count(counts) > 0 { Filter::Notable } else { Filter::All });
+    pub fn choose_default_filter(&mut self, counts: &[u64; 6]) {
+        if !self.filter_chosen {
+            self.set_kind_filter(if KindFilter::Notable.count(counts) > 0 {
+                KindFilter::Notable
+            } else {
+                KindFilter::All
+            });
         }
     }
 
     /// The run has become another one.
-    pub fn forget(&mut self) {
+    pub fn invalidate(&mut self) {
         self.view.forget();
     }
 
     /// Brings it up to the run.
-    pub fn bring(&mut self, x: &Experiment) {
-        let (of, later) = (self.of, self.later);
-        self.done =
+    pub fn refresh(&mut self, x: &Experiment) {
+        let (of, later) = (self.total_rows, self.future_rows);
+        self.search_complete =
             self.view.bring(x, &self.filter, if self.filter.text.is_empty() { usize::MAX } else { GO });
-        self.of = self.view.len();
-        self.later = self.view.later(x);
-        if self.follows {
-            if self.later != later || self.of < of {
-                self.wanted = Some(match self.later {
+        self.total_rows = self.view.len();
+        self.future_rows = self.view.later(x);
+        if self.follows_cursor {
+            if self.future_rows != later || self.total_rows < of {
+                self.pending_scroll = Some(match self.future_rows {
                     few if few <= AFTER => -1.0,
-                    many => (many - AFTER) as f64 * ROW,
+                    many => (many - AFTER) as f64 * ROW_HEIGHT,
                 });
             }
-        } else if self.of > of && self.seen.0 > 0.0 {
+        } else if self.total_rows > of && self.viewport.0 > 0.0 {
             // What is read stays where it is.
-            self.wanted = Some(self.wanted.unwrap_or(self.seen.0) + (self.of - of) as f64 * ROW);
+            self.pending_scroll = Some(
+                self.pending_scroll.unwrap_or(self.viewport.0) + (self.total_rows - of) as f64 * ROW_HEIGHT,
+            );
         }
-        if let Some(to) = self.wanted {
-            self.seen.0 = to;
+        if let Some(to) = self.pending_scroll {
+            self.viewport.0 = to;
         }
-        self.make(x);
+        self.build_rows(x);
     }
 
     /// Makes the rows near what is seen.
-    fn make(&mut self, x: &Experiment) {
-        let top = (self.seen.0.max(0.0) / ROW) as usize;
-        let many = (self.seen.1 / ROW) as usize + 1 + 2 * BEYOND;
+    fn build_rows(&mut self, x: &Experiment) {
+        let top = (self.viewport.0.max(0.0) / ROW_HEIGHT) as usize;
+        let many = (self.viewport.1 / ROW_HEIGHT) as usize + 1 + 2 * BEYOND;
         // A whole number of steps: a list that is scrolled a little has the same rows.
-        self.first = top.saturating_sub(BEYOND).min(self.of.saturating_sub(1)) / 10 * 10;
-        self.rows = self.view.rows(x, self.first, many);
+        self.first_row = top.saturating_sub(BEYOND).min(self.total_rows.saturating_sub(1)) / 10 * 10;
+        self.rows = self.view.rows(x, self.first_row, many);
     }
 
     /// It was scrolled: what is seen of it now, from its upper edge, and how much (px). Whether other rows are needed.
-    pub fn scrolled(&mut self, x: &Experiment, seen: (f64, f64), by_hand: bool) -> bool {
-        self.seen = seen;
-        if by_hand {
-            self.follows = self.later == 0 && seen.0 <= 0.0;
+    pub fn on_scroll(&mut self, x: &Experiment, seen: (f64, f64), by_user: bool) -> bool {
+        self.viewport = seen;
+        if by_user {
+            self.follows_cursor = self.future_rows == 0 && seen.0 <= 0.0;
         }
-        let top = (seen.0.max(0.0) / ROW) as usize;
-        let shown = top + (seen.1 / ROW) as usize + 1;
-        let missing = top < self.first || shown.min(self.of) > self.first + self.rows.len();
+        let top = (seen.0.max(0.0) / ROW_HEIGHT) as usize;
+        let shown = top + (seen.1 / ROW_HEIGHT) as usize + 1;
+        let missing = top < self.first_row || shown.min(self.total_rows) > self.first_row + self.rows.len();
         if missing {
-            self.make(x);
+            self.build_rows(x);
         }
         missing
     }
 
     /// The keys go so many rows down, or up; from the cursor's row, if they were nowhere.
-    pub fn walk(&mut self, x: &Experiment, by: i64) {
-        let Some(last) = self.of.checked_sub(1) else { return };
-        let to = match self.line.and_then(|line| self.view.place(line)) {
+    pub fn move_selection(&mut self, x: &Experiment, by: i64) {
+        let Some(last) = self.total_rows.checked_sub(1) else { return };
+        let to = match self.selected_line.and_then(|line| self.view.place(line)) {
             Some(at) => (at as i64).saturating_add(by).clamp(0, last as i64) as usize,
-            None => self.later.min(last),
+            None => self.future_rows.min(last),
         };
-        self.line = self.view.rows(x, to, 1).first().map(|(line, _)| *line);
+        self.selected_line = self.view.rows(x, to, 1).first().map(|(line, _)| *line);
         self.reveal(to);
-        self.make(x);
+        self.build_rows(x);
     }
 
     /// The entry that the keys are at.
-    pub fn entry(&self, x: &Experiment) -> Option<LogEntry> {
-        let at = self.view.place(self.line?)?;
+    pub fn selected_entry(&self, x: &Experiment) -> Option<LogEntry> {
+        let at = self.view.place(self.selected_line?)?;
         self.view.rows(x, at, 1).pop().map(|(_, entry)| entry)
     }
 
     /// Puts the keys to an event, where the list has it.
-    pub fn select(&mut self, x: &Experiment, event: u64) {
-        self.line = self.view.of_event(x, event);
-        if let Some(at) = self.line.and_then(|line| self.view.place(line)) {
+    pub fn select_event(&mut self, x: &Experiment, event: u64) {
+        self.selected_line = self.view.of_event(x, event);
+        if let Some(at) = self.selected_line.and_then(|line| self.view.place(line)) {
             self.reveal(at);
-            self.follows = false;
+            self.follows_cursor = false;
         }
     }
 
     fn reveal(&mut self, at: usize) {
-        let (top, room) = (at as f64 * ROW, self.seen.1.max(4.0 * ROW));
+        let (top, visible_height) = (at as f64 * ROW_HEIGHT, self.viewport.1.max(4.0 * ROW_HEIGHT));
         // Above it the filters stay in sight.
-        if top < self.seen.0 + ROW {
-            self.wanted = Some((top - 2.0 * ROW).max(if at == 0 { -1.0 } else { 0.0 }));
-        } else if top + 3.0 * ROW > self.seen.0 + room {
-            self.wanted = Some(top + 4.0 * ROW - room);
+        if top < self.viewport.0 + ROW_HEIGHT {
+            self.pending_scroll = Some((top - 2.0 * ROW_HEIGHT).max(if at == 0 { -1.0 } else { 0.0 }));
+        } else if top + 3.0 * ROW_HEIGHT > self.viewport.0 + visible_height {
+            self.pending_scroll = Some(top + 4.0 * ROW_HEIGHT - visible_height);
         }
-        if let Some(to) = self.wanted {
-            self.seen.0 = to;
+        if let Some(to) = self.pending_scroll {
+            self.viewport.0 = to;
         }
     }
 
     /// Back to where the cursor is.
-    pub fn follow(&mut self) {
-        self.follows = true;
+    pub fn follow_cursor(&mut self) {
+        self.follows_cursor = true;
         // As if it had moved.
-        self.later = usize::MAX;
+        self.future_rows = usize::MAX;
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use netsplit_lab::default_scenario;
     use netsplit_lab::scenario::Duration;
+
+    use super::*;
 
     /// A run with many entries.
     fn busy() -> Experiment {
@@ -294,16 +309,16 @@ mod tests {
     fn only_what_is_near_is_made_and_nothing_is_missed() {
         let mut x = busy();
         let mut log = EventLog::default();
-        log.bring(&x);
-        assert!(log.of > 5_000 && log.rows.len() < 100, "{} {}", log.of, log.rows.len());
-        assert_eq!(log.later, 0);
+        log.refresh(&x);
+        assert!(log.total_rows > 5_000 && log.rows.len() < 100, "{} {}", log.total_rows, log.rows.len());
+        assert_eq!(log.future_rows, 0);
         // Scrolled through, every entry is seen once.
         let (mut met, mut top) = (Vec::new(), 0.0);
-        while top < log.of as f64 * ROW {
-            log.scrolled(&x, (top, 600.0), true);
-            let (from, to) = ((top / ROW) as usize, ((top + 600.0) / ROW) as usize);
-            for at in from..to.min(log.of) {
-                met.push(log.rows[at - log.first].1.clone());
+        while top < log.total_rows as f64 * ROW_HEIGHT {
+            log.on_scroll(&x, (top, 600.0), true);
+            let (from, to) = ((top / ROW_HEIGHT) as usize, ((top + 600.0) / ROW_HEIGHT) as usize);
+            for at in from..to.min(log.total_rows) {
+                met.push(log.rows[at - log.first_row].1.clone());
             }
             top += 600.0;
         }
@@ -312,13 +327,13 @@ mod tests {
         assert_eq!(met.len(), all.len());
         assert!(met == all);
         // In the past the cursor's row stays in sight.
-        log.follow();
+        log.follow_cursor();
         x.seek(100_000_000_000);
-        log.bring(&x);
-        assert!(log.later > 1_000);
-        let row = log.later - log.first;
+        log.refresh(&x);
+        assert!(log.future_rows > 1_000);
+        let row = log.future_rows - log.first_row;
         assert!(log.rows[row].1.time <= 100_000_000_000 && log.rows[row - 1].1.time > 100_000_000_000);
-        assert_eq!(log.wanted, Some((log.later - AFTER) as f64 * ROW));
+        assert_eq!(log.pending_scroll, Some((log.future_rows - AFTER) as f64 * ROW_HEIGHT));
     }
 
     #[test]
@@ -328,11 +343,11 @@ mod tests {
         let mut log = EventLog::default();
         let mut count = |filter: LogFilter| {
             log.filter = filter;
-            log.bring(&x);
-            while !log.done {
-                log.bring(&x);
+            log.refresh(&x);
+            while !log.search_complete {
+                log.refresh(&x);
             }
-            log.of
+            log.total_rows
         };
         let kind = |kind: &str| LogFilter { kind: kind.to_owned(), ..LogFilter::default() };
         assert_eq!(count(kind("lost")), all.iter().filter(|entry| entry.kind == "lost").count());
@@ -350,52 +365,54 @@ mod tests {
     #[test]
     fn filters_count_their_kind() {
         let counts = [7, 5, 3, 2, 1, 4];
-        assert_eq!(Filter::ALL.map(|(filter, _)| filter.count(&counts)), [22, 8, 3, 2, 1]);
+        assert_eq!(KindFilter::ALL.map(|(filter, _)| filter.count(&counts)), [22, 8, 3, 2, 1]);
     }
 
     #[test]
-    fn it_opens_on_what_is_notable_until_a_hand_chooses() {
+    fn defaults_to_notable_entries_until_user_picks_a_filter() {
         let x = busy();
         let mut log = EventLog::default();
-        log.suit(&[9, 0, 0, 0, 0, 0]);
-        assert_eq!(log.shown, Filter::All);
-        log.suit(&[9, 1, 0, 0, 0, 0]);
-        log.bring(&x);
-        assert!(log.shown == Filter::Notable && log.rows.iter().all(|(_, entry)| notable(entry)));
-        log.does(Deed::Filter(Filter::All), &x);
-        log.suit(&[9, 1, 0, 0, 0, 0]);
-        assert_eq!(log.shown, Filter::All);
+        log.choose_default_filter(&[9, 0, 0, 0, 0, 0]);
+        assert_eq!(log.kind_filter, KindFilter::All);
+        log.choose_default_filter(&[9, 1, 0, 0, 0, 0]);
+        log.refresh(&x);
+        assert!(log.kind_filter == KindFilter::Notable && log.rows.iter().all(|(_, entry)| notable(entry)));
+        log.update(EventLogMsg::SetKindFilter(KindFilter::All), &x);
+        log.choose_default_filter(&[9, 1, 0, 0, 0, 0]);
+        assert_eq!(log.kind_filter, KindFilter::All);
     }
 
     #[test]
-    fn a_hand_chooses_what_is_listed_and_goes_to_an_entry() {
+    fn user_can_filter_and_go_to_an_entry() {
         let x = busy();
         let mut log = EventLog::default();
-        assert_eq!(log.does(Deed::Filter(Filter::Notable), &x), None);
-        log.bring(&x);
+        assert_eq!(log.update(EventLogMsg::SetKindFilter(KindFilter::Notable), &x), None);
+        log.refresh(&x);
         assert!(log.rows.iter().all(|(_, entry)| notable(entry)));
-        log.does(Deed::Walk(1), &x);
-        let newest = log.entry(&x).expect("there is one");
-        let Some(Deed::Moment(time, event, node, _)) = log.does(Deed::Go, &x) else {
+        log.update(EventLogMsg::MoveSelection(1), &x);
+        let newest = log.selected_entry(&x).expect("there is one");
+        let Some(EventLogMsg::GoToEntry { time, event, node, .. }) =
+            log.update(EventLogMsg::GoToSelected, &x)
+        else {
             panic!("leads nowhere")
         };
         assert_eq!((time, event, node.is_some()), (newest.time, newest.event, true));
-        assert!(!log.follows);
+        assert!(!log.follows_cursor);
     }
 
     #[test]
     fn keys_walk_and_an_event_is_found() {
         let x = busy();
         let mut log = EventLog::default();
-        log.bring(&x);
-        log.walk(&x, 1);
-        let newest = log.entry(&x).expect("there is one");
-        log.walk(&x, 1_000);
-        let older = log.entry(&x).expect("there is one");
-        assert!(older.event < newest.event && log.wanted.is_some());
-        log.walk(&x, -5_000_000);
-        assert_eq!(log.entry(&x), Some(newest));
-        log.select(&x, older.event);
-        assert_eq!(log.entry(&x).map(|entry| entry.event), Some(older.event));
+        log.refresh(&x);
+        log.move_selection(&x, 1);
+        let newest = log.selected_entry(&x).expect("there is one");
+        log.move_selection(&x, 1_000);
+        let older = log.selected_entry(&x).expect("there is one");
+        assert!(older.event < newest.event && log.pending_scroll.is_some());
+        log.move_selection(&x, -5_000_000);
+        assert_eq!(log.selected_entry(&x), Some(newest));
+        log.select_event(&x, older.event);
+        assert_eq!(log.selected_entry(&x).map(|entry| entry.event), Some(older.event));
     }
 }

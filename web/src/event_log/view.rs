@@ -5,117 +5,128 @@ use netsplit_lab::LogEntry;
 use netsplit_lab::text::{decimal, plain, say};
 use yew::prelude::*;
 
-use super::controls::{option, pick, typed};
-use super::dom::{El, el, fragment};
-use super::icons::icon;
-use crate::app::{Msg, Refs};
-use crate::model::eventlog::{Deed, EventLog, Filter, ROW};
-use crate::model::format;
-use crate::model::run::Run;
+use super::model::{EventLog, EventLogMsg, KindFilter, ROW_HEIGHT};
+use crate::app::msg::Msg;
+use crate::app::surfaces::Refs;
+use crate::breakpoints::view::breakpoint_list;
+use crate::run::model::Run;
+use crate::util::format;
+use crate::widgets::controls::{dropdown, input_value, option};
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
 
 /// Rows of a page of the list.
 const PAGE: i64 = 12;
 
 /// The event log.
-pub fn events(run: &Run, log: &EventLog, refs: &Refs, on: &Callback<Msg>) -> El {
+pub fn event_log_panel(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {
     let counts = run.panels.log.counts;
-    let chip = |(filter, name): (Filter, &'static str)| {
-        let count = el("small").with(format::count(filter.count(&counts)));
+    let chip = |(filter, name): (KindFilter, &'static str)| {
+        let count = el("small").child(format::count(filter.count(&counts)));
         el("button")
             .class("chip")
-            .set("aria-pressed", log.shown == filter)
-            .sends(on, Deed::Filter(filter))
-            .with(plain(name))
-            .with(count)
+            .attr("aria-pressed", log.kind_filter == filter)
+            .emit_on_click(dispatch, EventLogMsg::SetKindFilter(filter))
+            .child(plain(name))
+            .child(count)
     };
-    let chips = el("div").class("chips").set("role", "group").set("aria-label", plain("events-filter"));
+    let chips = el("div").class("chips").attr("role", "group").attr("aria-label", plain("events-filter"));
     let narrowed = !log.filter.text.is_empty() || log.filter.node.is_some();
-    let none = || match (log.done, narrowed) {
+    let none = || match (log.search_complete, narrowed) {
         (false, _) => plain("events-looking"),
         (true, true) => plain("events-none-such"),
         (true, false) => plain("events-none"),
     };
     let empty = log.rows.is_empty();
-    let bar = el("div").class("logbar").with(search(log, on)).with(nodes(run, log, on));
+    let bar = el("div").class("logbar").child(search(log, dispatch)).child(nodes(run, log, dispatch));
     let away = || {
-        let button = el("button").class("btn line sm tocursor").sends(on, Deed::Follow);
-        button.with(icon("i-fit", "i16")).with(plain("events-follow"))
+        let button =
+            el("button").class("btn line sm tocursor").emit_on_click(dispatch, EventLogMsg::FollowCursor);
+        button.child(icon("i-fit", "i16")).child(plain("events-follow"))
     };
     fragment()
-        .with(super::breaks::breaks(run, on))
-        .with(chips.each(Filter::ALL.map(chip)))
-        .with(bar.with((!log.follows && !empty).then(away)))
-        .with(empty.then(|| el("p").class("empty").set("role", "status").with(none())))
-        .with((!empty).then(|| list(run, log, refs, on)))
+        .child(breakpoint_list(run, dispatch))
+        .child(chips.children(KindFilter::ALL.map(chip)))
+        .child(bar.child((!log.follows_cursor && !empty).then(away)))
+        .child(empty.then(|| el("p").class("empty").attr("role", "status").child(none())))
+        .child((!empty).then(|| list(run, log, refs, dispatch)))
 }
 
-fn search(log: &EventLog, on: &Callback<Msg>) -> El {
-    let on = on.clone();
+fn search(log: &EventLog, dispatch: &Callback<Msg>) -> El {
+    let dispatch = dispatch.clone();
     el("input")
         .class("box sm")
-        .set("type", "search")
-        .set("aria-label", plain("events-search"))
-        .set("placeholder", plain("events-search"))
+        .attr("type", "search")
+        .attr("aria-label", plain("events-search"))
+        .attr("placeholder", plain("events-search"))
         .value(log.filter.text.clone())
-        .on_input(Callback::from(move |event: InputEvent| on.emit(Deed::Text(typed(&event)).into())))
+        .on_input(Callback::from(move |event: InputEvent| {
+            dispatch.emit(EventLogMsg::SetSearchText(input_value(&event)).into())
+        }))
 }
 
-fn nodes(run: &Run, log: &EventLog, on: &Callback<Msg>) -> El {
+fn nodes(run: &Run, log: &EventLog, dispatch: &Callback<Msg>) -> El {
     let now = log.filter.node;
     let entry =
         |node: &netsplit_lab::NodeFrame| option(node.id.to_string(), node.name.clone(), now == Some(node.id));
     let any = option(String::new(), plain("events-any-node").to_owned(), now.is_none());
-    let on = on.clone();
-    let list = el("select").class("select sm").set("aria-label", plain("label-node")).on_change(
-        Callback::from(move |event: Event| on.emit(Deed::Node(typed(&event).parse().ok()).into())),
+    let dispatch = dispatch.clone();
+    let list = el("select").class("select sm").attr("aria-label", plain("label-node")).on_change(
+        Callback::from(move |event: Event| {
+            dispatch.emit(EventLogMsg::SetNodeFilter(input_value(&event).parse().ok()).into())
+        }),
     );
     // Who may yet be added has done nothing.
     let there = |node: &&netsplit_lab::NodeFrame| node.status != "absent" || now == Some(node.id);
-    pick("pick", list.with(any).each(run.frame.nodes.iter().filter(there).take(400).map(entry)))
+    dropdown("pick", list.child(any).children(run.frame.nodes.iter().filter(there).take(400).map(entry)))
 }
 
-fn list(run: &Run, log: &EventLog, refs: &Refs, on: &Callback<Msg>) -> El {
-    let below = log.of.saturating_sub(log.first + log.rows.len());
-    let space =
-        format!("padding-top:{:.0}px;padding-bottom:{:.0}px", log.first as f64 * ROW, below as f64 * ROW);
-    let there = log.line.filter(|line| log.rows.iter().any(|(known, _)| known == line));
+fn list(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {
+    let below = log.total_rows.saturating_sub(log.first_row + log.rows.len());
+    let space = format!(
+        "padding-top:{:.0}px;padding-bottom:{:.0}px",
+        log.first_row as f64 * ROW_HEIGHT,
+        below as f64 * ROW_HEIGHT
+    );
+    let there = log.selected_line.filter(|line| log.rows.iter().any(|(known, _)| known == line));
     let rows = log.rows.iter().enumerate().map(|(at, (line, entry))| {
-        let place = log.first + at;
-        row(run, log, on, entry, *line, place < log.later).set("aria-posinset", (place + 1) as u64)
+        let place = log.first_row + at;
+        row(run, log, dispatch, entry, *line, place < log.future_rows)
+            .attr("aria-posinset", (place + 1) as u64)
     });
     el("ol")
         .class("ev")
-        .at(&refs.log)
-        .set("role", "listbox")
-        .set("tabindex", "0")
-        .set("aria-label", plain("events-name"))
-        .set("data-of", log.of as u64)
-        .set("data-css", space)
-        .maybe("aria-activedescendant", there.map(|line| format!("ev-{line}")))
-        .on_key(keys(on))
-        .each(rows.map(|row| row.set("aria-setsize", log.of as u64)))
+        .node_ref(&refs.event_log)
+        .attr("role", "listbox")
+        .attr("tabindex", "0")
+        .attr("aria-label", plain("events-name"))
+        .attr("data-of", log.total_rows as u64)
+        .attr("data-css", space)
+        .optional_attr("aria-activedescendant", there.map(|line| format!("ev-{line}")))
+        .on_key_down(keys(dispatch))
+        .children(rows.map(|row| row.attr("aria-setsize", log.total_rows as u64)))
 }
 
 /// Up and down from entry to entry, Enter to its moment.
-fn keys(on: &Callback<Msg>) -> Callback<KeyboardEvent> {
-    let on = on.clone();
+fn keys(dispatch: &Callback<Msg>) -> Callback<KeyboardEvent> {
+    let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let deed = match event.key().as_str() {
-            "ArrowDown" => Deed::Walk(1),
-            "ArrowUp" => Deed::Walk(-1),
-            "PageDown" => Deed::Walk(PAGE),
-            "PageUp" => Deed::Walk(-PAGE),
-            "Home" => Deed::Walk(i64::MIN / 2),
-            "End" => Deed::Walk(i64::MAX / 2),
-            "Enter" | " " => Deed::Go,
+        let msg = match event.key().as_str() {
+            "ArrowDown" => EventLogMsg::MoveSelection(1),
+            "ArrowUp" => EventLogMsg::MoveSelection(-1),
+            "PageDown" => EventLogMsg::MoveSelection(PAGE),
+            "PageUp" => EventLogMsg::MoveSelection(-PAGE),
+            "Home" => EventLogMsg::MoveSelection(i64::MIN / 2),
+            "End" => EventLogMsg::MoveSelection(i64::MAX / 2),
+            "Enter" | " " => EventLogMsg::GoToSelected,
             _ => return,
         };
         event.prevent_default();
-        on.emit(deed.into());
+        dispatch.emit(msg.into());
     })
 }
 
-fn row(run: &Run, log: &EventLog, on: &Callback<Msg>, entry: &LogEntry, line: u64, later: bool) -> El {
+fn row(run: &Run, log: &EventLog, dispatch: &Callback<Msg>, entry: &LogEntry, line: u64, later: bool) -> El {
     let glyph = match entry.kind.as_str() {
         "fault" => "i-bolt",
         "lost" => "i-loss",
@@ -126,25 +137,25 @@ fn row(run: &Run, log: &EventLog, on: &Callback<Msg>, entry: &LogEntry, line: u6
     let node = run.frame.nodes.iter().find(|node| node.name == entry.node).map(|node| node.id);
     // A lost message's sentence names both ends.
     let about = if entry.kind == "lost" { "" } else { entry.node.as_str() };
-    let (subject, rest) = format::subject(about, &entry.sentence);
+    let (subject, rest) = format::split_subject(about, &entry.sentence);
     let time = decimal(entry.time as f64 / 1e9, 3);
-    let chosen = log.line == Some(line);
-    let words = el("span").with(el("b").with(subject.to_owned())).with(rest);
+    let chosen = log.selected_line == Some(line);
+    let words = el("span").child(el("b").child(subject.to_owned())).child(rest);
     let more = || {
-        el("small").with(say(
+        el("small").child(say(
             "events-at",
-            &[("time", format::exact(entry.time)), ("number", entry.event.to_string())],
+            &[("time", format::precise_time(entry.time)), ("number", entry.event.to_string())],
         ))
     };
     el("li")
         .key(line.to_string())
-        .set("id", format!("ev-{line}"))
-        .set("role", "option")
-        .set("aria-selected", chosen)
+        .attr("id", format!("ev-{line}"))
+        .attr("role", "option")
+        .attr("aria-selected", chosen)
         .class(format!("k-{}{}", entry.kind, if later { " later" } else { "" }))
-        .maybe("title", (!chosen).then(|| entry.sentence.clone()))
-        .sends(on, Deed::Moment(entry.time, entry.event, node, line))
-        .with(el("time").with(time))
-        .with(icon(glyph, "i16"))
-        .with(words.with(chosen.then(more)))
+        .optional_attr("title", (!chosen).then(|| entry.sentence.clone()))
+        .emit_on_click(dispatch, EventLogMsg::GoToEntry { time: entry.time, event: entry.event, node, line })
+        .child(el("time").child(time))
+        .child(icon(glyph, "i16"))
+        .child(words.child(chosen.then(more)))
 }

@@ -7,17 +7,18 @@ use netsplit_lab::text::plain;
 use serde_json::Value;
 use yew::prelude::*;
 
-use super::controls::{Param, option, param, pick};
-use super::dom::{El, el, fragment};
-use super::icons::icon;
-use super::island::{Change as Within, Props};
-use crate::model::run::RunDeed;
-use crate::model::scene::StageDeed;
-use crate::model::tool::{offered, useless};
+use super::tool::{available_faults, no_op_warning};
+use crate::run::actions::RunMsg;
+use crate::setup::controls::{ParamControl, param_control};
+use crate::shell::island::{IslandMsg, IslandProps};
+use crate::stage::model::StageMsg;
+use crate::widgets::controls::{dropdown, option};
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
 
 /// What there is to break.
 #[derive(Clone, PartialEq)]
-pub struct Offer {
+pub struct FaultTargets {
     /// Names of nodes.
     pub nodes: Vec<String>,
     /// Names of messages in flight.
@@ -26,7 +27,7 @@ pub struct Offer {
 
 /// What is filled in.
 #[derive(Default)]
-pub struct Form {
+pub struct FaultForm {
     kind: String,
     params: Params,
     picked: Vec<String>,
@@ -38,24 +39,24 @@ pub struct Form {
 
 /// Something that is filled in.
 #[derive(Clone)]
-pub enum Change {
+pub enum FaultFormMsg {
     /// Another kind of fault.
-    Kind(String),
+    SelectKind(String),
     /// An amount.
-    Amount(String, Value),
+    SetParam { id: String, value: Value },
     /// A node is picked, or no longer.
-    Pick(String),
+    ToggleNode(String),
     /// Which message.
-    Message(String),
+    SelectMessage(String),
     /// How long it lasts.
-    Lasts(String),
+    SetDuration(String),
 }
 
-impl Form {
+impl FaultForm {
     /// Nothing but the first kind.
-    pub fn new(catalogue: &Catalogue, offer: &Offer) -> Self {
+    pub fn new(catalog: &Catalogue, offer: &FaultTargets) -> Self {
         Self {
-            kind: catalogue.faults.first().map(|f| f.kind.clone()).unwrap_or_default(),
+            kind: catalog.faults.first().map(|f| f.kind.clone()).unwrap_or_default(),
             messages: offer.messages.clone(),
             message: offer.messages.first().cloned().unwrap_or_default(),
             ..Self::default()
@@ -63,33 +64,33 @@ impl Form {
     }
 
     /// Fills something in.
-    pub fn change(&mut self, change: Change) {
+    pub fn update(&mut self, change: FaultFormMsg) {
         match change {
-            Change::Kind(kind) => {
+            FaultFormMsg::SelectKind(kind) => {
                 self.kind = kind;
                 self.params.clear();
                 self.picked.clear();
             }
-            Change::Amount(id, value) => drop(self.params.insert(id, value)),
-            Change::Pick(name) => match self.picked.iter().position(|known| *known == name) {
+            FaultFormMsg::SetParam { id, value } => drop(self.params.insert(id, value)),
+            FaultFormMsg::ToggleNode(name) => match self.picked.iter().position(|known| *known == name) {
                 Some(at) => drop(self.picked.remove(at)),
                 None => self.picked.push(name),
             },
-            Change::Message(message) => self.message = message,
-            Change::Lasts(text) => self.lasts = text,
+            FaultFormMsg::SelectMessage(message) => self.message = message,
+            FaultFormMsg::SetDuration(text) => self.lasts = text,
         }
     }
 }
 
 /// The list of all faults.
-pub fn list(
-    props: &Props,
-    offer: &Offer,
-    form: &Form,
+pub fn fault_dialog(
+    props: &IslandProps,
+    offer: &FaultTargets,
+    form: &FaultForm,
     draft: &Option<(String, Value)>,
-    change: &Callback<Within>,
+    on_edit: &Callback<IslandMsg>,
 ) -> El {
-    let faults: Vec<FaultDecl> = offered(&props.catalogue).collect();
+    let faults: Vec<FaultDecl> = available_faults(&props.catalog).collect();
     let Some(decl) = faults.iter().find(|decl| decl.kind == form.kind) else { return fragment() };
     let target = target(decl, &form.picked, &form.message);
     let span = netsplit_lab::numbers::typed(&form.lasts).parse::<Duration>().ok();
@@ -97,66 +98,71 @@ pub fn list(
     let kind = |fault: &FaultDecl| {
         let button = el("button")
             .class(if idle(&props.scenario, &fault.kind).is_some() { "idle" } else { "" })
-            .set("data-kind", &fault.kind)
-            .set("aria-pressed", fault.kind == decl.kind)
-            .sends(change, Within::Form(Change::Kind(fault.kind.clone())))
-            .with(&fault.label);
-        el("li").with(button)
+            .attr("data-kind", &fault.kind)
+            .attr("aria-pressed", fault.kind == decl.kind)
+            .emit_on_click(on_edit, IslandMsg::FaultForm(FaultFormMsg::SelectKind(fault.kind.clone())))
+            .child(&fault.label);
+        el("li").child(button)
     };
     let amount = |decl: &ParamDecl| {
-        let (heard, id) = (change.clone(), decl.id.clone());
-        param(Param {
+        let (on_param_edit, id) = (on_edit.clone(), decl.id.clone());
+        param_control(ParamControl {
             decl,
             value: form.params.get(&decl.id).unwrap_or(&decl.default).clone(),
-            name: format!("{}-{}", form.kind, decl.id),
-            on: Callback::from(move |value| heard.emit(Within::Form(Change::Amount(id.clone(), value)))),
+            key: format!("{}-{}", form.kind, decl.id),
+            on_change: Callback::from(move |value| {
+                on_param_edit.emit(IslandMsg::FaultForm(FaultFormMsg::SetParam { id: id.clone(), value }))
+            }),
             draft,
-            drags: change,
+            on_drag: on_edit,
         })
     };
     let lasts = || {
         let field = el("input")
             .class("box")
-            .set("type", "text")
-            .set("placeholder", plain("faults-lasts-hint"))
+            .attr("type", "text")
+            .attr("placeholder", plain("faults-lasts-hint"))
             .value(&form.lasts)
-            .set("aria-invalid", odd)
-            .tells(change, |text| Within::Form(Change::Lasts(text)));
-        el("label").class("line").with(plain("label-lasts")).with(field)
+            .attr("aria-invalid", odd)
+            .emit_on_change(on_edit, |text| IslandMsg::FaultForm(FaultFormMsg::SetDuration(text)));
+        el("label").class("line").child(plain("label-lasts")).child(field)
     };
-    let body =
-        el("div")
-            .class("form")
-            .with(el("h3").with(&decl.label))
-            .with(el("p").class("muted").with(&decl.help))
-            .with(useless(&props.scenario, &decl.kind).map(|why| {
-                el("p").class("advice").set("role", "status").with(icon("i-warn", "i16")).with(why)
-            }))
-            .with(target_form(decl, offer, form, change))
-            .each(decl.params.iter().map(amount))
-            .with(decl.has_duration.then(lasts));
-    let kinds = el("ul").set("aria-label", plain("faults-kinds")).each(faults.iter().map(kind));
-    let aim = || {
+    let body = el("div")
+        .class("form")
+        .child(el("h3").child(&decl.label))
+        .child(el("p").class("muted").child(&decl.help))
+        .child(no_op_warning(&props.scenario, &decl.kind).map(|why| {
+            el("p").class("advice").attr("role", "status").child(icon("i-warn", "i16")).child(why)
+        }))
+        .child(target_form(decl, offer, form, on_edit))
+        .children(decl.params.iter().map(amount))
+        .child(decl.has_duration.then(lasts));
+    let kinds = el("ul").attr("aria-label", plain("faults-kinds")).children(faults.iter().map(kind));
+    let select_tool_button = || {
         el("button")
             .class("btn")
-            .sends(&props.on, StageDeed::Arm(Some(decl.kind.clone())))
-            .with(icon("i-select", ""))
-            .with(plain("faults-aim"))
+            .emit_on_click(&props.dispatch, StageMsg::SelectTool(Some(decl.kind.clone())))
+            .child(icon("i-select", ""))
+            .child(plain("faults-aim"))
     };
-    let mut apply =
-        el("button").class("btn solid").flag("disabled", target.is_none() || odd).with(plain("faults-apply"));
+    let mut apply = el("button")
+        .class("btn solid")
+        .bool_attr("disabled", target.is_none() || odd)
+        .child(plain("faults-apply"));
     if let Some(target) = target {
         let lasts = span.filter(|_| decl.has_duration);
         let (kind, params) = (decl.kind.clone(), form.params.clone());
-        apply = apply
-            .sends(&props.on, RunDeed::Inject(Fault { at: Duration::ZERO, lasts, kind, target, params }));
+        apply = apply.emit_on_click(
+            &props.dispatch,
+            RunMsg::InjectFault(Fault { at: Duration::ZERO, lasts, kind, target, params }),
+        );
     }
     let words = plain("faults-now");
     let foot = el("footer")
-        .with(el("span").class("grow").with(words))
-        .with((decl.target != TargetKind::None).then(aim))
-        .with(apply);
-    fragment().with(el("div").class("body faultlist").with(kinds).with(body)).with(foot)
+        .child(el("span").class("grow").child(words))
+        .child((decl.target != TargetKind::None).then(select_tool_button))
+        .child(apply);
+    fragment().child(el("div").class("body faultlist").child(kinds).child(body)).child(foot)
 }
 
 /// The target that is picked, where it suffices.
@@ -176,18 +182,23 @@ fn target(decl: &FaultDecl, picked: &[String], message: &str) -> Option<Target> 
     }
 }
 
-fn target_form(decl: &FaultDecl, offer: &Offer, form: &Form, change: &Callback<Within>) -> El {
+fn target_form(
+    decl: &FaultDecl,
+    offer: &FaultTargets,
+    form: &FaultForm,
+    on_edit: &Callback<IslandMsg>,
+) -> El {
     let label = match decl.target {
         TargetKind::None => return fragment(),
         TargetKind::Message if form.messages.is_empty() => {
-            return el("p").class("err").with(plain("faults-no-message"));
+            return el("p").class("err").child(plain("faults-no-message"));
         }
         TargetKind::Message => {
             let list = el("select")
                 .class("select sm")
-                .tells(change, |text| Within::Form(Change::Message(text)))
-                .each(form.messages.iter().map(|id| option(id.clone(), id.clone(), *id == form.message)));
-            return el("label").class("line").with(plain("faults-message")).with(pick("pick", list));
+                .emit_on_change(on_edit, |text| IslandMsg::FaultForm(FaultFormMsg::SelectMessage(text)))
+                .children(form.messages.iter().map(|id| option(id.clone(), id.clone(), *id == form.message)));
+            return el("label").class("line").child(plain("faults-message")).child(dropdown("pick", list));
         }
         TargetKind::Groups => plain("faults-side"),
         TargetKind::Link => plain("faults-link"),
@@ -196,12 +207,12 @@ fn target_form(decl: &FaultDecl, offer: &Offer, form: &Form, change: &Callback<W
     let chip = |name: &String| {
         el("button")
             .class("chip")
-            .set("aria-pressed", form.picked.contains(name))
-            .sends(change, Within::Form(Change::Pick(name.clone())))
-            .with(name)
+            .attr("aria-pressed", form.picked.contains(name))
+            .emit_on_click(on_edit, IslandMsg::FaultForm(FaultFormMsg::ToggleNode(name.clone())))
+            .child(name)
     };
-    let group = el("div").class("picks").set("role", "group").set("aria-label", label);
+    let group = el("div").class("picks").attr("role", "group").attr("aria-label", label);
     el("div")
-        .with(el("p").class("muted").with(label))
-        .with(group.each(offer.nodes.iter().take(400).map(chip)))
+        .child(el("p").class("muted").child(label))
+        .child(group.children(offer.nodes.iter().take(400).map(chip)))
 }

@@ -6,70 +6,78 @@ use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Target};
 use netsplit_lab::text::{plain, say};
 use yew::prelude::*;
 
-use super::dom::{El, el, fragment};
-use super::icons::icon;
-use crate::app::Msg;
+use super::tool::{self, Hit};
+use crate::app::msg::Msg;
 use crate::browser;
-use crate::model::run::{Run, RunDeed};
-use crate::model::scene::{Menu, Scene, StageDeed};
-use crate::model::setup;
-use crate::model::tool::{self, Hit};
-use crate::model::ui::{Dialog, PageDeed, Selection};
+use crate::run::actions::RunMsg;
+use crate::run::model::Run;
+use crate::setup::params;
+use crate::shell::model::{Dialog, Selection, ShellMsg};
+use crate::stage::model::{ContextMenu, StageMsg, StageState};
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
 
 /// About how large an entry and the menu are (px).
 const ENTRY: f64 = 32.0;
 const WIDTH: f64 = 216.0;
 
 /// The menu, where it is open.
-pub fn menu(run: &Run, scene: &Scene, on: &Callback<Msg>) -> El {
-    let Some(menu) = &scene.menu else { return fragment() };
+pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg>) -> El {
+    let Some(menu) = &stage_state.menu else { return fragment() };
     let (name, look) = about(run, menu);
-    let faults = tool::offered(&run.catalogue).filter_map(|decl| fault(run, &decl, &menu.hit));
+    let faults = tool::available_faults(&run.catalog).filter_map(|decl| fault(run, &decl, &menu.target));
     let entry = |id: &str, label: String, msg: Msg| {
-        let button = el("button").set("role", "menuitem").set("tabindex", "-1").sends(on, msg);
-        button.with(icon(id, "i16")).with(label)
+        let button =
+            el("button").attr("role", "menuitem").attr("tabindex", "-1").emit_on_click(dispatch, msg);
+        button.child(icon(id, "i16")).child(label)
     };
     let entries: Vec<El> = faults
-        .map(|(fault, label)| entry(tool::icon(&fault.kind), label, RunDeed::Inject(fault).into()))
+        .map(|(fault, label)| entry(tool::fault_icon(&fault.kind), label, RunMsg::InjectFault(fault).into()))
         .collect();
     // What the operator can do to a node: it leaves, or ends a session.
     let of_node = |name: &String| {
-        let algorithm = setup::algorithm(&run.catalogue, &run.scenario);
+        let algorithm = params::algorithm_of(&run.catalog, &run.scenario);
         let all = algorithm.into_iter().flat_map(|algorithm| &algorithm.actions);
         let own = all.filter(|action| action.node == NodeUse::Required);
         own.map(|action| (action.clone(), name.clone())).collect::<Vec<_>>()
     };
-    let deeds = if let Hit::Node(name) = &menu.hit { of_node(name) } else { Vec::new() };
-    let deeds = deeds.into_iter().map(|(decl, name)| {
+    let actions = if let Hit::Node(name) = &menu.target { of_node(name) } else { Vec::new() };
+    let actions = actions.into_iter().map(|(decl, name)| {
         let action = Action { kind: decl.kind, node: Some(name), ..Action::default() };
-        entry("i-minus", decl.label, RunDeed::Act(action).into())
+        entry("i-minus", decl.label, RunMsg::PerformAction(action).into())
     });
-    let deeds: Vec<El> = deeds.collect();
-    let (width, height) = browser::viewport();
-    let tall = (ENTRY * ((entries.len() + deeds.len()) as f64 + 4.0)).min(height - 16.0);
+    let actions: Vec<El> = actions.collect();
+    let (width, height) = browser::viewport_size();
+    let tall = (ENTRY * ((entries.len() + actions.len()) as f64 + 4.0)).min(height - 16.0);
     let left = menu.x.min(width - WIDTH - 8.0).max(8.0);
     let top = menu.y.min(height - tall - 8.0).max(8.0);
-    let held = scene.held;
+    let held = stage_state.menu_locked;
     let list = el("div")
         .class(if held { "menu held" } else { "menu" })
-        .set("role", "menu")
-        .set("aria-label", &name)
-        .set("data-css", format!("left:{left:.0}px;top:{top:.0}px"))
-        .with(el("p").set("aria-hidden", true).with(&name))
-        .with(look.map(|look| entry("i-eye", plain("menu-look").to_owned(), PageDeed::Select(look).into())))
-        .each(entries)
-        .each(deeds)
-        .with(entry("i-more", plain("menu-more").to_owned(), PageDeed::Dialog(Some(Dialog::Faults)).into()));
-    let back = el("div").class(if held { "menu-back held" } else { "menu-back" }).sends(on, StageDeed::Menu);
-    el("section").set("aria-label", say("menu-name", &[("what", name.clone())])).with(back).with(list)
+        .attr("role", "menu")
+        .attr("aria-label", &name)
+        .attr("data-css", format!("left:{left:.0}px;top:{top:.0}px"))
+        .child(el("p").attr("aria-hidden", true).child(&name))
+        .child(look.map(|look| entry("i-eye", plain("menu-look").to_owned(), ShellMsg::Select(look).into())))
+        .children(entries)
+        .children(actions)
+        .child(entry(
+            "i-more",
+            plain("menu-more").to_owned(),
+            ShellMsg::SetDialog(Some(Dialog::Faults)).into(),
+        ));
+    let back = el("div")
+        .class(if held { "menu-back held" } else { "menu-back" })
+        .emit_on_click(dispatch, StageMsg::CloseMenu);
+    el("section").attr("aria-label", say("menu-name", &[("what", name.clone())])).child(back).child(list)
 }
 
 /// What it is about, in words and as a selection.
-fn about(run: &Run, menu: &Menu) -> (String, Option<Selection>) {
+fn about(run: &Run, menu: &ContextMenu) -> (String, Option<Selection>) {
     let id = |name: &String| run.frame.nodes.iter().find(|node| node.name == *name).map(|node| node.id);
-    match &menu.hit {
+    match &menu.target {
         Hit::Node(name) => (name.clone(), id(name).map(Selection::Node)),
-        Hit::Link(a, b) => {
+        Hit::Link { from: a, to: b } => {
             let both = id(a).zip(id(b));
             (
                 say("menu-link", &[("a", a.clone()), ("b", b.clone())]),
@@ -111,7 +119,7 @@ fn fault(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<(Fault, String)> {
             label = say("menu-all", &[("what", label)]);
             Target::Node(name.clone())
         }
-        (Hit::Link(from, to), TargetKind::Link) => {
+        (Hit::Link { from, to }, TargetKind::Link) => {
             let both = decl.kind != "one_way";
             if !both {
                 label = format!("{label}, {}", way(from, to));

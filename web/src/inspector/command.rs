@@ -28,7 +28,7 @@ const EXAMPLES: &[(&str, &str)] = &[
 
 /// What the system of a scenario declares, where that is more than keys with values.
 #[must_use]
-pub fn offered(scenario: &Scenario) -> &'static [String] {
+pub fn supported_operations(scenario: &Scenario) -> &'static [String] {
     let system = &scenario.system;
     declared::shared().algorithm(&system.pattern, &system.algorithm).map_or(&[], |known| &known.operations)
 }

@@ -5,13 +5,13 @@ use netsplit_lab::scenario::{LinkName, Target};
 use netsplit_lab::text::{counted, plain, say};
 use yew::prelude::*;
 
-use super::{row, title};
-use crate::app::Msg;
-use crate::model::run::Run;
-use crate::view::dom::{El, el};
+use super::view::{fault_button, property_row, section_title};
+use crate::app::msg::Msg;
+use crate::run::model::Run;
+use crate::widgets::dom::{El, el};
 
 /// A link.
-pub fn link(run: &Run, on: &Callback<Msg>, a: u32, b: u32) -> El {
+pub fn view(run: &Run, dispatch: &Callback<Msg>, a: u32, b: u32) -> El {
     let frame = &run.frame;
     let name = |id: u32| frame.nodes.iter().find(|n| n.id == id).map_or("", |n| n.name.as_str());
     let flying = |from: u32, to: u32| {
@@ -29,17 +29,18 @@ pub fn link(run: &Run, on: &Callback<Msg>, a: u32, b: u32) -> El {
         }
         let state = if states.is_empty() { plain("link-well").to_owned() } else { states.join(", ") };
         let label = say("label-way", &[("from", name(from).to_owned()), ("to", name(to).to_owned())]);
-        row(label, format!("{}, {state}", counted("count-messages", flying(from, to))))
+        property_row(label, format!("{}, {state}", counted("count-messages", flying(from, to))))
     };
     let both =
         |kind: &str| LinkName { from: name(a).to_owned(), to: name(b).to_owned(), both: kind != "one_way" };
-    let faults = run.catalogue.faults.iter().filter(|decl| decl.target == TargetKind::Link);
-    let body = el("section")
-        .with(title(&format!("{} – {}", name(a), name(b)), plain("link-title").to_owned()))
-        .with(way(a, b))
-        .with(way(b, a))
-        .with(el("div").class("acts").each(
-            faults.map(|decl| super::act(on, &decl.kind, &decl.label, Target::Link(both(&decl.kind)))),
-        ));
-    el("div").class("ins").with(body)
+    let faults = run.catalog.faults.iter().filter(|decl| decl.target == TargetKind::Link);
+    let body =
+        el("section")
+            .child(section_title(&format!("{} – {}", name(a), name(b)), plain("link-title").to_owned()))
+            .child(way(a, b))
+            .child(way(b, a))
+            .child(el("div").class("acts").children(faults.map(|decl| {
+                fault_button(dispatch, &decl.kind, &decl.label, Target::Link(both(&decl.kind)))
+            })));
+    el("div").class("ins").child(body)
 }

@@ -5,15 +5,15 @@ use netsplit_lab::scenario::Target;
 use netsplit_lab::text::plain;
 use yew::prelude::*;
 
-use super::{row, title};
-use crate::app::Msg;
-use crate::model::format;
-use crate::model::run::Run;
-use crate::view::dom::{El, el, fragment};
-use crate::view::icons::glyph;
+use super::view::{fault_button, property_row, section_title};
+use crate::app::msg::Msg;
+use crate::run::model::Run;
+use crate::util::format;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::message_glyph;
 
 /// A message.
-pub fn message(run: &Run, on: &Callback<Msg>, sent: &MessageFrame) -> El {
+pub fn view(run: &Run, dispatch: &Callback<Msg>, sent: &MessageFrame) -> El {
     let name =
         |id: u32| run.frame.nodes.iter().find(|n| n.id == id).map_or_else(String::new, |n| n.name.clone());
     let kind = run.session.as_ref().and_then(|session| session.legend.get(sent.kind as usize));
@@ -30,27 +30,27 @@ pub fn message(run: &Run, on: &Callback<Msg>, sent: &MessageFrame) -> El {
     });
     let act = |kind: &'static str, label: &'static str| {
         let target = sent.id.parse().map(Target::Message).unwrap_or_default();
-        super::act(on, kind, plain(label), target).flag("disabled", !there)
+        fault_button(dispatch, kind, plain(label), target).bool_attr("disabled", !there)
     };
     let arrives = || {
         fragment()
-            .with(row(plain("message-arrives"), format::instant(sent.due)))
-            .with(row(plain("message-takes"), format::span(sent.due.saturating_sub(sent.sent))))
+            .child(property_row(plain("message-arrives"), format::time(sent.due)))
+            .child(property_row(plain("message-takes"), format::duration(sent.due.saturating_sub(sent.sent))))
     };
-    let look = el("b").class("kind").with(glyph(role, shape)).with(label.to_owned());
+    let look = el("b").class("kind").child(message_glyph(role, shape)).child(label.to_owned());
     let body = el("section")
-        .with(title(label, state.to_owned()))
-        .with(el("div").class("kv").with(el("span").with(plain("label-kind"))).with(look))
-        .with(row(plain("message-from"), name(sent.from)))
-        .with(row(plain("message-to"), name(sent.to)))
-        .with(row(plain("message-sent"), format::instant(sent.sent)))
-        .with((!sent.lost).then(arrives))
-        .with(
+        .child(section_title(label, state.to_owned()))
+        .child(el("div").class("kv").child(el("span").child(plain("label-kind"))).child(look))
+        .child(property_row(plain("message-from"), name(sent.from)))
+        .child(property_row(plain("message-to"), name(sent.to)))
+        .child(property_row(plain("message-sent"), format::time(sent.sent)))
+        .child((!sent.lost).then(arrives))
+        .child(
             el("div")
                 .class("acts")
-                .with(act("drop_message", "message-drop"))
-                .with(act("delay_message", "message-delay"))
-                .with(act("duplicate_message", "message-duplicate")),
+                .child(act("drop_message", "message-drop"))
+                .child(act("delay_message", "message-delay"))
+                .child(act("duplicate_message", "message-duplicate")),
         );
-    el("div").class("ins").with(body)
+    el("div").class("ins").child(body)
 }

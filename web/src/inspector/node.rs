@@ -6,26 +6,27 @@ use netsplit_lab::scenario::Target;
 use netsplit_lab::text::{counted, plain, say};
 use yew::prelude::*;
 
-use super::{before, console, inside, row, shapes, title};
-use crate::app::Msg;
-use crate::model::format;
-use crate::model::run::Run;
-use crate::model::tool::POWER_CUT;
+use super::view::{fault_button, property_row, section_title};
+use super::{console, internals, last_change, structures};
+use crate::app::msg::Msg;
+use crate::faults::tool::POWER_CUT;
+use crate::run::model::Run;
 use crate::stage::theme;
-use crate::view::dom::{El, el, fragment};
-use crate::view::term::term;
+use crate::util::format;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::terms::term_link;
 
 /// A node.
-pub fn node(run: &Run, on: &Callback<Msg>, node: &NodeFrame) -> El {
+pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
     let shards = hues_are_shards(&run.scenario);
     let state = match node.status.as_str() {
         "up" | "" => node.state.clone(),
         other => say(&format!("status-{other}"), &[]),
     };
-    let named = |kind: &str| run.catalogue.fault(kind).map(|decl| decl.label.clone());
+    let named = |kind: &str| run.catalog.fault(kind).map(|decl| decl.label.clone());
     let act = |kind: &str| {
-        let label = run.tool(kind).map(|decl| decl.label).unwrap_or_default();
-        super::act(on, kind, &label, Target::Node(node.name.clone()))
+        let label = run.find_tool(kind).map(|decl| decl.label).unwrap_or_default();
+        fault_button(dispatch, kind, &label, Target::Node(node.name.clone()))
     };
     let crashed = node.status == "crashed";
     let down = crashed || node.status == "paused";
@@ -36,80 +37,82 @@ pub fn node(run: &Run, on: &Callback<Msg>, node: &NodeFrame) -> El {
             waiting.to_string()
         };
         fragment()
-            .with(row(plain("node-serving"), format::count(u64::from(serving))))
-            .with(row(plain("node-waiting"), waits))
+            .child(property_row(plain("node-serving"), format::count(u64::from(serving))))
+            .child(property_row(plain("node-waiting"), waits))
     };
     let badge = |(kind, amount): &(String, String)| {
-        row(
+        property_row(
             named(kind).unwrap_or_else(|| format::sentence_case(&kind.replace('_', " "))),
             if amount.is_empty() { plain("fault-active").to_owned() } else { amount.clone() },
         )
     };
-    let acts = if down { act("restart") } else { fragment().each(["crash", POWER_CUT, "pause"].map(act)) };
+    let acts =
+        if down { act("restart") } else { fragment().children(["crash", POWER_CUT, "pause"].map(act)) };
     let cell = |(label, hue, solid): &(String, u32, bool)| {
         let open = if *solid { "" } else { " open" };
-        el("i").class(format!("{}{open}", theme::hue(*hue, shards))).with(label)
+        el("i").class(format!("{}{open}", theme::hue_class(*hue, shards))).child(label)
     };
     let log = || {
         let count = counted("count-entries", node.cells.len() as u64);
         let newest = node.cells.len().saturating_sub(120);
-        let shown = el("div").class("cells").each(node.cells[newest..].iter().map(cell));
+        let shown = el("div").class("cells").children(node.cells[newest..].iter().map(cell));
         if !node.cells_are.is_empty() {
-            return el("section").with(title(&format::sentence_case(&node.cells_are), count)).with(shown);
+            return el("section")
+                .child(section_title(&format::sentence_case(&node.cells_are), count))
+                .child(shown);
         }
-        el("section").with(title(plain("field-log"), count)).with(shown).with(el("p").class("muted").with(
-            if crashed {
-                fragment().with(plain("node-log-disk"))
+        el("section").child(section_title(plain("field-log"), count)).child(shown).child(
+            el("p").class("muted").child(if crashed {
+                fragment().child(plain("node-log-disk"))
             } else {
-                let dashed = term("log-cell", plain("node-log-dashed"));
+                let dashed = term_link("log-cell", plain("node-log-dashed"));
                 fragment()
-                    .with(plain("node-log-solid"))
-                    .with(" ")
-                    .with(dashed)
-                    .with(": ")
-                    .with(plain("node-log-open"))
-            },
-        ))
+                    .child(plain("node-log-solid"))
+                    .child(" ")
+                    .child(dashed)
+                    .child(": ")
+                    .child(plain("node-log-open"))
+            }),
+        )
     };
     let line = |(label, value, hue): &(String, String, u32)| {
-        let swatch = (*hue > 0).then(|| el("i").class(format!("swatch {}", theme::hue(*hue, shards))));
-        el("div").class("kv").with(el("span").with(label)).with(el("b").with(swatch).with(value))
+        let swatch = (*hue > 0).then(|| el("i").class(format!("swatch {}", theme::hue_class(*hue, shards))));
+        el("div").class("kv").child(el("span").child(label)).child(el("b").child(swatch).child(value))
     };
-    let changed = before::of(run, node.id);
+    let changed = last_change::for_node(run, node.id);
     let facts = || {
         el("section")
-            .with(el("h3").with(if crashed { plain("node-on-disk") } else { plain("field-state") }))
-            .each(node.facts.iter().map(|(label, value)| before::row(changed, label, value)))
+            .child(el("h3").child(if crashed { plain("node-on-disk") } else { plain("field-state") }))
+            .children(node.facts.iter().map(|(label, value)| last_change::fact_row(changed, label, value)))
     };
-    let head =
-        el("section")
-            .with(title(&node.name, state))
-            .with((!node.caption.is_empty()).then(|| {
-                row(if crashed { plain("node-on-disk") } else { plain("node-caption") }, &node.caption)
-            }))
-            .each(node.badges.iter().map(badge))
-            .with(node.queue.map(queue))
-            .with(el("div").class("acts").with(acts).with((!down && !node.client).then(|| act("slow"))));
+    let head = el("section")
+        .child(section_title(&node.name, state))
+        .child((!node.caption.is_empty()).then(|| {
+            property_row(if crashed { plain("node-on-disk") } else { plain("node-caption") }, &node.caption)
+        }))
+        .children(node.badges.iter().map(badge))
+        .child(node.queue.map(queue))
+        .child(el("div").class("acts").child(acts).child((!down && !node.client).then(|| act("slow"))));
     let inside = node.inside.as_deref();
     el("div")
         .class("ins")
-        .with(head)
-        .with(changed.map(|changed| before::last(changed, node, run.panels.now)))
-        .with((!node.client && !down).then(|| console::console(run, on, &node.name)).flatten())
-        .with((!node.facts.is_empty()).then(facts))
-        .with((!node.cells.is_empty()).then(log))
-        .with(inside.and_then(inside::timers))
-        .with(inside.map(|inside| {
+        .child(head)
+        .child(changed.map(|changed| last_change::section(changed, node, run.panels.now)))
+        .child((!node.client && !down).then(|| console::view(run, dispatch, &node.name)).flatten())
+        .child((!node.facts.is_empty()).then(facts))
+        .child((!node.cells.is_empty()).then(log))
+        .child(inside.and_then(internals::timers))
+        .child(inside.map(|inside| {
             fragment()
-                .with(inside::disk(inside))
-                .with(inside::clock(inside, run.frame.time))
-                .with(inside::lives(inside, run.frame.time))
+                .child(internals::disk(inside))
+                .child(internals::clock(inside, run.frame.time))
+                .child(internals::incarnations(inside, run.frame.time))
         }))
-        .each(node.strips.iter().map(|strip| shapes::strip(strip, shards)))
-        .each(node.trees.iter().map(|tree| shapes::tree(tree, shards)))
-        .each(node.tables.iter().map(|(title, rows)| {
+        .children(node.strips.iter().map(|strip| structures::range_strip(strip, shards)))
+        .children(node.trees.iter().map(|tree| structures::tree(tree, shards)))
+        .children(node.tables.iter().map(|(title, rows)| {
             el("section")
-                .with(el("h3").with(format::sentence_case(title)))
-                .each(rows.iter().take(200).map(line))
+                .child(el("h3").child(format::sentence_case(title)))
+                .children(rows.iter().take(200).map(line))
         }))
 }

@@ -1,102 +1,83 @@
-//! What is selected: a node, a link, a message or a fault.
-//!
-//! - [`node`]: a node's state, log and tables;
-//! - [`before`]: what the last event changed in a node;
-//! - [`inside`]: a node's timers, disk, clock and lives;
-//! - [`console`]: what a client asks at a node by hand, and the answers;
-//! - [`guide`]: what the scenario says about itself;
-//! - [`message`]: a message in flight;
-//! - [`link`]: the link between two nodes;
-//! - [`fault`]: a fault of the run;
-//! - [`witness`]: an operation that nothing explains;
-//! - [`breach`]: an invariant that was broken.
-
-mod before;
-mod branch;
-mod breach;
-mod console;
-mod fault;
-pub mod guide;
-mod inside;
-mod link;
-mod message;
-mod node;
-pub(super) mod shapes;
-mod witness;
+//! The inspector's entry point, and the building blocks that its pages share.
 
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::text::plain;
 use netsplit_lab::{FaultBlock, NodeFrame};
 use yew::prelude::*;
 
-use super::dom::{Content, El, el, fragment};
-use super::icons::icon;
-use crate::app::Msg;
-use crate::model::face::Face;
-use crate::model::format;
-use crate::model::run::{Run, RunDeed};
-use crate::model::scene::StageDeed;
-use crate::model::tool::{self, Hit};
-use crate::model::ui::{PageDeed, Selection, Ui};
+use super::{breach, fault, guide, link, message, node, violation};
+use crate::app::msg::Msg;
+use crate::branches::view::{branch_actions, branch_inspector};
+use crate::faults::tool::{self, Hit};
+use crate::run::actions::RunMsg;
+use crate::run::model::Run;
+use crate::shell::mode::Mode;
+use crate::shell::model::{Selection, ShellMsg, Ui};
+use crate::stage::model::StageMsg;
+use crate::util::format;
+use crate::widgets::dom::{Content, El, el, fragment};
+use crate::widgets::icons::icon;
 
 /// The inspector.
-pub fn inspector(run: &Run, ui: &Ui, on: &Callback<Msg>) -> El {
+pub fn inspector_panel(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
     let selected = match &ui.selection {
         Selection::None => {
             let nodes = run.frame.nodes.iter().filter(|n| n.status != "absent").take(400);
             let chip = |node: &NodeFrame| {
                 let hit = Hit::Node(node.name.clone());
-                el("button").class("chip").sends(on, StageDeed::Hit(Some(hit))).with(&node.name)
+                el("button")
+                    .class("chip")
+                    .emit_on_click(dispatch, StageMsg::Click(Some(hit)))
+                    .child(&node.name)
             };
             fragment()
-                .with(guide::guide(run).map(|guide| el("div").class("ins").with(guide)))
-                .with(el("p").class("empty").with(plain("inspector-about")))
-                .with(el("div").class("nodepick").each(nodes.map(chip)))
-                .with((!run.panels.faults.is_empty()).then(|| faults(run, on)))
-                .with((ui.face == Face::Full).then(|| branch::begin(run, ui, on)))
+                .child(guide::view(run).map(|guide| el("div").class("ins").child(guide)))
+                .child(el("p").class("empty").child(plain("inspector-about")))
+                .child(el("div").class("nodepick").children(nodes.map(chip)))
+                .child((!run.panels.faults.is_empty()).then(|| faults(run, dispatch)))
+                .child((ui.mode == Mode::Workbench).then(|| branch_actions(run, ui, dispatch)))
         }
-        Selection::Node(id) => node::node(run, on, &session.inspect(*id)),
-        Selection::Message(sent) => message::message(run, on, sent),
-        Selection::Link(a, b) => link::link(run, on, *a, *b),
-        Selection::Fault(index) => fault::fault(run, on, *index),
-        Selection::Violation(index) => witness::witness(run, on, *index),
-        Selection::Breach(index) => breach::breach(run, on, *index),
-        Selection::Branch(id) => branch::branch(run, on, *id),
+        Selection::Node(id) => node::view(run, dispatch, &session.inspect_node(*id)),
+        Selection::Message(sent) => message::view(run, dispatch, sent),
+        Selection::Link(a, b) => link::view(run, dispatch, *a, *b),
+        Selection::Fault(index) => fault::view(run, dispatch, *index),
+        Selection::Violation(index) => violation::view(run, dispatch, *index),
+        Selection::Breach(index) => breach::view(run, dispatch, *index),
+        Selection::Branch(id) => branch_inspector(run, dispatch, *id),
     };
-    fragment().with(el("h2").class("sr").with(plain("label-inspector"))).with(selected)
+    fragment().child(el("h2").class("sr").child(plain("label-inspector"))).child(selected)
 }
 
 /// What goes wrong in this run, and when: where there is no room for the time line's blocks, this is the way to one.
-fn faults(run: &Run, on: &Callback<Msg>) -> El {
+fn faults(run: &Run, dispatch: &Callback<Msg>) -> El {
     let chip = |fault: &FaultBlock| {
-        el("button").class("chip").sends(on, PageDeed::Select(Selection::Fault(fault.index))).with(format!(
-            "{}, {}",
-            fault.label,
-            format::instant(fault.from)
-        ))
+        el("button")
+            .class("chip")
+            .emit_on_click(dispatch, ShellMsg::Select(Selection::Fault(fault.index)))
+            .child(format!("{}, {}", fault.label, format::time(fault.from)))
     };
     let listed = run.panels.faults.iter().take(100).map(chip);
     fragment()
-        .with(el("p").class("empty").with(plain("inspector-faults")))
-        .with(el("div").class("nodepick").each(listed))
+        .child(el("p").class("empty").child(plain("inspector-faults")))
+        .child(el("div").class("nodepick").children(listed))
 }
 
-pub(super) fn row(label: impl Content, value: impl Content) -> El {
-    el("div").class("kv").with(el("span").with(label)).with(el("b").with(value))
+pub fn property_row(label: impl Content, value: impl Content) -> El {
+    el("div").class("kv").child(el("span").child(label)).child(el("b").child(value))
 }
 
-fn title(name: &str, more: String) -> El {
-    el("h3").with(name.to_owned()).with(el("small").with(more))
+pub fn section_title(name: &str, more: String) -> El {
+    el("h3").child(name.to_owned()).child(el("small").child(more))
 }
 
 /// A button that breaks what is looked at.
-fn act(on: &Callback<Msg>, kind: &str, label: &str, target: Target) -> El {
+pub(super) fn fault_button(dispatch: &Callback<Msg>, kind: &str, label: &str, target: Target) -> El {
     let mut fault = Fault::new(Duration::ZERO, kind);
     fault.target = target;
     el("button")
         .class("btn line sm")
-        .sends(on, RunDeed::Inject(fault))
-        .with(icon(tool::icon(kind), "i16"))
-        .with(label.to_owned())
+        .emit_on_click(dispatch, RunMsg::InjectFault(fault))
+        .child(icon(tool::fault_icon(kind), "i16"))
+        .child(label.to_owned())
 }

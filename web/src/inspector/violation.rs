@@ -3,27 +3,33 @@
 use netsplit_lab::text::{plain, say};
 use yew::prelude::*;
 
-use super::title;
-use crate::app::Msg;
-use crate::model::format;
-use crate::model::run::{Run, TimeDeed};
-use crate::model::sheets::{Sheet, SheetDeed};
-use crate::view::dom::{El, el};
-use crate::view::sheet::chain;
+use super::view::section_title;
+use crate::app::msg::Msg;
+use crate::playback::model::PlaybackMsg;
+use crate::run::model::Run;
+use crate::sheets::model::{Sheet, SheetMsg};
+use crate::sheets::witness::explanation::witness_steps;
+use crate::util::format;
+use crate::widgets::dom::{El, el};
 
 /// Why there is no order.
-pub fn witness(run: &Run, on: &Callback<Msg>, index: usize) -> El {
+pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
     let Some(found) = run.session.as_ref().and_then(|session| session.finding(index)) else {
-        return el("p").class("empty").with(plain("witness-none"));
+        return el("p").class("empty").child(plain("witness-none"));
     };
-    let jump = el("button").class("btn line sm").sends(on, TimeDeed::SeekTo(found.time));
-    let draw = el("button").class("btn line sm").sends(on, SheetDeed::Turn(Some(Sheet::Why(index))));
+    let jump = el("button").class("btn line sm").emit_on_click(dispatch, PlaybackMsg::PauseAt(found.time));
+    let draw = el("button")
+        .class("btn line sm")
+        .emit_on_click(dispatch, SheetMsg::Open(Some(Sheet::Witness(index))));
     let acts = el("div")
         .class("acts")
-        .with(draw.with(plain("witness-draw")))
-        .with(jump.with(say("button-jump", &[("time", format::exact(found.time))])));
+        .child(draw.child(plain("witness-draw")))
+        .child(jump.child(say("button-jump", &[("time", format::precise_time(found.time))])));
     let args = [("number", (index + 1).to_string()), ("all", run.panels.violations.len().to_string())];
     let of = say("label-of", &args);
-    let section = el("section").with(title(plain("why-title"), of)).with(chain(on, &found)).with(acts);
-    el("div").class("ins").with(section)
+    let section = el("section")
+        .child(section_title(plain("why-title"), of))
+        .child(witness_steps(dispatch, &found))
+        .child(acts);
+    el("div").class("ins").child(section)
 }

@@ -3,20 +3,20 @@
 use netsplit_lab::text::{language, say};
 use yew::prelude::*;
 
-use super::controls::{option, typed};
-use super::dom::{El, el};
-use super::icons::icon;
-use crate::language::known;
+use super::available;
+use crate::widgets::controls::{input_value, option};
+use crate::widgets::dom::{El, el};
+use crate::widgets::icons::icon;
 
 /// A button that is a list; `on` hears the code of a language.
-pub fn choice(on: Callback<String>) -> El {
+pub fn language_picker(on_change: Callback<String>) -> El {
     let now = language();
     let name = say("language-choice", &[]);
     let entry =
-        |(code, name): &(String, String)| option(code.clone(), name.clone(), *code == now).set("lang", code);
+        |(code, name): &(String, String)| option(code.clone(), name.clone(), *code == now).attr("lang", code);
     let list = el("select")
-        .set("aria-label", &name)
-        .on_change(Callback::from(move |event: Event| on.emit(typed(&event))))
-        .each(known().iter().map(entry));
-    el("span").class("btn sq tongue").set("title", name).with(icon("i-language", "")).with(list)
+        .attr("aria-label", &name)
+        .on_change(Callback::from(move |event: Event| on_change.emit(input_value(&event))))
+        .children(available().iter().map(entry));
+    el("span").class("btn sq tongue").attr("title", name).child(icon("i-language", "")).child(list)
 }

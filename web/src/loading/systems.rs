@@ -26,49 +26,49 @@ pub fn asked() -> usize {
 }
 
 /// Whether a system is there.
-pub fn ready(system: &str) -> bool {
+pub fn is_loaded(system: &str) -> bool {
     is_ready(system).unwrap_or(true)
 }
 
 /// The system that has an algorithm; nothing where there is no such algorithm.
-pub fn of(pattern: &str, algorithm: &str) -> Vec<&'static str> {
+pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
     declared::folder(pattern, algorithm).into_iter().collect()
 }
 
 /// The systems that run a scenario: its own, and that of the run beside it.
-pub fn run(scenario: &Scenario) -> Vec<&'static str> {
+pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
     let system = &scenario.system;
-    let mut needs = of(&system.pattern, &system.algorithm);
+    let mut needs = for_algorithm(&system.pattern, &system.algorithm);
     if let Some(other) = scenario.compare.as_ref().filter(|_| scenario.view.compare) {
-        needs.extend(other.algorithm.iter().flat_map(|algorithm| of(&system.pattern, algorithm)));
+        needs.extend(other.algorithm.iter().flat_map(|algorithm| for_algorithm(&system.pattern, algorithm)));
     }
     needs
 }
 
 /// Brings systems, all at the same time; `done` hears whether all of them are there.
-pub fn bring(systems: &[&str], done: impl FnOnce(bool) + 'static) {
+pub fn load_all(systems: &[&str], done: impl FnOnce(bool) + 'static) {
     let open = Rc::new((Cell::new(systems.len()), Cell::new(true), Cell::new(Some(done))));
     if systems.is_empty() {
-        return end(&open);
+        return finish_if_complete(&open);
     }
     for system in systems {
         let open = open.clone();
         match load(system) {
-            Ok(promise) => browser::after(&promise, move |value| {
+            Ok(promise) => browser::on_settled(&promise, move |value| {
                 open.1.set(open.1.get() && value.is_some());
                 open.0.set(open.0.get() - 1);
-                end(&open);
+                finish_if_complete(&open);
             }),
             Err(_) => {
                 open.0.set(open.0.get() - 1);
-                end(&open);
+                finish_if_complete(&open);
             }
         }
     }
 }
 
 /// Tells whoever waits when nothing is open any more.
-fn end<F: FnOnce(bool)>((open, good, done): &(Cell<usize>, Cell<bool>, Cell<Option<F>>)) {
+fn finish_if_complete<F: FnOnce(bool)>((open, good, done): &(Cell<usize>, Cell<bool>, Cell<Option<F>>)) {
     if open.get() == 0
         && let Some(done) = done.take()
     {

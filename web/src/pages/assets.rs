@@ -9,20 +9,20 @@ use crate::browser;
 
 /// A file: what the loader calls it, and its own name.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum File {
+pub enum Asset {
     /// The terms of the glossary (JSON).
     Glossary,
     /// The small pictures of the gallery's scenarios (SVG).
-    Cards,
+    Thumbnails,
     /// The sources, assumptions and omissions of all systems (JSON).
     Fidelity,
 }
 
-impl File {
+impl Asset {
     fn names(self) -> (&'static str, String) {
         match self {
             Self::Glossary => ("glossary", format!("glossary.{}.json", language())),
-            Self::Cards => ("cards", "cards.svg".to_owned()),
+            Self::Thumbnails => ("cards", "cards.svg".to_owned()),
             Self::Fidelity => ("fidelity", "fidelity.json".to_owned()),
         }
     }
@@ -32,17 +32,17 @@ thread_local! {
     static KNOWN: RefCell<[Option<AttrValue>; 3]> = const { RefCell::new([None, None, None]) };
 }
 
-fn known(file: File) -> Option<AttrValue> {
+fn known(file: Asset) -> Option<AttrValue> {
     KNOWN.with_borrow(|known| known[file as usize].clone())
 }
 
 /// Hands over the content of a file, now or once it is there; an empty one where it is not to be had.
-pub fn bring(file: File, done: impl FnOnce(AttrValue) + 'static) {
+pub fn fetch_cached(file: Asset, done: impl FnOnce(AttrValue) + 'static) {
     if let Some(text) = known(file) {
         return done(text);
     }
     let (what, name) = file.names();
-    browser::load_text(what, &name, move |text| {
+    browser::fetch_asset(what, &name, move |text| {
         let text = AttrValue::from(text);
         // What could not be fetched is asked for again the next time.
         if !text.is_empty() {
@@ -54,11 +54,11 @@ pub fn bring(file: File, done: impl FnOnce(AttrValue) + 'static) {
 
 /// The content of a file; nothing until it is there.
 #[hook]
-pub fn use_file(file: File) -> Option<AttrValue> {
+pub fn use_asset(file: Asset) -> Option<AttrValue> {
     let text = use_state_eq(|| known(file));
     {
         let text = text.clone();
-        use_effect_with(file, move |file| bring(*file, move |content| text.set(Some(content))));
+        use_effect_with(file, move |file| fetch_cached(*file, move |content| text.set(Some(content))));
     }
     (*text).clone()
 }

@@ -3,32 +3,32 @@
 use netsplit_lab::text::say;
 use yew::prelude::*;
 
-use super::Wish;
-use super::scenes::Scene;
-use crate::view::icons::icon;
+use super::PageMsg;
+use super::gallery_index::GalleryItem;
+use crate::widgets::icons::icon;
 
 /// What a card is made of.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     /// The scenario.
-    pub scene: Scene,
+    pub entry: GalleryItem,
     /// Its picture, once it is there.
-    pub picture: Option<AttrValue>,
+    pub thumbnail: Option<AttrValue>,
     /// Its notes are shown as well.
-    pub told: bool,
+    pub show_notes: bool,
     /// Hears what is to be done with it.
-    pub on: Callback<Wish>,
+    pub dispatch: Callback<PageMsg>,
 }
 
 /// Opens a scenario where a plain click asks for it; any other click is the browser's, which knows tabs and windows.
-pub fn opens(on: &Callback<Wish>, id: &str) -> Callback<MouseEvent> {
-    let (on, id) = (on.clone(), id.to_owned());
+pub fn open_on_click(dispatch: &Callback<PageMsg>, id: &str) -> Callback<MouseEvent> {
+    let (dispatch, id) = (dispatch.clone(), id.to_owned());
     Callback::from(move |event: MouseEvent| {
         if event.button() == 0
             && !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key())
         {
             event.prevent_default();
-            on.emit(Wish::Open(id.clone()));
+            dispatch.emit(PageMsg::OpenScenario(id.clone()));
         }
     })
 }
@@ -36,24 +36,24 @@ pub fn opens(on: &Callback<Wish>, id: &str) -> Callback<MouseEvent> {
 /// A card.
 #[component]
 pub fn Card(props: &Props) -> Html {
-    let Props { scene, picture, told, on } = props;
-    let seeds = scene.sweeps().then(|| {
-        let id = scene.id.to_owned();
-        let args = [("title", scene.title.to_owned())];
+    let Props { entry, thumbnail, show_notes, dispatch } = props;
+    let seeds = entry.suggests_sweep().then(|| {
+        let id = entry.id.to_owned();
+        let args = [("title", entry.title.to_owned())];
         html! {
             <button class="btn line sm" aria-label={say("gallery-seeds-of", &args)}
-                onclick={on.reform(move |_| Wish::Seeds(id.clone()))}>
-                {icon("i-seeds", "i16").done()}{say("gallery-seeds", &[])}
+                onclick={dispatch.reform(move |_| PageMsg::SweepScenario(id.clone()))}>
+                {icon("i-seeds", "i16").build()}{say("gallery-seeds", &[])}
             </button>
         }
     });
     html! {
         <>
-            <a class="scene" href={format!("?scenario={}", scene.id)} data-scenario={scene.id} onclick={opens(on, scene.id)}>
-                <span class="frame">{for picture.clone().map(Html::from_html_unchecked)}</span>
-                <b>{scene.title}</b>
-                if *told { <span class="notes">{scene.notes}</span> }
-                <small>{&scene.system}<span>{for scene.icons.iter().map(|id| icon(id, "i16").done())}</span></small>
+            <a class="scene" href={format!("?scenario={}", entry.id)} data-scenario={entry.id} onclick={open_on_click(dispatch, entry.id)}>
+                <span class="frame">{for thumbnail.clone().map(Html::from_html_unchecked)}</span>
+                <b>{entry.title}</b>
+                if *show_notes { <span class="notes">{entry.notes}</span> }
+                <small>{&entry.system_label}<span>{for entry.icons.iter().map(|id| icon(id, "i16").build())}</span></small>
             </a>
             {for seeds}
         </>

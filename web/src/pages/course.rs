@@ -6,21 +6,21 @@ use netsplit_lab::text::say;
 use serde_json::Value;
 use yew::prelude::*;
 
-use super::Wish;
-use super::card::opens;
-use super::gallery::pictures;
-use super::keys::keys;
-use super::texts::{File, use_file};
+use super::PageMsg;
+use super::assets::{Asset, use_asset};
+use super::card::open_on_click;
+use super::gallery::parse_thumbnails;
+use super::keyboard::on_list_key;
 use crate::browser;
-use crate::model::format;
-use crate::model::lesson::progress::{Known, Progress, STORE};
-use crate::view::icons::icon;
+use crate::lesson::progress::{LessonRecord, PROGRESS_STORAGE_KEY, Progress, Score};
+use crate::util::format;
+use crate::widgets::icons::icon;
 
 /// What the course is made of.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     /// Hears what it asks of the run.
-    pub on: Callback<Wish>,
+    pub dispatch: Callback<PageMsg>,
 }
 
 /// A lesson or a challenge, with what somebody has done of it.
@@ -33,12 +33,12 @@ struct Entry {
     challenge: bool,
     minutes: u64,
     steps: usize,
-    known: Known,
+    known: LessonRecord,
 }
 
 impl Entry {
     fn all() -> Vec<Self> {
-        let progress = Progress::read(&browser::stored(STORE).unwrap_or_default());
+        let progress = Progress::parse(&browser::storage_get(PROGRESS_STORAGE_KEY).unwrap_or_default());
         let entry = |entry: &netsplit_lab::GalleryEntry| {
             let document = json::parse(entry.json).ok()?;
             let lesson = document.get("lesson")?;
@@ -51,7 +51,7 @@ impl Entry {
                 challenge: number("after").is_some(),
                 minutes: number("minutes").unwrap_or(0),
                 steps: lesson.get("steps").and_then(Value::as_array).map_or(0, Vec::len),
-                known: progress.of(entry.title),
+                known: progress.record_for(entry.title),
             })
         };
         let mut all: Vec<Self> = lessons().iter().filter_map(entry).collect();
@@ -60,23 +60,23 @@ impl Entry {
     }
 
     fn done(&self) -> bool {
-        self.known.done >= self.steps
+        self.known.steps_completed >= self.steps
     }
 
     /// How far somebody has come with it.
     fn state(&self) -> Html {
-        let result = self.known.best.map(|(faults, after)| {
-            say("course-best", &[("count", faults.to_string()), ("time", format::span(after))])
+        let result = self.known.best_score.map(|Score { faults, time }| {
+            say("course-best", &[("count", faults.to_string()), ("time", format::duration(time))])
         });
-        let args = [("step", (self.known.done + 1).to_string()), ("of", self.steps.to_string())];
+        let args = [("step", (self.known.steps_completed + 1).to_string()), ("of", self.steps.to_string())];
         let after = [("number", self.number.to_string())];
         match () {
             () if self.done() => {
                 let words = result.unwrap_or_else(|| say("course-done", &[]));
-                html! { <span>{icon("i-check", "i16").done()}{words}</span> }
+                html! { <span>{icon("i-check", "i16").build()}{words}</span> }
             }
             () if self.challenge => html! { <span>{say("course-after", &after)}</span> },
-            () if self.known.done > 0 => html! { <span>{say("lesson-place", &args)}</span> },
+            () if self.known.steps_completed > 0 => html! { <span>{say("lesson-place", &args)}</span> },
             () => html! {},
         }
     }
@@ -85,8 +85,8 @@ impl Entry {
 /// The course.
 #[component]
 pub fn Course(props: &Props) -> Html {
-    let cards = use_file(File::Cards);
-    let pictures = use_memo(cards, |file| file.as_deref().map(pictures).unwrap_or_default());
+    let cards = use_asset(Asset::Thumbnails);
+    let thumbnails = use_memo(cards, |file| file.as_deref().map(parse_thumbnails).unwrap_or_default());
     use_effect_with((), |()| {
         browser::focus(".coursehead h1");
     });
@@ -107,12 +107,12 @@ pub fn Course(props: &Props) -> Html {
         } else {
             format!("{} {}", entry.number, entry.topic)
         };
-        let picture = pictures.get(entry.id).cloned();
+        let thumbnail = thumbnails.get(entry.id).cloned();
         html! {
             <li key={entry.id} class={classes!(entry.done().then_some("done"), current.then_some("now"))}>
                 <a class="scene" href={format!("?scenario={}", entry.id)} data-scenario={entry.id}
-                    aria-current={current.then_some("step")} onclick={opens(&props.on, entry.id)}>
-                    <span class="frame">{for picture.map(Html::from_html_unchecked)}</span>
+                    aria-current={current.then_some("step")} onclick={open_on_click(&props.dispatch, entry.id)}>
+                    <span class="frame">{for thumbnail.map(Html::from_html_unchecked)}</span>
                     <b>{name}</b>
                     if !entry.challenge { <span class="notes">{entry.title}</span> }
                     <small>{minutes}{entry.state()}</small>
@@ -128,15 +128,15 @@ pub fn Course(props: &Props) -> Html {
     let solved = of(true).filter(|entry| entry.done()).count();
     let challenges = [("done", solved.to_string()), ("of", of(true).count().to_string())];
     let go = now.map(|now| {
-        let id = if done == 0 && now.known.done == 0 { "course-begin" } else { "course-go-on" };
+        let id = if done == 0 && now.known.steps_completed == 0 { "course-begin" } else { "course-go-on" };
         html! {
-            <a class="btn solid" href={format!("?scenario={}", now.id)} onclick={opens(&props.on, now.id)}>
-                {say(id, &[("number", now.number.to_string())])}{icon("i-right", "i16").done()}
+            <a class="btn solid" href={format!("?scenario={}", now.id)} onclick={open_on_click(&props.dispatch, now.id)}>
+                {say(id, &[("number", now.number.to_string())])}{icon("i-right", "i16").build()}
             </a>
         }
     });
     html! {
-        <main class="shelves course" onkeydown={|event: KeyboardEvent| keys(&event, ".scene")}>
+        <main class="shelves course" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".scene")}>
             <div class="coursehead">
                 <div><h1 tabindex="-1">{say("course-title", &[])}</h1><p>{say("course-about", &[])}</p></div>
                 <div class="far">
@@ -148,7 +148,7 @@ pub fn Course(props: &Props) -> Html {
             <ul class="scenes lessons">{for of(false).map(card)}</ul>
             <section class="shelf">
                 <div>
-                    <h2>{icon("i-flag", "i22").done()}{say("course-challenges", &[])}</h2>
+                    <h2>{icon("i-flag", "i22").build()}{say("course-challenges", &[])}</h2>
                     <p>{say("course-challenges-about", &challenges)}</p>
                 </div>
                 <ul class="scenes">{for of(true).map(card)}</ul>

@@ -5,8 +5,8 @@ use netsplit_lab::text::{language, say};
 use serde_json::Value;
 use yew::prelude::*;
 
-use super::texts::{File, use_file};
-use crate::view::dom::{el, fragment};
+use super::assets::{Asset, use_asset};
+use crate::widgets::dom::{el, fragment};
 
 /// The lists of a declaration, in the order in which they are shown.
 const SECTIONS: [&str; 3] = ["assumptions", "omissions", "sources"];
@@ -21,24 +21,24 @@ pub struct Props {
 /// The body of the dialog. The declarations are fetched when it first opens.
 #[component]
 pub fn Fidelity(props: &Props) -> Html {
-    let file = use_file(File::Fidelity);
+    let file = use_asset(Asset::Fidelity);
     let all = file.as_deref().and_then(|text| json::parse(text).ok());
-    let body = el("div").class("body fidelity").set("tabindex", "0");
+    let body = el("div").class("body fidelity").attr("tabindex", "0");
     let Some(model) = all.as_ref().and_then(|all| all.get(props.folder)) else {
         let id = if file.is_some() { "fidelity-unavailable" } else { "fidelity-loading" };
-        return body.with(el("p").class("muted").set("role", "status").with(say(id, &[]))).done();
+        return body.child(el("p").class("muted").attr("role", "status").child(say(id, &[]))).build();
     };
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let section = |name: &str| {
         let entries = model[name].as_array().into_iter().flatten();
         fragment()
-            .with(el("h3").with(say(&format!("fidelity-{name}"), &[])))
-            .with(el("ul").set("lang", "en").each(entries.map(|entry| el("li").with(text(entry)))))
+            .child(el("h3").child(say(&format!("fidelity-{name}"), &[])))
+            .child(el("ul").attr("lang", "en").children(entries.map(|entry| el("li").child(text(entry)))))
     };
     let lead =
         say("fidelity-follows", &[("name", text(&model["name"])), ("follows", text(&model["follows"]))]);
-    body.with(el("p").class("lead").with(lead))
-        .with((language() != "en").then(|| el("p").class("muted").with(say("fidelity-english", &[]))))
-        .each(SECTIONS.map(section))
-        .done()
+    body.child(el("p").class("lead").child(lead))
+        .child((language() != "en").then(|| el("p").class("muted").child(say("fidelity-english", &[]))))
+        .children(SECTIONS.map(section))
+        .build()
 }

@@ -7,17 +7,18 @@ use netsplit_lab::text::{count, has, say};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::Wish;
+use super::PageMsg;
+use super::assets::{Asset, use_asset};
 use super::card::Card;
-use super::keys::{SEARCH, keys};
-use super::query::{MISTAKES, Query};
-use super::scenes::{Kind, Scenes, called};
-use super::search::{Concept, Found};
+use super::gallery_index::{Category, GalleryIndex, topic_label};
+use super::keyboard::{SEARCH_FIELD_SELECTOR, on_list_key};
+use super::query::{GalleryQuery, PLANTED_BUGS};
+use super::search::{Concept, SearchResults};
 use super::terms::{self, Term};
-use super::texts::{File, use_file};
-use crate::browser::{self, Listener};
-use crate::view::icons::icon;
-use crate::view::rail::pattern_icon;
+use crate::browser;
+use crate::browser::Listener;
+use crate::setup::view::pattern_icon;
+use crate::widgets::icons::icon;
 
 /// Cards of each pattern as long as nothing is looked for: a row where there is room.
 const ROW: usize = 4;
@@ -26,7 +27,7 @@ const ROW: usize = 4;
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     /// Hears what it asks of the run.
-    pub on: Callback<Wish>,
+    pub dispatch: Callback<PageMsg>,
 }
 
 /// Scenarios under one heading.
@@ -42,21 +43,21 @@ struct Shelf {
 
 /// What is looked for, as the address has it; the address follows.
 #[hook]
-fn use_query() -> (Query, Callback<Query>) {
-    let query = use_state_eq(|| Query::read(&browser::hash()));
+fn use_query() -> (GalleryQuery, Callback<GalleryQuery>) {
+    let query = use_state_eq(|| GalleryQuery::parse(&browser::url_fragment()));
     {
         let query = query.clone();
         use_effect_with((), move |()| {
             let turned = Listener::new(&browser::window(), "popstate", move |_| {
-                query.set(Query::read(&browser::hash()));
+                query.set(GalleryQuery::parse(&browser::url_fragment()));
             });
             move || drop(turned)
         });
     }
     let set = {
         let query = query.clone();
-        Callback::from(move |next: Query| {
-            browser::replace_fragment(&next.hash());
+        Callback::from(move |next: GalleryQuery| {
+            browser::replace_fragment(&next.to_fragment());
             query.set(next);
         })
     };
@@ -66,31 +67,32 @@ fn use_query() -> (Query, Callback<Query>) {
 /// The gallery.
 #[component]
 pub fn Gallery(props: &Props) -> Html {
-    let scenes = use_memo((), |()| Scenes::new(shared()));
-    let (cards, glossary) = (use_file(File::Cards), use_file(File::Glossary));
-    let pictures = use_memo(cards, |file| file.as_deref().map(pictures).unwrap_or_default());
-    let terms = use_memo(glossary, |file| file.as_deref().map(terms::read).unwrap_or_default());
-    let concepts = use_memo(terms.clone(), |terms| terms.iter().map(Term::concept).collect::<Vec<Concept>>());
-    let (query, look) = use_query();
+    let scenes = use_memo((), |()| GalleryIndex::new(shared()));
+    let (cards, glossary) = (use_asset(Asset::Thumbnails), use_asset(Asset::Glossary));
+    let thumbnails = use_memo(cards, |file| file.as_deref().map(parse_thumbnails).unwrap_or_default());
+    let terms = use_memo(glossary, |file| file.as_deref().map(terms::parse).unwrap_or_default());
+    let concepts =
+        use_memo(terms.clone(), |terms| terms.iter().map(Term::to_concept).collect::<Vec<Concept>>());
+    let (query, on_query) = use_query();
     use_effect_with((), |()| {
         // A finger would call up the keyboard, which hides what there is.
-        let field = browser::matches("(hover:hover) and (pointer:fine)");
-        browser::focus(if field { SEARCH } else { ".shelves h1" });
+        let field = browser::media_matches("(hover:hover) and (pointer:fine)");
+        browser::focus(if field { SEARCH_FIELD_SELECTOR } else { ".shelves h1" });
     });
-    let found = scenes.found(&query, &concepts);
+    let found = scenes.search(&query, &concepts);
     let shelves = if query.is_empty() { overview(&scenes) } else { results(&scenes, &query, &found) };
-    let told = !query.is_empty();
+    let show_notes = !query.is_empty();
     let card = |at: &usize| {
-        let scene = scenes.list[*at].clone();
-        let picture = pictures.get(scene.id).cloned();
-        html! { <li key={scene.id}><Card {scene} {picture} {told} on={&props.on} /></li> }
+        let entry = scenes.items[*at].clone();
+        let thumbnail = thumbnails.get(entry.id).cloned();
+        html! { <li key={entry.id}><Card {entry} {thumbnail} {show_notes} dispatch={&props.dispatch} /></li> }
     };
     let shelf = |shelf: &Shelf| {
         let all = shelf.all.as_ref().map(|(pattern, number)| {
-            let next = Query { pattern: pattern.clone(), ..Query::default() };
+            let next = GalleryQuery { pattern: pattern.clone(), ..GalleryQuery::default() };
             let args = [("count", number.to_string()), ("what", shelf.title.clone())];
             html! {
-                <button class="link" aria-label={say("gallery-more-of", &args)} onclick={look.reform(move |_| next.clone())}>
+                <button class="link" aria-label={say("gallery-more-of", &args)} onclick={on_query.reform(move |_| next.clone())}>
                     {say("gallery-more", &args)}
                 </button>
             }
@@ -98,7 +100,7 @@ pub fn Gallery(props: &Props) -> Html {
         html! {
             <section class="shelf" key={shelf.title.clone()}>
                 <div>
-                    <h2>{icon(shelf.icon, "i22").done()}{&shelf.title}</h2>
+                    <h2>{icon(shelf.icon, "i22").build()}{&shelf.title}</h2>
                     <p>{&shelf.about}</p>
                     {for all}
                 </div>
@@ -106,23 +108,23 @@ pub fn Gallery(props: &Props) -> Html {
             </section>
         }
     };
-    let note = match (found.places.is_empty(), found.whole) {
+    let note = match (found.indices.is_empty(), found.all_terms_matched) {
         (true, _) => say("gallery-none", &[]),
         (false, false) => say("gallery-near", &[]),
         (false, true) => String::new(),
     };
-    let args = [("count", found.places.len().to_string())];
+    let args = [("count", found.indices.len().to_string())];
     html! {
-        <main class="shelves" onkeydown={|event: KeyboardEvent| keys(&event, ".scene")}>
+        <main class="shelves" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".scene")}>
             <div class="finder">
                 <h1 tabindex="-1">{say("gallery-title", &[])}</h1>
-                {field(&query, &look)}
-                {choices(&scenes, &query, &look)}
-                {chips(&scenes, &query, &look)}
+                {field(&query, &on_query)}
+                {choices(&scenes, &query, &on_query)}
+                {chips(&scenes, &query, &on_query)}
             </div>
-            <p class="sr" role="status">{if told { say("gallery-found", &args) } else { String::new() }}</p>
+            <p class="sr" role="status">{if show_notes { say("gallery-found", &args) } else { String::new() }}</p>
             // Who asks for a term may want to know what it is.
-            if let Some(term) = terms::named(&terms, &query.words) {
+            if let Some(term) = terms::find_by_name(&terms, &query.text) {
                 <p class="meaning"><a href={format!("#glossary/{}", term.id)}>{&term.term}</a>{" "}{&term.text}</p>
             }
             if !note.is_empty() { <p class="nothing">{note}</p> }
@@ -133,10 +135,10 @@ pub fn Gallery(props: &Props) -> Html {
 }
 
 /// Each pattern's first scenarios, and some of the mistakes.
-fn overview(scenes: &Scenes) -> Vec<Shelf> {
+fn overview(scenes: &GalleryIndex) -> Vec<Shelf> {
     let part = |pattern: &str| {
-        let query = Query { pattern: pattern.to_owned(), ..Query::default() };
-        let mut places = scenes.found(&query, &[]).places;
+        let query = GalleryQuery { pattern: pattern.to_owned(), ..GalleryQuery::default() };
+        let mut places = scenes.search(&query, &[]).indices;
         let number = places.len();
         places.truncate(ROW);
         (places, (number > ROW).then(|| (pattern.to_owned(), number)))
@@ -147,64 +149,65 @@ fn overview(scenes: &Scenes) -> Vec<Shelf> {
         let about = if has(&asks) { say(&asks, &[]) } else { String::new() };
         Shelf { icon: pattern_icon(&known.id), title: known.label.clone(), about, scenes, all }
     };
-    let (mistakes, all) = part(MISTAKES);
-    let mistakes = Shelf { scenes: mistakes, all, ..heading(Kind::Mistake) };
+    let (mistakes, all) = part(PLANTED_BUGS);
+    let mistakes = Shelf { scenes: mistakes, all, ..heading(Category::PlantedBug) };
     let shelves = shared().patterns.iter().map(pattern).chain([mistakes]);
     shelves.filter(|shelf| !shelf.scenes.is_empty()).collect()
 }
 
 /// What was found. Where it was found by words the best comes first, but mistakes stand apart.
-fn results(scenes: &Scenes, query: &Query, found: &Found) -> Vec<Shelf> {
-    let of = |kinds: &[Kind]| -> Vec<usize> {
-        found.places.iter().copied().filter(|at| kinds.contains(&scenes.list[*at].kind)).collect()
+fn results(scenes: &GalleryIndex, query: &GalleryQuery, found: &SearchResults) -> Vec<Shelf> {
+    let of = |kinds: &[Category]| -> Vec<usize> {
+        found.indices.iter().copied().filter(|at| kinds.contains(&scenes.items[*at].category)).collect()
     };
-    let mistakes = Shelf { scenes: of(&[Kind::Mistake]), ..heading(Kind::Mistake) };
-    let shelves = if query.words.trim().is_empty() {
-        let kind = |kind: Kind| Shelf { scenes: of(&[kind]), ..heading(kind) };
-        vec![kind(Kind::Story), kind(Kind::SetUp), mistakes]
+    let mistakes = Shelf { scenes: of(&[Category::PlantedBug]), ..heading(Category::PlantedBug) };
+    let shelves = if query.text.trim().is_empty() {
+        let kind = |kind: Category| Shelf { scenes: of(&[kind]), ..heading(kind) };
+        vec![kind(Category::Story), kind(Category::Sandbox), mistakes]
     } else {
         let title = say("gallery-results", &[]);
-        let best = Shelf { title, scenes: of(&[Kind::Story, Kind::SetUp]), ..heading(Kind::Story) };
+        let best =
+            Shelf { title, scenes: of(&[Category::Story, Category::Sandbox]), ..heading(Category::Story) };
         vec![Shelf { icon: "i-search", about: String::new(), ..best }, mistakes]
     };
     shelves.into_iter().filter(|shelf| !shelf.scenes.is_empty()).collect()
 }
 
 /// An empty shelf for scenarios of this kind.
-fn heading(kind: Kind) -> Shelf {
+fn heading(kind: Category) -> Shelf {
     let (icon, title, about) = match kind {
-        Kind::Story => ("i-play", "gallery-stories", "gallery-stories-about"),
-        Kind::SetUp => ("i-sliders", "gallery-set-ups", "gallery-set-ups-about"),
-        Kind::Mistake => ("i-flag", "gallery-mistakes", "gallery-mistakes-about"),
+        Category::Story => ("i-play", "gallery-stories", "gallery-stories-about"),
+        Category::Sandbox => ("i-sliders", "gallery-set-ups", "gallery-set-ups-about"),
+        Category::PlantedBug => ("i-flag", "gallery-mistakes", "gallery-mistakes-about"),
     };
     Shelf { icon, title: say(title, &[]), about: say(about, &[]), scenes: Vec::new(), all: None }
 }
 
 /// The field for words.
-fn field(query: &Query, look: &Callback<Query>) -> Html {
+fn field(query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
     let typed = {
-        let (query, look) = (query.clone(), look.clone());
+        let (query, on_query) = (query.clone(), on_query.clone());
         move |event: InputEvent| {
             let words =
                 event.target_dyn_into::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            look.emit(Query { words, ..query.clone() });
+            on_query.emit(GalleryQuery { text: words, ..query.clone() });
         }
     };
     // Escape empties it first, and only then leaves the page.
     let key = {
-        let (query, look) = (query.clone(), look.clone());
+        let (query, on_query) = (query.clone(), on_query.clone());
         move |event: KeyboardEvent| {
-            if event.key() == "Escape" && !query.words.is_empty() {
+            if event.key() == "Escape" && !query.text.is_empty() {
                 event.prevent_default();
-                look.emit(Query { words: String::new(), ..query.clone() });
+                on_query.emit(GalleryQuery { text: String::new(), ..query.clone() });
             }
         }
     };
     let words = say("gallery-find", &[]);
     html! {
         <label class="findbox">
-            {icon("i-search", "").done()}
-            <input class="pagefind" type="search" aria-label={words.clone()} placeholder={words} value={query.words.clone()}
+            {icon("i-search", "").build()}
+            <input class="pagefind" type="search" aria-label={words.clone()} placeholder={words} value={query.text.clone()}
                 autocomplete="off" spellcheck="false" oninput={typed} onkeydown={key} />
             <kbd aria-hidden="true">{"/"}</kbd>
         </label>
@@ -212,14 +215,16 @@ fn field(query: &Query, look: &Callback<Query>) -> Html {
 }
 
 /// All, each pattern, and the mistakes.
-fn chips(scenes: &Scenes, query: &Query, look: &Callback<Query>) -> Html {
+fn chips(scenes: &GalleryIndex, query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
     let chip = |pattern: &str, label: String| {
-        let next = Query { pattern: pattern.to_owned(), ..query.clone() };
-        let number =
-            scenes.found(&Query { pattern: pattern.to_owned(), ..Query::default() }, &[]).places.len();
+        let next = GalleryQuery { pattern: pattern.to_owned(), ..query.clone() };
+        let number = scenes
+            .search(&GalleryQuery { pattern: pattern.to_owned(), ..GalleryQuery::default() }, &[])
+            .indices
+            .len();
         let pressed = query.pattern == pattern;
         html! {
-            <button class="chip" aria-pressed={pressed.to_string()} onclick={look.reform(move |_| next.clone())}>
+            <button class="chip" aria-pressed={pressed.to_string()} onclick={on_query.reform(move |_| next.clone())}>
                 {label}<small>{count(number as u64)}</small>
             </button>
         }
@@ -228,41 +233,44 @@ fn chips(scenes: &Scenes, query: &Query, look: &Callback<Query>) -> Html {
         <div class="finds" role="group" aria-label={say("gallery-pattern", &[])}>
             {chip("", say("gallery-all", &[]))}
             {for shared().patterns.iter().map(|pattern| chip(&pattern.id, pattern.label.clone()))}
-            {chip(MISTAKES, say("gallery-mistakes", &[]))}
+            {chip(PLANTED_BUGS, say("gallery-mistakes", &[]))}
         </div>
     }
 }
 
 /// The lists of systems and of topics.
-fn choices(scenes: &Scenes, query: &Query, look: &Callback<Query>) -> Html {
-    let list =
-        |label: &str, any: &str, options: Vec<(&str, &str)>, chosen: &str, set: fn(&mut Query, String)| {
-            if options.is_empty() {
-                return html! {};
-            }
-            let (now, look) = (query.clone(), look.clone());
-            let onchange = move |event: Event| {
-                let value =
-                    event.target_dyn_into::<HtmlSelectElement>().map(|list| list.value()).unwrap_or_default();
-                let mut next = now.clone();
-                set(&mut next, value);
-                look.emit(next);
-            };
-            let option = |(id, name): (&str, &str)| {
-                html! { <option value={id.to_owned()} selected={id == chosen}>{name}</option> }
-            };
-            html! {
-                <span class="pick">
-                    <select class="select" aria-label={say(label, &[])} {onchange}>
-                        {option(("", &say(any, &[])))}
-                        {for options.into_iter().map(option)}
-                    </select>
-                    {icon("i-down", "").done()}
-                </span>
-            }
+fn choices(scenes: &GalleryIndex, query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
+    let list = |label: &str,
+                any: &str,
+                options: Vec<(&str, &str)>,
+                chosen: &str,
+                set: fn(&mut GalleryQuery, String)| {
+        if options.is_empty() {
+            return html! {};
+        }
+        let (now, on_query) = (query.clone(), on_query.clone());
+        let onchange = move |event: Event| {
+            let value =
+                event.target_dyn_into::<HtmlSelectElement>().map(|list| list.value()).unwrap_or_default();
+            let mut next = now.clone();
+            set(&mut next, value);
+            on_query.emit(next);
         };
+        let option = |(id, name): (&str, &str)| {
+            html! { <option value={id.to_owned()} selected={id == chosen}>{name}</option> }
+        };
+        html! {
+            <span class="pick">
+                <select class="select" aria-label={say(label, &[])} {onchange}>
+                    {option(("", &say(any, &[])))}
+                    {for options.into_iter().map(option)}
+                </select>
+                {icon("i-down", "").build()}
+            </span>
+        }
+    };
     let mut topics: Vec<(&str, String)> =
-        scenes.topics(shared()).into_iter().map(|topic| (topic, called(topic))).collect();
+        scenes.topics(shared()).into_iter().map(|topic| (topic, topic_label(topic))).collect();
     topics.sort_by_key(|(_, name)| name.to_lowercase());
     let topics = topics.iter().map(|(topic, name)| (*topic, name.as_str())).collect();
     html! {
@@ -274,12 +282,12 @@ fn choices(scenes: &Scenes, query: &Query, look: &Callback<Query>) -> Html {
 }
 
 /// The pictures by the scenarios' ids, each an element of its own.
-pub fn pictures(file: &str) -> BTreeMap<String, AttrValue> {
-    let picture = |part: &str| {
+pub fn parse_thumbnails(file: &str) -> BTreeMap<String, AttrValue> {
+    let thumbnail = |part: &str| {
         let (id, rest) = part.split_once('"')?;
         let inside = rest.split_once('>')?.1.split("</symbol>").next()?;
         let svg = format!("<svg class=\"pic\" viewBox=\"0 0 280 124\" aria-hidden=\"true\">{inside}</svg>");
         Some((id.to_owned(), AttrValue::from(svg)))
     };
-    file.split("<symbol id=\"").skip(1).filter_map(picture).collect()
+    file.split("<symbol id=\"").skip(1).filter_map(thumbnail).collect()
 }

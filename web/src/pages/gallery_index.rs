@@ -5,27 +5,27 @@ use netsplit_lab::text::known;
 use netsplit_lab::{GalleryEntry, gallery};
 use serde_json::Value;
 
-use super::query::{MISTAKES, Query};
-use super::search::{Concept, Doc, Found, find, words};
-use crate::model::tool;
+use super::query::{GalleryQuery, PLANTED_BUGS};
+use super::search::{Concept, Document, SearchResults, find, tokenize};
+use crate::faults::tool;
 
-/// Topics that say what a scenario is for, as [`Kind`] does.
+/// Topics that say what a scenario is for, as [`Category`] does.
 const KINDS: [&str; 2] = ["set-up", "deliberate mistake"];
 
 /// What a scenario is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum Category {
     /// It tells a story.
     Story,
     /// Something to try out and measure with.
-    SetUp,
+    Sandbox,
     /// Something in it is wrong on purpose.
-    Mistake,
+    PlantedBug,
 }
 
 /// A scenario of the gallery.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Scene {
+pub struct GalleryItem {
     /// Its id.
     pub id: &'static str,
     /// What one will see.
@@ -37,9 +37,9 @@ pub struct Scene {
     /// Its algorithm's id.
     pub algorithm: &'static str,
     /// What the algorithm is called.
-    pub system: String,
+    pub system_label: String,
     /// What it is for.
-    pub kind: Kind,
+    pub category: Category,
     /// What it teaches.
     pub topics: Vec<String>,
     /// Icons of what happens in it.
@@ -76,57 +76,61 @@ const FOREMOST: [&str; 21] = [
     "broken-no-sessions",
 ];
 
-impl Scene {
-    fn new(entry: &GalleryEntry, catalogue: &Catalogue) -> Self {
+impl GalleryItem {
+    fn new(entry: &GalleryEntry, catalog: &Catalogue) -> Self {
         let document = json::parse(entry.json).unwrap_or_default();
         let list = |name: &str| document.get(name).and_then(Value::as_array).cloned().unwrap_or_default();
         let mut icons: Vec<&'static str> = Vec::new();
         for fault in list("faults") {
-            let icon = fault.get("kind").and_then(Value::as_str).map_or("", tool::icon);
+            let icon = fault.get("kind").and_then(Value::as_str).map_or("", tool::fault_icon);
             if !icon.is_empty() && !icons.contains(&icon) && icons.len() < ICONS {
                 icons.push(icon);
             }
         }
         let kind = match () {
-            () if entry.id.starts_with("broken-") => Kind::Mistake,
-            () if list("moments").is_empty() => Kind::SetUp,
-            () => Kind::Story,
+            () if entry.id.starts_with("broken-") => Category::PlantedBug,
+            () if list("moments").is_empty() => Category::Sandbox,
+            () => Category::Story,
         };
         let topics = list("topics").iter().filter_map(Value::as_str).map(str::to_owned).collect();
-        let system = catalogue.algorithm(entry.pattern, entry.algorithm);
+        let system = catalog.algorithm(entry.pattern, entry.algorithm);
         Self {
             id: entry.id,
             title: entry.title,
             notes: entry.notes,
             pattern: entry.pattern,
             algorithm: entry.algorithm,
-            system: system.map_or_else(|| entry.algorithm.to_owned(), |known| known.label.clone()),
-            kind,
+            system_label: system.map_or_else(|| entry.algorithm.to_owned(), |known| known.label.clone()),
+            category: kind,
             topics,
             icons,
         }
     }
 
     /// Whether its notes speak of a run over many seeds.
-    pub fn sweeps(&self) -> bool {
+    pub fn suggests_sweep(&self) -> bool {
         self.topics.iter().any(|topic| topic == "many seeds")
     }
 
-    fn doc(&self, catalogue: &Catalogue) -> Doc {
-        let pattern = catalogue.pattern(self.pattern).map_or("", |pattern| pattern.label.as_str());
-        let topics =
-            self.topics.iter().flat_map(|topic| words(&format!("{topic} {}", called(topic)))).collect();
-        let system = words(&format!("{} {} {pattern} {}", self.system, self.algorithm, self.pattern));
-        let fields = vec![(8, words(self.title)), (7, topics), (4, system), (2, words(self.notes))];
-        Doc { id: self.id.to_owned(), fields }
+    fn doc(&self, catalog: &Catalogue) -> Document {
+        let pattern = catalog.pattern(self.pattern).map_or("", |pattern| pattern.label.as_str());
+        let topics = self
+            .topics
+            .iter()
+            .flat_map(|topic| tokenize(&format!("{topic} {}", topic_label(topic))))
+            .collect();
+        let system =
+            tokenize(&format!("{} {} {pattern} {}", self.system_label, self.algorithm, self.pattern));
+        let fields = vec![(8, tokenize(self.title)), (7, topics), (4, system), (2, tokenize(self.notes))];
+        Document { id: self.id.to_owned(), fields }
     }
 
     /// Whether the choices other than words leave it in the list.
-    fn fits(&self, query: &Query) -> bool {
+    fn fits(&self, query: &GalleryQuery) -> bool {
         let pattern = match query.pattern.as_str() {
             "" => true,
-            MISTAKES => self.kind == Kind::Mistake,
-            id => self.pattern == id && self.kind != Kind::Mistake,
+            PLANTED_BUGS => self.category == Category::PlantedBug,
+            id => self.pattern == id && self.category != Category::PlantedBug,
         };
         pattern
             && (query.system.is_empty() || query.system == self.algorithm)
@@ -135,55 +139,58 @@ impl Scene {
 }
 
 /// What the page calls a topic; the field's own terms stay as they are.
-pub fn called(topic: &str) -> String {
+pub fn topic_label(topic: &str) -> String {
     known(&format!("topic-{}", topic.to_lowercase().replace(' ', "-"))).unwrap_or_else(|| topic.to_owned())
 }
 
 /// All scenarios, with what finds them.
 #[derive(Clone, Debug)]
-pub struct Scenes {
+pub struct GalleryIndex {
     /// Stories first, then set-ups, then mistakes; the patterns in their order.
-    pub list: Vec<Scene>,
-    docs: Vec<Doc>,
+    pub items: Vec<GalleryItem>,
+    docs: Vec<Document>,
 }
 
-impl Scenes {
+impl GalleryIndex {
     /// Those of the gallery.
-    pub fn new(catalogue: &Catalogue) -> Self {
-        let mut list: Vec<Scene> = gallery().iter().map(|entry| Scene::new(entry, catalogue)).collect();
-        let rank = |scene: &Scene| catalogue.patterns.iter().position(|pattern| pattern.id == scene.pattern);
-        let order = |scene: &Scene| FOREMOST.iter().position(|id| *id == scene.id).unwrap_or(FOREMOST.len());
-        list.sort_by_key(|scene| (scene.kind, rank(scene), order(scene)));
-        let docs = list.iter().map(|scene| scene.doc(catalogue)).collect();
-        Self { list, docs }
+    pub fn new(catalog: &Catalogue) -> Self {
+        let mut list: Vec<GalleryItem> =
+            gallery().iter().map(|entry| GalleryItem::new(entry, catalog)).collect();
+        let rank =
+            |item: &GalleryItem| catalog.patterns.iter().position(|pattern| pattern.id == item.pattern);
+        let order =
+            |item: &GalleryItem| FOREMOST.iter().position(|id| *id == item.id).unwrap_or(FOREMOST.len());
+        list.sort_by_key(|item| (item.category, rank(item), order(item)));
+        let docs = list.iter().map(|item| item.doc(catalog)).collect();
+        Self { items: list, docs }
     }
 
     /// Those that are looked for: by words the best first, otherwise in their order.
-    pub fn found(&self, query: &Query, concepts: &[Concept]) -> Found {
-        let places: Vec<usize> = (0..self.list.len()).filter(|at| self.list[*at].fits(query)).collect();
-        let docs: Vec<Doc> = places.iter().map(|at| self.docs[*at].clone()).collect();
-        let found = find(&docs, concepts, &query.words);
-        Found { places: found.places.into_iter().map(|at| places[at]).collect(), ..found }
+    pub fn search(&self, query: &GalleryQuery, concepts: &[Concept]) -> SearchResults {
+        let places: Vec<usize> = (0..self.items.len()).filter(|at| self.items[*at].fits(query)).collect();
+        let docs: Vec<Document> = places.iter().map(|at| self.docs[*at].clone()).collect();
+        let found = find(&docs, concepts, &query.text);
+        SearchResults { indices: found.indices.into_iter().map(|at| places[at]).collect(), ..found }
     }
 
     /// The topics of several scenarios, by the alphabet, but for those that are patterns or systems: these are chosen by
     /// themselves.
-    pub fn topics(&self, catalogue: &Catalogue) -> Vec<&str> {
+    pub fn topics(&self, catalog: &Catalogue) -> Vec<&str> {
         let mut all: Vec<&str> =
-            self.list.iter().flat_map(|scene| &scene.topics).map(String::as_str).collect();
+            self.items.iter().flat_map(|item| &item.topics).map(String::as_str).collect();
         all.sort_by_key(|topic| topic.to_lowercase());
         let groups = all.chunk_by(|a, b| a == b).filter(|group| group.len() >= TOPIC).map(|group| group[0]);
         let pattern = |topic: &str| {
-            catalogue.patterns.iter().any(|known| known.id.replace('_', " ").eq_ignore_ascii_case(topic))
+            catalog.patterns.iter().any(|known| known.id.replace('_', " ").eq_ignore_ascii_case(topic))
         };
-        let system = |topic: &str| self.list.iter().any(|scene| scene.system == topic);
+        let system = |topic: &str| self.items.iter().any(|item| item.system_label == topic);
         groups.filter(|topic| !pattern(topic) && !system(topic) && !KINDS.contains(topic)).collect()
     }
 
     /// The algorithms that there are scenarios of: id and name, by the alphabet.
     pub fn systems(&self) -> Vec<(&str, &str)> {
         let mut all: Vec<(&str, &str)> =
-            self.list.iter().map(|scene| (scene.algorithm, scene.system.as_str())).collect();
+            self.items.iter().map(|item| (item.algorithm, item.system_label.as_str())).collect();
         all.sort_by_key(|(_, name)| name.to_lowercase());
         all.dedup();
         all
@@ -192,20 +199,21 @@ impl Scenes {
 
 #[cfg(test)]
 mod tests {
-    use super::super::terms;
-    use super::*;
     use netsplit_lab::declared::shared;
 
+    use super::*;
+    use crate::pages::terms::{self, Term};
+
     fn asks(question: &str) -> Vec<&'static str> {
-        let scenes = Scenes::new(shared());
-        let concepts: Vec<Concept> = terms::read(include_str!("../../../static/glossary.json"))
+        let scenes = GalleryIndex::new(shared());
+        let concepts: Vec<Concept> = terms::parse(include_str!("../../../static/glossary.json"))
             .iter()
-            .map(terms::Term::concept)
+            .map(Term::to_concept)
             .collect();
-        let query = Query { words: question.to_owned(), ..Query::default() };
-        let found = scenes.found(&query, &concepts);
-        assert!(found.whole, "{question}: not all of its words are met");
-        found.places.into_iter().take(6).map(|at| scenes.list[at].id).collect()
+        let query = GalleryQuery { text: question.to_owned(), ..GalleryQuery::default() };
+        let found = scenes.search(&query, &concepts);
+        assert!(found.all_terms_matched, "{question}: not all of its words are met");
+        found.indices.into_iter().take(6).map(|at| scenes.items[at].id).collect()
     }
 
     #[test]
@@ -246,17 +254,17 @@ mod tests {
 
     #[test]
     fn mistakes_stand_apart() {
-        let scenes = Scenes::new(shared());
-        assert!(FOREMOST.iter().all(|id| scenes.list.iter().any(|scene| scene.id == *id)));
+        let scenes = GalleryIndex::new(shared());
+        assert!(FOREMOST.iter().all(|id| scenes.items.iter().any(|item| item.id == *id)));
         assert!(scenes.topics(shared()).contains(&"split brain"));
         assert!(!scenes.topics(shared()).contains(&"Raft"));
         let count = |pattern: &str| {
-            let query = Query { pattern: pattern.to_owned(), ..Query::default() };
-            scenes.found(&query, &[]).places.len()
+            let query = GalleryQuery { pattern: pattern.to_owned(), ..GalleryQuery::default() };
+            scenes.search(&query, &[]).indices.len()
         };
         let patterns: usize = shared().patterns.iter().map(|pattern| count(&pattern.id)).sum();
-        assert!(count(MISTAKES) > 20);
-        assert_eq!(patterns + count(MISTAKES), count(""));
-        assert!(scenes.list.is_sorted_by_key(|scene| scene.kind));
+        assert!(count(PLANTED_BUGS) > 20);
+        assert_eq!(patterns + count(PLANTED_BUGS), count(""));
+        assert!(scenes.items.is_sorted_by_key(|item| item.category));
     }
 }

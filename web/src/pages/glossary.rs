@@ -5,15 +5,15 @@ use netsplit_lab::text::say;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::Wish;
-use super::card::opens;
-use super::keys::{SEARCH, keys};
-use super::query::Query;
+use super::PageMsg;
+use super::assets::{Asset, use_asset};
+use super::card::open_on_click;
+use super::keyboard::{SEARCH_FIELD_SELECTOR, on_list_key};
+use super::query::GalleryQuery;
 use super::search::find;
 use super::terms::{self, Term};
-use super::texts::{File, use_file};
 use crate::browser;
-use crate::view::icons::icon;
+use crate::widgets::icons::icon;
 
 /// What the glossary is made of.
 #[derive(Clone, PartialEq, Properties)]
@@ -21,7 +21,7 @@ pub struct Props {
     /// The term that the address names, by its id; none where it is empty.
     pub term: String,
     /// Hears what it asks of the run.
-    pub on: Callback<Wish>,
+    pub dispatch: Callback<PageMsg>,
 }
 
 /// Scenarios that a term names.
@@ -30,9 +30,9 @@ const SCENES: usize = 2;
 /// The glossary.
 #[component]
 pub fn Glossary(props: &Props) -> Html {
-    let file = use_file(File::Glossary);
+    let file = use_asset(Asset::Glossary);
     let missing = file.as_ref().is_some_and(|file| file.is_empty());
-    let terms = use_memo(file, |file| file.as_deref().map(terms::read).unwrap_or_default());
+    let terms = use_memo(file, |file| file.as_deref().map(terms::parse).unwrap_or_default());
     let words = use_state_eq(String::new);
     {
         // To the term, once it is there; otherwise to where one is looked for.
@@ -44,15 +44,15 @@ pub fn Glossary(props: &Props) -> Html {
             words.set(String::new());
             let known = !term.is_empty() && browser::focus(&format!("[id='glossary/{term}']"));
             if !known {
-                browser::focus(if browser::matches("(hover:hover) and (pointer:fine)") {
-                    SEARCH
+                browser::focus(if browser::media_matches("(hover:hover) and (pointer:fine)") {
+                    SEARCH_FIELD_SELECTOR
                 } else {
                     ".terms h1"
                 });
             }
         });
     }
-    let docs = use_memo(terms.clone(), |terms| terms.iter().map(Term::doc).collect::<Vec<_>>());
+    let docs = use_memo(terms.clone(), |terms| terms.iter().map(Term::to_document).collect::<Vec<_>>());
     let found = find(&docs, &[], &words);
     let typed = {
         let words = words.clone();
@@ -72,17 +72,17 @@ pub fn Glossary(props: &Props) -> Html {
         }
     };
     let label = say("glossary-find", &[]);
-    let note = match (missing, found.places.is_empty() && !terms.is_empty()) {
+    let note = match (missing, found.indices.is_empty() && !terms.is_empty()) {
         (true, _) => say("glossary-missing", &[]),
         (false, true) => say("glossary-none", &[]),
         (false, false) => String::new(),
     };
     html! {
-        <main class="shelves terms" onkeydown={|event: KeyboardEvent| keys(&event, ".termcard")}>
+        <main class="shelves terms" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".termcard")}>
             <div class="finder">
                 <h1 tabindex="-1">{say("glossary-title", &[])}</h1>
                 <label class="findbox">
-                    {icon("i-search", "").done()}
+                    {icon("i-search", "").build()}
                     <input class="pagefind" type="search" aria-label={label.clone()} placeholder={label} value={(*words).clone()}
                         autocomplete="off" spellcheck="false" oninput={typed} onkeydown={key} />
                     <kbd aria-hidden="true">{"/"}</kbd>
@@ -91,20 +91,20 @@ pub fn Glossary(props: &Props) -> Html {
             </div>
             <p class="nothing" role="status">{note}</p>
             <div class="termlist">
-                {for found.places.iter().map(|at| entry(&terms[*at], &props.term, &props.on))}
+                {for found.indices.iter().map(|at| entry(&terms[*at], &props.term, &props.dispatch))}
             </div>
         </main>
     }
 }
 
 /// A term with all that is said of it.
-fn entry(term: &Term, named: &str, on: &Callback<Wish>) -> Html {
+fn entry(term: &Term, named: &str, dispatch: &Callback<PageMsg>) -> Html {
     // What its address names.
     let id = format!("glossary/{}", term.id);
     let shown = term.scenes.iter().filter_map(|id| scenario(id)).take(SCENES).map(|entry| {
-        html! { <li><a href={format!("?scenario={}", entry.id)} onclick={opens(on, entry.id)}>{entry.title}</a></li> }
+        html! { <li><a href={format!("?scenario={}", entry.id)} onclick={open_on_click(dispatch, entry.id)}>{entry.title}</a></li> }
     });
-    let more = Query { words: term.term.clone(), ..Query::default() };
+    let more = GalleryQuery { text: term.term.clone(), ..GalleryQuery::default() };
     html! {
         <article key={term.id.clone()} {id} class="termcard" tabindex="-1"
             aria-labelledby={format!("name-{}", term.id)} aria-current={(term.id == named).then_some("true")}>
@@ -122,7 +122,7 @@ fn entry(term: &Term, named: &str, on: &Callback<Wish>) -> Html {
                 <ul>
                     {for shown}
                     if term.scenes.len() > SCENES {
-                        <li><a href={more.hash()}>{say("glossary-more", &[])}</a></li>
+                        <li><a href={more.to_fragment()}>{say("glossary-more", &[])}</a></li>
                     }
                 </ul>
             }

@@ -7,18 +7,18 @@ use yew::prelude::*;
 use crate::browser;
 
 /// The search field of a page.
-pub const SEARCH: &str = ".pagefind";
+pub const SEARCH_FIELD_SELECTOR: &str = ".pagefind";
 
 /// Hears the keys of a page; `list` finds what arrows walk along.
-pub fn keys(event: &KeyboardEvent, list: &str) {
+pub fn on_list_key(event: &KeyboardEvent, list: &str) {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return;
     }
     let Some(target) = event.target_dyn_into::<Element>() else { return };
     let typing = matches!(target.tag_name().as_str(), "INPUT" | "SELECT");
     let moved = match event.key().as_str() {
-        "/" if !typing => browser::focus(SEARCH),
-        "ArrowDown" if target.matches(SEARCH).unwrap_or(false) => browser::focus(list),
+        "/" if !typing => browser::focus(SEARCH_FIELD_SELECTOR),
+        "ArrowDown" if target.matches(SEARCH_FIELD_SELECTOR).unwrap_or(false) => browser::focus(list),
         key if target.matches(list).unwrap_or(false) => walk(&target, key, list),
         _ => false,
     };
@@ -51,7 +51,7 @@ fn walk(from: &Element, key: &str, list: &str) -> bool {
         "ArrowLeft" => here.checked_sub(1),
         "ArrowDown" => row(true),
         "ArrowUp" => match row(false) {
-            None => return browser::focus(SEARCH),
+            None => return browser::focus(SEARCH_FIELD_SELECTOR),
             up => up,
         },
         "Home" => Some(0),

@@ -3,66 +3,66 @@
 use netsplit_lab::text::say;
 use yew::prelude::*;
 
-use super::Wish;
+use super::PageMsg;
 use super::course::Course;
 use super::gallery::Gallery;
 use super::glossary::Glossary;
-use super::place::Place;
+use super::route::Route;
 use crate::browser;
-use crate::view::icons::icon;
-use crate::view::language;
+use crate::language::view::language_picker;
+use crate::widgets::icons::icon;
 
 /// What a page is made of.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     /// Which page it is.
-    pub place: Place,
+    pub route: Route,
     /// Hears what it asks of the run.
-    pub on: Callback<Wish>,
+    pub dispatch: Callback<PageMsg>,
 }
 
 /// A page with its bar.
 #[component]
-pub fn Pages(props: &Props) -> Html {
-    let Props { place, on } = props;
-    let title = match place {
-        Place::Course => "course-title",
-        Place::Gallery => "gallery-title",
-        Place::Glossary(_) => "glossary-title",
+pub fn PageLayout(props: &Props) -> Html {
+    let Props { route, dispatch } = props;
+    let title = match route {
+        Route::Course => "course-title",
+        Route::Gallery => "gallery-title",
+        Route::Glossary(_) => "glossary-title",
     };
     let title = say(title, &[]);
-    let (course, gallery) = (*place == Place::Course, *place == Place::Gallery);
+    let (is_course, gallery) = (*route == Route::Course, *route == Route::Gallery);
     use_effect_with(title, |title| browser::set_title(title));
-    let entry = |picture: &str, name: &str| {
-        html! { <>{icon(picture, "").done()}<span class="word">{say(name, &[])}</span></> }
+    let entry = |icon_id: &str, name: &str| {
+        html! { <>{icon(icon_id, "").build()}<span class="word">{say(name, &[])}</span></> }
     };
     let page = |to: &'static str, current: bool, inside: Html| {
         html! { <a class="btn" href={to} aria-current={current.then_some("page")}>{inside}</a> }
     };
-    let wishes = |wish: Wish| on.reform(move |_: MouseEvent| wish.clone());
+    let emits = |msg: PageMsg| dispatch.reform(move |_: MouseEvent| msg.clone());
     html! {
         <div class="pages" tabindex="-1">
             <header class="top">
                 <a class="brand" href="./?first=1" aria-label={say("top-brand", &[])}>
-                    {icon("i-brand", "i22").done()}<span>{"netsplit"}</span>
+                    {icon("i-brand", "i22").build()}<span>{"netsplit"}</span>
                 </a>
                 <span class="grow" />
                 <nav aria-label={say("pages-nav", &[])}>
-                    <button class="btn" onclick={wishes(Wish::Back)}>{entry("i-left", "pages-back")}</button>
-                    {page("#course", course, entry("i-book", "pages-course"))}
+                    <button class="btn" onclick={emits(PageMsg::BackToRun)}>{entry("i-left", "pages-back")}</button>
+                    {page("#course", is_course, entry("i-book", "pages-course"))}
                     {page("#gallery", gallery, entry("i-gallery", "pages-gallery"))}
-                    {page("#glossary", !course && !gallery, entry("i-list", "pages-glossary"))}
+                    {page("#glossary", !is_course && !gallery, entry("i-list", "pages-glossary"))}
                     <span class="sep" />
-                    {language::choice(on.reform(Wish::Speak)).done()}
-                    <button class="btn sq" aria-label={say("pages-theme", &[])} onclick={wishes(Wish::Theme)}>
-                        {icon("i-theme", "").done()}
+                    {language_picker(dispatch.reform(PageMsg::SetLanguage)).build()}
+                    <button class="btn sq" aria-label={say("pages-theme", &[])} onclick={emits(PageMsg::ToggleTheme)}>
+                        {icon("i-theme", "").build()}
                     </button>
                 </nav>
             </header>
-            {match place {
-                Place::Course => html! { <Course {on} /> },
-                Place::Gallery => html! { <Gallery {on} /> },
-                Place::Glossary(term) => html! { <Glossary {on} term={term.clone()} /> },
+            {match route {
+                Route::Course => html! { <Course {dispatch} /> },
+                Route::Gallery => html! { <Gallery {dispatch} /> },
+                Route::Glossary(term) => html! { <Glossary {dispatch} term={term.clone()} /> },
             }}
         </div>
     }

@@ -1,52 +1,50 @@
-//! Pages of their own: the course, the gallery and the glossary. They lie over the run, which waits beneath them as it was.
+//! The course, the gallery and the glossary.
 //!
-//! - [`place`]: which page an address asks for;
-//! - [`course`], [`gallery`], [`glossary`]: the pages, as function components;
-//! - [`scenes`], [`terms`]: what they show, in plain data;
-//! - [`search`]: finding by words, forgiving;
-//! - [`texts`]: files beside the program that only these pages need;
-//! - [`tip`]: what a word means, said beside it.
+//! These pages cover the run, which stays paused underneath. `route` parses the URL fragment and `layout`
+//! frames the page. `gallery_index` and `terms` hold the content, `search` finds entries in it, and `assets`
+//! fetches the files that only these pages need. The glossary `tooltip` and the "About this model" dialog
+//! (`fidelity`) live here because they use those files too.
 
+mod assets;
 mod card;
 mod course;
 mod fidelity;
-mod frame;
 mod gallery;
+mod gallery_index;
 mod glossary;
-mod keys;
-pub mod place;
+mod keyboard;
+mod layout;
 mod query;
-mod scenes;
-pub mod search;
+pub mod route;
+mod search;
 pub mod terms;
-mod texts;
-mod tip;
+mod tooltip;
 
 use yew::prelude::*;
 
-use crate::app::Msg;
-use crate::model::sweep::Deed;
-use crate::model::ui::PageDeed;
-use place::Place;
+use self::route::Route;
+use crate::app::msg::Msg;
+use crate::shell::model::ShellMsg;
+use crate::sweep::model::SweepMsg;
 
 /// What a page asks of the run beneath it.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Wish {
+pub enum PageMsg {
     /// Opens a scenario of the gallery, by its id.
-    Open(String),
+    OpenScenario(String),
     /// Runs one with many seeds.
-    Seeds(String),
+    SweepScenario(String),
     /// Back to the run.
-    Back,
+    BackToRun,
     /// The other theme.
-    Theme,
+    ToggleTheme,
     /// Another language, by its code.
-    Speak(String),
+    SetLanguage(String),
 }
 
 /// What is said beside a word of the page that stands in the glossary.
-pub fn explained(word: &web_sys::Element) -> Html {
-    html! { <tip::Tip word={word.clone()} /> }
+pub fn term_tooltip(word: &web_sys::Element) -> Html {
+    html! { <tooltip::Tooltip word={word.clone()} /> }
 }
 
 /// The body of "About this model" for the system in this folder.
@@ -55,13 +53,13 @@ pub fn about_model(folder: &'static str) -> Html {
 }
 
 /// The page at this place; `on` hears what it asks of the run.
-pub fn page(place: &Place, on: &Callback<Msg>) -> Html {
-    let on = on.reform(|wish| match wish {
-        Wish::Open(id) => Msg::Gallery(id),
-        Wish::Seeds(id) => Deed::Gallery(id).into(),
-        Wish::Back => PageDeed::Dialog(None).into(),
-        Wish::Theme => PageDeed::Theme.into(),
-        Wish::Speak(code) => PageDeed::Speak(code).into(),
+pub fn view(route: &Route, dispatch: &Callback<Msg>) -> Html {
+    let dispatch = dispatch.reform(|msg| match msg {
+        PageMsg::OpenScenario(id) => Msg::OpenGalleryScenario(id),
+        PageMsg::SweepScenario(id) => SweepMsg::SweepGalleryScenario(id).into(),
+        PageMsg::BackToRun => ShellMsg::SetDialog(None).into(),
+        PageMsg::ToggleTheme => ShellMsg::ToggleTheme.into(),
+        PageMsg::SetLanguage(code) => ShellMsg::SetLanguage(code).into(),
     });
-    html! { <frame::Pages place={place.clone()} {on} /> }
+    html! { <layout::PageLayout route={route.clone()} {dispatch} /> }
 }

@@ -6,10 +6,10 @@ use netsplit_lab::scenario::address::parameter;
 
 /// What is looked for. What is empty rules nothing out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Query {
+pub struct GalleryQuery {
     /// Words, as they were typed.
-    pub words: String,
-    /// A pattern's id, or [`MISTAKES`].
+    pub text: String,
+    /// A pattern's id, or [`PLANTED_BUGS`].
     pub pattern: String,
     /// An algorithm's id.
     pub system: String,
@@ -18,20 +18,20 @@ pub struct Query {
 }
 
 /// In the place of a pattern: the mistakes on purpose.
-pub const MISTAKES: &str = "mistakes";
+pub const PLANTED_BUGS: &str = "mistakes";
 
-impl Query {
+impl GalleryQuery {
     /// What a fragment says.
-    pub fn read(hash: &str) -> Self {
+    pub fn parse(hash: &str) -> Self {
         let said = |name: &str| parameter(hash, name).unwrap_or_default();
-        Self { words: said("find"), pattern: said("pattern"), system: said("system"), topic: said("topic") }
+        Self { text: said("find"), pattern: said("pattern"), system: said("system"), topic: said("topic") }
     }
 
     /// The fragment that says so.
-    pub fn hash(&self) -> String {
+    pub fn to_fragment(&self) -> String {
         let mut hash = "#gallery".to_owned();
         let parts = [
-            ("find", &self.words),
+            ("find", &self.text),
             ("pattern", &self.pattern),
             ("system", &self.system),
             ("topic", &self.topic),
@@ -66,13 +66,13 @@ mod tests {
 
     #[test]
     fn what_is_looked_for_survives_the_address() {
-        let query = Query {
-            words: "R + W > N, 50% & more: ü".to_owned(),
+        let query = GalleryQuery {
+            text: "R + W > N, 50% & more: ü".to_owned(),
             topic: "split brain".to_owned(),
-            ..Query::default()
+            ..GalleryQuery::default()
         };
-        assert_eq!(Query::read(&query.hash()), query);
-        assert_eq!(Query::default().hash(), "#gallery");
-        assert!(Query::read("#gallery").is_empty());
+        assert_eq!(GalleryQuery::parse(&query.to_fragment()), query);
+        assert_eq!(GalleryQuery::default().to_fragment(), "#gallery");
+        assert!(GalleryQuery::parse("#gallery").is_empty());
     }
 }

@@ -2,18 +2,18 @@
 
 /// A page of its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum Route {
     /// The course.
     Course,
-    /// The gallery; what is looked for there stands behind it ([`super::query`]).
+    /// The gallery; what is looked for there stands behind it (`pages::query`).
     Gallery,
     /// The glossary, at the term of this id; at its start where that is empty.
     Glossary(String),
 }
 
-impl Place {
+impl Route {
     /// The page that a fragment asks for; nothing where it asks for none.
-    pub fn read(hash: &str) -> Option<Self> {
+    pub fn parse(hash: &str) -> Option<Self> {
         let whole = hash.trim_start_matches('#');
         let path = whole.split('&').next().unwrap_or_default();
         match path.split_once('/').unwrap_or((path, "")) {
@@ -27,18 +27,19 @@ impl Place {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use netsplit_lab::scenario::address::{Asked, asked};
+
+    use super::*;
 
     #[test]
     fn a_fragment_names_a_page_or_none() {
-        let term = |id: &str| Some(Place::Glossary(id.to_owned()));
-        assert_eq!(Place::read("#glossary/quorum"), term("quorum"));
-        assert_eq!(Place::read("#glossary"), term(""));
-        assert_eq!(Place::read("#course"), Some(Place::Course));
-        assert_eq!(Place::read("#gallery&find=lag"), Some(Place::Gallery));
+        let term = |id: &str| Some(Route::Glossary(id.to_owned()));
+        assert_eq!(Route::parse("#glossary/quorum"), term("quorum"));
+        assert_eq!(Route::parse("#glossary"), term(""));
+        assert_eq!(Route::parse("#course"), Some(Route::Course));
+        assert_eq!(Route::parse("#gallery&find=lag"), Some(Route::Gallery));
         for other in ["", "#", "#s=1.abc.00000000", "#help", "#scenario=gallery"] {
-            assert_eq!(Place::read(other), None, "{other}");
+            assert_eq!(Route::parse(other), None, "{other}");
         }
         // No page is taken for a run.
         for page in ["#gallery", "#gallery&find=2.5&pattern=time", "#glossary/p99"] {

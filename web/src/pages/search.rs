@@ -5,7 +5,7 @@ use netsplit_lab::text::say;
 
 /// Something that can be found.
 #[derive(Clone, Debug, Default)]
-pub struct Doc {
+pub struct Document {
     /// By which other names' lists know it.
     pub id: String,
     /// Its texts: how much a word in it counts, and the words.
@@ -18,20 +18,20 @@ pub struct Concept {
     /// Each name as its words.
     pub names: Vec<Vec<String>>,
     /// What shows it, best first.
-    pub shown: Vec<String>,
+    pub document_ids: Vec<String>,
 }
 
 /// What was found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Found {
+pub struct SearchResults {
     /// Places in the list of documents, best first.
-    pub places: Vec<usize>,
+    pub indices: Vec<usize>,
     /// Each has all that was looked for.
-    pub whole: bool,
+    pub all_terms_matched: bool,
 }
 
 /// The words of a text, without their endings.
-pub fn words(text: &str) -> Vec<String> {
+pub fn tokenize(text: &str) -> Vec<String> {
     plain(text).iter().map(|word| stem(word)).collect()
 }
 
@@ -125,16 +125,16 @@ struct Typed {
 
 /// Finds what has all the words of a question, or one of the other names of what these say; where nothing has, whatever has
 /// the most of them. Without words everything is found, in its order.
-pub fn find(docs: &[Doc], concepts: &[Concept], question: &str) -> Found {
+pub fn find(docs: &[Document], concepts: &[Concept], question: &str) -> SearchResults {
     let mut asked = plain(question);
     // Words that questions are made of, not answers.
     let empty = format!(" {} ", say("search-empty", &[]));
-    let tells = |word: &String| !empty.contains(&format!(" {word} "));
-    if asked.iter().any(tells) {
-        asked.retain(tells);
+    let is_significant = |word: &String| !empty.contains(&format!(" {word} "));
+    if asked.iter().any(is_significant) {
+        asked.retain(is_significant);
     }
     if asked.is_empty() {
-        return Found { places: (0..docs.len()).collect(), whole: true };
+        return SearchResults { indices: (0..docs.len()).collect(), all_terms_matched: true };
     }
     let spelt = |typed: &str| {
         let own = docs.iter().flat_map(|doc| &doc.fields).flat_map(|(_, words)| words);
@@ -169,7 +169,10 @@ pub fn find(docs: &[Doc], concepts: &[Concept], question: &str) -> Found {
     let most = found.iter().map(|(met, ..)| *met).max().unwrap_or(0);
     found.retain(|(met, ..)| *met == most);
     found.sort_by_key(|(_, score, place)| (std::cmp::Reverse(*score), *place));
-    Found { places: found.into_iter().map(|(.., place)| place).collect(), whole: most == asked.len() }
+    SearchResults {
+        indices: found.into_iter().map(|(.., place)| place).collect(),
+        all_terms_matched: most == asked.len(),
+    }
 }
 
 /// Which of the words that were typed name this; nothing where they do not.
@@ -184,8 +187,8 @@ fn says(concept: &Concept, asked: &[Typed]) -> Option<Vec<bool>> {
 }
 
 /// How well a document shows what is meant.
-fn shows(concept: &Concept, doc: &Doc) -> u32 {
-    if let Some(order) = concept.shown.iter().position(|id| *id == doc.id) {
+fn shows(concept: &Concept, doc: &Document) -> u32 {
+    if let Some(order) = concept.document_ids.iter().position(|id| *id == doc.id) {
         return 40_u32.saturating_sub(4 * order as u32).max(20);
     }
     let named = |(weight, words): &(u32, Vec<String>)| {
@@ -200,8 +203,8 @@ fn shows(concept: &Concept, doc: &Doc) -> u32 {
 mod tests {
     use super::*;
 
-    fn doc(id: &str, title: &str, notes: &str) -> Doc {
-        Doc { id: id.to_owned(), fields: vec![(5, words(title)), (1, words(notes))] }
+    fn doc(id: &str, title: &str, notes: &str) -> Document {
+        Document { id: id.to_owned(), fields: vec![(5, tokenize(title)), (1, tokenize(notes))] }
     }
 
     #[test]
@@ -215,23 +218,23 @@ mod tests {
             ("scale", "scaling"),
             ("elections", "elected"),
         ] {
-            assert_eq!(words(one), words(other), "{one} {other}");
+            assert_eq!(tokenize(one), tokenize(other), "{one} {other}");
         }
         for word in ["consensus", "loss", "redis", "lag", "p99"] {
-            assert_eq!(words(word), [word]);
+            assert_eq!(tokenize(word), [word]);
         }
     }
 
     #[test]
     fn accents_make_no_difference() {
         assert_eq!(plain("Überlast, líder, Größe"), ["uberlast", "lider", "grose"]);
-        assert_eq!(words("Uhrendrift"), words("uhrendrift"));
+        assert_eq!(tokenize("Uhrendrift"), tokenize("uhrendrift"));
     }
 
     #[test]
     fn mistakes_are_forgiven_where_nothing_is_spelt_so() {
         let docs = [doc("a", "A stale read", ""), doc("b", "The tail at scale", "")];
-        let find = |question: &str| find(&docs, &[], question).places;
+        let find = |question: &str| find(&docs, &[], question).indices;
         assert_eq!(find("stlae"), [0]);
         assert_eq!(find("stale"), [0], "scale is one letter away, but stale is a word");
         assert_eq!(find("reads STALE"), [0]);
@@ -247,11 +250,11 @@ mod tests {
             doc("b", "Both lead", ""),
             doc("c", "Something else", "with leaders"),
         ];
-        let names = ["Split brain", "two leaders", "two coordinators"].map(words).to_vec();
-        let concepts = [Concept { names, shown: vec!["b".to_owned()] }];
-        assert_eq!(find(&docs, &concepts, "split-brain").places, [1, 0]);
-        assert_eq!(find(&docs, &concepts, "splitt brian").places, [1, 0]);
+        let names = ["Split brain", "two leaders", "two coordinators"].map(tokenize).to_vec();
+        let concepts = [Concept { names, document_ids: vec!["b".to_owned()] }];
+        assert_eq!(find(&docs, &concepts, "split-brain").indices, [1, 0]);
+        assert_eq!(find(&docs, &concepts, "splitt brian").indices, [1, 0]);
         let found = find(&docs, &concepts, "split brain disk");
-        assert_eq!((found.places, found.whole), (vec![1, 0], false));
+        assert_eq!((found.indices, found.all_terms_matched), (vec![1, 0], false));
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::search::{Concept, Doc, words};
+use super::search::{Concept, Document, tokenize};
 
 /// A term.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -30,44 +30,49 @@ pub struct Term {
 
 impl Term {
     /// What finds it in the glossary.
-    pub fn doc(&self) -> Doc {
-        let many = |texts: &[String]| texts.iter().flat_map(|text| words(text)).collect();
+    pub fn to_document(&self) -> Document {
+        let many = |texts: &[String]| texts.iter().flat_map(|text| tokenize(text)).collect();
         let fields = vec![
-            (8, words(&self.term)),
+            (8, tokenize(&self.term)),
             (6, many(&self.also)),
             (4, many(&self.find)),
-            (1, words(&self.text)),
+            (1, tokenize(&self.text)),
         ];
-        Doc { id: self.id.clone(), fields }
+        Document { id: self.id.clone(), fields }
     }
 
     /// What it is called, for finding scenarios that show it.
-    pub fn concept(&self) -> Concept {
+    pub fn to_concept(&self) -> Concept {
         let names = || [&self.term].into_iter().chain(&self.also).chain(&self.find);
         // "Splitbrain", "hotkey".
-        let joined =
-            names().filter(|name| name.contains([' ', '-'])).map(|name| words(&name.replace([' ', '-'], "")));
-        Concept { names: names().map(|name| words(name)).chain(joined).collect(), shown: self.scenes.clone() }
+        let joined = names()
+            .filter(|name| name.contains([' ', '-']))
+            .map(|name| tokenize(&name.replace([' ', '-'], "")));
+        Concept {
+            names: names().map(|name| tokenize(name)).chain(joined).collect(),
+            document_ids: self.scenes.clone(),
+        }
     }
 }
 
 /// The term that these words name, if they name just one thing.
-pub fn named<'a>(terms: &'a [Term], asked: &str) -> Option<&'a Term> {
-    let asked = words(asked);
-    let is = |name: &String| words(name) == asked;
+pub fn find_by_name<'a>(terms: &'a [Term], asked: &str) -> Option<&'a Term> {
+    let asked = tokenize(asked);
+    let is = |name: &String| tokenize(name) == asked;
     let called = |term: &&Term| is(&term.term) || term.also.iter().any(is);
     terms.iter().find(called).filter(|_| !asked.is_empty())
 }
 
 /// The terms that a glossary file has, in the order of the alphabet; none where it is none.
-pub fn read(text: &str) -> Vec<Term> {
+pub fn parse(text: &str) -> Vec<Term> {
     serde_json::from_str(text).unwrap_or_default()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use netsplit_lab::gallery;
+
+    use super::*;
 
     fn all() -> Vec<Term> {
         serde_json::from_str(include_str!("../../../static/glossary.json")).expect("a glossary")
@@ -83,8 +88,8 @@ mod tests {
             assert!(term.text.ends_with('.'), "{}", term.id);
             let id = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
             assert!(term.id.chars().all(id), "{}", term.id);
-            for scene in &term.scenes {
-                assert!(gallery().iter().any(|entry| entry.id == *scene), "{}: {scene}", term.id);
+            for scenario_id in &term.scenes {
+                assert!(gallery().iter().any(|entry| entry.id == *scenario_id), "{}: {scenario_id}", term.id);
             }
             names.push(term.term.to_lowercase());
         }

@@ -4,8 +4,8 @@ use netsplit_lab::text::say;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::assets::{Asset, use_asset};
 use super::terms;
-use super::texts::{File, use_file};
 
 /// What it is made of.
 #[derive(Clone, PartialEq, Properties)]
@@ -14,11 +14,11 @@ pub struct Props {
     pub word: Element,
 }
 
-/// The explanation of one word. The style sheet puts it where `crate::view::term` says that the word is.
+/// The explanation of one word. The style sheet puts it where `widgets::terms` says that the word is.
 #[component]
-pub fn Tip(props: &Props) -> Html {
-    let glossary = use_file(File::Glossary);
-    let terms = use_memo(glossary, |file| file.as_deref().map(terms::read).unwrap_or_default());
+pub fn Tooltip(props: &Props) -> Html {
+    let glossary = use_asset(Asset::Glossary);
+    let terms = use_memo(glossary, |file| file.as_deref().map(terms::parse).unwrap_or_default());
     let id = props.word.get_attribute("data-term").unwrap_or_default();
     let Some(term) = terms.iter().find(|term| term.id == id) else { return html! {} };
     html! {

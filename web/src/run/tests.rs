@@ -1,22 +1,27 @@
 use netsplit_lab::default_scenario;
 use netsplit_lab::scenario::{Duration, Fault, Target};
 
-use super::*;
-use crate::model::block::Grip;
-use crate::model::ui::Selection;
+use super::actions::{Effects, RunMsg};
+use super::model::Run;
+use super::session::Session;
+use super::session::panels::PanelOptions;
+use super::undo::HistoryStep;
+use crate::playback::model::PlaybackMsg;
+use crate::shell::model::Selection;
+use crate::timeline::fault_drag::DragHandle;
 
 /// Raft after two seconds, standing still.
 fn raft() -> Run {
     let mut session = Session::open(default_scenario("leader_election", "raft")).expect("valid");
-    session.return_to(2_000_000_000, f64::MAX, || 0.0);
-    let mut run = Run::of(session);
+    session.seek_eagerly(2_000_000_000, f64::MAX, || 0.0);
+    let mut run = Run::with_session(session);
     look(&mut run);
     run
 }
 
 fn look(run: &mut Run) {
     let session = run.session.as_mut().expect("open");
-    run.panels = session.panels(None, (1, 0), true).into();
+    run.panels = session.panels(PanelOptions { log_entries: 1, charts: true }).into();
     run.frame = session.frame();
 }
 
@@ -24,65 +29,73 @@ fn session(run: &Run) -> &Session {
     run.session.as_ref().expect("open")
 }
 
-fn crash(node: &str) -> RunDeed {
+fn crash(node: &str) -> RunMsg {
     let mut fault = Fault::new(Duration::ZERO, "crash");
     fault.target = Target::Node(node.to_owned());
-    RunDeed::Inject(fault)
+    RunMsg::InjectFault(fault)
 }
 
 #[test]
 fn time_moves_and_stops_where_it_is_told_to() {
     let mut run = raft();
-    run.time(TimeDeed::Toggle);
+    run.update_playback(PlaybackMsg::TogglePlay);
     assert!(session(&run).playback.playing);
-    run.time(TimeDeed::Seek(1_000_000_000));
+    run.update_playback(PlaybackMsg::Seek(1_000_000_000));
     assert!(session(&run).playback.playing && session(&run).now() == 1_000_000_000);
-    run.time(TimeDeed::Slide(100_000_000));
+    run.update_playback(PlaybackMsg::SeekBy(100_000_000));
     assert!(session(&run).playback.playing && session(&run).now() == 1_100_000_000);
-    run.time(TimeDeed::SeekBy(-500_000_000));
+    run.update_playback(PlaybackMsg::PauseAndSeekBy(-500_000_000));
     assert!(!session(&run).playback.playing && session(&run).now() == 600_000_000);
-    let events = session(&run).events();
-    run.time(TimeDeed::Step(true));
-    assert_eq!(session(&run).events(), events + 1);
-    run.time(TimeDeed::Speed(0.5));
-    run.time(TimeDeed::Nudge(true));
+    let events = session(&run).event_count();
+    run.update_playback(PlaybackMsg::StepEvent { forward: true });
+    assert_eq!(session(&run).event_count(), events + 1);
+    run.update_playback(PlaybackMsg::SetSpeed(0.5));
+    run.update_playback(PlaybackMsg::StepSpeed { faster: true });
     assert!((session(&run).playback.speed - 1.0).abs() < 1e-9);
-    run.time(TimeDeed::Hold(true));
-    assert!(run.held);
-    assert_eq!(Run::default().time(TimeDeed::Toggle), None, "nothing is open");
+    run.update_playback(PlaybackMsg::SetScrubbing(true));
+    assert!(run.timeline_frozen);
+    assert_eq!(Run::default().update_playback(PlaybackMsg::TogglePlay), None, "nothing is open");
 }
 
 #[test]
 fn what_is_broken_can_be_healed_moved_and_taken_out() {
     let mut run = raft();
-    assert_eq!(run.does(RunDeed::HealAll).said.expect("said").text, "Nothing to heal.");
-    let done = run.does(crash("n3"));
-    assert_eq!((done.made, done.changed), (Some(0), true));
-    let refused = run.does(crash("n99"));
-    assert!(refused.made.is_none() && refused.said.is_some_and(|said| said.text.contains("n99")));
+    assert_eq!(run.update(RunMsg::HealAll).toast.expect("said").text, "Nothing to heal.");
+    let done = run.update(crash("n3"));
+    assert_eq!((done.new_fault, done.run_changed), (Some(0), true));
+    let refused = run.update(crash("n99"));
+    assert!(refused.new_fault.is_none() && refused.toast.is_some_and(|said| said.text.contains("n99")));
     look(&mut run);
     // By keys a fifth of a second earlier; by a hand a tenth of a second later.
     let at = |run: &Run| session(run).fault(0).expect("there").at.0;
     let was = at(&run);
-    assert!(run.does(RunDeed::Block(0, Grip::Whole, -200_000_000)).changed);
+    assert!(
+        run.update(RunMsg::NudgeFault { index: 0, handle: DragHandle::Whole, delta_ns: -200_000_000 })
+            .run_changed
+    );
     assert!(at(&run).abs_diff(was - 200_000_000) <= 1_000_000);
     look(&mut run);
     let was = at(&run);
-    run.does(RunDeed::Grab(0, Grip::Whole, 10.0, 1_000_000.0));
-    assert!(run.held && run.does(RunDeed::GrabTo(Some(110.0))) == Done::default());
-    assert!(run.does(RunDeed::GrabTo(None)).changed && run.take_drag() && !run.take_drag());
-    assert!(at(&run).abs_diff(was + 100_000_000) <= 1_000_000 && !run.held);
-    let done = run.does(RunDeed::Remove(0));
-    assert_eq!(done.selects, Some(Selection::None));
+    run.update(RunMsg::StartFaultDrag {
+        index: 0,
+        handle: DragHandle::Whole,
+        x: 10.0,
+        ns_per_px: 1_000_000.0,
+    });
+    assert!(run.timeline_frozen && run.update(RunMsg::DragFaultTo(110.0)) == Effects::default());
+    assert!(run.update(RunMsg::EndFaultDrag).run_changed && run.take_drag_click() && !run.take_drag_click());
+    assert!(at(&run).abs_diff(was + 100_000_000) <= 1_000_000 && !run.timeline_frozen);
+    let done = run.update(RunMsg::RemoveFault(0));
+    assert_eq!(done.select, Some(Selection::None));
     assert!(session(&run).fault(0).is_none());
 }
 
 #[test]
 fn a_tool_is_a_fault_or_an_action_of_the_algorithm() {
     let mut run = Run::default();
-    assert_eq!(run.tool("crash").map(|tool| tool.kind), Some("crash".to_owned()));
-    assert_eq!(run.tool("remove_node").map(|tool| tool.kind), Some("remove_node".to_owned()));
-    assert!(run.tool("nonsense").is_none());
-    run.tell_steps();
-    assert_eq!(run.steps, [None, None]);
+    assert_eq!(run.find_tool("crash").map(|tool| tool.kind), Some("crash".to_owned()));
+    assert_eq!(run.find_tool("remove_node").map(|tool| tool.kind), Some("remove_node".to_owned()));
+    assert!(run.find_tool("nonsense").is_none());
+    run.refresh_undo_labels();
+    assert_eq!([HistoryStep::Undo, HistoryStep::Redo].map(|step| run.step_label(step)), [None, None]);
 }

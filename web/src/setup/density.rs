@@ -1,6 +1,6 @@
 //! How spans are spread: a small curve.
 
-use super::format;
+use crate::util::format;
 
 /// Places of the curve.
 const BINS: usize = 60;
@@ -9,15 +9,24 @@ const GAP: f64 = 6.0;
 
 /// A curve on a ground of this size (px).
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Curve {
+pub struct DensityCurve {
     /// SVG path of its line.
-    pub line: String,
+    pub path: String,
     /// Where the median and the slowest hundredth are (px), with their names and where the middles of these are (px).
-    pub ticks: Vec<(f64, String, f64)>,
+    pub ticks: Vec<CurveTick>,
+}
+
+/// A percentile marked on the curve.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CurveTick {
+    pub x: f64,
+    pub label: String,
+    /// The center of the label (px), which shifts to avoid the edges and other labels.
+    pub label_x: f64,
 }
 
 /// The curve of spans (ns), the shortest first.
-pub fn curve(spans: &[u64], width: f64, height: f64) -> Curve {
+pub fn density_curve(spans: &[u64], width: f64, height: f64) -> DensityCurve {
     let at = |share: f64| spans.get((share * spans.len() as f64) as usize).copied().unwrap_or(0);
     let (middle, slow) = (at(0.5), at(0.99));
     let end = (slow as f64 * 1.12).max(middle as f64 * 2.0).max(1.0);
@@ -38,20 +47,28 @@ pub fn curve(spans: &[u64], width: f64, height: f64) -> Curve {
         line.push_str(&format!("L{across:.1} {:.1}", height - count / most * (height - 2.0)));
     }
     line.push_str(&format!("L{width:.1} {height:.1}"));
-    let mut ticks = vec![(x(middle as f64), format!("p50 {}", format::span(middle)), 0.0)];
+    let mut ticks = vec![CurveTick {
+        x: x(middle as f64),
+        label: format!("p50 {}", format::duration(middle)),
+        label_x: 0.0,
+    }];
     if slow > middle {
-        ticks.push((x(slow as f64), format!("p99 {}", format::span(slow)), 0.0));
+        ticks.push(CurveTick {
+            x: x(slow as f64),
+            label: format!("p99 {}", format::duration(slow)),
+            label_x: 0.0,
+        });
     }
     for tick in &mut ticks {
-        tick.2 = tick.0.min(width - half(&tick.1)).max(half(&tick.1));
+        tick.label_x = tick.x.min(width - half(&tick.label)).max(half(&tick.label));
     }
     // Names that would run into each other make room, to the left first.
     if let [a, b] = &mut ticks[..] {
-        let apart = half(&a.1) + half(&b.1) + GAP;
-        a.2 = a.2.min(b.2 - apart).max(half(&a.1));
-        b.2 = b.2.max(a.2 + apart);
+        let apart = half(&a.label) + half(&b.label) + GAP;
+        a.label_x = a.label_x.min(b.label_x - apart).max(half(&a.label));
+        b.label_x = b.label_x.max(a.label_x + apart);
     }
-    Curve { line, ticks }
+    DensityCurve { path: line, ticks }
 }
 
 /// About half of the width of a name (px).
@@ -61,42 +78,52 @@ fn half(name: &str) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use netsplit_lab::scenario::{Distribution, Duration};
 
-    fn of(law: &Distribution) -> Curve {
-        curve(&netsplit_lab::quantiles(law), 200.0, 30.0)
+    use super::*;
+    use crate::setup::distributions;
+
+    fn of(distribution: &Distribution) -> DensityCurve {
+        density_curve(&netsplit_lab::quantiles(distribution), 200.0, 30.0)
     }
 
     #[test]
-    fn ticks_are_where_the_law_has_them() {
+    fn ticks_match_the_percentiles() {
         let flat = of(&Distribution::Uniform { min: Duration::ZERO, max: Duration::from_millis(100) });
-        let names: Vec<&str> = flat.ticks.iter().map(|(_, name, _)| name.as_str()).collect();
+        let names: Vec<&str> = flat.ticks.iter().map(|tick| tick.label.as_str()).collect();
         assert!(names[0].starts_with("p50 50") && names[1].starts_with("p99 99"), "{names:?}");
-        let place = flat.ticks[0].0 / flat.ticks[1].0;
+        let place = flat.ticks[0].x / flat.ticks[1].x;
         assert!((place - 0.505).abs() < 0.01, "{place}");
         let steep = of(&Distribution::Exponential { mean: Duration::from_millis(10) });
         // ln 2 and ln 100 means.
-        assert!(steep.ticks[0].1.contains("6.9") && steep.ticks[1].1.contains("46"), "{:?}", steep.ticks);
+        assert!(
+            steep.ticks[0].label.contains("6.9") && steep.ticks[1].label.contains("46"),
+            "{:?}",
+            steep.ticks
+        );
     }
 
     #[test]
-    fn every_law_has_a_curve_on_its_ground() {
+    fn every_distribution_fits_the_drawing() {
         let some = Distribution::Exponential { mean: Duration::from_millis(5) };
-        for (kind, ..) in super::super::setup::LAWS {
-            let law = super::super::setup::recast(&some, kind).expect("a law");
-            let curve = of(&law);
+        for kind in distributions::DISTRIBUTION_KINDS.map(|kind| kind.id) {
+            let distribution = distributions::convert(&some, kind).expect("a law");
+            let curve = of(&distribution);
             assert!(
-                curve.line.starts_with("M0 30.0L") && !curve.line.contains("NaN"),
+                curve.path.starts_with("M0 30.0L") && !curve.path.contains("NaN"),
                 "{kind}: {}",
-                curve.line
+                curve.path
             );
-            assert!(curve.ticks.iter().all(|(x, ..)| (0.0..=200.0).contains(x)), "{kind}: {:?}", curve.ticks);
-            for (_, name, middle) in &curve.ticks {
+            assert!(
+                curve.ticks.iter().all(|tick| (0.0..=200.0).contains(&tick.x)),
+                "{kind}: {:?}",
+                curve.ticks
+            );
+            for CurveTick { label: name, label_x: middle, .. } in &curve.ticks {
                 assert!(half(name) <= *middle && middle + half(name) <= 200.0, "{kind}: {:?}", curve.ticks);
             }
             if let [a, b] = &curve.ticks[..] {
-                assert!(a.2 + half(&a.1) < b.2 - half(&b.1), "{kind}: {:?}", curve.ticks);
+                assert!(a.label_x + half(&a.label) < b.label_x - half(&b.label), "{kind}: {:?}", curve.ticks);
             }
         }
         assert_eq!(of(&Distribution::Constant(Duration::from_millis(3))).ticks.len(), 1);

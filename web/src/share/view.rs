@@ -3,34 +3,35 @@
 use netsplit_lab::text::{counted, plain};
 use yew::prelude::*;
 
-use super::dom::{El, el, fragment};
-use super::icons::icon;
-use super::island::{Change as Within, Props};
-use crate::app::Msg;
+use super::model::{EMBED_WIDTHS, EmbedOptions, Platform, PlatformOption, ShareInfo};
+use crate::app::msg::Msg;
 use crate::language;
-use crate::model::snippet::{Embed, Handout, Place, WIDTHS};
-use crate::model::spacetime::Deed;
-use crate::model::ui::PageDeed;
+use crate::shell::island::{IslandMsg, IslandProps};
+use crate::shell::model::ShellMsg;
+use crate::spacetime::model::DiagramMsg;
+use crate::widgets::controls;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
 
 /// A tab of the dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tab {
+pub enum ShareTab {
     /// The link.
     Link,
     /// A snippet for another page.
     Embed,
     /// The stage as an image.
-    Picture,
+    Image,
     /// The scenario, the trace, the numbers.
     File,
 }
 
 /// The tabs, each with the id of its name and its icon.
-const TABS: [(Tab, &str, &str); 4] = [
-    (Tab::Link, "share-link", "i-share"),
-    (Tab::Embed, "share-embed", "i-embed"),
-    (Tab::Picture, "share-picture", "i-eye"),
-    (Tab::File, "share-file", "i-list"),
+const TABS: [(ShareTab, &str, &str); 4] = [
+    (ShareTab::Link, "share-link", "i-share"),
+    (ShareTab::Embed, "share-embed", "i-embed"),
+    (ShareTab::Image, "share-picture", "i-eye"),
+    (ShareTab::File, "share-file", "i-list"),
 ];
 
 /// Panels that an embed can have, as the address names them, and the ids of their names.
@@ -43,54 +44,60 @@ const PANELS: [(&str, &str); 5] = [
 ];
 
 /// What is filled in.
-pub struct Form {
-    tab: Tab,
-    embed: Embed,
+pub struct ShareForm {
+    tab: ShareTab,
+    embed: EmbedOptions,
 }
 
 /// Something that is chosen.
 #[derive(Clone)]
-pub enum Change {
+pub enum ShareFormMsg {
     /// Another tab.
-    Tab(Tab),
+    SelectTab(ShareTab),
     /// Another embed.
-    Embed(Box<Embed>),
+    SetEmbedOptions(Box<EmbedOptions>),
 }
 
-impl Form {
+impl ShareForm {
     /// The link first.
     pub fn new(title: &str) -> Self {
-        let embed = Embed { language: language::chosen().to_owned(), ..Embed::new(title) };
-        Self { tab: Tab::Link, embed }
+        let embed =
+            EmbedOptions { language: language::explicit_choice().to_owned(), ..EmbedOptions::new(title) };
+        Self { tab: ShareTab::Link, embed }
     }
 
     /// Chooses something.
-    pub fn change(&mut self, change: Change) {
+    pub fn update(&mut self, change: ShareFormMsg) {
         match change {
-            Change::Tab(tab) => self.tab = tab,
-            Change::Embed(embed) => self.embed = *embed,
+            ShareFormMsg::SelectTab(tab) => self.tab = tab,
+            ShareFormMsg::SetEmbedOptions(embed) => self.embed = *embed,
         }
     }
 }
 
 /// The dialog's content.
-pub fn share(props: &Props, offer: &Handout, form: &Form, change: &Callback<Within>) -> El {
-    let tab = |(tab, name, id): (Tab, &'static str, &'static str)| {
+pub fn share_dialog(
+    props: &IslandProps,
+    offer: &ShareInfo,
+    form: &ShareForm,
+    on_edit: &Callback<IslandMsg>,
+) -> El {
+    let tab = |(tab, name, id): (ShareTab, &'static str, &'static str)| {
         el("button")
-            .set("role", "tab")
-            .set("aria-selected", tab == form.tab)
-            .sends(change, Within::Share(Change::Tab(tab)))
-            .with(icon(id, "i16"))
-            .with(plain(name))
+            .attr("role", "tab")
+            .attr("aria-selected", tab == form.tab)
+            .emit_on_click(on_edit, IslandMsg::ShareForm(ShareFormMsg::SelectTab(tab)))
+            .child(icon(id, "i16"))
+            .child(plain(name))
     };
-    let tabs = el("div").class("tabs").set("role", "tablist").each(TABS.into_iter().map(tab));
+    let tabs = el("div").class("tabs").attr("role", "tablist").children(TABS.into_iter().map(tab));
     let body = match form.tab {
-        Tab::Link => link(props, offer),
-        Tab::Embed => embed(props, offer, &form.embed, change),
-        Tab::Picture => {
+        ShareTab::Link => link(props, offer),
+        ShareTab::Embed => embed(props, offer, &form.embed, on_edit),
+        ShareTab::Image => {
             files(props, "share-stage", &[("stage-png", "share-png"), ("stage-svg", "share-svg")])
         }
-        Tab::File => files(
+        ShareTab::File => files(
             props,
             "share-files",
             &[
@@ -102,11 +109,11 @@ pub fn share(props: &Props, offer: &Handout, form: &Form, change: &Callback<With
             ],
         ),
     };
-    fragment().with(tabs).with(body)
+    fragment().child(tabs).child(body)
 }
 
-fn link(props: &Props, offer: &Handout) -> El {
-    let size = offer.here.chars().count();
+fn link(props: &IslandProps, offer: &ShareInfo) -> El {
+    let size = offer.cursor_url.chars().count();
     let tier = match size {
         0..=2000 => "share-short",
         2001..=8000 => "share-long",
@@ -114,95 +121,99 @@ fn link(props: &Props, offer: &Handout) -> El {
     };
     let field = el("input")
         .class("field")
-        .set("id", "share-link")
-        .flag("readonly", true)
-        .value(&offer.here)
-        .set("aria-label", plain("share-link"))
+        .attr("id", "share-link")
+        .bool_attr("readonly", true)
+        .value(&offer.cursor_url)
+        .attr("aria-label", plain("share-link"))
         .on_focus(Callback::from(|event: FocusEvent| {
             if let Some(input) = event.target_dyn_into::<web_sys::HtmlInputElement>() {
                 input.select();
             }
         }));
     let row = |(name, text): &(&'static str, String)| {
-        let words = el("span").with(el("b").with(plain(name))).with("  ").with(text);
-        el("li").with(icon("i-ok", "i16")).with(words).with(el("em"))
+        let words = el("span").child(el("b").child(plain(name))).child("  ").child(text);
+        el("li").child(icon("i-ok", "i16")).child(words).child(el("em"))
     };
     let lead = plain("share-lead");
     let body = el("div")
         .class("body")
-        .with(el("p").class("lead").with(lead))
-        .with(el("div").class("row").with(field).with(copy(props, &offer.here, plain("button-copy"))))
-        .with(el("ul").class("facts").each(offer.facts.iter().map(row)));
+        .child(el("p").class("lead").child(lead))
+        .child(el("div").class("row").child(field).child(copy(
+            props,
+            &offer.cursor_url,
+            plain("button-copy"),
+        )))
+        .child(el("ul").class("facts").children(offer.contents.iter().map(row)));
     let size = counted(tier, size as u64);
-    fragment().with(body).with(el("footer").with(el("span").with(size)))
+    fragment().child(body).child(el("footer").child(el("span").child(size)))
 }
 
-fn copy(props: &Props, text: &str, name: &'static str) -> El {
+fn copy(props: &IslandProps, text: &str, name: &'static str) -> El {
     el("button")
         .class("btn solid")
-        .sends(&props.on, PageDeed::Copy(text.to_owned()))
-        .with(icon("i-copy", ""))
-        .with(name)
+        .emit_on_click(&props.dispatch, ShellMsg::CopyText(text.to_owned()))
+        .child(icon("i-copy", ""))
+        .child(name)
 }
 
-fn embed(props: &Props, offer: &Handout, embed: &Embed, change: &Callback<Within>) -> El {
-    let with = |alter: &dyn Fn(&mut Embed)| {
+fn embed(props: &IslandProps, offer: &ShareInfo, embed: &EmbedOptions, on_edit: &Callback<IslandMsg>) -> El {
+    let with = |alter: &dyn Fn(&mut EmbedOptions)| {
         let mut next = embed.clone();
         alter(&mut next);
-        Within::Share(Change::Embed(Box::new(next)))
+        IslandMsg::ShareForm(ShareFormMsg::SetEmbedOptions(Box::new(next)))
     };
-    let choice = |name: &'static str, on: bool, to: Within| {
-        el("button").set("aria-pressed", on).sends(change, to).with(name)
+    let choice = |name: &'static str, active: bool, to: IslandMsg| {
+        el("button").attr("aria-pressed", active).emit_on_click(on_edit, to).child(name)
     };
-    let places = Place::ALL
-        .into_iter()
-        .map(|(place, name, _)| choice(name, place == embed.place, with(&|embed| embed.place = place)));
-    let widths = WIDTHS.into_iter().map(|(name, width)| {
+    let places = Platform::ALL.into_iter().map(|PlatformOption { platform: place, name, .. }| {
+        choice(name, place == embed.platform, with(&|embed| embed.platform = place))
+    });
+    let widths = EMBED_WIDTHS.into_iter().map(|(name, width)| {
         let to = with(&|embed| {
             embed.width = width;
-            embed.fit();
+            embed.fit_height();
         });
         choice(plain(name), width == embed.width, to)
     });
     let themes = [("share-as-page", None), ("share-light", Some(true)), ("share-dark", Some(false))];
-    let themes = themes
-        .into_iter()
-        .map(|(name, light)| choice(plain(name), light == embed.light, with(&|embed| embed.light = light)));
-    let switch = |name: &'static str, hint: &'static str, on: bool, to: Within| {
-        let words = el("span").with(name).with(el("small").with(hint));
+    let themes = themes.into_iter().map(|(name, light)| {
+        choice(plain(name), light == embed.light_theme, with(&|embed| embed.light_theme = light))
+    });
+    let switch = |name: &'static str, hint: &'static str, active: bool, to: IslandMsg| {
+        let words = el("span").child(name).child(el("small").child(hint));
         let switch = el("button")
             .class("switch")
-            .set("role", "switch")
-            .set("aria-checked", on)
-            .set("aria-label", name)
-            .sends(change, to);
-        el("div").class("line").with(words).with(switch)
+            .attr("role", "switch")
+            .attr("aria-checked", active)
+            .attr("aria-label", name)
+            .emit_on_click(on_edit, to);
+        el("div").class("line").child(words).child(switch)
     };
     let panels = PANELS
         .into_iter()
-        .map(|(id, name)| el("option").set("value", id).chosen(id == embed.panel).with(plain(name)));
-    let number = |name: &'static str, value: u32, set: fn(&mut Embed, u32)| {
-        let (change, embed) = (change.clone(), embed.clone());
+        .map(|(id, name)| el("option").attr("value", id).selected(id == embed.panel).child(plain(name)));
+    let number = |name: &'static str, value: u32, set: fn(&mut EmbedOptions, u32)| {
+        let (on_edit, embed) = (on_edit.clone(), embed.clone());
         el("input")
             .class("box")
-            .set("type", "number")
-            .set("min", "200")
-            .set("max", "2000")
-            .set("aria-label", name)
+            .attr("type", "number")
+            .attr("min", "200")
+            .attr("max", "2000")
+            .attr("aria-label", name)
             .value(value.to_string())
             .on_change(Callback::from(move |event: Event| {
-                let typed = super::controls::typed(&event).parse::<u32>().unwrap_or(value);
+                let typed = controls::input_value(&event).parse::<u32>().unwrap_or(value);
                 let mut next = embed.clone();
                 set(&mut next, typed.clamp(200, 2000));
-                change.emit(Within::Share(Change::Embed(Box::new(next))));
+                on_edit.emit(IslandMsg::ShareForm(ShareFormMsg::SetEmbedOptions(Box::new(next))));
             }))
     };
-    let typed = |set: fn(&mut Embed, String)| {
-        let (change, embed) = (change.clone(), embed.clone());
+    let typed = |set: fn(&mut EmbedOptions, String)| {
+        let (on_edit, embed) = (on_edit.clone(), embed.clone());
         Callback::from(move |event: Event| {
             let mut next = embed.clone();
-            set(&mut next, super::controls::typed(&event));
-            change.emit(Within::Share(Change::Embed(Box::new(next))));
+            set(&mut next, controls::input_value(&event));
+            on_edit.emit(IslandMsg::ShareForm(ShareFormMsg::SetEmbedOptions(Box::new(next))));
         })
     };
     let panel = typed(|embed, typed| {
@@ -210,38 +221,40 @@ fn embed(props: &Props, offer: &Handout, embed: &Embed, change: &Callback<Within
     });
     let title = typed(|embed, typed| embed.title = typed);
     let readers = (String::new(), plain("share-readers").to_owned());
-    let languages = [&readers].into_iter().chain(language::known());
+    let languages = [&readers].into_iter().chain(language::available());
     let languages = languages
-        .map(|(code, name)| el("option").set("value", code).chosen(*code == embed.language).with(name));
-    let hint =
-        Place::ALL.iter().find(|(place, ..)| *place == embed.place).map_or("", |(.., hint)| plain(hint));
+        .map(|(code, name)| el("option").attr("value", code).selected(*code == embed.language).child(name));
+    let hint = Platform::ALL
+        .iter()
+        .find(|option| option.platform == embed.platform)
+        .map_or("", |option| plain(option.hint_id));
     let size = el("div")
         .class("size")
-        .with(el("div").class("seg").each(widths))
-        .with(number(plain("share-width"), embed.width, |embed, to| {
+        .child(el("div").class("seg").children(widths))
+        .child(number(plain("share-width"), embed.width, |embed, to| {
             embed.width = to;
-            embed.fit();
+            embed.fit_height();
         }))
-        .with("×")
-        .with(number(plain("share-height"), embed.height, |embed, to| embed.height = to));
+        .child("×")
+        .child(number(plain("share-height"), embed.height, |embed, to| embed.height = to));
     let form = el("div")
         .class("choices")
-        .with(el("h3").with(plain("share-where")))
-        .with(el("div").class("seg places").each(places))
-        .with(el("p").class("hint").with(hint))
-        .with(el("h3").with(plain("share-size")))
-        .with(size)
-        .with(el("h3").with(plain("share-what")))
-        .with(switch(
+        .child(el("h3").child(plain("share-where")))
+        .child(el("div").class("seg places").children(places))
+        .child(el("p").class("hint").child(hint))
+        .child(el("h3").child(plain("share-size")))
+        .child(size)
+        .child(el("h3").child(plain("share-what")))
+        .child(switch(
             plain("share-transport"),
             plain("share-transport-about"),
-            embed.controls,
+            embed.show_controls,
             with(&|embed| {
-                embed.controls = !embed.controls;
-                embed.fit();
+                embed.show_controls = !embed.show_controls;
+                embed.fit_height();
             }),
         ))
-        .with(switch(
+        .child(switch(
             plain("label-faults"),
             plain("share-faults-about"),
             embed.editable,
@@ -249,30 +262,30 @@ fn embed(props: &Props, offer: &Handout, embed: &Embed, change: &Callback<Within
                 embed.editable = !embed.editable;
             }),
         ))
-        .with(
+        .child(
             el("label")
                 .class("line")
-                .with(plain("share-panel"))
-                .with(el("select").class("select sm").on_change(panel).each(panels)),
+                .child(plain("share-panel"))
+                .child(el("select").class("select sm").on_change(panel).children(panels)),
         )
-        .with(
-            el("label").class("line").with(plain("language-choice")).with(
+        .child(
+            el("label").class("line").child(plain("language-choice")).child(
                 el("select")
                     .class("select sm")
                     .on_change(typed(|embed, typed| embed.language = typed))
-                    .each(languages),
+                    .children(languages),
             ),
         )
-        .with(el("h3").with(plain("share-start")))
-        .with(switch(
+        .child(el("h3").child(plain("share-start")))
+        .child(switch(
             plain("share-here"),
             plain("share-here-about"),
-            embed.here,
+            embed.start_at_cursor,
             with(&|embed| {
-                embed.here = !embed.here;
+                embed.start_at_cursor = !embed.start_at_cursor;
             }),
         ))
-        .with(switch(
+        .child(switch(
             plain("share-plays"),
             plain("share-plays-about"),
             embed.autoplay,
@@ -280,14 +293,19 @@ fn embed(props: &Props, offer: &Handout, embed: &Embed, change: &Callback<Within
                 embed.autoplay = !embed.autoplay;
             }),
         ))
-        .with(el("div").class("line").with(plain("share-theme")).with(el("div").class("seg").each(themes)))
-        .with(
+        .child(
+            el("div")
+                .class("line")
+                .child(plain("share-theme"))
+                .child(el("div").class("seg").children(themes)),
+        )
+        .child(
             el("label")
                 .class("titled")
-                .with(plain("share-title"))
-                .with(el("input").class("field").set("type", "text").value(&embed.title).on_change(title)),
+                .child(plain("share-title"))
+                .child(el("input").class("field").attr("type", "text").value(&embed.title).on_change(title)),
         );
-    let run = if embed.here { &offer.here } else { &offer.start };
+    let run = if embed.start_at_cursor { &offer.cursor_url } else { &offer.start_url };
     let snippet = embed.snippet(run);
     // In a frame of the size that was chosen, scaled down where there is less room.
     let scale = f64::from(embed.width.min(PREVIEW)) / f64::from(embed.width);
@@ -298,28 +316,28 @@ fn embed(props: &Props, offer: &Handout, embed: &Embed, change: &Callback<Within
         f64::from(embed.height) * scale
     );
     let frame = el("iframe")
-        .set("src", embed.address(run))
-        .set("title", plain("share-preview"))
-        .set("sandbox", "allow-scripts allow-popups allow-popups-to-escape-sandbox");
+        .attr("src", embed.url(run))
+        .attr("title", plain("share-preview"))
+        .attr("sandbox", "allow-scripts allow-popups allow-popups-to-escape-sandbox");
     let preview = el("div")
         .class("seen")
-        .with(
+        .child(
             el("h3")
-                .with(plain("share-preview"))
-                .with(el("small").with(format!("{} × {}", embed.width, embed.height))),
+                .child(plain("share-preview"))
+                .child(el("small").child(format!("{} × {}", embed.width, embed.height))),
         )
-        .with(el("div").class("preview").set("data-css", css).with(frame))
-        .with(el("h3").with(plain("share-snippet")))
-        .with(
+        .child(el("div").class("preview").attr("data-css", css).child(frame))
+        .child(el("h3").child(plain("share-snippet")))
+        .child(
             el("pre")
                 .class("snippet")
-                .set("tabindex", "0")
-                .set("aria-label", plain("share-snippet"))
-                .with(&snippet),
+                .attr("tabindex", "0")
+                .attr("aria-label", plain("share-snippet"))
+                .child(&snippet),
         );
-    let body = el("div").class("body embedding").with(form).with(preview);
+    let body = el("div").class("body embedding").child(form).child(preview);
     let said = counted("share-length", snippet.chars().count() as u64);
-    fragment().with(body).with(el("footer").with(el("span").class("grow").with(said)).with(copy(
+    fragment().child(body).child(el("footer").child(el("span").class("grow").child(said)).child(copy(
         props,
         &snippet,
         plain("share-copy"),
@@ -333,20 +351,20 @@ const PAGE: &str = "page";
 const PREVIEW: u32 = 480;
 
 /// What can be saved: the ids of the words above, and each kind of file with the id of its name.
-fn files(props: &Props, lead: &'static str, kinds: &[(&'static str, &'static str)]) -> El {
+fn files(props: &IslandProps, lead: &'static str, kinds: &[(&'static str, &'static str)]) -> El {
     let kind = |(id, name): &(&'static str, &'static str)| {
         let save = el("button")
             .class("btn line")
-            .set("data-save", *id)
-            .sends(
-                &props.on,
-                if *id == PAGE { Msg::from(PageDeed::SavePage) } else { Msg::from(Deed::Save(id)) },
+            .attr("data-save", *id)
+            .emit_on_click(
+                &props.dispatch,
+                if *id == PAGE { Msg::from(ShellMsg::ExportPage) } else { Msg::from(DiagramMsg::Export(id)) },
             )
-            .with(plain("button-save"));
-        el("li").with(icon("i-ok", "i16")).with(el("span").with(plain(name))).with(save)
+            .child(plain("button-save"));
+        el("li").child(icon("i-ok", "i16")).child(el("span").child(plain(name))).child(save)
     };
     el("div")
         .class("body")
-        .with(el("p").class("lead").with(plain(lead)))
-        .with(el("ul").class("facts").each(kinds.iter().map(kind)))
+        .child(el("p").class("lead").child(plain(lead)))
+        .child(el("ul").class("facts").children(kinds.iter().map(kind)))
 }

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use netsplit_lab::{Around, Cap, Measured, Row};
 
-use super::session::Session;
+use crate::run::session::Session;
+use crate::run::session::panels::EventMark;
 
 /// Events of a compared run between two looks at the clock.
 const SLICE: u64 = 400;
@@ -15,7 +16,7 @@ const MODELS: u64 = 40_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sheet {
     /// Why a violation is one, by its index.
-    Why(usize),
+    Witness(usize),
     /// What a partition cost, by its place among them.
     Cap(usize),
     /// The scenario over many seeds.
@@ -24,84 +25,98 @@ pub enum Sheet {
 
 /// What a hand does to the sheets.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SheetDeed {
+pub enum SheetMsg {
     /// Opens one, or goes back to the stage.
-    Turn(Option<Sheet>),
+    Open(Option<Sheet>),
     /// A consistency model that is asked for, by its id.
-    Model(String),
+    SelectModel(String),
     /// To an operation that nothing explains, by its index, at its instant (ns).
-    Violation(usize, u64),
+    GoToViolation { index: usize, time: u64 },
     /// To an invariant that was broken, by its index, at its instant (ns).
-    Breach(usize, u64),
+    GoToBreach { index: usize, time: u64 },
+}
+
+/// The violation that the "Show why" sheet explains.
+pub struct Witness {
+    /// Its index among the run's violations.
+    index: usize,
+    mark: EventMark,
+    /// The operations around the violation.
+    pub context: Rc<Around>,
 }
 
 /// What the sheets show, made when one opens or when the run became another one.
-pub struct Sheets {
+pub struct SheetData {
     /// Which violation is drawn, its event and instant (ns), and the operations around it.
-    pub around: Option<((usize, (u64, u64)), Rc<Around>)>,
+    pub witness: Option<Witness>,
     /// What the runs that are compared came to so far.
-    pub measured: Vec<Measured>,
+    pub cap_results: Vec<Measured>,
     /// How far they are (thousandths).
-    pub capped: u64,
+    pub cap_permille: u64,
     /// What every model says up to the cursor.
-    pub judged: Vec<Row>,
+    pub model_verdicts: Vec<Row>,
     /// The consistency model that is asked for, by its id; the strongest where it is empty.
-    pub model: String,
+    pub selected_model: String,
     /// How large the drawing is (px).
-    pub size: (f64, f64),
+    pub drawing_size: (f64, f64),
     cap: Option<Cap>,
     /// At which event the models were asked.
-    judged_at: Option<u64>,
+    checked_at_event: Option<u64>,
 }
 
-impl Default for Sheets {
+impl Default for SheetData {
     fn default() -> Self {
         Self {
-            around: None,
-            measured: Vec::new(),
-            capped: 0,
-            judged: Vec::new(),
-            model: String::new(),
-            size: (780.0, 540.0),
+            witness: None,
+            cap_results: Vec::new(),
+            cap_permille: 0,
+            model_verdicts: Vec::new(),
+            selected_model: String::new(),
+            drawing_size: (780.0, 540.0),
             cap: None,
-            judged_at: None,
+            checked_at_event: None,
         }
     }
 }
 
-impl Sheets {
+impl SheetData {
     /// The run has become another one.
-    pub fn forget(&mut self) {
-        (self.around, self.cap, self.judged_at) = (None, None, None);
+    pub fn invalidate(&mut self) {
+        (self.witness, self.cap, self.checked_at_event) = (None, None, None);
     }
 
     /// Whether this sheet is about to find out which runs it compares.
-    pub fn begins(&self, open: Sheet) -> bool {
+    pub fn starts_cap_analysis(&self, open: Sheet) -> bool {
         matches!(open, Sheet::Cap(_)) && self.cap.is_none()
     }
 
     /// Brings what a sheet shows up to the run; `violations` are those of the panels. False where that is no longer there.
-    pub fn bring(&mut self, open: Sheet, session: &Session, violations: &[(u64, u64)]) -> bool {
+    pub fn refresh(&mut self, open: Sheet, session: &Session, violations: &[EventMark]) -> bool {
         match open {
-            Sheet::Why(index) => {
+            Sheet::Witness(index) => {
                 let Some(mark) = violations.get(index).copied() else {
-                    self.around = None;
+                    self.witness = None;
                     return false;
                 };
-                if self.around.as_ref().is_none_or(|(known, _)| *known != (index, mark)) {
-                    self.around = session.around(index).map(|around| ((index, mark), Rc::new(around)));
+                if self.witness.as_ref().is_none_or(|witness| (witness.index, witness.mark) != (index, mark))
+                {
+                    self.witness = session.witness_context(index).map(|around| Witness {
+                        index,
+                        mark,
+                        context: Rc::new(around),
+                    });
                 }
                 // While it plays the playhead is too quick for all models.
-                let still = !session.playback.playing && session.goal.is_none();
-                if still && self.judged_at != Some(session.events()) {
-                    self.judged = session.judged(MODELS);
-                    self.judged_at = Some(session.events());
+                let still = !session.playback.playing && session.seek_target.is_none();
+                if still && self.checked_at_event != Some(session.event_count()) {
+                    self.model_verdicts = session.check_all_models(MODELS);
+                    self.checked_at_event = Some(session.event_count());
                 }
             }
             Sheet::Cap(_) if self.cap.is_none() => {
-                self.cap = session.cap();
-                self.measured.clear();
-                self.capped = 0;
+                self.cap = session.cap_analysis();
+                self.cap_results.clear();
+                self.cap_permille = 0;
             }
             Sheet::Cap(_) | Sheet::Sweep => {}
         }
@@ -109,15 +124,15 @@ impl Sheets {
     }
 
     /// Goes on with the runs that are compared, for so long (ms by `clock`). True where there is something new to show.
-    pub fn measure(&mut self, budget: f64, clock: impl Fn() -> f64) -> bool {
-        let Some(cap) = self.cap.as_mut().filter(|_| self.capped < 1000) else { return false };
+    pub fn advance_cap_analysis(&mut self, budget: f64, clock: impl Fn() -> f64) -> bool {
+        let Some(cap) = self.cap.as_mut().filter(|_| self.cap_permille < 1000) else { return false };
         let start = clock();
         while !cap.work(SLICE) && clock() - start < budget {}
         let done = cap.progress();
-        let new = done / 50 != self.capped / 50;
-        self.capped = done;
+        let new = done / 50 != self.cap_permille / 50;
+        self.cap_permille = done;
         if new {
-            self.measured = cap.measured();
+            self.cap_results = cap.measured();
         }
         new
     }
@@ -125,10 +140,12 @@ impl Sheets {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::model::opening::{self, Opening};
     use netsplit_lab::default_scenario;
     use netsplit_lab::scenario::{Duration, Fault, Target};
+
+    use super::*;
+    use crate::navigation::request::{self, OpenRequest};
+    use crate::run::session::panels::PanelOptions;
 
     #[test]
     fn what_partitions_cost_is_measured_bit_by_bit() {
@@ -139,30 +156,30 @@ mod tests {
             (Some(Duration::from_secs(1)), Target::Groups(vec![vec!["n1".to_owned(), "n2".to_owned()]]));
         scenario.faults.push(cut);
         let mut session = Session::open(scenario).expect("valid");
-        session.return_to(session.duration(), f64::MAX, || 0.0);
-        let mut sheets = Sheets::default();
-        assert!(!sheets.measure(0.0, || 0.0), "nothing is open");
-        assert!(sheets.bring(Sheet::Cap(0), &session, &[]));
-        while sheets.capped < 1000 {
-            sheets.measure(f64::MAX, || 0.0);
+        session.seek_eagerly(session.duration(), f64::MAX, || 0.0);
+        let mut sheets = SheetData::default();
+        assert!(!sheets.advance_cap_analysis(0.0, || 0.0), "nothing is open");
+        assert!(sheets.refresh(Sheet::Cap(0), &session, &[]));
+        while sheets.cap_permille < 1000 {
+            sheets.advance_cap_analysis(f64::MAX, || 0.0);
         }
-        let cuts: Vec<usize> = sheets.measured.iter().map(|run| run.cuts.len()).collect();
-        assert_eq!(cuts, [1, 1, 1], "{}", sheets.capped);
-        sheets.forget();
-        assert!(!sheets.measure(0.0, || 0.0));
+        let cuts: Vec<usize> = sheets.cap_results.iter().map(|run| run.cuts.len()).collect();
+        assert_eq!(cuts, [1, 1, 1], "{}", sheets.cap_permille);
+        sheets.invalidate();
+        assert!(!sheets.advance_cap_analysis(0.0, || 0.0));
     }
 
     #[test]
     fn a_violation_is_shown_until_the_run_is_another_one() {
-        let Opening::Scenario(scenario) = opening::from_gallery("deposed-leader-reads") else {
+        let OpenRequest::Scenario(scenario) = request::from_gallery("deposed-leader-reads") else {
             panic!("no such scenario")
         };
         let mut session = Session::open(*scenario).expect("valid");
-        session.return_to(session.duration(), f64::MAX, || 0.0);
-        let violations = session.panels(None, (0, 0), false).violations;
-        let mut sheets = Sheets::default();
-        assert!(!sheets.bring(Sheet::Why(violations.len()), &session, &violations));
-        assert!(!violations.is_empty() && sheets.bring(Sheet::Why(0), &session, &violations));
-        assert!(sheets.around.is_some() && !sheets.judged.is_empty());
+        session.seek_eagerly(session.duration(), f64::MAX, || 0.0);
+        let violations = session.panels(PanelOptions::default()).violations;
+        let mut sheets = SheetData::default();
+        assert!(!sheets.refresh(Sheet::Witness(violations.len()), &session, &violations));
+        assert!(!violations.is_empty() && sheets.refresh(Sheet::Witness(0), &session, &violations));
+        assert!(sheets.witness.is_some() && !sheets.model_verdicts.is_empty());
     }
 }

@@ -1,105 +1,96 @@
-//! What lies beside the stage, in place of the panels, until somebody goes back to it.
-//!
-//! - [`why`]: why a violation is one;
-//! - [`lanes`]: the operations around it, a lane for each client;
-//! - [`arrows`]: which transactions must have come before which;
-//! - [`cap`]: what each partition cost;
-//! - [`sweep`]: the same scenario over many seeds.
-
-mod arrows;
-mod cap;
-mod lanes;
-pub mod sweep;
-mod why;
-
-pub use cap::{key as run_key, mark as run_mark};
-pub use why::chain;
+//! Selects the view for the open sheet, and provides the toolbar and header that all sheets share.
 
 use netsplit_lab::text::{plain, say};
 use yew::prelude::*;
 
-use super::dom::{El, el, fragment};
-use super::icons::icon;
-use crate::app::{Msg, Refs};
-use crate::model::run::Run;
-use crate::model::scene::StageDeed;
-use crate::model::sheets::{Sheet, SheetDeed, Sheets};
-use crate::model::sweep::Sweeping;
-use crate::model::ui::Ui;
+use super::cap;
+use super::model::{Sheet, SheetData, SheetMsg};
+use super::witness::chart::{self, witness_chart};
+use super::witness::explanation::explanation_panel;
+use crate::app::msg::Msg;
+use crate::app::surfaces::Refs;
+use crate::run::model::Run;
+use crate::shell::model::Ui;
+use crate::stage::model::StageMsg;
+use crate::sweep::model::SweepSheet;
+use crate::sweep::view::{sweep_main, sweep_side};
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
 
 /// What stands above and beside the stage.
-pub fn main(
+pub fn sheet_main(
     run: &Run,
     ui: &Ui,
-    sheets: &Sheets,
-    sweeping: Option<&Sweeping>,
+    sheets: &SheetData,
+    sweep_sheet: Option<&SweepSheet>,
     refs: &Refs,
-    on: &Callback<Msg>,
+    dispatch: &Callback<Msg>,
     open: Sheet,
 ) -> El {
     match open {
-        Sheet::Cap(cut) => cap::main(ui, sheets, on, cut),
-        Sheet::Sweep => sweep::main(run, ui, sweeping, on),
-        Sheet::Why(index) => {
-            let bar = bar(on).with(steps(run, on, index)).with(lanes::legend(run, index));
-            fragment().with(bar).with(lanes::lanes(run, sheets, refs, on, index))
+        Sheet::Cap(cut) => cap::main_view(ui, sheets, dispatch, cut),
+        Sheet::Sweep => sweep_main(run, ui, sweep_sheet, dispatch),
+        Sheet::Witness(index) => {
+            let bar =
+                sheet_toolbar(dispatch).child(steps(run, dispatch, index)).child(chart::legend(run, index));
+            fragment().child(bar).child(witness_chart(run, sheets, refs, dispatch, index))
         }
     }
 }
 
 /// What stands in the right panel's place.
-pub fn side(
+pub fn sheet_side(
     run: &Run,
     ui: &Ui,
-    sheets: &Sheets,
-    sweeping: Option<&Sweeping>,
-    on: &Callback<Msg>,
+    sheets: &SheetData,
+    sweep_sheet: Option<&SweepSheet>,
+    dispatch: &Callback<Msg>,
     open: Sheet,
 ) -> El {
     match open {
-        Sheet::Why(index) => why::why(run, sheets, on, index),
-        Sheet::Cap(_) => cap::side(run, ui, sheets, on),
-        Sheet::Sweep => sweep::side(run, sweeping, on),
+        Sheet::Witness(index) => explanation_panel(run, sheets, dispatch, index),
+        Sheet::Cap(_) => cap::side_view(run, ui, sheets, dispatch),
+        Sheet::Sweep => sweep_side(run, sweep_sheet, dispatch),
     }
 }
 
 /// The bar above a sheet, with the way back.
-fn bar(on: &Callback<Msg>) -> El {
-    let back = el("button").class("btn sm back").sends(on, SheetDeed::Turn(None));
-    let back = back.with(icon("i-left", "i16")).with(plain("sheet-back"));
-    el("div").class("vbar").with(back).with(el("span").class("sep"))
+pub fn sheet_toolbar(dispatch: &Callback<Msg>) -> El {
+    let back = el("button").class("btn sm back").emit_on_click(dispatch, SheetMsg::Open(None));
+    let back = back.child(icon("i-left", "i16")).child(plain("sheet-back"));
+    el("div").class("vbar").child(back).child(el("span").class("sep"))
 }
 
 /// From one violation to the next.
-fn steps(run: &Run, on: &Callback<Msg>, index: usize) -> El {
+fn steps(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
     let violations = &run.panels.violations;
     let to = |at: Option<usize>, name: &'static str, id: &str| {
-        let goal = at.and_then(|at| Some((at, violations.get(at)?.1)));
+        let goal = at.and_then(|at| Some((at, violations.get(at)?.time)));
         el("button")
             .class("btn sm sq")
-            .set("aria-label", name)
-            .flag("disabled", goal.is_none())
-            .sends(
-                on,
-                goal.map_or(Msg::from(StageDeed::Menu), |(at, time)| {
-                    Msg::from(SheetDeed::Violation(at, time))
+            .attr("aria-label", name)
+            .bool_attr("disabled", goal.is_none())
+            .emit_on_click(
+                dispatch,
+                goal.map_or(Msg::from(StageMsg::CloseMenu), |(at, time)| {
+                    Msg::from(SheetMsg::GoToViolation { index: at, time })
                 }),
             )
-            .with(icon(id, "i16"))
+            .child(icon(id, "i16"))
     };
     let args = [("number", (index + 1).to_string()), ("all", violations.len().to_string())];
     el("span")
         .class("jump")
-        .with(to(index.checked_sub(1), plain("sheet-previous"), "i-left"))
-        .with(el("span").with(say("sheet-violation", &args)))
-        .with(to(Some(index + 1), plain("sheet-next"), "i-right"))
+        .child(to(index.checked_sub(1), plain("sheet-previous"), "i-left"))
+        .child(el("span").child(say("sheet-violation", &args)))
+        .child(to(Some(index + 1), plain("sheet-next"), "i-right"))
 }
 
 /// The head of what stands in the right panel's place.
-fn head(on: &Callback<Msg>, title: &'static str) -> El {
+pub fn side_header(dispatch: &Callback<Msg>, title: &'static str) -> El {
     let close = el("button")
         .class("btn sm sq")
-        .set("aria-label", plain("button-close"))
-        .sends(on, SheetDeed::Turn(None));
-    el("div").class("tabs named").with(el("h2").with(title)).with(close.with(icon("i-x", "i16")))
+        .attr("aria-label", plain("button-close"))
+        .emit_on_click(dispatch, SheetMsg::Open(None));
+    el("div").class("tabs named").child(el("h2").child(title)).child(close.child(icon("i-x", "i16")))
 }

@@ -3,41 +3,46 @@
 use netsplit_lab::text::{label, plain};
 use yew::prelude::*;
 
-use super::dom::{El, el, fragment};
-use super::faults;
-use super::icons::icon;
-use super::island::{self, What};
-use super::top;
-use crate::app::Msg;
-use crate::model::opening::BadLink;
-use crate::model::run::Run;
-use crate::model::ui::{Dialog, PageDeed, Ui};
+use super::island::{IslandKind, IslandProps, island};
+use super::model::{Dialog, ShellMsg, Ui};
+use super::top_bar::{self, RunTitle};
+use crate::app::msg::Msg;
+use crate::faults::dialog::FaultTargets;
+use crate::navigation::request::{BadLink, LinkProblem};
 use crate::pages;
+use crate::run::model::Run;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
 
 /// The open dialog; `props` makes what an island is given.
-pub fn dialog(run: &Run, ui: &Ui, on: &Callback<Msg>, props: &dyn Fn(What) -> island::Props) -> El {
+pub fn dialog_view(
+    run: &Run,
+    ui: &Ui,
+    dispatch: &Callback<Msg>,
+    props: &dyn Fn(IslandKind) -> IslandProps,
+) -> El {
     let Some(open) = &ui.dialog else { return fragment() };
     let away = {
-        let on = on.clone();
+        let dispatch = dispatch.clone();
         Callback::from(move |event: MouseEvent| {
             let target: Option<web_sys::Element> = event.target_dyn_into();
             if target.is_some_and(|target| target.class_list().contains("scrim")) {
-                on.emit(PageDeed::Dialog(None).into());
+                dispatch.emit(ShellMsg::SetDialog(None).into());
             }
         })
     };
-    let focus = |button: El| island::island(props(What::Focus(button.done())));
+    let focus = |button: El| island(props(IslandKind::AutoFocus(button.build())));
     let (class, role, title, body) = match open {
         Dialog::Share(offer) => {
-            let tabs = island::island(props(What::Share(offer.clone())));
-            ("dlg wide sharing", "dialog", plain("dialog-share"), fragment().with(tabs))
+            let tabs = island(props(IslandKind::ShareDialog(offer.clone())));
+            ("dlg wide sharing", "dialog", plain("dialog-share"), fragment().child(tabs))
         }
         Dialog::Help => ("dlg mid", "dialog", plain("dialog-help"), help()),
-        Dialog::Fidelity => {
+        Dialog::AboutModel => {
             let system = &run.scenario.system;
             let folder =
                 netsplit_lab::declared::folder(&system.pattern, &system.algorithm).unwrap_or_default();
-            ("dlg mid", "dialog", plain("fidelity-title"), fragment().with(pages::about_model(folder)))
+            ("dlg mid", "dialog", plain("fidelity-title"), fragment().child(pages::about_model(folder)))
         }
         Dialog::Faults => {
             // Who may yet be added has nothing that could break.
@@ -45,28 +50,28 @@ pub fn dialog(run: &Run, ui: &Ui, on: &Callback<Msg>, props: &dyn Fn(What) -> is
             let nodes = there.map(|node| node.name.clone()).collect();
             let flying = run.frame.messages.iter().filter(|m| !m.lost && !m.id.is_empty());
             let messages = flying.take(60).map(|m| m.id.clone()).collect();
-            let list = island::island(props(What::Faults(faults::Offer { nodes, messages })));
-            ("dlg mid", "dialog", plain("dialog-faults"), fragment().with(list))
+            let list = island(props(IslandKind::FaultDialog(FaultTargets { nodes, messages })));
+            ("dlg mid", "dialog", plain("dialog-faults"), fragment().child(list))
         }
-        Dialog::BadLink(bad) => ("dlg msg mid", "alertdialog", "", bad_link(run, on, bad, focus)),
-        Dialog::Page(place) => return fragment().with(pages::page(place, on)),
+        Dialog::BadLink(bad) => ("dlg msg mid", "alertdialog", "", bad_link(run, dispatch, bad, focus)),
+        Dialog::Page(place) => return fragment().child(pages::view(place, dispatch)),
     };
     let head = || {
         let close = el("button")
             .class("btn sq")
-            .set("aria-label", plain("button-close"))
-            .sends(on, PageDeed::Dialog(None))
-            .with(icon("i-x", ""));
-        el("header").with(el("h2").set("id", "dialog-title").with(title)).with(focus(close))
+            .attr("aria-label", plain("button-close"))
+            .emit_on_click(dispatch, ShellMsg::SetDialog(None))
+            .child(icon("i-x", ""));
+        el("header").child(el("h2").attr("id", "dialog-title").child(title)).child(focus(close))
     };
     let section = el("section")
         .class(class)
-        .set("role", role)
-        .set("aria-modal", true)
-        .set("aria-labelledby", "dialog-title")
-        .with((!title.is_empty()).then(head))
-        .with(body);
-    el("div").class("scrim").on_click(away).with(section)
+        .attr("role", role)
+        .attr("aria-modal", true)
+        .attr("aria-labelledby", "dialog-title")
+        .child((!title.is_empty()).then(head))
+        .child(body);
+    el("div").class("scrim").on_click(away).child(section)
 }
 
 /// Keys, as signs or by the ids of their names, and the ids of what they do.
@@ -108,60 +113,69 @@ const KEYS: [(&str, &str); 33] = [
 
 fn help() -> El {
     let key = |(key, what): (&'static str, &'static str)| {
-        el("div").with(el("span").with(plain(what))).with(el("kbd").with(label(key)))
+        el("div").child(el("span").child(plain(what))).child(el("kbd").child(label(key)))
     };
     el("div")
         .class("body")
-        .with(el("p").class("lead").with(plain("help-lead")))
-        .with(el("div").class("keys").each(KEYS.into_iter().map(key)))
+        .child(el("p").class("lead").child(plain("help-lead")))
+        .child(el("div").class("keys").children(KEYS.into_iter().map(key)))
 }
 
-fn bad_link(run: &Run, on: &Callback<Msg>, bad: &BadLink, focus: impl Fn(El) -> Html) -> El {
-    let problem = |(path, message): &(String, String)| {
-        let place = || fragment().with(el("b").class("mono").with(path)).with("  ");
+fn bad_link(run: &Run, dispatch: &Callback<Msg>, bad: &BadLink, focus: impl Fn(El) -> Html) -> El {
+    let problem = |LinkProblem { path, message }: &LinkProblem| {
+        let place = || fragment().child(el("b").class("mono").child(path)).child("  ");
         el("li")
-            .with(el("span").class("c-bad").with(icon("i-bad", "")))
-            .with(el("span").with((!path.is_empty()).then(place)).with(message))
-            .with(el("em"))
+            .child(el("span").class("c-bad").child(icon("i-bad", "")))
+            .child(el("span").child((!path.is_empty()).then(place)).child(message))
+            .child(el("em"))
     };
-    let problems = || el("ul").class("facts").each(bad.problems.iter().map(problem));
+    let problems = || el("ul").class("facts").children(bad.problems.iter().map(problem));
     let body = el("div")
         .class("body")
-        .with(el("h2").set("id", "dialog-title").with(&bad.title))
-        .with(el("p").class("lead").with(&bad.reason))
-        .with((!bad.problems.is_empty()).then(problems))
-        .with((!bad.named).then(|| paste(on)));
+        .child(el("h2").attr("id", "dialog-title").child(&bad.title))
+        .child(el("p").class("lead").child(&bad.reason))
+        .child((!bad.problems.is_empty()).then(problems))
+        .child((!bad.requested_by_name).then(|| paste(dispatch)));
     // What is seen behind the dialog is a run all the same: which one it is, is said.
-    let shown = el("span").class("grow").with(run.session.is_some().then(|| {
-        let (title, sub) = top::names(run);
-        fragment().with(plain("link-instead")).with(" ").with(el("b").with(title)).with(format!(" ({sub})."))
+    let shown = el("span").class("grow").child(run.session.is_some().then(|| {
+        let RunTitle { title, subtitle: sub } = top_bar::run_title(run);
+        fragment()
+            .child(plain("link-instead"))
+            .child(" ")
+            .child(el("b").child(title))
+            .child(format!(" ({sub})."))
     }));
     let gallery = el("a")
         .class("btn line")
-        .set("href", "#gallery")
-        .with(icon("i-gallery", ""))
-        .with(plain("link-gallery"));
-    let stay = el("button").class("btn solid").sends(on, PageDeed::Dialog(None)).with(plain("link-stay"));
-    fragment().with(body).with(el("footer").with(shown).with(gallery).with(focus(stay)))
+        .attr("href", "#gallery")
+        .child(icon("i-gallery", ""))
+        .child(plain("link-gallery"));
+    let stay = el("button")
+        .class("btn solid")
+        .emit_on_click(dispatch, ShellMsg::SetDialog(None))
+        .child(plain("link-stay"));
+    fragment().child(body).child(el("footer").child(shown).child(gallery).child(focus(stay)))
 }
 
 /// A field for the whole link.
-fn paste(on: &Callback<Msg>) -> El {
+fn paste(dispatch: &Callback<Msg>) -> El {
     let field = NodeRef::default();
     let open = {
-        let (on, field) = (on.clone(), field.clone());
+        let (dispatch, field) = (dispatch.clone(), field.clone());
         Callback::from(move |_: MouseEvent| {
             let text =
                 field.cast::<web_sys::HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-            on.emit(PageDeed::Paste(text).into());
+            dispatch.emit(ShellMsg::OpenPastedLink(text).into());
         })
     };
     let field = el("input")
         .class("field")
-        .at(&field)
-        .set("id", "paste-link")
-        .set("placeholder", plain("link-paste"))
-        .set("aria-label", plain("link-whole"));
-    let button = el("button").class("btn line").on_click(open).with(plain("link-open"));
-    fragment().with(el("h3").with(plain("link-have"))).with(el("div").class("row").with(field).with(button))
+        .node_ref(&field)
+        .attr("id", "paste-link")
+        .attr("placeholder", plain("link-paste"))
+        .attr("aria-label", plain("link-whole"));
+    let button = el("button").class("btn line").on_click(open).child(plain("link-open"));
+    fragment()
+        .child(el("h3").child(plain("link-have")))
+        .child(el("div").class("row").child(field).child(button))
 }

@@ -8,109 +8,116 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::dom::el;
-use super::faults::{Form, Offer};
-use super::{faults, rail, share};
-use crate::app::Msg;
+use crate::app::msg::Msg;
 use crate::browser;
-use crate::model::lesson::Setting;
-use crate::model::run::Shared;
-use crate::model::snippet::Handout;
+use crate::faults::dialog::{FaultForm, FaultFormMsg, FaultTargets, fault_dialog};
+use crate::lesson::model::Setting;
+use crate::setup::view::{selected_settings, setup_panel};
+use crate::share::model::ShareInfo;
+use crate::share::view::{ShareForm, ShareFormMsg, share_dialog};
+use crate::util::shared::Shared;
+use crate::widgets::dom::el;
 
 /// Which part it is.
 #[derive(Clone, PartialEq)]
-pub enum What {
+pub enum IslandKind {
     /// The left rail; whether the run has clients.
-    Rail(bool),
+    SetupPanel { has_clients: bool },
     /// Of the rail only what a step of a lesson asks for.
-    Settings(Vec<Setting>),
+    LessonSettings(Vec<Setting>),
     /// The list of all faults.
-    Faults(Offer),
+    FaultDialog(FaultTargets),
     /// The dialog that hands a run on.
-    Share(Box<Handout>),
+    ShareDialog(Box<ShareInfo>),
     /// The first button or field in it gets the focus when it appears.
-    Focus(Html),
+    AutoFocus(Html),
 }
 
 /// What it is made of.
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub struct IslandProps {
     /// Which part it is.
-    pub what: What,
+    pub kind: IslandKind,
     /// What there is to choose from.
-    pub catalogue: Shared<&'static Catalogue>,
+    pub catalog: Shared<&'static Catalogue>,
     /// What is chosen.
     pub scenario: Shared<Scenario>,
     /// Hears what happens.
-    pub on: Callback<Msg>,
+    pub dispatch: Callback<Msg>,
 }
 
 /// What happens within.
 #[derive(Clone)]
-pub enum Change {
+pub enum IslandMsg {
     /// A slider is being dragged to a value, or was let go.
-    Draft(Option<(String, Value)>),
+    SetSliderDraft(Option<(String, Value)>),
     /// Something in the form for a fault.
-    Form(faults::Change),
+    FaultForm(FaultFormMsg),
     /// Something in the dialog that hands a run on.
-    Share(share::Change),
+    ShareForm(ShareFormMsg),
 }
 
 /// Such a part.
 pub struct Island {
     draft: Option<(String, Value)>,
-    form: Form,
-    share: share::Form,
+    form: FaultForm,
+    share: ShareForm,
     holder: NodeRef,
 }
 
 /// Such a part, where it stands.
-pub fn island(props: Props) -> Html {
+pub fn island(props: IslandProps) -> Html {
     html! { <Island ..props /> }
 }
 
 impl Component for Island {
-    type Message = Change;
-    type Properties = Props;
+    type Message = IslandMsg;
+    type Properties = IslandProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let form = match &ctx.props().what {
-            What::Faults(offer) => Form::new(&ctx.props().catalogue, offer),
-            _ => Form::default(),
+        let form = match &ctx.props().kind {
+            IslandKind::FaultDialog(offer) => FaultForm::new(&ctx.props().catalog, offer),
+            _ => FaultForm::default(),
         };
-        let title = match &ctx.props().what {
-            What::Share(offer) => &offer.title,
+        let title = match &ctx.props().kind {
+            IslandKind::ShareDialog(offer) => &offer.title,
             _ => "",
         };
-        Self { draft: None, form, share: share::Form::new(title), holder: NodeRef::default() }
+        Self { draft: None, form, share: ShareForm::new(title), holder: NodeRef::default() }
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, change: Change) -> bool {
+    fn update(&mut self, _ctx: &Context<Self>, change: IslandMsg) -> bool {
         match change {
-            Change::Draft(draft) if draft == self.draft => return false,
-            Change::Draft(draft) => self.draft = draft,
-            Change::Form(change) => self.form.change(change),
-            Change::Share(change) => self.share.change(change),
+            IslandMsg::SetSliderDraft(draft) if draft == self.draft => return false,
+            IslandMsg::SetSliderDraft(draft) => self.draft = draft,
+            IslandMsg::FaultForm(change) => self.form.update(change),
+            IslandMsg::ShareForm(change) => self.share.update(change),
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let on = ctx.link().callback(|change| change);
-        match &props.what {
-            What::Rail(clients) => rail::rail(props, *clients, &self.draft, &on).done(),
-            What::Settings(asked) => rail::settings(props, asked, &self.draft, &on).done(),
-            What::Faults(offer) => faults::list(props, offer, &self.form, &self.draft, &on).done(),
-            What::Share(offer) => share::share(props, offer, &self.share, &on).done(),
-            What::Focus(inside) => el("span").at(&self.holder).with(inside.clone()).done(),
+        let on_edit = ctx.link().callback(|change| change);
+        match &props.kind {
+            IslandKind::SetupPanel { has_clients: clients } => {
+                setup_panel(props, *clients, &self.draft, &on_edit).build()
+            }
+            IslandKind::LessonSettings(asked) => {
+                selected_settings(props, asked, &self.draft, &on_edit).build()
+            }
+            IslandKind::FaultDialog(offer) => {
+                fault_dialog(props, offer, &self.form, &self.draft, &on_edit).build()
+            }
+            IslandKind::ShareDialog(offer) => share_dialog(props, offer, &self.share, &on_edit).build(),
+            IslandKind::AutoFocus(inside) => el("span").node_ref(&self.holder).child(inside.clone()).build(),
         }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        if !matches!(ctx.props().what, What::Focus(_)) {
+        if !matches!(ctx.props().kind, IslandKind::AutoFocus(_)) {
             if let Some(root) = browser::document().document_element() {
-                browser::apply_css(&root);
+                browser::apply_data_css(&root);
             }
         } else if first {
             let inside =

@@ -8,63 +8,38 @@ use netsplit_lab::scenario::address::parameter;
 use netsplit_lab::scenario::json::number;
 use netsplit_lab::text::language;
 
-use super::ui::Tab;
+use super::model::Tab;
 
 /// Which of its faces the page shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Face {
+pub enum Mode {
     /// Everything.
     #[default]
-    Full,
+    Workbench,
     /// The first screen of a pattern, and what somebody sees who has never been here: one cluster, one number and one thing
     /// to do.
-    First,
+    Welcome,
     /// A part of another page.
     Embed,
     /// A story is told: the stage, what is about to happen, and time.
     Story,
 }
 
-/// Each pattern with the scenario of its first screen, a line each. What the screen offers is in that document
-/// (`netsplit_lab::first`). A first visit plays the first one: `cargo xtask build` makes its picture for the time until the
-/// program is there, and leaves its system with the page.
-const STARTS: &str = include_str!("../../starts.txt");
-
-fn starts() -> impl Iterator<Item = (&'static str, &'static str)> {
-    STARTS.lines().filter_map(|line| line.split_once(' '))
-}
-
-/// The pattern and the scenario that a first visit plays.
-pub fn welcome() -> (&'static str, &'static str) {
-    starts().next().unwrap_or_default()
-}
-
-/// The scenario with the first screen of a pattern; empty where it has none.
-pub fn start(pattern: &str) -> &'static str {
-    starts().find(|(of, _)| *of == pattern).map_or("", |(_, id)| id)
-}
-
-/// How high an embed of this width is at its best (px): title, stage, verdict, and the transport where it is shown.
-pub fn height(width: f64, controls: bool) -> f64 {
-    let around = if controls { 134.0 } else { 80.0 };
-    around + (width * 0.45).clamp(200.0, 520.0).round()
-}
-
 /// What the address asks for.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Wishes {
+pub struct UrlOptions {
     /// It is a part of another page.
     pub embed: bool,
     /// A first visit is welcomed.
-    pub first: bool,
+    pub allow_welcome: bool,
     /// And so is everybody who asks for it.
-    pub anew: bool,
+    pub force_welcome: bool,
     /// Light or dark; without it an earlier visit decides, the page around this one, or the system.
-    pub light: Option<bool>,
+    pub light_theme: Option<bool>,
     /// The system decides, whatever is around.
-    pub system: bool,
+    pub system_theme: bool,
     /// The transport is shown; play always is.
-    pub controls: bool,
+    pub show_controls: bool,
     /// The panel that can be opened in an embed.
     pub panel: Option<Tab>,
     /// Faults can be made.
@@ -74,14 +49,14 @@ pub struct Wishes {
     /// Speed in place of the scenario's.
     pub speed: Option<f64>,
     /// The run's own pace in place of the scenario's speed.
-    pub own: bool,
+    pub auto_speed: bool,
     /// What was not understood.
-    pub strange: Vec<&'static str>,
+    pub invalid_params: Vec<&'static str>,
 }
 
-impl Wishes {
+impl UrlOptions {
     /// Reads an address, from its `?` or `#` on; `small` in a frame that has no room for the whole page.
-    pub fn read(address: &str, small: bool) -> Self {
+    pub fn parse(address: &str, small: bool) -> Self {
         let mut strange = Vec::new();
         let mut one_of = |name: &'static str, values: &[&str]| {
             let value = parameter(address, name)?;
@@ -113,31 +88,31 @@ impl Wishes {
         }
         Self {
             embed,
-            first,
-            anew: parameter(address, "first").as_deref() == Some("1"),
-            light,
-            system: theme == Some(2),
-            controls,
+            allow_welcome: first,
+            force_welcome: parameter(address, "first").as_deref() == Some("1"),
+            light_theme: light,
+            system_theme: theme == Some(2),
+            show_controls: controls,
             panel,
             editable,
             autoplay,
             speed,
-            own,
-            strange,
+            auto_speed: own,
+            invalid_params: strange,
         }
     }
 
     /// Whether a story has the page to itself, which would have this face: not for who has asked for the workbench.
-    pub fn tells(&self, face: Face, workbench: bool) -> bool {
-        face == Face::Full && self.first && self.editable && !workbench
+    pub fn allows_story_mode(&self, mode: Mode, workbench: bool) -> bool {
+        mode == Mode::Workbench && self.allow_welcome && self.editable && !workbench
     }
 
     /// The face: `opens` where the address asks for a run of its own, `known` for somebody who has been here.
-    pub fn face(&self, opens: bool, known: bool) -> Face {
-        match (self.embed, opens || known && !self.anew || !self.first) {
-            (true, _) => Face::Embed,
-            (false, false) => Face::First,
-            (false, true) => Face::Full,
+    pub fn initial_mode(&self, opens: bool, known: bool) -> Mode {
+        match (self.embed, opens || known && !self.force_welcome || !self.allow_welcome) {
+            (true, _) => Mode::Embed,
+            (false, false) => Mode::Welcome,
+            (false, true) => Mode::Workbench,
         }
     }
 }
@@ -147,56 +122,62 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_query_without_wishes_is_the_page_as_it_is() {
-        let wishes = Wishes::read("", false);
-        assert!(wishes.controls && wishes.editable && wishes.autoplay && !wishes.embed);
-        assert_eq!((wishes.light, wishes.speed, wishes.panel), (None, None, None));
-        assert_eq!(wishes.face(false, true), Face::Full);
-        assert_eq!(wishes.face(true, false), Face::Full);
-        assert_eq!(wishes.face(false, false), Face::First);
-        assert_eq!(Wishes::read("?first=0", false).face(false, false), Face::Full);
-        assert_eq!(Wishes::read("?first=1", false).face(false, true), Face::First);
+    fn empty_query_gives_default_options() {
+        let options = UrlOptions::parse("", false);
+        assert!(options.show_controls && options.editable && options.autoplay && !options.embed);
+        assert_eq!((options.light_theme, options.speed, options.panel), (None, None, None));
+        assert_eq!(options.initial_mode(false, true), Mode::Workbench);
+        assert_eq!(options.initial_mode(true, false), Mode::Workbench);
+        assert_eq!(options.initial_mode(false, false), Mode::Welcome);
+        assert_eq!(UrlOptions::parse("?first=0", false).initial_mode(false, false), Mode::Workbench);
+        assert_eq!(UrlOptions::parse("?first=1", false).initial_mode(false, true), Mode::Welcome);
     }
 
     #[test]
     fn an_embed_waits_to_be_asked() {
-        let wishes = Wishes::read("?embed=1&theme=light&speed=0.5&panels=events&editable=0", false);
-        assert!(!wishes.autoplay && !wishes.editable);
-        assert_eq!((wishes.light, wishes.speed, wishes.panel), (Some(true), Some(0.5), Some(Tab::Events)));
-        assert_eq!(wishes.face(false, false), Face::Embed);
-        assert!(Wishes::read("?embed=1&autoplay=1", false).autoplay);
-        let own = Wishes::read("?speed=auto", false);
-        assert!(own.own && own.speed.is_none() && own.strange.is_empty());
-        assert!(Wishes::read("#embed=1&theme=light", false).embed, "after the hash as well");
+        let options = UrlOptions::parse("?embed=1&theme=light&speed=0.5&panels=events&editable=0", false);
+        assert!(!options.autoplay && !options.editable);
+        assert_eq!(
+            (options.light_theme, options.speed, options.panel),
+            (Some(true), Some(0.5), Some(Tab::Events))
+        );
+        assert_eq!(options.initial_mode(false, false), Mode::Embed);
+        assert!(UrlOptions::parse("?embed=1&autoplay=1", false).autoplay);
+        let own = UrlOptions::parse("?speed=auto", false);
+        assert!(own.auto_speed && own.speed.is_none() && own.invalid_params.is_empty());
+        assert!(UrlOptions::parse("#embed=1&theme=light", false).embed, "after the hash as well");
     }
 
     #[test]
     fn a_story_has_the_page_to_itself_until_somebody_wants_the_workbench() {
-        let tells = |address: &str, workbench: bool| {
-            let wishes = Wishes::read(address, false);
-            wishes.tells(wishes.face(true, true), workbench)
+        let is_story = |address: &str, workbench: bool| {
+            let options = UrlOptions::parse(address, false);
+            options.allows_story_mode(options.initial_mode(true, true), workbench)
         };
-        assert!(tells("?scenario=x", false) && !tells("?scenario=x", true));
-        assert!(!tells("?first=0", false) && !tells("?embed=1", false) && !tells("?editable=0", false));
+        assert!(is_story("?scenario=x", false) && !is_story("?scenario=x", true));
+        assert!(
+            !is_story("?first=0", false) && !is_story("?embed=1", false) && !is_story("?editable=0", false)
+        );
     }
 
     #[test]
     fn a_small_frame_is_an_embed_unless_the_address_says_otherwise() {
-        assert_eq!(Wishes::read("#s=1.abc", true).face(true, true), Face::Embed);
-        assert_eq!(Wishes::read("?embed=0#s=1.abc", true).face(true, true), Face::Full);
+        assert_eq!(UrlOptions::parse("#s=1.abc", true).initial_mode(true, true), Mode::Embed);
+        assert_eq!(UrlOptions::parse("?embed=0#s=1.abc", true).initial_mode(true, true), Mode::Workbench);
     }
 
     #[test]
     fn a_language_that_the_page_does_not_speak_is_strange() {
-        let strange = |address: &str| Wishes::read(address, false).strange;
+        let strange = |address: &str| UrlOptions::parse(address, false).invalid_params;
         assert!(strange("?lang=en").is_empty() && strange("#lang=en-GB").is_empty());
         assert_eq!([strange("?lang=xx"), strange("?lang=eng")], [["lang"], ["lang"]]);
     }
 
     #[test]
     fn what_is_not_understood_is_named_and_does_nothing() {
-        let wishes = Wishes::read("?theme=pink&speed=-1&controls=maybe&panels=none&utm_source=x", false);
-        assert_eq!(wishes.strange, ["controls", "theme", "speed"]);
-        assert_eq!(Wishes { strange: Vec::new(), ..wishes }, Wishes::read("", false));
+        let options =
+            UrlOptions::parse("?theme=pink&speed=-1&controls=maybe&panels=none&utm_source=x", false);
+        assert_eq!(options.invalid_params, ["controls", "theme", "speed"]);
+        assert_eq!(UrlOptions { invalid_params: Vec::new(), ..options }, UrlOptions::parse("", false));
     }
 }

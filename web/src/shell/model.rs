@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use netsplit_lab::{Frame, MessageFrame};
 
-use super::face::{Face, Wishes};
-use super::lesson::Play;
-use super::opening::BadLink;
-use super::run::Run;
-use super::sheets::Sheet;
-use super::snippet::Handout;
-use crate::pages::place::Place;
+use super::announcer::Announcer;
+use super::mode::{Mode, UrlOptions};
+use crate::lesson::model::ActiveLesson;
+use crate::navigation::request::BadLink;
+use crate::pages::route::Route;
+use crate::run::model::Run;
+use crate::share::model::ShareInfo;
+use crate::sheets::model::Sheet;
 
 /// A tab of the right panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -60,7 +61,7 @@ pub enum Selection {
 
 impl Selection {
     /// What it is called in a link; nothing where it has no name.
-    pub fn name(&self, frame: &Frame) -> Option<String> {
+    pub fn to_link_name(&self, frame: &Frame) -> Option<String> {
         let name = |id: &u32| frame.nodes.iter().find(|node| node.id == *id).map(|node| node.name.clone());
         match self {
             Self::Node(id) => name(id),
@@ -71,7 +72,7 @@ impl Selection {
     }
 
     /// What a link calls so, in the picture that it shows.
-    pub fn named(name: &str, frame: &Frame) -> Self {
+    pub fn from_link_name(name: &str, frame: &Frame) -> Self {
         let node = |name: &str| frame.nodes.iter().find(|node| node.name == name).map(|node| node.id);
         if let Some(message) = frame.messages.iter().find(|message| message.id == name) {
             return Self::Message(Box::new(message.clone()));
@@ -85,13 +86,13 @@ impl Selection {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Dialog {
     /// The link.
-    Share(Box<Handout>),
+    Share(Box<ShareInfo>),
     /// A page of its own, which the address asks for.
-    Page(Place),
+    Page(Route),
     /// Keys and what things mean.
     Help,
     /// The sources, assumptions and omissions of the system.
-    Fidelity,
+    AboutModel,
     /// Every fault with its target and amounts.
     Faults,
     /// A link that cannot be opened.
@@ -118,73 +119,78 @@ pub struct Toast {
     /// What happened.
     pub text: String,
     /// It offers to undo it.
-    pub undo: bool,
+    pub undoable: bool,
     /// How long it stays (wall ms).
-    pub lasts: f64,
+    pub duration_ms: f64,
 }
 
 impl Toast {
-    /// Says this for so long (wall ms), and offers to undo it or not.
-    pub fn new(text: impl Into<String>, undo: bool, lasts: f64) -> Self {
-        Self { text: text.into(), undo, lasts }
+    /// A toast with a close button.
+    pub fn notice(text: impl Into<String>, duration_ms: f64) -> Self {
+        Self { text: text.into(), undoable: false, duration_ms }
+    }
+
+    /// A toast with an Undo button.
+    pub fn undoable(text: impl Into<String>, duration_ms: f64) -> Self {
+        Self { text: text.into(), undoable: true, duration_ms }
     }
 }
 
 /// What a hand does to the page around the run.
 #[derive(Clone, Debug)]
-pub enum PageDeed {
+pub enum ShellMsg {
     /// Selects.
     Select(Selection),
     /// A tab of the right panel.
-    Tab(Tab),
+    SelectTab(Tab),
     /// Opens a dialog, or none.
-    Dialog(Option<Dialog>),
+    SetDialog(Option<Dialog>),
     /// Opens or closes a drawer.
-    Drawer(Drawer),
+    ToggleDrawer(Drawer),
     /// The stage on the whole screen.
-    Full(bool),
+    SetFullscreen(bool),
     /// For an audience, or no longer.
-    Present(bool),
+    SetPresenting(bool),
     /// The other theme.
-    Theme,
+    ToggleTheme,
     /// Another language, by its code.
-    Speak(String),
+    SetLanguage(String),
     /// One step of what was done to the run back.
     Undo,
     /// And forward again.
     Redo,
     /// Opens the share dialog.
-    Share,
+    OpenShareDialog,
     /// Copies a text and says so.
-    Copy(String),
+    CopyText(String),
     /// Saves the run as a page in one file.
-    SavePage,
+    ExportPage,
     /// A link that was pasted.
-    Paste(String),
+    OpenPastedLink(String),
     /// Says something.
-    Say(String),
+    ShowToast(String),
     /// What the scenario is about has been read.
-    NotesGone,
+    DismissNotes,
     /// The toast goes.
-    ToastGone,
+    DismissToast,
     /// The one thing that a first screen offers to do.
-    Begin,
+    RunWelcomeAction,
     /// Everything else opens around the run.
-    Workbench,
+    OpenWorkbench,
     /// Nothing but the story that the run tells.
-    Story,
+    EnterStoryMode,
     /// "Open in netsplit" is about to be followed.
-    Away,
+    RefreshExternalLink,
     /// Past everything else to the stage.
-    Skip,
+    SkipToStage,
 }
 
 /// What is open and selected around the run.
 pub struct Ui {
     /// Which of its faces the page shows.
-    pub face: Face,
+    pub mode: Mode,
     /// What the address asks for.
-    pub wishes: Wishes,
+    pub options: UrlOptions,
     /// Tab of the right panel.
     pub tab: Tab,
     /// What is selected.
@@ -196,66 +202,66 @@ pub struct Ui {
     /// The open sheet.
     pub sheet: Option<Sheet>,
     /// What the scenario is about is shown, until somebody has read it.
-    pub notes: bool,
+    pub show_notes: bool,
     /// The lesson that has the page.
-    pub lesson: Option<Box<Play>>,
+    pub lesson: Option<Box<ActiveLesson>>,
     /// A toast.
     pub toast: Option<Toast>,
     /// The stage has the whole page.
-    pub full: bool,
+    pub fullscreen: bool,
     /// For an audience: stage, verdict and play, in a size that is read from the last row.
     pub presenting: bool,
     /// Light theme; nothing where the system decides.
-    pub theme: Option<bool>,
+    pub light_theme: Option<bool>,
     /// There is no room, or no need, for the whole time line.
-    pub slim: bool,
+    pub compact: bool,
     /// How large the time line is (px).
-    pub lanes: (f64, f64),
+    pub timeline_size: (f64, f64),
     /// Something waits for a part of the program.
-    pub waiting: bool,
+    pub loading: bool,
     /// Something is wrong, said at once.
-    pub alarm: String,
+    pub alert: String,
     /// What a screen reader says of the run.
-    pub speaker: Speaker,
+    pub announcer: Announcer,
 }
 
 impl Ui {
     /// Nothing is open yet.
-    pub fn new(wishes: Wishes) -> Self {
+    pub fn new(options: UrlOptions) -> Self {
         Self {
-            face: Face::Full,
-            tab: wishes.panel.unwrap_or_default(),
-            wishes,
+            mode: Mode::Workbench,
+            tab: options.panel.unwrap_or_default(),
+            options,
             selection: Selection::None,
             dialog: None,
             drawer: Drawer::Closed,
             sheet: None,
-            notes: false,
+            show_notes: false,
             lesson: None,
             toast: None,
-            full: false,
+            fullscreen: false,
             presenting: false,
-            theme: None,
-            slim: false,
-            lanes: (0.0, 0.0),
-            waiting: false,
-            alarm: String::new(),
-            speaker: Speaker::default(),
+            light_theme: None,
+            compact: false,
+            timeline_size: (0.0, 0.0),
+            loading: false,
+            alert: String::new(),
+            announcer: Announcer::default(),
         }
     }
 
     /// Whether the run that is open tells a story that could have the page to itself.
-    pub fn tells(&self, run: &Run) -> bool {
-        self.face == Face::Full && self.wishes.editable && !run.scenario.moments.is_empty()
+    pub fn offers_story_mode(&self, run: &Run) -> bool {
+        self.mode == Mode::Workbench && self.options.editable && !run.scenario.moments.is_empty()
     }
 
     /// Whether a panel lies over the stage.
-    pub fn lies(&self, which: Drawer) -> bool {
+    pub fn is_drawer_open(&self, which: Drawer) -> bool {
         self.drawer == which
     }
 
     /// The space-time diagram lies over the stage.
-    pub fn in_space_time(&self) -> bool {
+    pub fn shows_diagram(&self) -> bool {
         self.tab == Tab::SpaceTime
     }
 
@@ -263,45 +269,9 @@ impl Ui {
     pub fn inspect(&mut self, selection: Selection) {
         (self.selection, self.tab) = (selection, Tab::Inspector);
         // Where the panel has no place of its own, it comes over the stage.
-        if self.slim {
+        if self.compact {
             self.drawer = Drawer::Analysis;
         }
-    }
-}
-
-/// Says notable things at most every five seconds.
-#[derive(Clone, Debug, Default)]
-pub struct Speaker {
-    /// The line that is said now.
-    pub line: String,
-    waiting: Option<String>,
-    last: Option<f64>,
-    event: u64,
-}
-
-/// A screen reader needs so long for a line (ms).
-const PAUSE: f64 = 5000.0;
-
-impl Speaker {
-    /// Takes the newest notable entry beyond those known: (number of the event, sentence). Where no line was waiting, after
-    /// how long (ms) this one can be said.
-    pub fn hear(&mut self, newest: Option<(u64, &str)>, wall: f64) -> Option<f64> {
-        let (event, sentence) = newest.filter(|(event, _)| *event > self.event)?;
-        self.event = event;
-        let first = self.waiting.replace(sentence.to_owned()).is_none();
-        first.then(|| self.last.map_or(0.0, |last| (last + PAUSE - wall).max(0.0)))
-    }
-
-    /// Another run: earlier numbers are new again.
-    pub fn forget(&mut self) {
-        self.event = 0;
-    }
-
-    /// Says the line that waits. True where there is one.
-    pub fn speak(&mut self, wall: f64) -> bool {
-        let Some(line) = self.waiting.take() else { return false };
-        (self.line, self.last) = (line, Some(wall));
-        true
     }
 }
 
@@ -311,24 +281,24 @@ mod tests {
 
     #[test]
     fn at_most_one_line_in_five_seconds() {
-        let mut speaker = Speaker::default();
-        assert_eq!(speaker.hear(Some((3, "n4 is leader of term 4.")), 100.0), Some(0.0));
-        assert!(speaker.speak(100.0) && !speaker.speak(100.0));
-        assert_eq!(speaker.hear(Some((3, "n4 is leader of term 4.")), 900.0), None);
-        assert_eq!(speaker.hear(Some((9, "n1 steps down.")), 1100.0), Some(4000.0));
+        let mut speaker = Announcer::default();
+        assert_eq!(speaker.enqueue(Some((3, "n4 is leader of term 4.")), 100.0), Some(0.0));
+        assert!(speaker.flush(100.0) && !speaker.flush(100.0));
+        assert_eq!(speaker.enqueue(Some((3, "n4 is leader of term 4.")), 900.0), None);
+        assert_eq!(speaker.enqueue(Some((9, "n1 steps down.")), 1100.0), Some(4000.0));
         // Only the newest is said.
-        assert_eq!(speaker.hear(Some((12, "n2 is leader of term 5.")), 2100.0), None);
-        assert!(speaker.speak(5100.0));
-        assert_eq!(speaker.line, "n2 is leader of term 5.");
+        assert_eq!(speaker.enqueue(Some((12, "n2 is leader of term 5.")), 2100.0), None);
+        assert!(speaker.flush(5100.0));
+        assert_eq!(speaker.text, "n2 is leader of term 5.");
     }
 
     #[test]
     fn what_is_inspected_is_in_sight() {
-        let mut ui = Ui::new(Wishes::read("", false));
+        let mut ui = Ui::new(UrlOptions::parse("", false));
         ui.inspect(Selection::Node(2));
         assert_eq!((ui.tab, ui.drawer), (Tab::Inspector, Drawer::Closed));
-        ui.slim = true;
+        ui.compact = true;
         ui.inspect(Selection::Node(3));
-        assert!(ui.lies(Drawer::Analysis) && !ui.in_space_time());
+        assert!(ui.is_drawer_open(Drawer::Analysis) && !ui.shows_diagram());
     }
 }

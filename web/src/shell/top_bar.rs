@@ -4,39 +4,46 @@ use netsplit_lab::Frame;
 use netsplit_lab::text::{counted, plain, say};
 use yew::prelude::*;
 
-use super::dom::{El, el};
-use super::icons::icon;
-use super::language;
-use crate::app::Msg;
-use crate::model::face::Face;
-use crate::model::run::Run;
-use crate::model::setup;
-use crate::model::ui::{Dialog, Drawer, PageDeed, Ui};
+use super::mode::Mode;
+use super::model::{Dialog, Drawer, ShellMsg, Ui};
+use crate::app::msg::Msg;
+use crate::language::view::language_picker;
+use crate::run::model::Run;
+use crate::setup::params;
+use crate::widgets::dom::{El, el};
+use crate::widgets::icons::icon;
 
 /// How many clients are on the stage. Not every algorithm uses those of the workload.
-pub fn clients(frame: &Frame) -> u64 {
+pub fn client_count(frame: &Frame) -> u64 {
     frame.nodes.iter().filter(|node| node.client && node.status != "absent").count() as u64
 }
 
 /// How many other nodes are on the stage, routers and controllers included.
-pub fn servers(frame: &Frame) -> u64 {
+pub fn server_count(frame: &Frame) -> u64 {
     frame.nodes.iter().filter(|node| !node.client && node.status != "absent").count() as u64
 }
 
+/// The heading of a run.
+pub struct RunTitle {
+    pub title: String,
+    /// The algorithm and the size of the cluster, or what is being compared.
+    pub subtitle: String,
+}
+
 /// What the run is called, and what it is.
-pub fn names(run: &Run) -> (String, String) {
+pub fn run_title(run: &Run) -> RunTitle {
     let scenario = &run.scenario;
-    let algorithm = setup::algorithm(&run.catalogue, scenario);
+    let algorithm = params::algorithm_of(&run.catalog, scenario);
     let name = algorithm.map_or_else(|| scenario.system.algorithm.clone(), |a| a.label.clone());
-    let mut sub = format!("{name}, {}", counted("count-nodes", servers(&run.frame)));
-    let clients = clients(&run.frame);
+    let mut sub = format!("{name}, {}", counted("count-nodes", server_count(&run.frame)));
+    let clients = client_count(&run.frame);
     if clients > 0 {
         sub = format!("{sub}, {}", counted("count-clients", clients));
     }
-    let beside = run.session.as_ref().and_then(|session| session.beside());
+    let beside = run.session.as_ref().and_then(|session| session.second_run());
     // Where the algorithm is the same, the first run has no name of its own.
     let sub = beside.map_or(sub, |beside| {
-        let (first, second) = &beside.titles;
+        let (first, second) = (&beside.titles.a, &beside.titles.b);
         let args = [("name", name.clone()), ("first", first.clone()), ("second", second.clone())];
         match () {
             () if first == "A" && second == "B" => say("top-two", &args),
@@ -46,69 +53,76 @@ pub fn names(run: &Run) -> (String, String) {
         }
     });
     let title = match scenario.title.as_str() {
-        "" => run.catalogue.pattern(&scenario.system.pattern).map_or_else(String::new, |of| of.label.clone()),
+        "" => run.catalog.pattern(&scenario.system.pattern).map_or_else(String::new, |of| of.label.clone()),
         said => said.to_owned(),
     };
-    (title, sub)
+    RunTitle { title, subtitle: sub }
 }
 
 /// The top bar.
-pub fn top(run: &Run, ui: &Ui, on: &Callback<Msg>) -> El {
-    let (title, sub) = names(run);
+pub fn top_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
+    let RunTitle { title, subtitle: sub } = run_title(run);
     let brand = el("a")
         .class("brand")
-        .set("href", "./?first=1")
-        .set("aria-label", plain("top-brand"))
-        .with(icon("i-brand", "i22"))
-        .with(el("span").with("netsplit"));
-    let button = |class: &'static str, msg: Msg| el("button").class(class).sends(on, msg);
-    let word = |id: &'static str| el("span").class("word").with(plain(id));
+        .attr("href", "./?first=1")
+        .attr("aria-label", plain("top-brand"))
+        .child(icon("i-brand", "i22"))
+        .child(el("span").child("netsplit"));
+    let button = |class: &'static str, msg: Msg| el("button").class(class).emit_on_click(dispatch, msg);
+    let word = |id: &'static str| el("span").class("word").child(plain(id));
     let drawer = |drawer: Drawer, id: &str, label: &'static str| {
-        button("btn sq only-narrow", PageDeed::Drawer(drawer).into())
-            .set("aria-label", plain(label))
-            .set("aria-expanded", ui.lies(drawer))
-            .with(icon(id, ""))
+        button("btn sq only-narrow", ShellMsg::ToggleDrawer(drawer).into())
+            .attr("aria-label", plain(label))
+            .attr("aria-expanded", ui.is_drawer_open(drawer))
+            .child(icon(id, ""))
     };
-    let gallery = el("a").class("btn").set("href", "#gallery");
-    let course =
-        el("a").class("btn").set("href", "#course").with(icon("i-book", "")).with(word("pages-course"));
+    let gallery = el("a").class("btn").attr("href", "#gallery");
+    let course_link =
+        el("a").class("btn").attr("href", "#course").child(icon("i-book", "")).child(word("pages-course"));
     // Who begins meets words that nobody has explained yet.
     let glossary = || {
-        el("a").class("btn").set("href", "#glossary").with(icon("i-list", "")).with(word("pages-glossary"))
+        el("a").class("btn").attr("href", "#glossary").child(icon("i-list", "")).child(word("pages-glossary"))
     };
-    let help = button("btn sq", PageDeed::Dialog(Some(Dialog::Help)).into());
-    let told = ui.face == Face::Story;
-    let deed = if told { PageDeed::Workbench } else { PageDeed::Story };
-    let turn = button(if told { "btn line" } else { "btn" }, deed.into());
-    let (sign, name) = if told { ("i-sliders", "first-workbench") } else { ("i-play", "story-name") };
+    let help = button("btn sq", ShellMsg::SetDialog(Some(Dialog::Help)).into());
+    let story_mode = ui.mode == Mode::Story;
+    let msg = if story_mode { ShellMsg::OpenWorkbench } else { ShellMsg::EnterStoryMode };
+    let mode_button = button(if story_mode { "btn line" } else { "btn" }, msg.into());
+    let (sign, name) = if story_mode { ("i-sliders", "first-workbench") } else { ("i-play", "story-name") };
     let nav = el("nav")
-        .set("aria-label", plain("top-nav"))
-        .with((told || ui.tells(run)).then(|| turn.with(icon(sign, "")).with(word(name))))
-        .with(course)
-        .with(gallery.with(icon("i-gallery", "")).with(word("pages-gallery")))
-        .with((ui.face == Face::First).then(glossary))
-        .with(button("btn line", PageDeed::Share.into()).with(icon("i-share", "")).with(word("top-share")))
-        .with(
-            button("btn sq present", PageDeed::Present(true).into())
-                .set("aria-label", plain("top-present"))
-                .set("title", plain("top-present-title"))
-                .set("aria-keyshortcuts", "A")
-                .with(icon("i-present", "")),
+        .attr("aria-label", plain("top-nav"))
+        .child(
+            (story_mode || ui.offers_story_mode(run))
+                .then(|| mode_button.child(icon(sign, "")).child(word(name))),
         )
-        .with(el("span").class("sep"))
-        .with(language::choice(on.reform(|code| PageDeed::Speak(code).into())))
-        .with(
-            button("btn sq", PageDeed::Theme.into())
-                .set("aria-label", plain("pages-theme"))
-                .with(icon("i-theme", "")),
+        .child(course_link)
+        .child(gallery.child(icon("i-gallery", "")).child(word("pages-gallery")))
+        .child((ui.mode == Mode::Welcome).then(glossary))
+        .child(
+            button("btn line", ShellMsg::OpenShareDialog.into())
+                .child(icon("i-share", ""))
+                .child(word("top-share")),
         )
-        .with(help.set("aria-label", plain("top-help")).with(icon("i-help", "")))
-        .with(drawer(Drawer::Setup, "i-sliders", "label-setup"))
-        .with(drawer(Drawer::Analysis, "i-chart", "top-panels"));
-    let name = el("h1").set("title", &title).with(title);
+        .child(
+            button("btn sq present", ShellMsg::SetPresenting(true).into())
+                .attr("aria-label", plain("top-present"))
+                .attr("title", plain("top-present-title"))
+                .attr("aria-keyshortcuts", "A")
+                .child(icon("i-present", "")),
+        )
+        .child(el("span").class("sep"))
+        .child(language_picker(dispatch.reform(|code| ShellMsg::SetLanguage(code).into())))
+        .child(
+            button("btn sq", ShellMsg::ToggleTheme.into())
+                .attr("aria-label", plain("pages-theme"))
+                .child(icon("i-theme", "")),
+        )
+        .child(help.attr("aria-label", plain("top-help")).child(icon("i-help", "")))
+        .child(drawer(Drawer::Setup, "i-sliders", "label-setup"))
+        .child(drawer(Drawer::Analysis, "i-chart", "top-panels"));
+    let name = el("h1").attr("title", &title).child(title);
     el("header")
         .class("top")
-        .with(brand)
-        .with(el("div").class("title").with(name).with(el("span").class("sub").with(sub)))
-        .with(nav)
+        .child(brand)
+        .child(el("div").class("title").child(name).child(el("span").class("sub").child(sub)))
+        .child(nav)
 }

@@ -7,10 +7,10 @@ use netsplit_raster::{Colour, Raster};
 use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{CanvasRenderingContext2d as Canvas, HtmlCanvasElement, ImageData};
 
-use super::spacetime::{belongs, way};
-use super::theme::Theme;
+use super::model::{Diagram, DiagramVersion, MARGIN_LEFT};
+use super::render::{arrow_path, is_in_pass};
 use crate::browser;
-use crate::model::spacetime::{Diagram, LEFT};
+use crate::stage::theme::Theme;
 
 /// Above so many messages or events the picture is made this way.
 const MANY: usize = 2_000;
@@ -28,7 +28,7 @@ const SLICE: (f64, usize) = (3.0, 256);
 #[derive(Clone, Copy, PartialEq)]
 struct Shown {
     /// Which run, and which making of its diagram.
-    of: (u64, u64),
+    of: DiagramVersion,
     /// From where (ns), and how much (ns).
     part: (u64, u64),
     /// The selected event, and how many belong to its causal past.
@@ -51,11 +51,11 @@ struct Layer {
 
 /// The images: of all or of what is not in the causal past, and of what is.
 #[derive(Default)]
-pub struct Dense([Layer; 2]);
+pub struct DenseRenderer([Layer; 2]);
 
-impl Dense {
+impl DenseRenderer {
     /// Whether there is so much to be drawn.
-    pub fn meant(diagram: &Diagram) -> bool {
+    pub fn is_needed(diagram: &Diagram) -> bool {
         diagram.data.events.len().max(diagram.data.arrows.len()) > MANY
     }
 
@@ -63,7 +63,7 @@ impl Dense {
     /// where it is an older image as yet, and is to be drawn again.
     pub fn draw(
         &mut self,
-        on: &Canvas,
+        context: &Canvas,
         diagram: &Diagram,
         legend: &[Legend],
         theme: &Theme,
@@ -74,24 +74,24 @@ impl Dense {
         let layer = &mut self.0[usize::from(past)];
         let wanted = Shown {
             of: diagram.version,
-            part: (diagram.from, diagram.span),
-            past: diagram.past.as_ref().map(|past| (past.event, past.events.len())),
+            part: (diagram.window_start, diagram.window_length),
+            past: diagram.causal_past.as_ref().map(|past| (past.event, past.events.len())),
             size: ((size.0 * ratio) as usize, (size.1 * ratio) as usize),
-            ink: theme.ink_rgb,
+            ink: theme.text_muted_rgb,
         };
         if layer.shown != Some(wanted) {
             layer.make(wanted, diagram, legend, theme, (size, ratio), part);
         }
         // Moved and stretched, an older image shows the same, though not all of it.
         let serves = |shown: &&Shown| {
-            (shown.of.0, shown.size, shown.ink) == (wanted.of.0, wanted.size, wanted.ink)
+            (shown.of.layout, shown.size, shown.ink) == (wanted.of.layout, wanted.size, wanted.ink)
                 && (!past || shown.past == wanted.past)
         };
         if let (Some(shown), Some(canvas)) = (layer.shown.as_ref().filter(serves), &layer.canvas) {
             let stretch = shown.part.1 as f64 / wanted.part.1 as f64;
-            let x = diagram.places(size).x(shown.part.0) - LEFT * stretch;
+            let x = diagram.projection(size).x(shown.part.0) - MARGIN_LEFT * stretch;
             let width = size.0 * stretch;
-            let _ = on.draw_image_with_html_canvas_element_and_dw_and_dh(canvas, x, 0.0, width, size.1);
+            let _ = context.draw_image_with_html_canvas_element_and_dw_and_dh(canvas, x, 0.0, width, size.1);
         }
         layer.shown == Some(wanted)
     }
@@ -115,15 +115,15 @@ impl Layer {
                 (wanted, 0)
             }
         };
-        let places = diagram.places_of(shown.part, size);
-        let colours: Vec<Colour> = legend.iter().map(|kind| theme.role(&kind.role).rgb).collect();
+        let places = diagram.projection_for(shown.part, size);
+        let colors: Vec<Colour> = legend.iter().map(|kind| theme.role_color(&kind.role).rgb).collect();
         let dot = self.raster.stamp((DOT * ratio) as f32, 0.0);
         let at = |time: u64, node: u32| ((places.x(time) * ratio) as f32, (places.y(node) * ratio) as f32);
         let (arrows, events) = (&diagram.data.arrows, &diagram.data.events);
         let all = arrows.len() + events.len();
-        let end = browser::wall() + SLICE.0;
+        let end = browser::now_ms() + SLICE.0;
         while done < all {
-            if browser::wall() > end {
+            if browser::now_ms() > end {
                 self.making = Some((shown, done));
                 return;
             }
@@ -132,9 +132,9 @@ impl Layer {
             for number in slice {
                 let Some(arrow) = arrows.get(number) else {
                     let event = &events[number - arrows.len()];
-                    if event.node != u32::MAX && belongs(diagram, event.event, part) {
+                    if event.node != u32::MAX && is_in_pass(diagram, event.event, part) {
                         let (x, y) = at(event.time, event.node);
-                        self.raster.put(dot, x, y, theme.ink_rgb);
+                        self.raster.put(dot, x, y, theme.text_muted_rgb);
                     }
                     continue;
                 };
@@ -142,17 +142,17 @@ impl Layer {
                     continue;
                 }
                 let scaled = |(x, y): &(f64, f64)| ((x * ratio) as f32, (y * ratio) as f32);
-                let mut points: Vec<(f32, f32)> = way(arrow, &places).0.iter().map(scaled).collect();
-                let mut colour = colours.get(usize::from(arrow.kind)).copied().unwrap_or(theme.ink_3_rgb);
+                let mut points: Vec<(f32, f32)> = arrow_path(arrow, &places).0.iter().map(scaled).collect();
+                let mut color = colors.get(usize::from(arrow.kind)).copied().unwrap_or(theme.text_faint_rgb);
                 if arrow.lost {
-                    colour = theme.ink_3_rgb;
+                    color = theme.text_faint_rgb;
                     if arrow.held.is_none() {
                         let short = |a: f32, b: f32| a + (b - a) * LOST as f32;
                         let (from, to) = (points[0], points[1]);
                         points[1] = (short(from.0, to.0), short(from.1, to.1));
                     }
                 }
-                points.windows(2).for_each(|ends| self.raster.line(ends[0], ends[1], colour, COVER));
+                points.windows(2).for_each(|ends| self.raster.line(ends[0], ends[1], color, COVER));
                 if let Some(end) = points.last().filter(|_| arrow.lost) {
                     self.raster.put(dot, end.0, end.1, theme.fault_rgb);
                 }
@@ -167,7 +167,7 @@ impl Layer {
         let image = ImageData::new_with_u8_clamped_array_and_sh(pixels, width as u32, height as u32);
         // What lies below it is already there: a canvas of its own takes the image, and is laid over it.
         if let (Some(canvas), Ok(image)) = (&self.canvas, image)
-            && let Some(own) = browser::fit(canvas, (width as f64, height as f64), 1.0)
+            && let Some(own) = browser::resize_canvas(canvas, (width as f64, height as f64), 1.0)
         {
             let _ = own.put_image_data(&image, 0.0, 0.0);
         }
@@ -178,6 +178,6 @@ impl Layer {
 /// Whether a message belongs to the causal past of the selected event.
 fn inside(diagram: &Diagram, arrow: &Arrow) -> bool {
     arrow.event > 0
-        && belongs(diagram, arrow.event, Some(true))
-        && (arrow.sent < diagram.from || belongs(diagram, arrow.cause, Some(true)))
+        && is_in_pass(diagram, arrow.event, Some(true))
+        && (arrow.sent < diagram.window_start || is_in_pass(diagram, arrow.cause, Some(true)))
 }

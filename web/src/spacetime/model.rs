@@ -3,9 +3,9 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use netsplit_lab::Experiment;
-use netsplit_lab::causes::{self, Past, Step};
+use netsplit_lab::causes::{Past, Step};
 use netsplit_lab::spacetime::{Dot, Lane, Making, SpaceTime, row};
+use netsplit_lab::{Experiment, causes};
 
 /// Most events in a picture.
 const MOST: usize = 20_000;
@@ -16,52 +16,70 @@ const SPANS: (u64, u64) = (20_000, 120_000_000_000);
 /// Where in the picture the cursor is put when it left.
 const CURSOR: f64 = 0.72;
 /// Room at the left for names, above for the axis, and around (px).
-pub const LEFT: f64 = 58.0;
+pub const MARGIN_LEFT: f64 = 58.0;
 /// Room for the axis (px).
-pub const TOP: f64 = 70.0;
+pub const MARGIN_TOP: f64 = 70.0;
 /// Room at the right (px).
-pub const RIGHT: f64 = 20.0;
+pub const MARGIN_RIGHT: f64 = 20.0;
 /// Room below (px).
-pub const BOTTOM: f64 = 14.0;
+pub const MARGIN_BOTTOM: f64 = 14.0;
 /// A click is meant for an event that is so near (px).
 const NEAR: f64 = 14.0;
 
 /// What a hand does to the diagram.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Deed {
+pub enum DiagramMsg {
     /// Selects an event by its number.
-    Pick(u64),
+    SelectEvent(u64),
     /// Selects what is at a place (px), or nothing.
-    Click(f64, f64),
+    Click { x: f64, y: f64 },
     /// Nothing is selected any more.
-    Drop,
+    ClearSelection,
     /// To the next event of the lane, or the previous one.
-    Along(bool),
+    StepAlongLane { forward: bool },
     /// To the other end of a message: where it arrives, or where it was sent.
-    Across(bool),
+    FollowMessage { forward: bool },
     /// Closer, or farther away; around a share of the width.
-    Zoom(bool, f64),
+    Zoom { zoom_in: bool, anchor: f64 },
     /// By this factor closer; around a share of the width.
-    Scale(f64, f64),
+    Scale { factor: f64, anchor: f64 },
     /// Moved by a share of the width.
     Pan(f64),
     /// The cursor goes to the selected event.
-    Go,
+    GoToSelected,
     /// Older causes of the chain.
-    Older,
+    LoadOlderCauses,
     /// Saved as a file: "svg", "png", "stage-svg", "stage-png", "jsonl", "shiviz", "csv", "prometheus".
-    Save(&'static str),
+    Export(&'static str),
 }
 
-impl Deed {
+impl DiagramMsg {
     /// It comes many times a second: only the picture is to be made anew at once.
-    pub fn glides(&self) -> bool {
-        matches!(self, Self::Scale(..) | Self::Pan(_))
+    pub fn is_continuous(&self) -> bool {
+        matches!(self, Self::Scale { .. } | Self::Pan(_))
     }
 }
 
 /// From (ns), to (ns), and the frontier (ns) where it goes so far: there will be more.
 type Part = (u64, u64, u64);
+
+/// Counters that tell the image cache what changed.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct DiagramVersion {
+    /// Incremented when the run or its lanes change, so that an old image no longer lines up.
+    pub layout: u64,
+    /// Incremented whenever the data is rebuilt.
+    pub data: u64,
+}
+
+/// A pointer that is pressed on the diagram.
+#[derive(Clone, Copy)]
+pub struct DiagramPress {
+    /// Its last x coordinate (px).
+    pub x: f64,
+    /// Whether it has moved far enough to count as a drag.
+    pub dragged: bool,
+}
 
 /// The diagram.
 #[derive(Default)]
@@ -69,62 +87,70 @@ pub struct Diagram {
     /// What is shown.
     pub data: SpaceTime,
     /// From where (ns), and how much (ns).
-    pub from: u64,
+    pub window_start: u64,
     /// How much of time is shown (ns); 0 before it was shown first.
-    pub span: u64,
+    pub window_length: u64,
     /// The selected event and what happened before it.
-    pub past: Option<Past>,
+    pub causal_past: Option<Past>,
     /// What `data` was made of.
-    made: Option<Part>,
+    built: Option<Part>,
     /// What is being made to take its place.
-    making: Option<(Part, Box<Making>)>,
+    pending_build: Option<(Part, Box<Making>)>,
     cursor: u64,
     /// Which run, and which making of its diagram.
-    pub version: (u64, u64),
+    pub version: DiagramVersion,
     /// It is to be drawn anew.
-    pub stale: bool,
+    pub needs_redraw: bool,
     /// It has been moved since what it shows was made.
-    pub gliding: bool,
+    pub panning: bool,
     /// The fingers on it: which, and where (px).
-    pub fingers: Rc<RefCell<Vec<(i32, f64)>>>,
+    pub touches: Rc<RefCell<Vec<(i32, f64)>>>,
     /// Where the pointer that drags it was (px), and whether it has moved.
-    pub held: Rc<Cell<Option<(f64, f64, bool)>>>,
+    pub press: Rc<Cell<Option<DiagramPress>>>,
 }
 
 impl Diagram {
     /// The run has become another one.
-    pub fn forget(&mut self) {
-        (self.made, self.making, self.past, self.stale) = (None, None, None, true);
-        self.version.0 += 1;
+    pub fn invalidate(&mut self) {
+        (self.built, self.pending_build, self.causal_past, self.needs_redraw) = (None, None, None, true);
+        self.version.layout += 1;
     }
 
     /// Another run is open.
-    pub fn restart(&mut self) {
-        let (fingers, held) = (self.fingers.clone(), self.held.clone());
-        *self = Self { stale: true, version: (self.version.0 + 1, 0), fingers, held, ..Self::default() };
+    pub fn reset(&mut self) {
+        let (fingers, held) = (self.touches.clone(), self.press.clone());
+        *self = Self {
+            needs_redraw: true,
+            version: DiagramVersion { layout: self.version.layout + 1, data: 0 },
+            touches: fingers,
+            press: held,
+            ..Self::default()
+        };
     }
 
     /// Does something to a picture of this size (px). Gives the event that this selects.
-    pub fn does(&mut self, deed: &Deed, x: &Experiment, size: (f64, f64)) -> Option<u64> {
-        self.gliding |= deed.glides();
-        let picked = match *deed {
-            Deed::Pick(event) => Some(event),
-            Deed::Click(x, y) => self.at(x, y, size),
-            Deed::Along(forward) => return self.along(forward),
-            Deed::Across(forward) => return self.across(forward),
-            Deed::Zoom(closer, share) => return self.looked(|it| it.zoom(closer, share)),
-            Deed::Scale(factor, share) => return self.looked(|it| it.scale(factor, share)),
-            Deed::Pan(share) => return self.looked(|it| it.pan(share)),
-            Deed::Older => {
-                self.older(x);
+    pub fn update(&mut self, msg: &DiagramMsg, x: &Experiment, size: (f64, f64)) -> Option<u64> {
+        self.panning |= msg.is_continuous();
+        let picked = match *msg {
+            DiagramMsg::SelectEvent(event) => Some(event),
+            DiagramMsg::Click { x, y } => self.event_at(x, y, size),
+            DiagramMsg::StepAlongLane { forward } => return self.next_on_lane(forward),
+            DiagramMsg::FollowMessage { forward } => return self.other_end_of_message(forward),
+            DiagramMsg::Zoom { zoom_in: closer, anchor: share } => {
+                return self.looked(|it| it.zoom(closer, share));
+            }
+            DiagramMsg::Scale { factor, anchor: share } => return self.looked(|it| it.scale(factor, share)),
+            DiagramMsg::Pan(share) => return self.looked(|it| it.pan(share)),
+            DiagramMsg::LoadOlderCauses => {
+                self.load_older_causes(x);
                 return None;
             }
-            Deed::Drop => None,
-            Deed::Go | Deed::Save(_) => return None,
+            DiagramMsg::ClearSelection => None,
+            DiagramMsg::GoToSelected | DiagramMsg::Export(_) => return None,
         };
         if picked.is_none() {
-            self.past = None;
-            self.stale = true;
+            self.causal_past = None;
+            self.needs_redraw = true;
         }
         picked
     }
@@ -132,94 +158,95 @@ impl Diagram {
     /// Another part of the run is shown: nothing is selected by that.
     fn looked(&mut self, look: impl FnOnce(&mut Self)) -> Option<u64> {
         look(self);
-        self.stale = true;
+        self.needs_redraw = true;
         None
     }
 
     /// Makes what is shown, if that is another part of the run by now.
-    pub fn bring(&mut self, x: &Experiment) {
-        while !self.begin(x) {
-            self.go_on(x, u64::MAX);
+    pub fn build_now(&mut self, x: &Experiment) {
+        while !self.start_build(x) {
+            self.continue_build(x, u64::MAX);
         }
-        self.go_on(x, u64::MAX);
+        self.continue_build(x, u64::MAX);
     }
 
     /// Begins to make what is shown, if that is another part of the run by now. False where an earlier part that
     /// touches it is still being made: that is shown first, or a hand that never rests would never see anything.
-    pub fn begin(&mut self, x: &Experiment) -> bool {
+    pub fn start_build(&mut self, x: &Experiment) -> bool {
         let now = x.now();
-        if self.span == 0 {
-            self.span = (SHOWN * now / x.events().max(1)).clamp(SPANS.0, SPANS.1);
+        if self.window_length == 0 {
+            self.window_length = (SHOWN * now / x.events().max(1)).clamp(SPANS.0, SPANS.1);
             self.cursor = u64::MAX;
         }
         if self.cursor != now {
             self.cursor = now;
-            let edge = self.span / 50;
-            if now < self.from || now > (self.from + self.span).saturating_sub(edge) {
-                self.from = now.saturating_sub((self.span as f64 * CURSOR) as u64);
+            let edge = self.window_length / 50;
+            if now < self.window_start || now > (self.window_start + self.window_length).saturating_sub(edge)
+            {
+                self.window_start = now.saturating_sub((self.window_length as f64 * CURSOR) as u64);
             }
         }
         // Only what was simulated can be shown.
-        let to = (self.from + self.span).min(x.frontier());
-        let wanted = (self.from, to, if to == x.frontier() { to } else { 0 });
-        match &self.making {
+        let to = (self.window_start + self.window_length).min(x.frontier());
+        let wanted = (self.window_start, to, if to == x.frontier() { to } else { 0 });
+        match &self.pending_build {
             Some((part, _)) if *part == wanted => true,
-            Some((part, _)) if part.0 < to && self.from < part.1 => false,
+            Some((part, _)) if part.0 < to && self.window_start < part.1 => false,
             _ => {
-                let new = || (wanted, Box::new(Making::new(x, self.from, to, MOST)));
-                self.making = (self.made != Some(wanted)).then(new);
+                let new = || (wanted, Box::new(Making::new(x, self.window_start, to, MOST)));
+                self.pending_build = (self.built != Some(wanted)).then(new);
                 true
             }
         }
     }
 
     /// Simulates so many events for what is being made; true where it is there now.
-    pub fn go_on(&mut self, x: &Experiment, budget: u64) -> bool {
-        let Some((part, mut making)) = self.making.take() else { return false };
+    pub fn continue_build(&mut self, x: &Experiment, budget: u64) -> bool {
+        let Some((part, mut making)) = self.pending_build.take() else { return false };
         if !making.go_on(x, budget) {
-            self.making = Some((part, making));
+            self.pending_build = Some((part, making));
             return false;
         }
         let before = self.data.lanes.len();
-        (self.made, self.data, self.stale) = (Some(part), making.done(x), true);
-        self.version.1 += 1;
+        (self.built, self.data, self.needs_redraw) = (Some(part), making.done(x), true);
+        self.version.data += 1;
         // With other lanes an older image has things elsewhere.
-        self.version.0 += u64::from(before != self.data.lanes.len());
+        self.version.layout += u64::from(before != self.data.lanes.len());
         true
     }
 
     /// Whether something is being made.
-    pub fn making(&self) -> bool {
-        self.making.is_some()
+    pub fn is_building(&self) -> bool {
+        self.pending_build.is_some()
     }
 
     /// The selected event's number.
-    pub fn selected(&self) -> Option<u64> {
-        self.past.as_ref().map(|past| past.event)
+    pub fn selected_event(&self) -> Option<u64> {
+        self.causal_past.as_ref().map(|past| past.event)
     }
 
     /// Selects an event; the picture moves where it is outside.
-    pub fn pick(&mut self, x: &Experiment, event: u64) {
+    pub fn select_event(&mut self, x: &Experiment, event: u64) {
         let first = self.data.events.first().map_or(event, |dot| dot.event).min(event);
         let near = event.saturating_sub(causes::NEAR);
-        self.past = causes::past(x, event, first.max(near));
-        self.stale = true;
-        if let Some(last) = self.past.as_ref().and_then(|past| past.chain.last())
-            && (last.time < self.from || last.time > self.from + self.span)
+        self.causal_past = causes::past(x, event, first.max(near));
+        self.needs_redraw = true;
+        if let Some(last) = self.causal_past.as_ref().and_then(|past| past.chain.last())
+            && (last.time < self.window_start || last.time > self.window_start + self.window_length)
         {
-            self.from = last.time.saturating_sub(self.span / 2);
-            self.bring(x);
+            self.window_start = last.time.saturating_sub(self.window_length / 2);
+            self.build_now(x);
         }
     }
 
     /// Adds older causes to the chain.
-    pub fn older(&mut self, x: &Experiment) {
-        let Some(past) = self.past.as_mut() else { return };
+    pub fn load_older_causes(&mut self, x: &Experiment) {
+        let Some(past) = self.causal_past.as_mut() else { return };
         let mut chain = causes::chain(x, past.older, causes::STEPS);
         past.older = chain.first().map_or(0, |step| step.cause);
         chain.append(&mut past.chain);
         past.chain = chain;
-        self.stale = true;
+        self.needs_redraw = true;
     }
 
     fn dot(&self, event: u64) -> Option<&Dot> {
@@ -229,7 +256,7 @@ impl Diagram {
 
     /// The event that the keys start from: the selected one, or the last one up to the cursor.
     fn start(&self) -> Option<&Dot> {
-        match self.selected() {
+        match self.selected_event() {
             Some(event) => self.dot(event),
             None => {
                 let up_to = self.data.events.partition_point(|dot| dot.time <= self.cursor);
@@ -239,9 +266,9 @@ impl Diagram {
     }
 
     /// The next event of the lane, or the previous one.
-    pub fn along(&self, forward: bool) -> Option<u64> {
+    pub fn next_on_lane(&self, forward: bool) -> Option<u64> {
         let here = self.start()?;
-        if self.past.is_none() {
+        if self.causal_past.is_none() {
             return Some(here.event);
         }
         let own = |dot: &&Dot| dot.node == here.node;
@@ -255,7 +282,7 @@ impl Diagram {
     }
 
     /// Where what the event sent arrives first, or else what it caused; backwards where it was caused.
-    pub fn across(&self, forward: bool) -> Option<u64> {
+    pub fn other_end_of_message(&self, forward: bool) -> Option<u64> {
         let here = self.start()?;
         if !forward {
             return Some(here.cause).filter(|cause| *cause > 0);
@@ -272,32 +299,26 @@ impl Diagram {
 
     /// Shows less of time by a factor, or more where it is below 1.
     pub fn scale(&mut self, factor: f64, share: f64) {
-        let fixed = self.from as f64 + self.span as f64 * share;
-        let span = self.span as f64 / factor.clamp(0.01, 100.0);
-        self.span = (span as u64).clamp(SPANS.0, SPANS.1);
-        self.from = (fixed - self.span as f64 * share).max(0.0) as u64;
+        let fixed = self.window_start as f64 + self.window_length as f64 * share;
+        let span = self.window_length as f64 / factor.clamp(0.01, 100.0);
+        self.window_length = (span as u64).clamp(SPANS.0, SPANS.1);
+        self.window_start = (fixed - self.window_length as f64 * share).max(0.0) as u64;
     }
 
     /// Moves by a share of the width.
     pub fn pan(&mut self, share: f64) {
-        self.from = (self.from as f64 + self.span as f64 * share).max(0.0) as u64;
-    }
-
-    /// The step of the chain that an event is, from 1.
-    pub fn number(&self, event: u64) -> Option<usize> {
-        let at = self.past.as_ref()?.chain.iter().position(|step| step.event == event)?;
-        Some(at + 1)
+        self.window_start = (self.window_start as f64 + self.window_length as f64 * share).max(0.0) as u64;
     }
 
     /// The selected event as a step.
-    pub fn step(&self) -> Option<&Step> {
-        let past = self.past.as_ref()?;
+    pub fn selected_step(&self) -> Option<&Step> {
+        let past = self.causal_past.as_ref()?;
         past.chain.iter().find(|step| step.event == past.event)
     }
 
     /// The event at a place (px) in a picture of this size.
-    pub fn at(&self, x: f64, y: f64, size: (f64, f64)) -> Option<u64> {
-        let places = self.places(size);
+    pub fn event_at(&self, x: f64, y: f64, size: (f64, f64)) -> Option<u64> {
+        let places = self.projection(size);
         let far = |dot: &&Dot| {
             let (dx, dy) = (places.x(dot.time) - x, places.y(dot.node) - y);
             dx * dx + dy * dy
@@ -308,36 +329,43 @@ impl Diagram {
     }
 
     /// The share of what is shown that a place is at (px), in a picture so wide.
-    pub fn share(x: f64, width: f64) -> f64 {
-        ((x - LEFT) / (width - LEFT - RIGHT).max(1.0)).clamp(0.0, 1.0)
+    pub fn fraction_at(x: f64, width: f64) -> f64 {
+        ((x - MARGIN_LEFT) / (width - MARGIN_LEFT - MARGIN_RIGHT).max(1.0)).clamp(0.0, 1.0)
     }
 
     /// Where things are in a picture of this size.
-    pub fn places(&self, size: (f64, f64)) -> Places<'_> {
-        self.places_of((self.from, self.span), size)
+    pub fn projection(&self, size: (f64, f64)) -> Projection<'_> {
+        self.projection_for((self.window_start, self.window_length), size)
     }
 
     /// Where things would be if it showed another part: from where (ns), and how much (ns).
-    pub fn places_of(&self, (from, span): (u64, u64), size: (f64, f64)) -> Places<'_> {
+    pub fn projection_for(&self, (from, span): (u64, u64), size: (f64, f64)) -> Projection<'_> {
         let lanes = &self.data.lanes[..];
-        Places {
+        Projection {
             from: from as f64,
-            scale: (size.0 - LEFT - RIGHT).max(1.0) / span.max(1) as f64,
-            lane: (size.1 - TOP - BOTTOM).max(1.0) / lanes.len().max(1) as f64,
+            scale: (size.0 - MARGIN_LEFT - MARGIN_RIGHT).max(1.0) / span.max(1) as f64,
+            lane_height: (size.1 - MARGIN_TOP - MARGIN_BOTTOM).max(1.0) / lanes.len().max(1) as f64,
             lanes,
         }
     }
 }
 
-/// A part of a chain of causes: so many steps from one on, and how many times more the same comes after them.
-pub type Round = (usize, usize, usize);
+/// Consecutive steps of a causal chain, together with their immediate repetitions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CauseGroup {
+    /// The index of the first step in the chain.
+    pub start: usize,
+    pub len: usize,
+    /// How many more times the same steps follow.
+    pub repeats: usize,
+}
 
 /// Longest round of causes that is recognised: a heartbeat there and back is four steps.
 const ROUND: usize = 6;
 
 /// A chain of causes in parts. Where the same steps come again and again, as heartbeats do, they are told once; the last step
 /// is never among them, for it is what was asked.
-pub fn rounds(chain: &[Step]) -> Vec<Round> {
+pub fn group_repeated_causes(chain: &[Step]) -> Vec<CauseGroup> {
     // Numbers in sentences (terms, entries) count on.
     let same = |a: &Step, b: &Step| {
         let words = |step: &Step| step.sentence.replace(|c: char| c.is_ascii_digit(), "");
@@ -356,7 +384,7 @@ pub fn rounds(chain: &[Step]) -> Vec<Round> {
         };
         let found = (1..=ROUND).map(|long| (long, again(long))).find(|(_, times)| *times > 1);
         let (long, times) = found.unwrap_or((1, 0));
-        rounds.push((at, long, times));
+        rounds.push(CauseGroup { start: at, len: long, repeats: times });
         at += long * (times + 1);
     }
     rounds
@@ -364,102 +392,108 @@ pub fn rounds(chain: &[Step]) -> Vec<Round> {
 
 /// From instants and nodes to places in the picture (px).
 #[derive(Clone, Copy, Debug)]
-pub struct Places<'a> {
+pub struct Projection<'a> {
     from: f64,
     scale: f64,
     lanes: &'a [Lane],
     /// Height of a lane.
-    pub lane: f64,
+    pub lane_height: f64,
 }
 
-impl Places<'_> {
+impl Projection<'_> {
     /// Of an instant (ns).
     pub fn x(&self, time: u64) -> f64 {
-        LEFT + (time as f64 - self.from) * self.scale
+        MARGIN_LEFT + (time as f64 - self.from) * self.scale
     }
 
     /// Of a node's line.
     pub fn y(&self, node: u32) -> f64 {
-        TOP + self.lane * (row(self.lanes, node) as f64 + 0.5)
+        MARGIN_TOP + self.lane_height * (row(self.lanes, node) as f64 + 0.5)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use netsplit_lab::default_scenario;
+
+    use super::*;
 
     fn raft() -> (Experiment, Diagram) {
         let mut x = Experiment::open(&default_scenario("leader_election", "raft")).expect("valid");
         x.seek(3_000_000_000);
         let mut diagram = Diagram::default();
-        diagram.bring(&x);
+        diagram.build_now(&x);
         (x, diagram)
     }
 
     #[test]
-    fn it_shows_the_cursor_and_about_as_many_events_as_one_can_tell_apart() {
+    fn initial_window_shows_the_cursor_and_a_readable_number_of_events() {
         let (mut x, mut diagram) = raft();
-        let shown = |d: &Diagram| d.from <= d.cursor && d.cursor <= d.from + d.span;
+        let shown = |d: &Diagram| d.window_start <= d.cursor && d.cursor <= d.window_start + d.window_length;
         assert!(shown(&diagram) && (40..400).contains(&diagram.data.events.len()));
         x.seek(1_000_000_000);
-        diagram.bring(&x);
+        diagram.build_now(&x);
         assert!(shown(&diagram) && diagram.cursor == 1_000_000_000);
         // Zooming keeps the instant under the pointer.
-        let before = diagram.places((800.0, 400.0)).x(1_000_000_000);
-        diagram.zoom(true, (before - LEFT) / (800.0 - LEFT - RIGHT));
-        let after = diagram.places((800.0, 400.0)).x(1_000_000_000);
+        let before = diagram.projection((800.0, 400.0)).x(1_000_000_000);
+        diagram.zoom(true, (before - MARGIN_LEFT) / (800.0 - MARGIN_LEFT - MARGIN_RIGHT));
+        let after = diagram.projection((800.0, 400.0)).x(1_000_000_000);
         assert!((before - after).abs() < 1.0, "{before} {after}");
     }
 
     #[test]
     fn keys_walk_along_lanes_and_messages() {
         let (x, mut diagram) = raft();
-        let first = diagram.along(true).expect("there is one");
-        diagram.pick(&x, first);
-        let node = diagram.step().expect("selected").node;
+        let first = diagram.next_on_lane(true).expect("there is one");
+        diagram.select_event(&x, first);
+        let node = diagram.selected_step().expect("selected").node;
         for _ in 0..4 {
-            let back = diagram.along(false).expect("there are more");
-            assert!(back < diagram.selected().expect("selected"));
-            diagram.pick(&x, back);
-            assert_eq!(diagram.step().expect("selected").node, node);
+            let back = diagram.next_on_lane(false).expect("there are more");
+            assert!(back < diagram.selected_event().expect("selected"));
+            diagram.select_event(&x, back);
+            assert_eq!(diagram.selected_step().expect("selected").node, node);
         }
         // Down a message and up again.
         let sender = diagram.data.arrows.iter().find(|a| a.event > 0 && diagram.dot(a.cause).is_some());
         let (sender, arrived) = sender.map(|a| (a.cause, a.event)).expect("some message is whole");
-        diagram.pick(&x, arrived);
-        assert_eq!(diagram.across(false), Some(sender));
-        diagram.pick(&x, sender);
-        let down = diagram.across(true).expect("it sent something");
-        diagram.pick(&x, down);
-        assert_eq!(diagram.across(false), Some(sender));
+        diagram.select_event(&x, arrived);
+        assert_eq!(diagram.other_end_of_message(false), Some(sender));
+        diagram.select_event(&x, sender);
+        let down = diagram.other_end_of_message(true).expect("it sent something");
+        diagram.select_event(&x, down);
+        assert_eq!(diagram.other_end_of_message(false), Some(sender));
         // A click finds it again.
-        let places = diagram.places((900.0, 500.0));
+        let places = diagram.projection((900.0, 500.0));
         let dot = diagram.dot(down).expect("shown").clone();
-        assert_eq!(diagram.at(places.x(dot.time), places.y(dot.node), (900.0, 500.0)), Some(down));
+        assert_eq!(diagram.event_at(places.x(dot.time), places.y(dot.node), (900.0, 500.0)), Some(down));
         assert_eq!(
-            diagram.at(places.x(dot.time), places.y(dot.node) + 0.5 * places.lane, (900.0, 500.0)),
+            diagram.event_at(
+                places.x(dot.time),
+                places.y(dot.node) + 0.5 * places.lane_height,
+                (900.0, 500.0)
+            ),
             None
         );
     }
 
     #[test]
-    fn hands_select_and_look_elsewhere() {
+    fn messages_select_zoom_and_pan() {
         let (x, mut diagram) = raft();
         let size = (900.0, 500.0);
-        let first = diagram.does(&Deed::Along(true), &x, size).expect("there is one");
-        diagram.pick(&x, first);
-        let (from, span) = (diagram.from, diagram.span);
-        assert_eq!(diagram.does(&Deed::Zoom(true, 0.5), &x, size), None);
-        assert!(diagram.span < span && diagram.selected() == Some(first) && !diagram.gliding);
-        diagram.does(&Deed::Pan(0.5), &x, size);
-        assert!(diagram.from > from && diagram.gliding);
-        assert_eq!(diagram.does(&Deed::Click(-99.0, -99.0), &x, size), None);
-        assert!(diagram.past.is_none() && diagram.stale);
+        let first =
+            diagram.update(&DiagramMsg::StepAlongLane { forward: true }, &x, size).expect("there is one");
+        diagram.select_event(&x, first);
+        let (from, span) = (diagram.window_start, diagram.window_length);
+        assert_eq!(diagram.update(&DiagramMsg::Zoom { zoom_in: true, anchor: 0.5 }, &x, size), None);
+        assert!(diagram.window_length < span && diagram.selected_event() == Some(first) && !diagram.panning);
+        diagram.update(&DiagramMsg::Pan(0.5), &x, size);
+        assert!(diagram.window_start > from && diagram.panning);
+        assert_eq!(diagram.update(&DiagramMsg::Click { x: -99.0, y: -99.0 }, &x, size), None);
+        assert!(diagram.causal_past.is_none() && diagram.needs_redraw);
     }
 
     #[test]
-    fn what_causes_repeat_is_told_once() {
+    fn repeated_causes_are_grouped() {
         let step = |event: u64, node: u32, sentence: &str| Step {
             event,
             time: event,
@@ -476,21 +510,23 @@ mod tests {
             chain.push(step(3 + at * 2, 0, "heard ack"));
         }
         chain.push(step(10, 2, "crashed"));
-        assert_eq!(rounds(&chain), [(0, 1, 0), (1, 2, 3), (9, 1, 0)]);
-        assert_eq!(rounds(&chain[..3]), [(0, 1, 0), (1, 1, 0), (2, 1, 0)]);
+        let group = |(start, len, repeats)| CauseGroup { start, len, repeats };
+        assert_eq!(group_repeated_causes(&chain), [(0, 1, 0), (1, 2, 3), (9, 1, 0)].map(group));
+        assert_eq!(group_repeated_causes(&chain[..3]), [(0, 1, 0), (1, 1, 0), (2, 1, 0)].map(group));
     }
 
     #[test]
     fn older_causes_come_when_asked_for() {
         let (x, mut diagram) = raft();
-        let last = diagram.along(true).expect("there is one");
-        diagram.pick(&x, last);
-        let (before, older) = diagram.past.as_ref().map(|p| (p.chain.len(), p.older)).expect("selected");
-        diagram.older(&x);
-        let past = diagram.past.as_ref().expect("selected");
+        let last = diagram.next_on_lane(true).expect("there is one");
+        diagram.select_event(&x, last);
+        let (before, older) =
+            diagram.causal_past.as_ref().map(|p| (p.chain.len(), p.older)).expect("selected");
+        diagram.load_older_causes(&x);
+        let past = diagram.causal_past.as_ref().expect("selected");
         assert_eq!(past.chain.len() > before, older > 0);
         assert!(past.chain.windows(2).all(|two| two[0].event < two[1].event));
-        diagram.forget();
-        assert!(diagram.past.is_none() && diagram.stale);
+        diagram.invalidate();
+        assert!(diagram.causal_past.is_none() && diagram.needs_redraw);
     }
 }

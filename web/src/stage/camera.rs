@@ -2,7 +2,7 @@
 
 use netsplit_lab::small::Map;
 
-use super::layout::{Layout, Place};
+use super::layout::{Layout, NodePosition};
 
 /// The least and the most magnification.
 pub const ZOOM: (f64, f64) = (0.5, 12.0);
@@ -28,52 +28,52 @@ impl Default for Camera {
 
 impl Camera {
     /// Where a point of the layout appears.
-    pub fn shown(&self, (x, y): (f64, f64)) -> (f64, f64) {
+    pub fn to_screen(&self, (x, y): (f64, f64)) -> (f64, f64) {
         (x * self.zoom + self.x, y * self.zoom + self.y)
     }
 
     /// Which point of the layout appears there.
-    pub fn meant(&self, (x, y): (f64, f64)) -> (f64, f64) {
+    pub fn to_layout(&self, (x, y): (f64, f64)) -> (f64, f64) {
         ((x - self.x) / self.zoom, (y - self.y) / self.zoom)
     }
 
     /// Magnifies by a factor; what is at `(x, y)` stays there.
     pub fn zoom_at(&mut self, x: f64, y: f64, factor: f64) {
-        let meant = self.meant((x, y));
+        let meant = self.to_layout((x, y));
         self.zoom = (self.zoom * factor).clamp(ZOOM.0, ZOOM.1);
         (self.x, self.y) = (x - meant.0 * self.zoom, y - meant.1 * self.zoom);
     }
 
     /// Keeps the middle of the stage within the layout, so that it cannot be lost.
-    pub fn hold(&mut self, width: f64, height: f64) {
+    pub fn clamp_to(&mut self, width: f64, height: f64) {
         let within = |shift: f64, size: f64| shift.clamp(size / 2.0 - size * self.zoom, size / 2.0);
         (self.x, self.y) = (within(self.x, width), within(self.y, height));
     }
 
     /// Whether it shows the whole layout as it is.
-    pub fn plain(&self) -> bool {
+    pub fn is_identity(&self) -> bool {
         *self == Self::default()
     }
 }
 
 /// Places of nodes that a hand has moved, as shares of the stage's width and height.
-pub type Moved = Map<u32, (f64, f64)>;
+pub type MovedNodes = Map<u32, (f64, f64)>;
 
 /// The layout as it is seen.
-pub fn seen(flat: &Layout, camera: Camera, moved: &Moved) -> Layout {
+pub fn transform_layout(flat: &Layout, camera: Camera, moved: &MovedNodes) -> Layout {
     let mut seen = flat.clone();
-    if camera.plain() && moved.is_empty() {
+    if camera.is_identity() && moved.is_empty() {
         return seen;
     }
-    for (place, id) in seen.places.iter_mut().zip(&seen.index) {
+    for (place, id) in seen.positions.iter_mut().zip(&seen.node_ids) {
         let own = moved.get(id).map(|(x, y)| (x * flat.width, y * flat.height));
-        (place.x, place.y) = camera.shown(own.unwrap_or((place.x, place.y)));
-        let grown = (place.r * camera.zoom).min(LARGEST.max(place.r));
-        let beside: f64 = if own.is_some() { 0.0 } else { place.room * camera.zoom };
-        *place = Place { r: grown, room: beside, ..*place };
+        (place.x, place.y) = camera.to_screen(own.unwrap_or((place.x, place.y)));
+        let grown = (place.radius * camera.zoom).min(LARGEST.max(place.radius));
+        let beside: f64 = if own.is_some() { 0.0 } else { place.free_right * camera.zoom };
+        *place = NodePosition { radius: grown, free_right: beside, ..*place };
     }
     if let Some(ring) = seen.ring.as_mut() {
-        (ring.x, ring.y) = camera.shown((ring.x, ring.y));
+        (ring.x, ring.y) = camera.to_screen((ring.x, ring.y));
         ring.radius *= camera.zoom;
         ring.band *= camera.zoom;
     }
@@ -89,9 +89,9 @@ mod tests {
         let mut camera = Camera::default();
         for (x, y, factor) in [(100.0, 50.0, 2.0), (300.0, 200.0, 1.7), (10.0, 400.0, 0.4), (0.0, 0.0, 99.0)]
         {
-            let before = camera.meant((x, y));
+            let before = camera.to_layout((x, y));
             camera.zoom_at(x, y, factor);
-            let after = camera.meant((x, y));
+            let after = camera.to_layout((x, y));
             assert!((before.0 - after.0).abs() < 1e-9 && (before.1 - after.1).abs() < 1e-9);
             assert!((ZOOM.0..=ZOOM.1).contains(&camera.zoom));
         }
@@ -102,8 +102,8 @@ mod tests {
         for zoom in [0.5, 1.0, 4.0] {
             for far in [-1e6, 0.0, 1e6] {
                 let mut camera = Camera { x: far, y: -far, zoom };
-                camera.hold(800.0, 600.0);
-                let (x, y) = camera.meant((400.0, 300.0));
+                camera.clamp_to(800.0, 600.0);
+                let (x, y) = camera.to_layout((400.0, 300.0));
                 assert!((-1e-6..=800.0 + 1e-6).contains(&x) && (-1e-6..=600.0 + 1e-6).contains(&y));
             }
         }
@@ -111,18 +111,24 @@ mod tests {
 
     #[test]
     fn nodes_go_where_they_are_put_and_grow_only_so_far() {
-        let place = |x: f64, r: f64| Place { x, y: 100.0, r, room: 50.0 };
+        let place = |x: f64, r: f64| NodePosition { x, y: 100.0, radius: r, free_right: 50.0 };
         let flat = Layout {
-            places: vec![place(100.0, 10.0), place(300.0, 34.0)],
-            index: vec![7, 9],
+            positions: vec![place(100.0, 10.0), place(300.0, 34.0)],
+            node_ids: vec![7, 9],
             width: 400.0,
             height: 200.0,
             ..Layout::default()
         };
-        let mut moved = Moved::new();
+        let mut moved = MovedNodes::new();
         moved.insert(9, (0.5, 0.25));
-        let seen = seen(&flat, Camera { x: -10.0, y: 0.0, zoom: 2.0 }, &moved);
-        assert_eq!((seen.places[0].x, seen.places[0].y, seen.places[0].r), (190.0, 200.0, 20.0));
-        assert_eq!((seen.places[1].x, seen.places[1].y, seen.places[1].r), (390.0, 100.0, LARGEST));
+        let seen = transform_layout(&flat, Camera { x: -10.0, y: 0.0, zoom: 2.0 }, &moved);
+        assert_eq!(
+            (seen.positions[0].x, seen.positions[0].y, seen.positions[0].radius),
+            (190.0, 200.0, 20.0)
+        );
+        assert_eq!(
+            (seen.positions[1].x, seen.positions[1].y, seen.positions[1].radius),
+            (390.0, 100.0, LARGEST)
+        );
     }
 }

@@ -4,25 +4,25 @@ use netsplit_lab::{Frame, NodeFrame, small, text};
 
 /// Nodes of a crowd that look the same.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Group {
+pub struct StateGroup {
     /// What they are, in words.
     pub state: String,
     /// Their hue class.
     pub hue: u32,
     /// How their dots look: "", "faint", "fresh", "ring", "crashed".
-    pub dot: String,
+    pub dot_style: String,
     /// How many they are.
     pub count: u64,
 }
 
 /// The groups of a picture without its clients: those to whom nothing has happened first, then those to whom something just has.
-pub fn groups(frame: &Frame) -> Vec<Group> {
-    let mut groups: Vec<Group> = Vec::new();
+pub fn group_by_state(frame: &Frame) -> Vec<StateGroup> {
+    let mut groups: Vec<StateGroup> = Vec::new();
     let servers = frame.nodes.iter().filter(|node| !node.client && node.status != "absent");
     for node in servers {
         let dot = if node.status == "crashed" { "crashed" } else { node.dot.as_str() };
-        let same = |group: &&mut Group| {
-            group.dot == dot && (dot == "crashed" || group.state == node.state && group.hue == node.hue)
+        let same = |group: &&mut StateGroup| {
+            group.dot_style == dot && (dot == "crashed" || group.state == node.state && group.hue == node.hue)
         };
         match groups.iter_mut().find(same) {
             Some(group) => group.count += 1,
@@ -31,14 +31,15 @@ pub fn groups(frame: &Frame) -> Vec<Group> {
     }
     let order = ["faint", "fresh", "", "ring", "crashed"];
     small::sort_by_key(&mut groups, |group| {
-        order.iter().position(|dot| *dot == group.dot).map_or(0, |at| at as u64) << 32 | u64::from(group.hue)
+        order.iter().position(|dot| *dot == group.dot_style).map_or(0, |at| at as u64) << 32
+            | u64::from(group.hue)
     });
     groups
 }
 
-fn group(node: &NodeFrame, dot: &str) -> Group {
+fn group(node: &NodeFrame, dot: &str) -> StateGroup {
     let state = if dot == "crashed" { text::say("status-crashed", &[]) } else { node.state.clone() };
-    Group { state, hue: node.hue, dot: dot.to_owned(), count: 1 }
+    StateGroup { state, hue: node.hue, dot_style: dot.to_owned(), count: 1 }
 }
 
 #[cfg(test)]
@@ -56,7 +57,7 @@ mod tests {
         let mut nodes = vec![node("Spreads it", "", "up"), node("Not told", "faint", "up")];
         nodes.extend([node("Not told", "faint", "crashed"), node("Not told", "faint", "up")]);
         nodes.push(NodeFrame { client: true, ..node("Client", "", "up") });
-        let groups = groups(&Frame { nodes, ..Frame::default() });
+        let groups = group_by_state(&Frame { nodes, ..Frame::default() });
         let found: Vec<(&str, u64)> = groups.iter().map(|it| (it.state.as_str(), it.count)).collect();
         assert_eq!(found, [("Not told", 2), ("Spreads it", 1), ("crashed", 1)]);
     }

@@ -2,58 +2,64 @@
 
 use web_sys::Element;
 
-use super::App;
+use super::neighbors;
+use crate::app::App;
 use crate::browser;
-use crate::stage::roam;
 
 /// The half of the run beside the one that is shown.
-pub(super) const BESIDE: &str = ".half+.half";
+pub const SECOND_PANE_SELECTOR: &str = ".half+.half";
 
 /// A step from one node to another.
-pub(super) struct Step {
+pub struct FocusMove {
     /// In the run beside the one that is shown.
-    beside: bool,
+    in_second_run: bool,
     /// The node that it leads to; none at the edge.
     to: Option<u32>,
 }
 
 impl App {
     /// Where a key leads from the node in focus. Nothing where it is not meant for nodes.
-    pub(super) fn step(&self, target: &Element, key: &str) -> Option<Step> {
+    pub fn focus_move_for_key(&self, target: &Element, key: &str) -> Option<FocusMove> {
         // While a tool waits for nodes, the arrows walk among few ones as well.
-        let among = if self.scene.aim.is_some() { ".nodes" } else { ".crowd" };
-        if !browser::inside(target, among) {
+        let among = if self.stage.tool.is_some() { ".nodes" } else { ".crowd" };
+        if !browser::is_inside(target, among) {
             return None;
         }
-        let beside = browser::inside(target, BESIDE);
+        let beside = browser::is_inside(target, SECOND_PANE_SELECTOR);
         let (frame, stage) = match beside {
-            true => (&self.compared.frame, &self.compared.stage),
-            false => (&self.run.frame, &self.scene.stage),
+            true => (&self.comparison.frame, &self.comparison.renderer),
+            false => (&self.run.frame, &self.stage.renderer),
         };
         let id: u32 = target.get_attribute("data-node")?.parse().ok()?;
         let from = frame.nodes.iter().position(|node| node.id == id)?;
-        let placed = |at: &usize| stage.layout.places.get(*at).is_some_and(|place| place.r > 0.0);
+        let placed = |at: &usize| stage.layout.positions.get(*at).is_some_and(|place| place.radius > 0.0);
         let next = match key {
-            "ArrowLeft" => roam::next(&stage.layout, from, (-1.0, 0.0)),
-            "ArrowRight" => roam::next(&stage.layout, from, (1.0, 0.0)),
-            "ArrowUp" => roam::next(&stage.layout, from, (0.0, -1.0)),
+            "ArrowLeft" => neighbors::nearest_in_direction(&stage.layout, from, (-1.0, 0.0)),
+            "ArrowRight" => neighbors::nearest_in_direction(&stage.layout, from, (1.0, 0.0)),
+            "ArrowUp" => neighbors::nearest_in_direction(&stage.layout, from, (0.0, -1.0)),
             "Home" => (0..frame.nodes.len()).find(placed),
             "End" => (0..frame.nodes.len()).rev().find(placed),
-            _ => roam::next(&stage.layout, from, (0.0, 1.0)),
+            _ => neighbors::nearest_in_direction(&stage.layout, from, (0.0, 1.0)),
         };
-        Some(Step { beside, to: next.and_then(|at| frame.nodes.get(at)).map(|node| node.id) })
+        Some(FocusMove {
+            in_second_run: beside,
+            to: next.and_then(|at| frame.nodes.get(at)).map(|node| node.id),
+        })
     }
 
     /// The focus takes a step.
-    pub(super) fn roam(&mut self, step: &Step) {
+    pub fn move_node_focus(&mut self, step: &FocusMove) {
         let Some(node) = step.to else { return };
-        let half = if step.beside { BESIDE } else { "" };
-        self.scene.roamed = node;
+        let half = if step.in_second_run { SECOND_PANE_SELECTOR } else { "" };
+        self.stage.focused_node = node;
         if !browser::focus(&format!("{half} .nodes [data-node='{node}']")) {
-            self.focus.goal =
-                Some(if step.beside { ".half+.half .nodes [tabindex='0']" } else { ".nodes [tabindex='0']" });
+            self.focus.pending_selector = Some(if step.in_second_run {
+                ".half+.half .nodes [tabindex='0']"
+            } else {
+                ".nodes [tabindex='0']"
+            });
         }
         // Those around it may get buttons.
-        (self.glass.canvases.placed, self.glass.canvases_beside.placed) = (false, false);
+        (self.surfaces.stage.buttons_placed, self.surfaces.second_stage.buttons_placed) = (false, false);
     }
 }

@@ -3,26 +3,27 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent};
 
-use super::App;
+use crate::app::App;
 use crate::browser;
-use crate::model::tool::Hit;
+use crate::faults::tool::Hit;
 
 impl App {
     /// Whether there is a menu where the browser would show its own one.
-    pub(super) fn takes_menu(&self, event: &Event) -> bool {
-        self.pointed(event).is_some()
+    pub fn captures_context_menu(&self, event: &Event) -> bool {
+        self.context_menu_target(event).is_some()
     }
 
     /// The node or the canvas that a menu is asked for.
-    fn pointed(&self, event: &Event) -> Option<Element> {
+    fn context_menu_target(&self, event: &Event) -> Option<Element> {
         let target: Element = event.target()?.dyn_into().ok()?;
         let known = target.has_attribute("data-name") || target.tag_name() == "CANVAS";
-        (known && self.ui.wishes.editable).then_some(target)
+        (known && self.ui.options.editable).then_some(target)
     }
 
     /// The browser would show its own menu now.
-    pub(super) fn context_menu(&mut self, event: &Event) {
-        let (Some(mouse), Some(target)) = (event.dyn_ref::<MouseEvent>(), self.pointed(event)) else {
+    pub fn on_context_menu(&mut self, event: &Event) {
+        let (Some(mouse), Some(target)) = (event.dyn_ref::<MouseEvent>(), self.context_menu_target(event))
+        else {
             return;
         };
         let (mut x, mut y) = (f64::from(mouse.client_x()), f64::from(mouse.client_y()));
@@ -35,26 +36,26 @@ impl App {
             }
             None => {
                 let rect = target.get_bounding_client_rect();
-                self.scene.at(&self.run, x - rect.left(), y - rect.top())
+                self.stage.hit_test(&self.run, x - rect.left(), y - rect.top())
             }
         };
-        self.scene.let_go();
-        self.open_menu(hit, x, y);
+        self.stage.cancel_gesture();
+        self.open_context_menu(hit, x, y);
     }
 
     /// A finger that rests on something opens its menu. True then.
-    pub(super) fn rested(&mut self) -> bool {
-        let Some((x, y)) = self.scene.rests() else { return false };
-        let rect = self.canvas().map(|canvas| canvas.get_bounding_client_rect());
+    pub fn on_long_press(&mut self) -> bool {
+        let Some((x, y)) = self.stage.take_long_press() else { return false };
+        let rect = self.stage_canvas().map(|canvas| canvas.get_bounding_client_rect());
         let (left, top) = rect.map_or((0.0, 0.0), |rect| (rect.left(), rect.top()));
-        self.open_menu(self.scene.at(&self.run, x, y), x + left, y + top);
-        self.scene.menu.is_some()
+        self.open_context_menu(self.stage.hit_test(&self.run, x, y), x + left, y + top);
+        self.stage.menu.is_some()
     }
 
-    fn open_menu(&mut self, hit: Option<Hit>, x: f64, y: f64) {
+    fn open_context_menu(&mut self, hit: Option<Hit>, x: f64, y: f64) {
         let Some(hit) = hit else { return };
         self.focus.opener = browser::document().active_element();
-        self.focus.goal = Some(".menu button");
-        self.scene.open_menu(hit, x, y);
+        self.focus.pending_selector = Some(".menu button");
+        self.stage.open_menu(hit, x, y);
     }
 }

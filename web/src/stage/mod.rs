@@ -1,49 +1,32 @@
-//! The stage: a canvas drawn from a [`netsplit_lab::Frame`], outside the virtual DOM.
+//! The stage: the drawing of the cluster and its messages.
 //!
-//! - [`layout`], [`tiers`], `sides`: where nodes stand, for a frame and a size (plain Rust);
-//! - [`camera`]: pan, zoom and moved nodes (plain Rust);
-//! - [`hit`]: what is under a point, and which nodes a line parts (plain Rust);
-//! - [`roam`]: from node to node by arrow keys (plain Rust);
-//! - [`theme`]: the colours of the style sheet;
-//! - [`glyphs`]: the shapes of messages and badges;
-//! - [`nodes`]: how a node is drawn; `cells`: the log below it;
-//! - [`links`], [`groups`], [`partition`], [`messages`]: how those are;
-//! - [`draw`]: the picture;
-//! - [`spacetime`]: the space-time diagram; [`dense`]: its messages and events where there are thousands; [`lasting`]: what
-//!   nodes have for a time, on their lines.
+//! The stage is drawn on canvases from a [`netsplit_lab::Frame`], outside the virtual DOM. `layout`
+//! positions the nodes, `camera` pans and zooms, `render` draws in the colors of the `theme`, and `hit`
+//! finds what is under the pointer. `model` turns pointer input into gestures.
 //!
-//! # What a picture costs
+//! Nodes also get transparent buttons for the keyboard and for screen readers (`view`, `keyboard`). Beyond
+//! the first 256 nodes, only the focused node and its `neighbors` have one.
 //!
-//! `Experiment::glance` gives what changed: places of messages sixty times a second, nodes less often where there are
-//! many. The lower canvas has nodes, links and partitions; with more than 60 nodes it is painted only when `Stage::mark`,
-//! a number over everything that it shows, differs. The upper canvas has messages: up to 200 as glyphs, more as dots in
-//! one image that `netsplit_raster` makes.
+//! # The cost of a frame
 //!
-//! Clock and playhead are canvases too (`app::readouts`), because an element that changes with each picture makes the
-//! browser lay out the page again. Each canvas that changes costs a third of a millisecond, so with many nodes clock and
-//! playhead take turns. Sizes are read only after a `ResizeObserver` reported a change.
+//! Message positions are updated on every frame, and nodes less often if there are many. The lower canvas
+//! holds nodes, links and partitions. With more than 60 nodes, it is redrawn only when
+//! `Renderer::fingerprint` changes. The upper canvas holds messages: up to 200 as glyphs, and more as dots
+//! in one image from `netsplit_raster`.
 //!
-//! Nodes have buttons over their pictures, for the keyboard and for screen readers: up to 256 nodes all of them, above
-//! that those to which the arrow keys lead ([`roam`]).
-//!
-//! The space-time diagram is a canvas of its own: paths up to 2,000 events, one image above that. Data and image are made
-//! in steps of a few milliseconds; until they are ready, the older image is moved and stretched (`App::diagram_due`).
+//! The clock and the playhead are canvases too (`playback::indicators`), because changing an element on
+//! every frame forces a page layout. Each canvas that changes costs about a third of a millisecond, so with
+//! many nodes those two alternate. Element sizes are read only after a `ResizeObserver` reports a change.
 
-pub mod camera;
-mod cells;
-pub mod dense;
-pub mod draw;
-pub mod glyphs;
-mod groups;
+mod camera;
+mod crowd;
 pub mod hit;
-pub mod lasting;
-pub mod layout;
-mod links;
-pub mod messages;
-pub mod nodes;
-mod partition;
-pub mod roam;
-mod sides;
-pub mod spacetime;
+pub mod keyboard;
+mod layout;
+mod menu;
+pub mod model;
+mod neighbors;
+pub mod render;
 pub mod theme;
-mod tiers;
+mod update;
+pub mod view;

@@ -22,22 +22,45 @@ const AFTER: f64 = 1.0;
 const NEAR: f64 = 0.05;
 
 /// What a run is watched for, and since when (ns).
-pub type Awaited = (u64, Vec<BreakpointSpec>);
+#[derive(Clone, Default, PartialEq)]
+pub struct WaitCondition {
+    pub since: u64,
+    pub conditions: Vec<BreakpointSpec>,
+}
+
+/// A moment of the story, seen from the cursor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MomentCue {
+    /// The index in the scenario's `moments`.
+    pub index: usize,
+    /// Whether the moment is still ahead of the cursor.
+    pub upcoming: bool,
+}
+
+impl MomentCue {
+    fn upcoming(index: usize) -> Self {
+        Self { index, upcoming: true }
+    }
+
+    fn passed(index: usize) -> Self {
+        Self { index, upcoming: false }
+    }
+}
 
 /// Somebody who has seen the run already.
-pub struct Guide {
+pub struct Lookahead {
     ahead: Ahead,
     /// The document of its run, without what somebody looks at.
-    of: Scenario,
-    awaited: Awaited,
+    scenario: Scenario,
+    wait_condition: WaitCondition,
     /// How the run is played, as far as that is known.
     pub plan: Rc<Plan>,
     /// When each moment of the document falls.
-    pub falls: Vec<Falls>,
+    pub moment_times: Vec<Falls>,
     /// How much of the run was known when the plan was made (ns).
-    known: u64,
+    planned_until: u64,
     /// All is known that will be.
-    pub done: bool,
+    pub complete: bool,
 }
 
 /// A document without what differs between two who look at the same run.
@@ -45,26 +68,36 @@ fn bare(document: &Scenario) -> Scenario {
     Scenario { semantics: None, view: View::default(), ..document.clone() }
 }
 
-impl Guide {
+impl Lookahead {
     /// For a run that is watched for this; until more is known it says what the one before it said of another course of events.
-    pub fn new(document: &Scenario, awaited: &Awaited, before: Option<Self>) -> Option<Self> {
+    pub fn new(document: &Scenario, awaited: &WaitCondition, before: Option<Self>) -> Option<Self> {
         let of = bare(document);
-        let ahead = Ahead::new(&of).ok()?.waiting_for(awaited.0, &awaited.1);
-        let (plan, falls) = before
-            .filter(|before| before.falls.len() == of.moments.len())
-            .map_or_else(|| (Rc::default(), ahead.moments().to_vec()), |before| (before.plan, before.falls));
-        Some(Self { ahead, of, awaited: awaited.clone(), plan, falls, known: 0, done: false })
+        let ahead = Ahead::new(&of).ok()?.waiting_for(awaited.since, &awaited.conditions);
+        let (plan, falls) =
+            before.filter(|before| before.moment_times.len() == of.moments.len()).map_or_else(
+                || (Rc::default(), ahead.moments().to_vec()),
+                |before| (before.plan, before.moment_times),
+            );
+        Some(Self {
+            ahead,
+            scenario: of,
+            wait_condition: awaited.clone(),
+            plan,
+            moment_times: falls,
+            planned_until: 0,
+            complete: false,
+        })
     }
 
     /// Whether it is about the run of this document, watched for this.
-    pub fn knows(&self, document: &Scenario, awaited: &Awaited) -> bool {
-        self.awaited == *awaited && self.of == bare(document)
+    pub fn matches(&self, document: &Scenario, awaited: &WaitCondition) -> bool {
+        self.wait_condition == *awaited && self.scenario == bare(document)
     }
 
     /// Goes on for so long (ms). True where it knows more.
-    pub fn work(&mut self, budget_ms: f64, clock: &dyn Fn() -> f64) -> bool {
+    pub fn advance(&mut self, budget_ms: f64, clock: &dyn Fn() -> f64) -> bool {
         let start = clock();
-        let mut done = self.done;
+        let mut done = self.complete;
         while !done && clock() - start < budget_ms {
             done = self.ahead.work(CHUNK);
         }
@@ -74,69 +107,70 @@ impl Guide {
             done = true;
         }
         let found = self.ahead.moments();
-        let more = found.iter().zip(&self.falls).any(|(new, old)| *new != Falls::Ahead && new != old);
+        let more = found.iter().zip(&self.moment_times).any(|(new, old)| *new != Falls::Ahead && new != old);
         if more {
-            let merged = found.iter().zip(&self.falls);
-            self.falls = merged.map(|(new, old)| if *new == Falls::Ahead { *old } else { *new }).collect();
+            let merged = found.iter().zip(&self.moment_times);
+            self.moment_times =
+                merged.map(|(new, old)| if *new == Falls::Ahead { *old } else { *new }).collect();
         }
-        if done == self.done && !more && now / MORE <= self.known {
+        if done == self.complete && !more && now / MORE <= self.planned_until {
             return false;
         }
-        (self.known, self.done) = (now, done);
+        (self.planned_until, self.complete) = (now, done);
         self.plan = Rc::new(self.ahead.plan());
         true
     }
 
     /// Goes on for so long (ms) at most until it is known where the story opens (ns).
-    pub fn opens(&mut self, budget_ms: f64, clock: &dyn Fn() -> f64) -> Option<u64> {
+    pub fn find_start(&mut self, budget_ms: f64, clock: &dyn Fn() -> f64) -> Option<u64> {
         let start = clock();
         while self.ahead.begins().is_none() && clock() - start < budget_ms && !self.ahead.work(CHUNK) {}
-        self.work(0.0, clock);
+        self.advance(0.0, clock);
         self.ahead.begins()
     }
 
     /// Where the cursor should be after a picture (ns); nothing where no pace is known.
-    pub fn target(&self, now: u64, wall_ms: f64) -> Option<u64> {
+    pub fn next_cursor(&self, now: u64, wall_ms: f64) -> Option<u64> {
         self.plan.speed(now)?;
         Some(self.plan.after(now, wall_ms.clamp(0.0, LONGEST_FRAME_MS) / 1e3))
     }
 
     /// The next still picture (ns).
-    pub fn still(&self, now: u64) -> u64 {
+    pub fn next_still_frame(&self, now: u64) -> u64 {
         self.plan.step(now)
     }
 
     /// The speed at an instant, where one is known.
-    pub fn speed(&self, now: u64) -> Option<f64> {
+    pub fn speed_at(&self, now: u64) -> Option<f64> {
         self.plan.speed(now)
     }
 
     /// Whether it is known of each moment when it comes.
-    pub fn found(&self) -> bool {
-        self.falls.iter().all(|falls| *falls != Falls::Ahead)
+    pub fn all_moments_resolved(&self) -> bool {
+        self.moment_times.iter().all(|falls| *falls != Falls::Ahead)
     }
 
     /// The moments that come, as places in the document's list, with their instants (ns).
     pub fn moments(&self) -> impl DoubleEndedIterator<Item = (usize, u64)> {
-        self.falls.iter().enumerate().filter_map(|(at, falls)| Some((at, falls.at()?)))
+        self.moment_times.iter().enumerate().filter_map(|(at, falls)| Some((at, falls.at()?)))
     }
 
     /// Which moment comes next, and whether it is yet to come: the last one stays the last.
-    pub fn next(&self, now: u64) -> Option<(usize, bool)> {
-        let next = self.moments().find(|(_, at)| *at > now).map(|(at, _)| (at, true));
-        next.or_else(|| self.moments().next_back().map(|(at, _)| (at, false)))
+    pub fn next_moment(&self, now: u64) -> Option<MomentCue> {
+        let next = self.moments().find(|(_, at)| *at > now).map(|(at, _)| MomentCue::upcoming(at));
+        next.or_else(|| self.moments().next_back().map(|(at, _)| MomentCue::passed(at)))
     }
 
     /// Which moment is told of, and whether it is yet to come: the latest one, until the next is near.
-    pub fn told(&self, now: u64) -> Option<(usize, bool)> {
+    pub fn current_moment(&self, now: u64) -> Option<MomentCue> {
         let passed = self.moments().take_while(|(_, at)| *at <= now).last();
         let near = |at: u64| passed.is_none() || self.plan.watched(now, at) <= BEFORE + NEAR;
         let next = self.moments().find(|(_, at)| *at > now).filter(|(_, at)| near(*at));
-        next.map(|(at, _)| (at, true)).or(passed.map(|(at, _)| (at, false)))
+        next.map(|(at, _)| MomentCue::upcoming(at)).or(passed.map(|(at, _)| MomentCue::passed(at)))
     }
 
     /// Where to go for each moment (ns): to where somebody can still read what is about to happen.
-    pub fn stops(&self) -> Vec<u64> {
+    pub fn seek_targets(&self) -> Vec<u64> {
         let mut before = 0;
         let stops = self.moments().map(|(_, at)| {
             let stop = self.plan.before(at, BEFORE).max(before);
@@ -147,14 +181,14 @@ impl Guide {
     }
 
     /// Where to go for the next moment or the previous one (ns). After the last one comes the end.
-    pub fn stop(&self, now: u64, forward: bool, end: u64) -> u64 {
-        let stops = self.stops();
+    pub fn seek_target(&self, now: u64, forward: bool, end: u64) -> u64 {
+        let stops = self.seek_targets();
         if forward {
             // What is told of already is skipped.
-            let ahead = self.told(now).is_some_and(|(_, ahead)| ahead);
+            let ahead = self.current_moment(now).is_some_and(|cue| cue.upcoming);
             let later = self.moments().filter(|(_, at)| *at <= now).count() + usize::from(ahead);
-            let before = now < self.begins();
-            return if before { self.begins() } else { stops.get(later).copied().unwrap_or(end) };
+            let before = now < self.start_time();
+            return if before { self.start_time() } else { stops.get(later).copied().unwrap_or(end) };
         }
         let passed = |stop: &u64| *stop < now && self.plan.watched(*stop, now) > AFTER;
         stops.into_iter().rev().find(passed).or_else(|| self.ahead.begins()).unwrap_or(0)
@@ -166,13 +200,13 @@ impl Guide {
     }
 
     /// Where the story opens (ns).
-    pub fn begins(&self) -> u64 {
+    pub fn start_time(&self) -> u64 {
         self.ahead.begins().unwrap_or(0)
     }
 
     /// An instant as a share of the story: as wide as it takes to watch.
-    pub fn share(&self, now: u64) -> f64 {
-        let (from, plan) = (self.begins(), &self.plan);
+    pub fn progress_at(&self, now: u64) -> f64 {
+        let (from, plan) = (self.start_time(), &self.plan);
         let whole = plan.watched(from, u64::MAX);
         if whole > 0.0 { (plan.watched(from, now.max(from)) / whole).min(1.0) } else { 0.0 }
     }
@@ -182,18 +216,20 @@ impl Guide {
 mod tests {
     use netsplit_lab::scenario::Duration;
 
-    use crate::model::opening::{Opening, from_gallery};
-    use crate::model::session::Session;
+    use super::*;
+    use crate::navigation::request::{OpenRequest, from_gallery};
+    use crate::run::session::Session;
+    use crate::run::session::document::LinkTarget;
 
     /// A picture (ms).
-    const PICTURE: f64 = 1000.0 / 60.0;
+    const FRAME_MS: f64 = 1000.0 / 60.0;
 
     fn opened(id: &str) -> Session {
-        let Opening::Scenario(scenario) = from_gallery(id) else { panic!("{id}") };
+        let OpenRequest::Scenario(scenario) = from_gallery(id) else { panic!("{id}") };
         let mut session = Session::open(*scenario).expect("valid");
-        session.open_story(f64::MAX, || 0.0);
-        while session.wants_guide() {
-            session.go_ahead(1.0, clock());
+        session.seek_to_story_start(f64::MAX, || 0.0);
+        while session.needs_lookahead() {
+            session.advance_lookahead(1.0, clock());
         }
         session
     }
@@ -205,111 +241,120 @@ mod tests {
     }
 
     /// Plays until an instant (ns); how many seconds that took, and how often it had to be told to go on.
-    fn play(session: &mut Session, until: u64) -> (f64, u32) {
-        let (mut pictures, mut stops) = (0, 0);
+    fn active_lesson(session: &mut Session, until: u64) -> (f64, u32) {
+        let (mut frames, mut stops) = (0, 0);
         while session.now() < until && !session.finished() {
             if !session.playback.playing {
                 session.playback.set_playing(true);
                 stops += 1;
             }
-            session.tick(PICTURE, f64::MAX, || 0.0);
-            pictures += 1;
+            session.tick(FRAME_MS, f64::MAX, || 0.0);
+            frames += 1;
         }
-        (f64::from(pictures) * PICTURE / 1e3, stops)
+        (f64::from(frames) * FRAME_MS / 1e3, stops)
     }
 
     #[test]
     fn a_story_opens_before_its_first_moment_and_is_played_at_its_own_pace() {
         let mut session = opened("leader-crash");
         let moments: Vec<u64> =
-            session.guide.as_ref().expect("it tells").moments().map(|(_, at)| at).collect();
+            session.lookahead.as_ref().expect("it tells").moments().map(|(_, at)| at).collect();
         assert!(
             session.now() < moments[0] && session.now() + 2_000_000_000 > moments[0],
             "{}",
             session.now()
         );
-        assert!(session.playback.own);
-        let (first, _) = play(&mut session, moments[0]);
-        let (rest, _) = play(&mut session, moments[moments.len() - 1]);
+        assert!(session.playback.auto_speed);
+        let (first, _) = active_lesson(&mut session, moments[0]);
+        let (rest, _) = active_lesson(&mut session, moments[moments.len() - 1]);
         assert!(first <= 5.0 && first + rest <= 90.0, "{first} {rest}");
-        play(&mut session, u64::MAX);
-        assert!(session.finished() && session.guide.as_ref().is_some_and(|guide| guide.ending().is_some()));
+        active_lesson(&mut session, u64::MAX);
+        assert!(
+            session.finished()
+                && session.lookahead.as_ref().is_some_and(|lookahead| lookahead.ending().is_some())
+        );
         // Only the picture was paced.
         let mut straight = opened("leader-crash");
         straight.seek(straight.duration());
-        while straight.goal.is_some() {
-            straight.tick(PICTURE, f64::MAX, || 0.0);
+        while straight.seek_target.is_some() {
+            straight.tick(FRAME_MS, f64::MAX, || 0.0);
         }
-        assert_eq!(session.hash(), straight.hash());
+        assert_eq!(session.trace_hash(), straight.trace_hash());
         // Once more, from where it opened.
-        session.toggle();
+        session.toggle_play();
         assert!(session.now() < moments[0] && session.now() > 0);
     }
 
     #[test]
-    fn a_hand_has_the_speed_until_it_gives_it_back() {
+    fn manual_speed_holds_until_auto_speed_is_restored() {
         let mut session = opened("leader-crash");
-        assert!(!session.link(false, None, 0).is_empty() && session.playback.own);
+        assert!(!session.link(LinkTarget::Start, None, 0).is_empty() && session.playback.auto_speed);
         session.playback.set_speed(0.5);
         let before = session.now();
         session.playback.set_playing(true);
         session.tick(20.0, f64::MAX, || 0.0);
         assert_eq!(session.now() - before, 10_000_000);
-        session.show_speed();
+        session.sync_auto_speed();
         assert!((session.playback.speed - 0.5).abs() < 1e-9);
-        session.playback.own = true;
+        session.playback.auto_speed = true;
         session.seek(4_000_000_000);
-        while session.goal.is_some() {
-            session.tick(PICTURE, f64::MAX, || 0.0);
+        while session.seek_target.is_some() {
+            session.tick(FRAME_MS, f64::MAX, || 0.0);
         }
-        session.show_speed();
+        session.sync_auto_speed();
         assert!(session.playback.speed < 0.03, "{}", session.playback.speed);
     }
 
     #[test]
     fn one_goes_from_moment_to_moment_and_back() {
         let mut session = opened("leader-crash");
-        let guide = session.guide.as_ref().expect("it tells");
-        let moments: Vec<u64> = guide.moments().map(|(_, at)| at).collect();
-        let next = |session: &Session| session.guide.as_ref().and_then(|guide| guide.next(session.now()));
+        let lookahead = session.lookahead.as_ref().expect("it tells");
+        let moments: Vec<u64> = lookahead.moments().map(|(_, at)| at).collect();
+        let next = |session: &Session| {
+            session.lookahead.as_ref().and_then(|lookahead| lookahead.next_moment(session.now()))
+        };
         let settle = |session: &mut Session| {
-            while session.goal.is_some() {
-                session.tick(PICTURE, f64::MAX, || 0.0);
+            while session.seek_target.is_some() {
+                session.tick(FRAME_MS, f64::MAX, || 0.0);
             }
         };
-        assert_eq!(next(&session), Some((0, true)));
+        assert_eq!(next(&session), Some(MomentCue::upcoming(0)));
         for at in 1..moments.len() {
-            session.go_to_moment(true);
+            session.jump_to_moment(true);
             settle(&mut session);
-            assert_eq!(next(&session), Some((at, true)), "{} of {moments:?}", session.now());
+            assert_eq!(next(&session), Some(MomentCue::upcoming(at)), "{} of {moments:?}", session.now());
         }
-        session.go_to_moment(true);
+        session.jump_to_moment(true);
         settle(&mut session);
-        assert!(session.finished() && next(&session) == Some((moments.len() - 1, false)));
+        assert!(session.finished() && next(&session) == Some(MomentCue::passed(moments.len() - 1)));
         for at in (0..moments.len()).rev() {
-            session.go_to_moment(false);
-            assert_eq!(next(&session), Some((at, true)), "{} of {moments:?}", session.now());
+            session.jump_to_moment(false);
+            assert_eq!(next(&session), Some(MomentCue::upcoming(at)), "{} of {moments:?}", session.now());
         }
     }
 
     #[test]
-    fn what_is_told_is_what_is_seen() {
+    fn narration_matches_the_cursor() {
         let session = opened("leader-crash");
-        let guide = session.guide.as_ref().expect("it tells");
-        let moments: Vec<u64> = guide.moments().map(|(_, at)| at).collect();
-        assert_eq!(guide.told(guide.begins()), Some((0, true)));
+        let lookahead = session.lookahead.as_ref().expect("it tells");
+        let moments: Vec<u64> = lookahead.moments().map(|(_, at)| at).collect();
+        assert_eq!(lookahead.current_moment(lookahead.start_time()), Some(MomentCue::upcoming(0)));
         for (at, moment) in moments.iter().enumerate() {
-            let after = guide.told(*moment).expect("a moment");
-            let close = moments.get(at + 1).is_some_and(|next| guide.plan.watched(*moment, *next) < 2.0);
-            assert_eq!(after, if close { (at + 1, true) } else { (at, false) }, "{moment}");
+            let after = lookahead.current_moment(*moment).expect("a moment");
+            let close = moments.get(at + 1).is_some_and(|next| lookahead.plan.watched(*moment, *next) < 2.0);
+            assert_eq!(
+                after,
+                if close { MomentCue::upcoming(at + 1) } else { MomentCue::passed(at) },
+                "{moment}"
+            );
         }
-        assert_eq!(guide.told(u64::MAX), Some((moments.len() - 1, false)));
+        assert_eq!(lookahead.current_moment(u64::MAX), Some(MomentCue::passed(moments.len() - 1)));
     }
 
     #[test]
     fn without_motion_the_pace_becomes_steps() {
         let mut session = opened("leader-crash");
-        session.playback.reduced = true;
+        session.playback.reduced_motion = true;
         session.playback.set_playing(true);
         let mut stills = vec![session.now()];
         while !session.finished() {
@@ -327,15 +372,15 @@ mod tests {
         let mut session = opened("five-servers");
         let first = netsplit_lab::first::First::of(&session.experiment().scenario()).expect("a first screen");
         session.seek(2_000_000_000);
-        while session.goal.is_some() {
-            session.tick(PICTURE, f64::MAX, || 0.0);
+        while session.seek_target.is_some() {
+            session.tick(FRAME_MS, f64::MAX, || 0.0);
         }
         session.inject(first.fault).expect("it can be done");
-        session.guide_anew();
-        while session.wants_guide() {
-            session.go_ahead(1.0, clock());
+        session.refresh_lookahead();
+        while session.needs_lookahead() {
+            session.advance_lookahead(1.0, clock());
         }
-        session.playback.own = true;
+        session.playback.auto_speed = true;
         let leads =
             |session: &Session| session.experiment().frame().nodes.iter().any(|node| node.state == "Leader");
         let asks = |session: &Session| {
@@ -344,11 +389,11 @@ mod tests {
         let (mut before, mut election) = (0, 0);
         while !leads(&session) || election == 0 {
             session.playback.set_playing(true);
-            session.tick(PICTURE, f64::MAX, || 0.0);
+            session.tick(FRAME_MS, f64::MAX, || 0.0);
             *(if asks(&session) { &mut election } else { &mut before }) += 1;
             assert!(before + election < 3_000, "{before} {election}");
         }
-        let seconds = |pictures: i32| f64::from(pictures) * PICTURE / 1e3;
+        let seconds = |frames: i32| f64::from(frames) * FRAME_MS / 1e3;
         assert!(
             seconds(before) < 10.0 && seconds(election) > 0.5,
             "{} {}",
@@ -358,18 +403,18 @@ mod tests {
     }
 
     #[test]
-    fn what_a_hand_does_is_known_ahead_as_well() {
+    fn lookahead_includes_injected_faults() {
         let mut session = opened("leader-crash");
-        let before = session.guide.as_ref().map(|guide| guide.plan.clone()).expect("it tells");
+        let before = session.lookahead.as_ref().map(|lookahead| lookahead.plan.clone()).expect("it tells");
         let mut fault = netsplit_lab::scenario::Fault::new(Duration::ZERO, "crash");
         fault.target = netsplit_lab::scenario::Target::Node("n3".to_owned());
         session.inject(fault).expect("it can be done");
-        session.guide_anew();
+        session.refresh_lookahead();
         // Until more is known, it is played as it would have been.
-        assert_eq!(session.guide.as_ref().map(|guide| guide.plan.clone()), Some(before.clone()));
-        while session.wants_guide() {
-            session.go_ahead(1.0, clock());
+        assert_eq!(session.lookahead.as_ref().map(|lookahead| lookahead.plan.clone()), Some(before.clone()));
+        while session.needs_lookahead() {
+            session.advance_lookahead(1.0, clock());
         }
-        assert!(session.guide.as_ref().is_some_and(|guide| guide.plan != before));
+        assert!(session.lookahead.as_ref().is_some_and(|lookahead| lookahead.plan != before));
     }
 }

@@ -3,14 +3,14 @@
 use netsplit_lab::Amounts;
 use netsplit_lab::text::say;
 
-use super::dom::El;
-use super::timeline::{Axis, path, px, text, wide};
-use crate::model::format;
-use crate::view::dom::fragment;
+use super::axis::Axis;
+use crate::util::format;
+use crate::widgets::dom::{El, fragment};
+use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
 
 /// Amounts as bars from the lane's foot, the run's most as high as the lane; that number stands behind the newest.
 /// Beside another run's amounts those of both have one scale, and each its run's colour.
-pub(super) fn amounts(
+pub(super) fn amount_bars(
     axis: &Axis,
     amounts: &Amounts,
     (top, tall): (f64, f64),
@@ -39,14 +39,18 @@ pub(super) fn amounts(
     }
     let words = match amounts.values.last().filter(|_| amounts.gauge) {
         Some(now) => format::count(*now),
-        None => say("timeline-most", &[("count", own.to_string()), ("time", format::span(amounts.bucket))]),
+        None => {
+            say("timeline-most", &[("count", own.to_string()), ("time", format::duration(amounts.bucket))])
+        }
     };
-    let end = axis.clear(axis.x(amounts.values.len() as u64 * amounts.bucket) + 6.0, &words);
-    let room = axis.room(end) > wide(&words);
+    let end = axis.avoid_playhead(axis.x(amounts.values.len() as u64 * amounts.bucket) + 6.0, &words);
+    let fits = axis.space_right_of(end) > estimate_text_width(&words);
     let class = match beside {
         Some((_, class)) => class,
         None if amounts.lane == "failures" => "amount failures",
         None => "amount",
     };
-    fragment().with(path(class, drawn)).with(room.then(|| text("ax", px(end), px(top + 12.0)).with(words)))
+    fragment()
+        .child(path(class, drawn))
+        .child(fits.then(|| svg_text("ax", px(end), px(top + 12.0)).child(words)))
 }

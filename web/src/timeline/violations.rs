@@ -4,14 +4,18 @@ use netsplit_lab::Grade;
 use netsplit_lab::text::{counted, plain, say};
 use yew::prelude::*;
 
-use super::dom::{El, el, fragment};
-use super::timeline::{Axis, lane_label, path, px, text, wide};
-use crate::app::Msg;
-use crate::model::course::CompareDeed;
-use crate::model::run::{Run, TimeDeed};
-use crate::model::sheets::{Sheet, SheetDeed};
-use crate::model::ui::{Selection, Ui};
-use crate::model::{format, summary};
+use super::axis::{Axis, lane_label};
+use crate::app::msg::Msg;
+use crate::compare::model::CompareMsg;
+use crate::playback::model::PlaybackMsg;
+use crate::run::model::Run;
+use crate::run::session::panels::{EventMark, Grades};
+use crate::sheets::model::{Sheet, SheetMsg};
+use crate::shell::model::{Selection, Ui};
+use crate::util::format;
+use crate::verdict::model::grade_label_id;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
 
 /// Marks stand apart so much at least (px).
 const APART: f64 = 9.0;
@@ -28,22 +32,22 @@ struct Mark {
 
 /// What broke in a run.
 #[derive(Clone, Copy)]
-pub(super) struct Broken<'a> {
+pub struct RunFindings<'a> {
     /// Which of two it is, if there are two.
-    pub(super) run: Option<usize>,
+    pub(super) run_index: Option<usize>,
     /// Operations that nothing explains: event and instant (ns).
-    pub(super) violations: &'a [(u64, u64)],
+    pub(super) violations: &'a [EventMark],
     /// Invariants: event and instant (ns).
-    pub(super) breaches: &'a [(u64, u64)],
+    pub(super) breaches: &'a [EventMark],
     /// What each of the ones and of the others comes to.
-    pub(super) grades: &'a (Vec<Grade>, Vec<Grade>),
+    pub(super) grades: &'a Grades,
 }
 
-impl Broken<'_> {
+impl RunFindings<'_> {
     /// The violations and breaches that have a mark of their own.
     fn marks(&self, axis: &Axis) -> Vec<Mark> {
         let mark = |breach: bool| {
-            move |(index, (_, time)): (usize, &(u64, u64))| Mark {
+            move |(index, EventMark { time, .. }): (usize, &EventMark)| Mark {
                 index,
                 time: *time,
                 breach,
@@ -70,15 +74,15 @@ impl Broken<'_> {
     }
 
     fn grade(&self, breach: bool, index: usize) -> Grade {
-        let grades = if breach { &self.grades.1 } else { &self.grades.0 };
+        let grades = if breach { &self.grades.breaches } else { &self.grades.violations };
         grades.get(index).copied().unwrap_or(Grade::Broken)
     }
 
     /// What all of them come to, where that is one and the same.
     fn word(&self) -> &'static str {
-        let mut all = self.grades.0.iter().chain(&self.grades.1);
+        let mut all = self.grades.violations.iter().chain(&self.grades.breaches);
         let first = all.next().copied().unwrap_or_default();
-        if all.all(|grade| *grade == first) && first != Grade::Broken { summary::graded(first) } else { "" }
+        if all.all(|grade| *grade == first) && first != Grade::Broken { grade_label_id(first) } else { "" }
     }
 }
 
@@ -114,20 +118,20 @@ fn octagon(x: f64, middle: f64, (edge, half): (f64, f64)) -> String {
 }
 
 /// On the strip of a narrow page: a mark for each.
-pub(super) fn strip(run: &Run, axis: &Axis, middle: f64) -> El {
+pub(super) fn compact_markers(run: &Run, axis: &Axis, middle: f64) -> El {
     let (violations, breaches) = (&run.panels.violations[..], &run.panels.breaches[..]);
-    let marks = Broken { run: None, violations, breaches, grades: &run.panels.grades }.marks(axis);
+    let marks = RunFindings { run_index: None, violations, breaches, grades: &run.panels.grades }.marks(axis);
     let mark = |mark: Mark| {
         let (outline, _, class) = shape(mark.grade, mark.x, middle);
         path(class, outline)
     };
-    fragment().each(marks.into_iter().map(mark))
+    fragment().children(marks.into_iter().map(mark))
 }
 
 /// The lane: a mark for each, in the shape of its grade; a hollow square in the second of two runs; and how many there are.
-pub(super) fn lane(axis: &Axis, broken: Broken<'_>, at: usize) -> El {
-    let middle = axis.top(at) + 12.0;
-    let second = broken.run == Some(1);
+pub(super) fn lane(axis: &Axis, broken: RunFindings<'_>, at: usize) -> El {
+    let middle = axis.lane_top(at) + 12.0;
+    let second = broken.run_index == Some(1);
     let mark = |Mark { x, grade, .. }: Mark| {
         let (mut outline, mut inside, mut class) = shape(grade, x, middle);
         if second {
@@ -135,7 +139,7 @@ pub(super) fn lane(axis: &Axis, broken: Broken<'_>, at: usize) -> El {
             (_, inside, _) = shape(Grade::Broken, x, middle);
             class = if grade == Grade::Broken { "vmark b" } else { "vmark b never" };
         }
-        fragment().with(path(class, outline)).with(path(if second { "vcross b" } else { "vcross" }, inside))
+        fragment().child(path(class, outline)).child(path(if second { "vcross b" } else { "vcross" }, inside))
     };
     let all = broken.marks(axis);
     let words = match (broken.violations.len() as u64, broken.breaches.len() as u64) {
@@ -151,17 +155,17 @@ pub(super) fn lane(axis: &Axis, broken: Broken<'_>, at: usize) -> El {
         grade => format!("{words}, {}", plain(grade)),
     };
     let label = plain("violations-title");
-    let label = match broken.run {
+    let label = match broken.run_index {
         None => label.to_owned(),
         Some(run) => format!("{}: {label}", ["A", "B"][run]),
     };
     let end = all.last().map_or(axis.x(0) + 4.0, |mark| mark.x + 12.0);
-    let wide = wide(&words);
-    let (mut end, mut anchor) = (axis.clear(end, &words), "start");
-    if axis.room(end) < wide {
+    let wide = estimate_text_width(&words);
+    let (mut end, mut anchor) = (axis.avoid_playhead(end, &words), "start");
+    if axis.space_right_of(end) < wide {
         // At the right end of a run they stand before the last mark that has room, or else end at the edge.
         let mut from = axis.x(0);
-        (end, anchor) = (axis.whole, "end");
+        (end, anchor) = (axis.total_width, "end");
         for mark in &all {
             let to = mark.x - 12.0;
             if to - from > wide {
@@ -170,8 +174,8 @@ pub(super) fn lane(axis: &Axis, broken: Broken<'_>, at: usize) -> El {
             from = mark.x + 12.0;
         }
     }
-    let words = text("ax", px(end), px(middle + 4.0)).set("text-anchor", anchor).with(words);
-    fragment().with(lane_label(axis, &label, at)).each(all.into_iter().map(mark)).with(words)
+    let words = svg_text("ax", px(end), px(middle + 4.0)).attr("text-anchor", anchor).child(words);
+    fragment().child(lane_label(axis, &label, at)).children(all.into_iter().map(mark)).child(words)
 }
 
 /// Buttons over the marks. The Tab key passes over them: keys go from one to the next in the inspector, and with the
@@ -179,52 +183,53 @@ pub(super) fn lane(axis: &Axis, broken: Broken<'_>, at: usize) -> El {
 pub(super) fn buttons(
     run: &Run,
     ui: &Ui,
-    on: &Callback<Msg>,
+    dispatch: &Callback<Msg>,
     axis: &Axis,
-    broken: Broken<'_>,
+    broken: RunFindings<'_>,
     at: usize,
 ) -> Vec<El> {
-    let top = axis.top(at) + 2.0;
-    let second = broken.run == Some(1);
+    let top = axis.lane_top(at) + 2.0;
+    let second = broken.run_index == Some(1);
     let button = |Mark { index, time, breach, grade, x }: Mark| {
         let (name, all, selection, msg) = match breach {
             false => (
                 "violations-one",
                 broken.violations.len(),
                 Selection::Violation(index),
-                Msg::from(SheetDeed::Violation(index, time)),
+                Msg::from(SheetMsg::GoToViolation { index, time }),
             ),
             true => (
                 "violations-breach",
                 broken.breaches.len(),
                 Selection::Breach(index),
-                Msg::from(SheetDeed::Breach(index, time)),
+                Msg::from(SheetMsg::GoToBreach { index, time }),
             ),
         };
-        let msg = if second { Msg::from(CompareDeed::Broken(index, breach, time)) } else { msg };
-        let said = match summary::graded(grade) {
+        let msg =
+            if second { Msg::from(CompareMsg::GoToFinding { index, is_breach: breach, time }) } else { msg };
+        let said = match grade_label_id(grade) {
             "" | "graded-broken" => String::new(),
             grade => format!(", {}", plain(grade)),
         };
         let args = [
             ("number", (index + 1).to_string()),
             ("all", all.to_string()),
-            ("run", ["none", "A", "B"][broken.run.map_or(0, |run| run + 1)].to_owned()),
-            ("time", format::instant(time)),
+            ("run", ["none", "A", "B"][broken.run_index.map_or(0, |run| run + 1)].to_owned()),
+            ("time", format::time(time)),
         ];
         let go = {
-            let on = on.clone();
+            let dispatch = dispatch.clone();
             Callback::from(move |event: MouseEvent| {
                 event.stop_propagation();
-                on.emit(msg.clone());
+                dispatch.emit(msg.clone());
             })
         };
         el("button")
             .class("vbtn")
-            .set("tabindex", "-1")
-            .set("data-css", format!("left:{x:.1}px;top:{top:.1}px"))
-            .set("aria-label", say(name, &args) + &said)
-            .set("aria-pressed", !second && ui.selection == selection)
+            .attr("tabindex", "-1")
+            .attr("data-css", format!("left:{x:.1}px;top:{top:.1}px"))
+            .attr("aria-label", say(name, &args) + &said)
+            .attr("aria-pressed", !second && ui.selection == selection)
             .on_click(go)
     };
     if second {
@@ -232,7 +237,7 @@ pub(super) fn buttons(
     }
     // The operations of the violation that is explained, by their numbers; the last one is the violation itself.
     let explained = match ui.sheet {
-        Some(Sheet::Why(index)) => run.session.as_ref().and_then(|session| session.finding(index)),
+        Some(Sheet::Witness(index)) => run.session.as_ref().and_then(|session| session.finding(index)),
         _ => None,
     };
     let shown = explained.map(|found| found.shown).unwrap_or_default();
@@ -240,11 +245,11 @@ pub(super) fn buttons(
         let goal = op.to.unwrap_or(op.from);
         el("button")
             .class("wbtn")
-            .set("tabindex", "-1")
-            .set("data-css", format!("left:{:.1}px;top:{top:.1}px", axis.x(goal)))
-            .set("aria-label", format!("{}: {}", at + 1, op.sentence))
-            .sends(on, TimeDeed::SeekTo(goal))
-            .with((at + 1).to_string())
+            .attr("tabindex", "-1")
+            .attr("data-css", format!("left:{:.1}px;top:{top:.1}px", axis.x(goal)))
+            .attr("aria-label", format!("{}: {}", at + 1, op.sentence))
+            .emit_on_click(dispatch, PlaybackMsg::PauseAt(goal))
+            .child((at + 1).to_string())
     });
     broken.marks(axis).into_iter().map(button).chain(numbered).collect()
 }

@@ -2,9 +2,9 @@
 
 use netsplit_lab::text::{counted, decimal, group, point, say};
 
-pub use netsplit_lab::text::count;
+use super::math;
 
-use crate::model::math;
+pub use netsplit_lab::text::count;
 
 /// "00:12.480", or "1:02:03.480" from an hour on.
 pub fn clock(ns: u64) -> String {
@@ -18,7 +18,7 @@ pub fn clock(ns: u64) -> String {
 }
 
 /// An instant on the time line: "12.48 s", "3 min 2 s".
-pub fn instant(ns: u64) -> String {
+pub fn time(ns: u64) -> String {
     if ns < 120_000_000_000 {
         let parts = (ns + 5_000_000) / 10_000_000;
         format!("{}{}{:02} s", parts / 100, point(), parts % 100)
@@ -29,12 +29,12 @@ pub fn instant(ns: u64) -> String {
 }
 
 /// An instant to the millisecond: "12.480 s".
-pub fn exact(ns: u64) -> String {
+pub fn precise_time(ns: u64) -> String {
     format!("{} s", decimal(ns as f64 / 1e9, 3))
 }
 
 /// A length of time: "850 ns", "1.5 ms", "12.48 s".
-pub fn span(ns: u64) -> String {
+pub fn duration(ns: u64) -> String {
     if ns == 0 {
         return "0 s".to_owned();
     }
@@ -45,11 +45,11 @@ pub fn span(ns: u64) -> String {
         1_000_000_000..120_000_000_000 => (1e9, "s"),
         _ => (60e9, "min"),
     };
-    format!("{} {unit}", short(ns as f64 / size))
+    format!("{} {unit}", number(ns as f64 / size))
 }
 
 /// Three significant digits without trailing zeros: "0.153", "12.5", "320", "1.2 k" is left to [`count`].
-pub fn short(value: f64) -> String {
+pub fn number(value: f64) -> String {
     if !value.is_finite() {
         return "–".to_owned();
     }
@@ -64,24 +64,24 @@ pub fn short(value: f64) -> String {
     let text = format!("{value:.places$}");
     if text.contains('.') {
         let text = text.trim_end_matches('0').trim_end_matches('.');
-        if text == "-0" { "0".to_owned() } else { written(text) }
+        if text == "-0" { "0".to_owned() } else { localize_decimal(text) }
     } else {
         group(&text)
     }
 }
 
 /// A number in English form without groups ("0.25") as the page writes it.
-pub fn written(number: &str) -> String {
+pub fn localize_decimal(number: &str) -> String {
     number.replace('.', point().encode_utf8(&mut [0; 4]))
 }
 
 /// "0.1×".
 pub fn speed(value: f64) -> String {
-    format!("{}×", short(value))
+    format!("{}×", number(value))
 }
 
 /// "1/200 of real time", "real time", "10× real time".
-pub fn pace(value: f64) -> String {
+pub fn relative_speed(value: f64) -> String {
     let slower = (1.0 / value.max(1e-6)).round();
     if (value - 1.0).abs() < 1e-9 {
         say("speed-real", &[])
@@ -111,7 +111,7 @@ pub fn sentence_case(id: &str) -> String {
 
 /// Who an entry of the event log is about, and the rest of its sentence. A sentence about somebody else is
 /// told as what this node says.
-pub fn subject<'a>(node: &'a str, sentence: &'a str) -> (&'a str, String) {
+pub fn split_subject<'a>(node: &'a str, sentence: &'a str) -> (&'a str, String) {
     if node.is_empty() {
         return ("", sentence.to_owned());
     }
@@ -132,7 +132,7 @@ mod tests {
 
     #[test]
     fn a_speed_is_said_beside_real_time() {
-        let said = [0.001, 0.005, 0.03, 1.0, 10.0].map(pace);
+        let said = [0.001, 0.005, 0.03, 1.0, 10.0].map(relative_speed);
         assert_eq!(
             said,
             ["1/1,000 of real time", "1/200 of real time", "0.03× real time", "real time", "10× real time"]
@@ -140,14 +140,14 @@ mod tests {
     }
 
     #[test]
-    fn times_read_like_the_pictures() {
+    fn times_are_formatted_with_units() {
         assert_eq!(clock(12_480_000_000), "00:12.480");
         assert_eq!(clock(3_723_480_000_000), "1:02:03.480");
-        assert_eq!(instant(12_480_000_000), "12.48 s");
-        assert_eq!(exact(12_480_000_000), "12.480 s");
-        assert_eq!(instant(182_000_000_000), "3 min 2 s");
-        assert_eq!(span(1_500_000), "1.5 ms");
-        assert_eq!(span(850), "850 ns");
+        assert_eq!(time(12_480_000_000), "12.48 s");
+        assert_eq!(precise_time(12_480_000_000), "12.480 s");
+        assert_eq!(time(182_000_000_000), "3 min 2 s");
+        assert_eq!(duration(1_500_000), "1.5 ms");
+        assert_eq!(duration(850), "850 ns");
     }
 
     #[test]
@@ -160,7 +160,7 @@ mod tests {
             (0.001, "0.001"),
             (-0.0001, "-0.0001"),
         ] {
-            assert_eq!(short(value), text);
+            assert_eq!(number(value), text);
         }
         assert_eq!(count(1_234_567), "1,234,567");
         assert_eq!(speed(0.02), "0.02×");
@@ -174,9 +174,9 @@ mod tests {
 
     #[test]
     fn sentences_have_a_subject() {
-        assert_eq!(subject("n1", "n1 votes for n2"), ("n1", " votes for n2".to_owned()));
-        assert_eq!(subject("n1", "is leader of term 1"), ("n1", " is leader of term 1".to_owned()));
-        assert_eq!(subject("c2", "n1 could not serve"), ("c2", ": n1 could not serve".to_owned()));
-        assert_eq!(subject("n1", "n12 is down"), ("n1", ": n12 is down".to_owned()));
+        assert_eq!(split_subject("n1", "n1 votes for n2"), ("n1", " votes for n2".to_owned()));
+        assert_eq!(split_subject("n1", "is leader of term 1"), ("n1", " is leader of term 1".to_owned()));
+        assert_eq!(split_subject("c2", "n1 could not serve"), ("c2", ": n1 could not serve".to_owned()));
+        assert_eq!(split_subject("n1", "n12 is down"), ("n1", ": n12 is down".to_owned()));
     }
 }

@@ -1,9 +1,9 @@
 //! Axes and ticks.
 
-use crate::model::math;
+use super::math;
 
 /// Round steps so that at most `most` of them span `range`.
-pub fn step(range: f64, most: usize) -> f64 {
+pub fn round_step(range: f64, most: usize) -> f64 {
     if !(range.is_finite() && range > 0.0) {
         return 1.0;
     }
@@ -14,14 +14,14 @@ pub fn step(range: f64, most: usize) -> f64 {
 }
 
 /// Ticks of a linear axis from 0: the values, the last at or above `max`.
-pub fn ticks(max: f64, most: usize) -> Vec<f64> {
-    let step = step(if max > 0.0 { max } else { 1.0 }, most);
+pub fn linear_ticks(max: f64, most: usize) -> Vec<f64> {
+    let step = round_step(if max > 0.0 { max } else { 1.0 }, most);
     let count = ((max / step) - 1e-9).ceil().max(1.0) as usize;
     (0..=count).map(|at| at as f64 * step).collect()
 }
 
 /// Decades of a logarithmic axis that hold everything from `min` to `max`.
-pub fn decades(min: f64, max: f64) -> Vec<f64> {
+pub fn log_ticks(min: f64, max: f64) -> Vec<f64> {
     let low = math::log10(min.max(1e-9)).floor() as i32;
     let high = (math::log10(max.max(min).max(1e-9)).ceil() as i32).max(low + 1);
     (low..=high).map(|decade| math::pow(10.0, f64::from(decade))).collect()
@@ -47,7 +47,7 @@ pub fn time_ticks(from: u64, to: u64, most: usize) -> Vec<u64> {
         .find(|s| range / s <= most as f64)
         .unwrap_or(480.0 * minute)
     } else {
-        step(range, most)
+        round_step(range, most)
     }
     .max(1.0) as u64;
     let first = from.div_ceil(step) * step;
@@ -56,7 +56,7 @@ pub fn time_ticks(from: u64, to: u64, most: usize) -> Vec<u64> {
 
 /// Where the time line ends: a run is far longer than what has been simulated of it at first, so it shows a
 /// round span around that, and whatever is scheduled.
-pub fn axis_end(frontier: u64, duration: u64, faults: &[netsplit_lab::FaultBlock]) -> u64 {
+pub fn timeline_end(frontier: u64, duration: u64, faults: &[netsplit_lab::FaultBlock]) -> u64 {
     let second = 1_000_000_000;
     let scheduled =
         faults.iter().map(|f| if f.to < duration { f.to } else { f.from + second }).max().unwrap_or(0);
@@ -71,20 +71,20 @@ mod tests {
 
     #[test]
     fn steps_are_round() {
-        assert_eq!(ticks(120.0, 3), [0.0, 50.0, 100.0, 150.0]);
-        assert_eq!(ticks(0.0, 3).first(), Some(&0.0));
-        assert_eq!(decades(12.0, 800.0), [10.0, 100.0, 1000.0]);
+        assert_eq!(linear_ticks(120.0, 3), [0.0, 50.0, 100.0, 150.0]);
+        assert_eq!(linear_ticks(0.0, 3).first(), Some(&0.0));
+        assert_eq!(log_ticks(12.0, 800.0), [10.0, 100.0, 1000.0]);
     }
 
     #[test]
     fn the_time_line_grows_with_the_run() {
         let minute = 60_000_000_000;
-        assert_eq!(axis_end(0, minute, &[]), 2_000_000_000);
-        assert_eq!(axis_end(4_000_000_000, minute, &[]), 5_000_000_000);
-        assert_eq!(axis_end(59_000_000_000, minute, &[]), minute);
-        assert_eq!(axis_end(0, 500_000_000, &[]), 500_000_000);
+        assert_eq!(timeline_end(0, minute, &[]), 2_000_000_000);
+        assert_eq!(timeline_end(4_000_000_000, minute, &[]), 5_000_000_000);
+        assert_eq!(timeline_end(59_000_000_000, minute, &[]), minute);
+        assert_eq!(timeline_end(0, 500_000_000, &[]), 500_000_000);
         let late = netsplit_lab::FaultBlock { from: 12_000_000_000, to: minute, ..Default::default() };
-        assert_eq!(axis_end(0, minute, &[late]), 20_000_000_000);
+        assert_eq!(timeline_end(0, minute, &[late]), 20_000_000_000);
     }
 
     #[test]

@@ -1,13 +1,13 @@
 //! The three cells under the stage: operations, availability, network. They say what is known and no more.
 
-use netsplit_lab::text::{self, counted, say};
-use netsplit_lab::{Breach, Consistency, FaultBlock, Frame, Grade};
+use netsplit_lab::text::{counted, say};
+use netsplit_lab::{Breach, Consistency, FaultBlock, Frame, Grade, text};
 
-use super::format;
+use crate::util::format;
 
 /// Clients' operations so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Operations {
+pub struct OperationCounts {
     /// Answered.
     pub ok: u64,
     /// Refused, failed or timed out.
@@ -15,13 +15,13 @@ pub struct Operations {
     /// Still open.
     pub open: u64,
     /// Those of them that have waited for longer than usual.
-    pub waiting: u64,
+    pub overdue: u64,
     /// What the headline counts: all after the warm-up at the end of the run, else the last second.
-    pub whole: bool,
+    pub covers_whole_run: bool,
     /// Answered in that time.
-    pub span_ok: u64,
+    pub window_ok: u64,
     /// Not answered in that time, without those that wait.
-    pub span_failed: u64,
+    pub window_failed: u64,
 }
 
 /// How a cell looks.
@@ -39,7 +39,7 @@ pub enum Tone {
 
 impl Tone {
     /// The class of its mark.
-    pub fn class(self) -> &'static str {
+    pub fn css_class(self) -> &'static str {
         match self {
             Self::Plain => "c-ink",
             Self::Ok => "c-ok",
@@ -51,7 +51,7 @@ impl Tone {
 
 /// One cell.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Cell {
+pub struct VerdictCell {
     /// How it looks.
     pub tone: Tone,
     /// Icon.
@@ -59,27 +59,27 @@ pub struct Cell {
     /// What is so.
     pub title: String,
     /// The same for a narrow page.
-    pub short: String,
+    pub short_title: String,
     /// How it is known.
-    pub text: String,
-    /// The message that says what this comes to ([`graded`]); nothing where that is plain.
-    pub grade: &'static str,
+    pub detail: String,
+    /// The message that says what this comes to ([`grade_label_id`]); nothing where that is plain.
+    pub grade_label_id: &'static str,
 }
 
 /// The cells.
-pub fn cells(
+pub fn verdict_cells(
     consistency: Option<&Consistency>,
-    operations: &Operations,
+    operations: &OperationCounts,
     unanswered: Option<Grade>,
     frame: &Frame,
     faults: &[FaultBlock],
-) -> [Cell; 3] {
+) -> [VerdictCell; 3] {
     let first = consistency.map_or_else(|| answered(operations), consistent);
     [first, availability(operations, unanswered), network(frame, faults)]
 }
 
 /// How a grade looks: each has a shape of its own.
-pub fn look(grade: Grade, promised: bool) -> (Tone, &'static str) {
+pub fn grade_style(grade: Grade, promised: bool) -> (Tone, &'static str) {
     match grade {
         Grade::Kept if promised => (Tone::Ok, "i-ok"),
         Grade::Kept => (Tone::Plain, "i-ok"),
@@ -91,7 +91,7 @@ pub fn look(grade: Grade, promised: bool) -> (Tone, &'static str) {
 }
 
 /// The message that says what a grade comes to, beside what happened; nothing where that is plain.
-pub fn graded(grade: Grade) -> &'static str {
+pub fn grade_label_id(grade: Grade) -> &'static str {
     match grade {
         Grade::Broken => "graded-broken",
         Grade::NeverPromised => "grade-unpromised",
@@ -101,56 +101,67 @@ pub fn graded(grade: Grade) -> &'static str {
 }
 
 /// An invariant of the protocol was broken.
-pub fn broken(breach: &Breach, count: u64) -> Cell {
+pub fn breach_cell(breach: &Breach, count: u64) -> VerdictCell {
     let grade = breach.grade;
-    let (tone, icon) = look(grade, true);
-    Cell {
+    let (tone, icon) = grade_style(grade, true);
+    VerdictCell {
         tone,
         icon,
         title: say(
             "cell-broken",
             &[
                 ("what", format::sentence_case(&text::invariant(breach.invariant))),
-                ("time", format::instant(breach.time)),
+                ("time", format::time(breach.time)),
             ],
         ),
-        short: counted("cell-breaches", count),
+        short_title: counted("cell-breaches", count),
         // The title says which invariant it is.
-        text: breach.sentence.split_once(": ").map_or(breach.sentence.as_str(), |(_, what)| what).to_owned(),
-        grade: if grade == Grade::Broken { "" } else { graded(grade) },
+        detail: breach
+            .sentence
+            .split_once(": ")
+            .map_or(breach.sentence.as_str(), |(_, what)| what)
+            .to_owned(),
+        grade_label_id: if grade == Grade::Broken { "" } else { grade_label_id(grade) },
     }
 }
 
-fn consistent(c: &Consistency) -> Cell {
-    let (tone, icon) = look(c.grade, c.promised);
+fn consistent(c: &Consistency) -> VerdictCell {
+    let (tone, icon) = grade_style(c.grade, c.promised);
     let short = match c.violations as u64 {
         0 if c.grade == Grade::Undecided => say("verdict-undecided", &[]),
         count => counted("cell-violations", count),
     };
-    Cell { tone, icon, title: c.title.clone(), short, text: c.sentence.clone(), grade: graded(c.grade) }
+    VerdictCell {
+        tone,
+        icon,
+        title: c.title.clone(),
+        short_title: short,
+        detail: c.sentence.clone(),
+        grade_label_id: grade_label_id(c.grade),
+    }
 }
 
-fn answered(o: &Operations) -> Cell {
-    let (id, open) = match (o.open, o.waiting) {
+fn answered(o: &OperationCounts) -> VerdictCell {
+    let (id, open) = match (o.open, o.overdue) {
         (0, _) => ("cell-failed", 0),
         (open, 0) => ("cell-failed-open", open),
         (_, waiting) => ("cell-failed-waiting", waiting),
     };
-    Cell {
+    VerdictCell {
         tone: Tone::Plain,
         icon: "i-list",
         title: counted("cell-answered", o.ok),
-        short: counted("cell-answered-short", o.ok),
-        text: say(id, &[("count", o.failed.to_string()), ("all", open.to_string())]),
-        grade: "",
+        short_title: counted("cell-answered-short", o.ok),
+        detail: say(id, &[("count", o.failed.to_string()), ("all", open.to_string())]),
+        grade_label_id: "",
     }
 }
 
 /// Whether clients are answered. Who waits for longer than usual is not.
-fn availability(o: &Operations, unanswered: Option<Grade>) -> Cell {
-    let span = ("span", if o.whole { "run" } else { "second" }.to_owned());
-    let all = o.span_ok + o.span_failed + o.waiting;
-    if o.span_ok + o.span_failed == 0 {
+fn availability(o: &OperationCounts, unanswered: Option<Grade>) -> VerdictCell {
+    let span = ("span", if o.covers_whole_run { "run" } else { "second" }.to_owned());
+    let all = o.window_ok + o.window_failed + o.overdue;
+    if o.window_ok + o.window_failed == 0 {
         let (title, short) = if o.open > 0 {
             ("cell-unanswered", "cell-unanswered-short")
         } else {
@@ -159,41 +170,48 @@ fn availability(o: &Operations, unanswered: Option<Grade>) -> Cell {
         let tone = if o.open > 0 && o.ok + o.failed > 0 { Tone::Warn } else { Tone::Plain };
         let icon = if tone == Tone::Warn { "i-warn" } else { "i-list" };
         let (title, short) = (say(title, &[span]), say(short, &[]));
-        return Cell { tone, icon, title, short, text: counted("cell-waiting", o.open), grade: "" };
+        return VerdictCell {
+            tone,
+            icon,
+            title,
+            short_title: short,
+            detail: counted("cell-waiting", o.open),
+            grade_label_id: "",
+        };
     }
     let (tone, icon, grade) = match unanswered {
-        _ if o.span_ok == all => (Tone::Ok, "i-ok", ""),
+        _ if o.window_ok == all => (Tone::Ok, "i-ok", ""),
         // Whoever waits may still be answered.
-        _ if o.span_failed == 0 => (Tone::Warn, "i-warn", ""),
+        _ if o.window_failed == 0 => (Tone::Warn, "i-warn", ""),
         None | Some(Grade::Kept | Grade::Undecided) => (Tone::Warn, "i-warn", ""),
         Some(grade) => {
-            let (tone, icon) = look(grade, true);
-            (tone, icon, graded(grade))
+            let (tone, icon) = grade_style(grade, true);
+            (tone, icon, grade_label_id(grade))
         }
     };
     // Not all is less than 100%.
-    let share = o.span_ok as f64 / all as f64;
-    let share = format::percent(if o.span_ok < all { share.min(0.99) } else { share });
+    let share = o.window_ok as f64 / all as f64;
+    let share = format::percent(if o.window_ok < all { share.min(0.99) } else { share });
     let share = ("share", share);
     let requests =
-        [("count", o.span_ok.to_string()), ("all", all.to_string()), ("asked", o.waiting.to_string())];
-    Cell {
+        [("count", o.window_ok.to_string()), ("all", all.to_string()), ("asked", o.overdue.to_string())];
+    VerdictCell {
         tone,
         icon,
-        short: say("cell-served-short", std::slice::from_ref(&share)),
+        short_title: say("cell-served-short", std::slice::from_ref(&share)),
         title: say("cell-served", &[share, span]),
-        text: say("cell-requests", &requests),
-        grade,
+        detail: say("cell-requests", &requests),
+        grade_label_id: grade,
     }
 }
 
 /// Whether a fault does something at this instant.
-pub fn in_force(fault: &FaultBlock, now: u64) -> bool {
+pub fn is_fault_active(fault: &FaultBlock, now: u64) -> bool {
     fault.from <= now && now < fault.to && !fault.no_effect
 }
 
-fn network(frame: &Frame, faults: &[FaultBlock]) -> Cell {
-    let active: Vec<&FaultBlock> = faults.iter().filter(|f| in_force(f, frame.time)).collect();
+fn network(frame: &Frame, faults: &[FaultBlock]) -> VerdictCell {
+    let active: Vec<&FaultBlock> = faults.iter().filter(|f| is_fault_active(f, frame.time)).collect();
     if let Some(partition) = frame.partitions.first() {
         let name = |id: &u32| frame.nodes.iter().find(|n| n.id == *id).map_or("?", |n| n.name.as_str());
         let servers = |ids: &[u32]| -> String {
@@ -206,17 +224,17 @@ fn network(frame: &Frame, faults: &[FaultBlock]) -> Cell {
             partition.sides.iter().map(|s| servers(s)).filter(|s| !s.is_empty()).collect();
         let also: Vec<&FaultBlock> = active.into_iter().filter(|f| f.index != partition.fault).collect();
         let (sides, time) =
-            (sides.join(" | "), [("time", format::span(round(frame.time.saturating_sub(since))))]);
-        return Cell {
+            (sides.join(" | "), [("time", format::duration(round(frame.time.saturating_sub(since))))]);
+        return VerdictCell {
             tone: Tone::Bad,
             icon: "i-net",
             title: say("cell-parted", &time),
-            short: say("cell-parted-short", &time),
-            text: match also.is_empty() {
+            short_title: say("cell-parted-short", &time),
+            detail: match also.is_empty() {
                 true => sides,
                 false => say("cell-also", &[("sides", sides), ("faults", named(&also))]),
             },
-            grade: "",
+            grade_label_id: "",
         };
     }
     let down = frame.nodes.iter().filter(|n| n.status == "crashed").count() as u64;
@@ -224,14 +242,28 @@ fn network(frame: &Frame, faults: &[FaultBlock]) -> Cell {
     if active.is_empty() && down == 0 && cut == 0 {
         let text = counted("cell-messages", frame.messages.iter().filter(|m| !m.lost).count() as u64);
         let (title, short) = (say("cell-works", &[]), say("cell-works-short", &[]));
-        return Cell { tone: Tone::Ok, icon: "i-ok", title, short, text, grade: "" };
+        return VerdictCell {
+            tone: Tone::Ok,
+            icon: "i-ok",
+            title,
+            short_title: short,
+            detail: text,
+            grade_label_id: "",
+        };
     }
     let title = match (down, active.len() as u64) {
         (0, n) => counted("cell-faults", n.max(1)),
         (d, _) => counted("cell-down", d),
     };
     let text = named(&active);
-    Cell { tone: Tone::Warn, icon: "i-net", short: title.clone(), title, text, grade: "" }
+    VerdictCell {
+        tone: Tone::Warn,
+        icon: "i-net",
+        short_title: title.clone(),
+        title,
+        detail: text,
+        grade_label_id: "",
+    }
 }
 
 /// Three of these faults by name, and how many more there are.
@@ -249,8 +281,9 @@ fn round(ns: u64) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use netsplit_lab::{NodeFrame, PartitionFrame};
+
+    use super::*;
 
     fn node(id: u32, status: &str) -> NodeFrame {
         NodeFrame { id, name: format!("n{id}"), status: status.to_owned(), ..NodeFrame::default() }
@@ -258,7 +291,7 @@ mod tests {
 
     #[test]
     fn nothing_is_claimed_before_anything_happened() {
-        let cells = cells(None, &Operations::default(), None, &Frame::default(), &[]);
+        let cells = verdict_cells(None, &OperationCounts::default(), None, &Frame::default(), &[]);
         assert_eq!(cells[0].title, "0 operations answered");
         assert_eq!(cells[1].tone, Tone::Plain);
         assert_eq!(cells[2].title, "Every node and link works");
@@ -266,26 +299,45 @@ mod tests {
 
     #[test]
     fn shares_are_of_those_that_ended_or_wait() {
-        let o =
-            Operations { ok: 10, failed: 4, open: 1, span_ok: 6, span_failed: 4, ..Operations::default() };
-        let graded = |grade| cells(None, &o, grade, &Frame::default(), &[]);
+        let o = OperationCounts {
+            ok: 10,
+            failed: 4,
+            open: 1,
+            window_ok: 6,
+            window_failed: 4,
+            ..OperationCounts::default()
+        };
+        let graded = |grade| verdict_cells(None, &o, grade, &Frame::default(), &[]);
         let looks = [Grade::Broken, Grade::AssumptionBroken, Grade::NeverPromised]
             .map(|grade| graded(Some(grade))[1].icon);
         assert_eq!(looks, ["i-bad", "i-warn", "i-never"]);
         let cells = graded(None);
         assert_eq!(cells[1].title, "60% answered in the last second");
         assert_eq!(cells[1].tone, Tone::Warn);
-        assert!(cells[0].text.contains("4 failed"));
+        assert!(cells[0].detail.contains("4 failed"));
         // Nothing has failed yet, and 245 wait.
-        let spike = Operations { ok: 900, open: 250, waiting: 245, span_ok: 735, ..Operations::default() };
-        let cells = super::cells(None, &spike, Some(Grade::Broken), &Frame::default(), &[]);
+        let spike = OperationCounts {
+            ok: 900,
+            open: 250,
+            overdue: 245,
+            window_ok: 735,
+            ..OperationCounts::default()
+        };
+        let cells = verdict_cells(None, &spike, Some(Grade::Broken), &Frame::default(), &[]);
         assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "75% answered in the last second"));
-        assert_eq!(cells[1].text, "735 of 980 requests, 245 waiting.");
-        assert_eq!(cells[0].text, "None failed, 245 waiting.");
+        assert_eq!(cells[1].detail, "735 of 980 requests, 245 waiting.");
+        assert_eq!(cells[0].detail, "None failed, 245 waiting.");
         // One of a thousand is not all.
-        let end = Operations { ok: 999, failed: 1, whole: true, span_ok: 999, span_failed: 1, ..spike };
-        let end = Operations { open: 0, waiting: 0, ..end };
-        let cells = super::cells(None, &end, None, &Frame::default(), &[]);
+        let end = OperationCounts {
+            ok: 999,
+            failed: 1,
+            covers_whole_run: true,
+            window_ok: 999,
+            window_failed: 1,
+            ..spike
+        };
+        let end = OperationCounts { open: 0, overdue: 0, ..end };
+        let cells = verdict_cells(None, &end, None, &Frame::default(), &[]);
         assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "99% answered in the whole run"));
     }
 
@@ -304,16 +356,19 @@ mod tests {
             ..FaultBlock::default()
         };
         let cell = network(&frame, std::slice::from_ref(&block));
-        assert_eq!((cell.title.as_str(), cell.text.as_str()), ("Partitioned for 3.2 s", "n1 | n2 n3"));
+        assert_eq!((cell.title.as_str(), cell.detail.as_str()), ("Partitioned for 3.2 s", "n1 | n2 n3"));
         // Whatever else is in force is named as well, another partition too; but not what does nothing.
         let other = |index: usize, label: &str| FaultBlock { index, label: label.into(), ..block.clone() };
         let idle = FaultBlock { no_effect: true, ..other(3, "Traffic spike") };
         let all = [block.clone(), other(1, "Crash n3"), other(2, "Partition n1 n2"), idle.clone()];
-        assert_eq!(network(&frame, &all).text, "n1 | n2 n3; also Crash n3, Partition n1 n2");
+        assert_eq!(network(&frame, &all).detail, "n1 | n2 n3; also Crash n3, Partition n1 n2");
         frame.partitions.clear();
         assert_eq!(network(&frame, &[]).title, "1 node down");
         frame.nodes.clear();
-        assert!(in_force(&block, frame.time) && !in_force(&idle, frame.time), "there is nothing to heal");
+        assert!(
+            is_fault_active(&block, frame.time) && !is_fault_active(&idle, frame.time),
+            "there is nothing to heal"
+        );
         assert_eq!(network(&frame, &[idle]).title, "Every node and link works");
     }
 }

@@ -1,25 +1,28 @@
 //! The verdict under the stage: consistency, availability, network, always in this order.
 
 use netsplit_lab::text::plain;
+use netsplit_lab::{Grade, LASTS, text};
 use yew::prelude::*;
 
-use super::dom::{El, el, fragment};
-use super::icons::icon;
-use super::term::worded;
-use crate::app::Msg;
-use crate::model::format;
-use crate::model::run::{Run, RunDeed};
-use crate::model::sheets::{Sheet, SheetDeed};
-use crate::model::summary::{self, Cell, Tone};
-use crate::model::ui::{PageDeed, Ui};
-use netsplit_lab::{Grade, LASTS, text};
+use super::model::{Tone, VerdictCell, breach_cell, is_fault_active, verdict_cells};
+use crate::app::msg::Msg;
+use crate::run::actions::RunMsg;
+use crate::run::model::Run;
+use crate::run::session::panels::EventMark;
+use crate::sheets::model::{Sheet, SheetMsg};
+use crate::shell::model::{ShellMsg, Ui};
+use crate::util::format;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
+use crate::widgets::terms::link_first_term;
 
 /// The three cells.
-pub fn verdict(run: &Run, ui: &Ui, on: &Callback<Msg>) -> El {
+pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let panels = &run.panels;
     let first = panels.consistency.as_ref();
-    let mut cells = summary::cells(first, &panels.operations, panels.unanswered, &run.frame, &panels.faults);
-    let so_far = |marks: &[(u64, u64)]| marks.partition_point(|(_, time)| *time <= panels.now);
+    let mut cells =
+        verdict_cells(first, &panels.operations, panels.availability_grade, &run.frame, &panels.faults);
+    let so_far = |marks: &[EventMark]| marks.partition_point(|mark| mark.time <= panels.now);
     // A protocol that breaks its own invariant has no excuse in what clients happened to see; what they saw that is as bad
     // is easier to understand, but for acknowledged writes that are gone: nothing that a client sees is worse.
     let broken = so_far(&panels.breaches).checked_sub(1);
@@ -31,67 +34,71 @@ pub fn verdict(run: &Run, ui: &Ui, on: &Callback<Msg>) -> El {
     });
     let first_is_breach = breach.is_some();
     if let Some(breach) = breach {
-        cells[0] = summary::broken(&breach, so_far(&panels.breaches) as u64);
+        cells[0] = breach_cell(&breach, so_far(&panels.breaches) as u64);
         if breach.invariant == LASTS {
             // How many there are, and which.
             let (what, which) = breach.sentence.split_once(": ").unwrap_or((&breach.sentence, ""));
-            let args = [("time", format::instant(breach.time)), ("which", which.to_owned())];
-            (cells[0].title, cells[0].text) = (what.to_owned(), text::say("lost-writes-which", &args));
+            let args = [("time", format::time(breach.time)), ("which", which.to_owned())];
+            (cells[0].title, cells[0].detail) = (what.to_owned(), text::say("lost-writes-which", &args));
         }
     }
     let shown = so_far(&panels.violations).checked_sub(1);
-    let faulty = panels.faults.iter().any(|f| summary::in_force(f, panels.now));
+    let faulty = panels.faults.iter().any(|f| is_fault_active(f, panels.now));
     // The partition at the playhead, or the one before it.
     let cuts = panels.faults.iter().filter(|f| f.kind == "partition" && f.from <= panels.now);
     let latest = cuts.count().saturating_sub(1);
-    let cell = |(at, cell): (usize, &Cell)| {
+    let cell = |(at, cell): (usize, &VerdictCell)| {
         let link = |msg: Msg, words: &'static str| {
-            fragment().with(" ").with(el("button").class("link").sends(on, msg).with(words))
+            fragment().child(" ").child(el("button").class("link").emit_on_click(dispatch, msg).child(words))
         };
         let why = |index: usize| match ui.sheet {
-            Some(Sheet::Why(_)) => fragment(),
-            _ => link(SheetDeed::Turn(Some(Sheet::Why(index))).into(), plain("verdict-why")),
+            Some(Sheet::Witness(_)) => fragment(),
+            _ => link(SheetMsg::Open(Some(Sheet::Witness(index))).into(), plain("verdict-why")),
         };
         let broke = |index: usize| {
-            let time = panels.breaches.get(index).map_or(0, |mark| mark.1);
-            link(SheetDeed::Breach(index, time).into(), plain("verdict-why"))
+            let time = panels.breaches.get(index).map_or(0, |mark| mark.time);
+            link(SheetMsg::GoToBreach { index, time }.into(), plain("verdict-why"))
         };
         let cost = || match ui.sheet {
             Some(Sheet::Cap(_)) => fragment(),
-            _ => link(SheetDeed::Turn(Some(Sheet::Cap(latest))).into(), plain("verdict-cost")),
+            _ => link(SheetMsg::Open(Some(Sheet::Cap(latest))).into(), plain("verdict-cost")),
         };
         // A button has no links in it.
-        let title = if ui.slim { fragment().with(&cell.title) } else { worded(&cell.title) };
+        let title = if ui.compact { fragment().child(&cell.title) } else { link_first_term(&cell.title) };
         let words = fragment()
-            .with(el("span").class("full").with(title))
-            .with(el("span").class("short").with(&cell.short));
+            .child(el("span").class("full").child(title))
+            .child(el("span").class("short").child(&cell.short_title));
         // Where there is no room for all of it, a touch tells it.
-        let words = if ui.slim {
-            let grade =
-                if cell.grade.is_empty() { String::new() } else { format!(", {}", plain(cell.grade)) };
-            let whole = format!("{}{grade}. {}", cell.title, cell.text);
-            el("button").class("whole").sends(on, PageDeed::Say(whole)).with(words)
+        let words = if ui.compact {
+            let grade = if cell.grade_label_id.is_empty() {
+                String::new()
+            } else {
+                format!(", {}", plain(cell.grade_label_id))
+            };
+            let whole = format!("{}{grade}. {}", cell.title, cell.detail);
+            el("button").class("whole").emit_on_click(dispatch, ShellMsg::ShowToast(whole)).child(words)
         } else {
             words
         };
-        let name = el("b").set("title", &cell.title).with(words);
-        let name = name.with((!cell.grade.is_empty()).then(|| el("small").with(plain(cell.grade))));
+        let name = el("b").attr("title", &cell.title).child(words);
+        let name = name
+            .child((!cell.grade_label_id.is_empty()).then(|| el("small").child(plain(cell.grade_label_id))));
         el("div")
             .class(if cell.tone == Tone::Bad && at < 2 { "alarm" } else { "" })
-            .with(icon(cell.icon, cell.tone.class()))
-            .with(name)
-            .with(
+            .child(icon(cell.icon, cell.tone.css_class()))
+            .child(name)
+            .child(
                 el("p")
-                    .set("title", &cell.text)
-                    .with(el("span").with(worded(&cell.text)))
-                    .with((at == 2 && faulty).then(|| link(RunDeed::HealAll.into(), plain("lesson-heal"))))
-                    .with(broken.filter(|_| at == 0 && first_is_breach).map(broke))
-                    .with(shown.filter(|_| at == 0 && !first_is_breach).map(why))
-                    .with((at == 1 && first.is_some()).then(cost)),
+                    .attr("title", &cell.detail)
+                    .child(el("span").child(link_first_term(&cell.detail)))
+                    .child((at == 2 && faulty).then(|| link(RunMsg::HealAll.into(), plain("lesson-heal"))))
+                    .child(broken.filter(|_| at == 0 && first_is_breach).map(broke))
+                    .child(shown.filter(|_| at == 0 && !first_is_breach).map(why))
+                    .child((at == 1 && first.is_some()).then(cost)),
             )
     };
     el("section")
         .class("verdict")
-        .set("aria-label", plain("label-verdict"))
-        .each(cells.iter().enumerate().map(cell))
+        .attr("aria-label", plain("label-verdict"))
+        .children(cells.iter().enumerate().map(cell))
 }

@@ -7,16 +7,20 @@ use netsplit_lab::{Frame, NodeFrame};
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
-use super::dom::{El, el, fragment};
-use super::{first, rail, top, transport};
-use crate::app::Refs;
-use crate::model::face::{self, Face, Wishes};
-use crate::model::opening::{self, Opening};
-use crate::model::run::Run;
-use crate::model::session::Session;
-use crate::model::ui::Ui;
+use super::scenarios;
+use super::view::{welcome_view, workbench_button};
+use crate::app::surfaces::Refs;
+use crate::navigation::request::{self, OpenRequest};
+use crate::playback::view::playback_controls;
+use crate::run::model::Run;
+use crate::run::session::Session;
+use crate::setup::view::pattern_tabs;
+use crate::shell::mode::{Mode, UrlOptions};
+use crate::shell::model::Ui;
+use crate::shell::top_bar::top_bar;
+use crate::widgets::dom::{El, el, fragment};
 
-const RENEW: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --lib still";
+const RENEW: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --lib prerender";
 
 /// The stage of a frame in tiers. Everything stands at a share of the drawing, whose size is the style sheet's
 /// (`boot.css`): that way it is right for every window.
@@ -37,56 +41,61 @@ fn stage(frame: &Frame) -> El {
     };
     let link = |(from, to): (&NodeFrame, &NodeFrame)| {
         let ((x1, y1), (x2, y2)) = (place(from), place(to));
-        el("line").set("x1", x1).set("y1", y1).set("x2", x2).set("y2", y2)
+        el("line").attr("x1", x1).attr("y1", y1).attr("x2", x2).attr("y2", y2)
     };
     let links = nodes.iter().flat_map(|from| within(column(from) + 1).map(move |to| (*from, to)));
     let node = |node: &NodeFrame| {
         let (x, y) = place(node);
         let shape = if node.body == "balancer" { "circle" } else { "rect" };
-        let words = (node.body == "balancer").then(|| el("text").class("state").with(&node.state));
+        let words = (node.body == "balancer").then(|| el("text").class("state").child(&node.state));
         el("svg")
             .class(format!("node {}", node.body))
-            .set("x", x)
-            .set("y", y)
-            .with(el("circle").class("gap"))
-            .with(el(shape))
-            .with(el("text").with(&node.name))
-            .with(words)
+            .attr("x", x)
+            .attr("y", y)
+            .child(el("circle").class("gap"))
+            .child(el(shape))
+            .child(el("text").child(&node.name))
+            .child(words)
     };
-    let drawing =
-        el("svg").set("aria-hidden", true).each(links.map(link)).each(nodes.iter().copied().map(node));
-    el("div").class("stage").with(el("div").class("still").with(drawing))
+    let drawing = el("svg")
+        .attr("aria-hidden", true)
+        .children(links.map(link))
+        .children(nodes.iter().copied().map(node));
+    el("div").class("stage").child(el("div").class("still").child(drawing))
 }
 
 fn page() -> El {
-    let (pattern, id) = face::welcome();
-    let Opening::Scenario(scenario) = opening::from_gallery(id) else { panic!("{id}") };
+    let (pattern, id) = scenarios::first_visit();
+    let OpenRequest::Scenario(scenario) = request::from_gallery(id) else { panic!("{id}") };
     let mut session = Session::open(*scenario).expect("it runs");
     session.playback.set_playing(true);
     let mut run = Run::default();
     (run.scenario, run.frame) = (session.scenario.clone().into(), session.frame());
     run.session = Some(session);
-    let mut ui = Ui::new(Wishes::read("", false));
-    ui.face = Face::First;
-    let (refs, on) = (Refs::default(), Callback::noop());
+    let mut ui = Ui::new(UrlOptions::parse("", false));
+    ui.mode = Mode::Welcome;
+    let (refs, dispatch) = (Refs::default(), Callback::noop());
     let time = el("footer")
         .class("time")
-        .with(transport::transport(&run, true, &refs, &on))
+        .child(playback_controls(&run, true, &refs, &dispatch))
         // Of the time line a first screen shows the line alone.
-        .with(el("div").class("strip line-area"))
-        .with(first::workbench(&on));
-    let half = el("div").class("half").with(stage(&run.frame));
+        .child(el("div").class("strip line-area"))
+        .child(workbench_button(&dispatch));
+    let half = el("div").class("half").child(stage(&run.frame));
     // Nobody can press anything yet, and what is read aloud comes with the program.
     el("div")
         .class("boot app first oneline")
-        .set("aria-hidden", true)
-        .flag("inert", true)
-        .with(top::top(&run, &ui, &on))
-        .with(el("aside").class("rail").with(rail::tabs(&run.catalogue, pattern, &on)))
-        .with(
-            el("main").class("main").with(el("div").class("stages").with(half)).with(first::first(&run, &on)),
+        .attr("aria-hidden", true)
+        .bool_attr("inert", true)
+        .child(top_bar(&run, &ui, &dispatch))
+        .child(el("aside").class("rail").child(pattern_tabs(&run.catalog, pattern, &dispatch)))
+        .child(
+            el("main")
+                .class("main")
+                .child(el("div").class("stages").child(half))
+                .child(welcome_view(&run, &dispatch)),
         )
-        .with(time)
+        .child(time)
 }
 
 /// Markup of what Yew would show.
@@ -115,7 +124,7 @@ fn write(node: &VNode, out: &mut String) {
 fn the_first_picture_is_that_of_the_program() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/first.html");
     let mut made = String::new();
-    write(&fragment().with(page()).done(), &mut made);
+    write(&fragment().child(page()).build(), &mut made);
     // A line for each part of it.
     let made = ["<header", "<aside", "<main", "<footer", "<svg class=\"node"]
         .iter()

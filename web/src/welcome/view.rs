@@ -5,13 +5,14 @@ use netsplit_lab::text::plain;
 use netsplit_lab::{LogEntry, text};
 use yew::prelude::*;
 
-use super::dom::{El, el, fragment};
-use super::icons::{glyph, icon};
-use super::timeline::{path, px};
-use crate::app::Msg;
-use crate::model::format;
-use crate::model::run::Run;
-use crate::model::ui::PageDeed;
+use crate::app::msg::Msg;
+use crate::run::model::Run;
+use crate::run::session::Session;
+use crate::shell::model::ShellMsg;
+use crate::util::format;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::{icon, message_glyph};
+use crate::widgets::svg::{path, px};
 
 /// Lines of what happened that have room.
 const LINES: usize = 4;
@@ -30,37 +31,43 @@ const BOX: (f64, f64) = (300.0, 36.0);
 const LEAST: f64 = 8.0;
 
 /// What lies around the stage.
-pub fn first(run: &Run, on: &Callback<Msg>) -> El {
+pub fn welcome_view(run: &Run, dispatch: &Callback<Msg>) -> El {
     let Some(first) = First::of(&run.scenario) else { return fragment() };
     let hello = el("div")
         .class("hello")
-        .with(el("h1").with(&run.scenario.title))
-        .with(el("p").with(&run.scenario.notes));
+        .child(el("h1").child(&run.scenario.title))
+        .child(el("p").child(&run.scenario.notes));
     let asks = since(run).is_none().then(asks);
     fragment()
-        .with(hello)
-        .with(watch(run, &first))
-        .with(todo(run, &first, on))
-        .with(asks)
-        .with(legend(run, &first))
+        .child(hello)
+        .child(watch(run, &first))
+        .child(todo(run, &first, dispatch))
+        .child(asks)
+        .child(legend(run, &first))
 }
 
 /// The one thing to do; once it is done, the way back.
-fn todo(run: &Run, first: &First, on: &Callback<Msg>) -> El {
+fn todo(run: &Run, first: &First, dispatch: &Callback<Msg>) -> El {
     let since = since(run);
     let done = since.is_some();
     let button = match done {
-        true => el("button").class("btn line").sends(on, PageDeed::Undo).with(icon("i-undo", "i20")),
-        false => el("button").class("btn solid").sends(on, PageDeed::Begin).with(icon("i-bolt", "i20")),
+        true => el("button")
+            .class("btn line")
+            .emit_on_click(dispatch, ShellMsg::Undo)
+            .child(icon("i-undo", "i20")),
+        false => el("button")
+            .class("btn solid")
+            .emit_on_click(dispatch, ShellMsg::RunWelcomeAction)
+            .child(icon("i-bolt", "i20")),
     };
     let words = if done { text::say("first-back", &[]) } else { first.button.clone() };
-    let look = el("p").with(el("b").with(text::say("first-look", &[]))).with(" ").with(&first.look);
+    let look = el("p").child(el("b").child(text::say("first-look", &[]))).child(" ").child(&first.look);
     el("div")
         .class("todo")
-        .with((!done && first.node().is_some()).then(|| el("i").set("aria-hidden", true)))
-        .with(button.with(words))
-        .with(look)
-        .with(since.map(|since| happened(run, since)))
+        .child((!done && first.node().is_some()).then(|| el("i").attr("aria-hidden", true)))
+        .child(button.child(words))
+        .child(look)
+        .child(since.map(|since| happened(run, since)))
 }
 
 /// When the first thing was done to the run (ns).
@@ -85,16 +92,16 @@ fn happened(run: &Run, since: u64) -> El {
         return fragment();
     }
     let line = |(entry, times): &(&LogEntry, u64)| {
-        let (subject, rest) = format::subject(&entry.node, &entry.sentence);
-        let more =
-            (*times > 1).then(|| el("small").with(text::say("first-alike", &[("count", times.to_string())])));
-        el("li").with(el("b").with(subject.to_owned())).with(rest).with(" ").with(more)
+        let (subject, rest) = format::split_subject(&entry.node, &entry.sentence);
+        let more = (*times > 1)
+            .then(|| el("small").child(text::say("first-alike", &[("count", times.to_string())])));
+        el("li").child(el("b").child(subject.to_owned())).child(rest).child(" ").child(more)
     };
     let latest = lines.len().saturating_sub(LINES);
     el("div")
         .class("happened")
-        .with(el("h2").with(text::say("first-happened", &[])))
-        .with(el("ol").each(lines[latest..].iter().map(line)))
+        .child(el("h2").child(text::say("first-happened", &[])))
+        .child(el("ol").children(lines[latest..].iter().map(line)))
 }
 
 /// Whether two sentences of one node differ in their numbers only.
@@ -109,12 +116,12 @@ fn alike(a: &LogEntry, b: &LogEntry) -> bool {
 /// Questions with which people come, each with the way to its answer.
 fn asks() -> El {
     let ask =
-        |(id, to): &(&str, &'static str)| el("li").with(el("a").set("href", *to).with(text::say(id, &[])));
+        |(id, to): &(&str, &'static str)| el("li").child(el("a").attr("href", *to).child(text::say(id, &[])));
     el("nav")
         .class("asks")
-        .set("aria-label", text::say("first-asks", &[]))
-        .with(el("h2").with(text::say("first-asks", &[])))
-        .with(el("ul").each(ASKED.iter().map(ask)))
+        .attr("aria-label", text::say("first-asks", &[]))
+        .child(el("h2").child(text::say("first-asks", &[])))
+        .child(el("ul").children(ASKED.iter().map(ask)))
 }
 
 /// What travels on the stage, in plain words.
@@ -122,16 +129,15 @@ fn legend(run: &Run, first: &First) -> El {
     let kinds = run.session.iter().flat_map(|session| &session.legend);
     let entry = |kind: &netsplit_lab::Legend| {
         let (_, words) = first.legend.iter().find(|(label, _)| *label == kind.label)?;
-        Some(el("li").with(glyph(&kind.role, &kind.shape)).with(words))
+        Some(el("li").child(message_glyph(&kind.role, &kind.shape)).child(words))
     };
-    el("ul").class("legend plain").set("aria-label", plain("label-legend")).each(kinds.filter_map(entry))
+    el("ul").class("legend plain").attr("aria-label", plain("label-legend")).children(kinds.filter_map(entry))
 }
 
 /// The number to watch, with what it was.
 fn watch(run: &Run, first: &First) -> El {
     // The charts come with the panels, after the first action.
-    let recent =
-        |session: &crate::model::session::Session| session.experiment().recent(&first.number, VALUES);
+    let recent = |session: &Session| session.experiment().recent(&first.number, VALUES);
     let shown = run.session.as_ref().map_or_else(Vec::new, recent);
     let mean = shown.iter().sum::<f64>() / f64::max(shown.len() as f64, 1.0);
     // What is usual is halfway up, and nothing is cut off.
@@ -146,32 +152,32 @@ fn watch(run: &Run, first: &First) -> El {
         drawn.push_str(&px(y(*value)));
         (x, last) = (x + BOX.0 / VALUES as f64, *value);
     }
-    let dot = el("circle").set("cx", px(x)).set("cy", px(y(last))).set("r", "4");
+    let dot = el("circle").attr("cx", px(x)).attr("cy", px(y(last))).attr("r", "4");
     let drawing = el("svg")
-        .set("viewBox", "0 0 310 40")
-        .set("aria-hidden", true)
-        .with(path("gridl", format!("M0 39.500H{}", BOX.0)))
-        .with(path("ln soft", drawn))
-        .with(dot);
+        .attr("viewBox", "0 0 310 40")
+        .attr("aria-hidden", true)
+        .child(path("gridl", format!("M0 39.500H{}", BOX.0)))
+        .child(path("ln soft", drawn))
+        .child(dot);
     let state = match () {
         () if last > mean * 1.5 + 1.0 => "first-rising",
         () if last < mean * 0.5 - 1.0 => "first-falling",
         () => "first-steady",
     };
-    let number = format!("{} {}", format::short(last), first.unit).trim_end().to_owned();
+    let number = format!("{} {}", format::number(last), first.unit).trim_end().to_owned();
     el("div")
         .class("watch")
-        .with(el("h2").with(&first.label))
-        .with(el("b").with(number).with(el("small").with(text::say(state, &[]))))
-        .with(drawing)
+        .child(el("h2").child(&first.label))
+        .child(el("b").child(number).child(el("small").child(text::say(state, &[]))))
+        .child(drawing)
 }
 
 /// The way to everything else, at the end of the transport.
-pub fn workbench(on: &Callback<Msg>) -> El {
-    let words = el("span").class("word").with(text::say("first-workbench", &[]));
+pub fn workbench_button(dispatch: &Callback<Msg>) -> El {
+    let words = el("span").class("word").child(text::say("first-workbench", &[]));
     el("button")
         .class("btn line bench")
-        .sends(on, PageDeed::Workbench)
-        .with(icon("i-sliders", ""))
-        .with(words)
+        .emit_on_click(dispatch, ShellMsg::OpenWorkbench)
+        .child(icon("i-sliders", ""))
+        .child(words)
 }

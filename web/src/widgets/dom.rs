@@ -15,6 +15,8 @@ use yew::html::{
 use yew::prelude::*;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, Key, Listener, VList, VTag, VText};
 
+use super::controls;
+
 /// An element, or a fragment where its tag is empty.
 #[must_use]
 pub struct El(Box<Parts>);
@@ -51,32 +53,32 @@ pub fn fragment() -> El {
 
 impl El {
     /// An attribute.
-    pub fn set(self, name: &'static str, value: impl Words) -> Self {
-        self.attribute(name, Some(value.words()))
+    pub fn attr(self, name: &'static str, value: impl IntoAttr) -> Self {
+        self.attribute(name, Some(value.into_attr()))
     }
 
     /// An attribute that may be missing.
-    pub fn maybe(self, name: &'static str, value: Option<impl Words>) -> Self {
-        self.attribute(name, value.map(Words::words))
+    pub fn optional_attr(self, name: &'static str, value: Option<impl IntoAttr>) -> Self {
+        self.attribute(name, value.map(IntoAttr::into_attr))
     }
 
     /// An attribute that is there or not.
-    pub fn flag(self, name: &'static str, on: bool) -> Self {
-        self.attribute(name, on.then_some(AttrValue::Static(name)))
+    pub fn bool_attr(self, name: &'static str, enabled: bool) -> Self {
+        self.attribute(name, enabled.then_some(AttrValue::Static(name)))
     }
 
     /// Whether an entry of a list is the chosen one. As a property: what the attribute says no longer counts once a
     /// person has chosen.
-    pub fn chosen(mut self, on: bool) -> Self {
+    pub fn selected(mut self, enabled: bool) -> Self {
         self.0.names.push("selected");
-        self.0.values.push(Some(AttributeOrProperty::Property(JsValue::from_bool(on))));
+        self.0.values.push(Some(AttributeOrProperty::Property(JsValue::from_bool(enabled))));
         self
     }
 
-    /// Whether a choice is the one that is made; as a property, as [`El::chosen`].
-    pub fn checked(mut self, on: bool) -> Self {
+    /// Whether a choice is the one that is made; as a property, as [`El::selected`].
+    pub fn checked(mut self, enabled: bool) -> Self {
         self.0.names.push("checked");
-        self.0.values.push(Some(AttributeOrProperty::Property(JsValue::from_bool(on))));
+        self.0.values.push(Some(AttributeOrProperty::Property(JsValue::from_bool(enabled))));
         self
     }
 
@@ -87,13 +89,13 @@ impl El {
     }
 
     /// Its classes.
-    pub fn class(self, class: impl Words) -> Self {
-        self.set("class", class)
+    pub fn class(self, class: impl IntoAttr) -> Self {
+        self.attr("class", class)
     }
 
     /// What a field holds.
-    pub fn value(mut self, value: impl Words) -> Self {
-        self.0.value = Some(value.words());
+    pub fn value(mut self, value: impl IntoAttr) -> Self {
+        self.0.value = Some(value.into_attr());
         self
     }
 
@@ -104,67 +106,71 @@ impl El {
     }
 
     /// Where it can be found later.
-    pub fn at(mut self, node: &NodeRef) -> Self {
+    pub fn node_ref(mut self, node: &NodeRef) -> Self {
         self.0.node = node.clone();
         self
     }
 
     /// Something inside.
-    pub fn with(mut self, content: impl Content) -> Self {
-        self.0.children.push(content.html());
+    pub fn child(mut self, content: impl Content) -> Self {
+        self.0.children.push(content.into_html());
         self
     }
 
     /// A list of things inside.
-    pub fn each(self, items: impl IntoIterator<Item = Self>) -> Self {
+    pub fn children(self, items: impl IntoIterator<Item = Self>) -> Self {
         let mut list = fragment();
         for item in items {
-            list = list.with(item);
+            list = list.child(item);
         }
-        self.with(list)
+        self.child(list)
     }
 
     /// What a click says: a room's deed becomes the page's message.
-    pub fn sends<T: Clone + 'static>(self, on: &Callback<T>, what: impl Into<T>) -> Self {
-        self.says(on, what.into())
+    pub fn emit_on_click<T: Clone + 'static>(self, dispatch: &Callback<T>, what: impl Into<T>) -> Self {
+        self.emit_clone_on_click(dispatch, what.into())
     }
 
-    fn says<T: Clone + 'static>(self, on: &Callback<T>, what: T) -> Self {
-        let on = on.clone();
-        self.on_click(Callback::from(move |_| on.emit(what.clone())))
+    fn emit_clone_on_click<T: Clone + 'static>(self, dispatch: &Callback<T>, what: T) -> Self {
+        let dispatch = dispatch.clone();
+        self.on_click(Callback::from(move |_| dispatch.emit(what.clone())))
     }
 
     /// What a field or a list says when it was set.
-    pub fn tells<T: 'static, D: Into<T> + 'static>(self, on: &Callback<T>, make: fn(String) -> D) -> Self {
-        let on = on.clone();
+    pub fn emit_on_change<T: 'static, D: Into<T> + 'static>(
+        self,
+        dispatch: &Callback<T>,
+        make: fn(String) -> D,
+    ) -> Self {
+        let dispatch = dispatch.clone();
         self.on_change(Callback::from(move |event: Event| {
-            on.emit(make(super::controls::typed(&event)).into());
+            dispatch.emit(make(controls::input_value(&event)).into());
         }))
     }
 
     /// Hears a click.
-    pub fn on_click(self, on: Callback<MouseEvent>) -> Self {
-        self.listener(Rc::new(onclick::Wrapper::new(on)))
+    pub fn on_click(self, callback: Callback<MouseEvent>) -> Self {
+        self.listener(Rc::new(onclick::Wrapper::new(callback)))
     }
 
     /// Hears that it was set.
-    pub fn on_change(self, on: Callback<Event>) -> Self {
-        self.listener(Rc::new(onchange::Wrapper::new(on)))
+    pub fn on_change(self, callback: Callback<Event>) -> Self {
+        self.listener(Rc::new(onchange::Wrapper::new(callback)))
     }
 
     /// Hears that it is being set.
-    pub fn on_input(self, on: Callback<InputEvent>) -> Self {
-        self.listener(Rc::new(oninput::Wrapper::new(on)))
+    pub fn on_input(self, callback: Callback<InputEvent>) -> Self {
+        self.listener(Rc::new(oninput::Wrapper::new(callback)))
     }
 
     /// Hears that it got the focus.
-    pub fn on_focus(self, on: Callback<FocusEvent>) -> Self {
-        self.listener(Rc::new(onfocus::Wrapper::new(on)))
+    pub fn on_focus(self, callback: Callback<FocusEvent>) -> Self {
+        self.listener(Rc::new(onfocus::Wrapper::new(callback)))
     }
 
     /// Hears a key.
-    pub fn on_key(self, on: Callback<KeyboardEvent>) -> Self {
-        self.listener(Rc::new(onkeydown::Wrapper::new(on)))
+    pub fn on_key_down(self, callback: Callback<KeyboardEvent>) -> Self {
+        self.listener(Rc::new(onkeydown::Wrapper::new(callback)))
     }
 
     /// Hears the pointer: down, moved, up.
@@ -192,7 +198,7 @@ impl El {
     }
 
     /// What Yew shows.
-    pub fn done(self) -> Html {
+    pub fn build(self) -> Html {
         let Parts { tag: name, names, values, listeners, mut children, value, key, node } = *self.0;
         if name.is_empty() {
             return VList::with_children(children, key).into();
@@ -239,52 +245,52 @@ fn kept(names: &[&'static str]) -> &'static [&'static str] {
 }
 
 /// What can be an attribute's value or a text.
-pub trait Words {
+pub trait IntoAttr {
     /// As Yew has it.
-    fn words(self) -> AttrValue;
+    fn into_attr(self) -> AttrValue;
 }
 
 /// What can be inside an element.
 pub trait Content {
     /// As Yew has it.
-    fn html(self) -> Html;
+    fn into_html(self) -> Html;
 }
 
-impl Words for &'static str {
-    fn words(self) -> AttrValue {
+impl IntoAttr for &'static str {
+    fn into_attr(self) -> AttrValue {
         AttrValue::Static(self)
     }
 }
 
-impl Words for String {
-    fn words(self) -> AttrValue {
+impl IntoAttr for String {
+    fn into_attr(self) -> AttrValue {
         AttrValue::Rc(self.into())
     }
 }
 
-impl Words for &String {
-    fn words(self) -> AttrValue {
+impl IntoAttr for &String {
+    fn into_attr(self) -> AttrValue {
         AttrValue::Rc(self.as_str().into())
     }
 }
 
-impl Words for bool {
-    fn words(self) -> AttrValue {
+impl IntoAttr for bool {
+    fn into_attr(self) -> AttrValue {
         AttrValue::Static(if self { "true" } else { "false" })
     }
 }
 
-impl Words for u64 {
-    fn words(self) -> AttrValue {
-        self.to_string().words()
+impl IntoAttr for u64 {
+    fn into_attr(self) -> AttrValue {
+        self.to_string().into_attr()
     }
 }
 
 macro_rules! texts {
     ($($kind:ty)*) => {$(
         impl Content for $kind {
-            fn html(self) -> Html {
-                VText::new(self.words()).into()
+            fn into_html(self) -> Html {
+                VText::new(self.into_attr()).into()
             }
         }
     )*};
@@ -293,20 +299,20 @@ macro_rules! texts {
 texts!(&'static str String &String);
 
 impl Content for El {
-    fn html(self) -> Html {
-        self.done()
+    fn into_html(self) -> Html {
+        self.build()
     }
 }
 
 impl Content for Html {
-    fn html(self) -> Html {
+    fn into_html(self) -> Html {
         self
     }
 }
 
 impl Content for Option<El> {
-    fn html(self) -> Html {
-        self.unwrap_or_else(fragment).done()
+    fn into_html(self) -> Html {
+        self.unwrap_or_else(fragment).build()
     }
 }
 
@@ -323,9 +329,13 @@ mod tests {
 
     #[test]
     fn an_element_is_what_html_would_make() {
-        let made =
-            el("li").class("c").flag("hidden", false).maybe("title", None::<String>).with("a").with(None);
-        let made = made.key("k".to_owned()).done();
+        let made = el("li")
+            .class("c")
+            .bool_attr("hidden", false)
+            .optional_attr("title", None::<String>)
+            .child("a")
+            .child(None);
+        let made = made.key("k".to_owned()).build();
         let tag = tag(&made);
         assert_eq!(tag.tag(), "li");
         assert_eq!(tag.attributes.iter().collect::<Vec<_>>(), [("class", "c")]);
@@ -335,10 +345,10 @@ mod tests {
 
     #[test]
     fn a_single_child_is_no_list_and_nothing_is_an_empty_one() {
-        let made = el("p").with("a").done();
+        let made = el("p").child("a").build();
         assert!(matches!(tag(&made).children(), Some(Html::VText(_))));
-        assert_eq!(fragment().done(), html! {});
-        assert_eq!(fragment().each([]).done(), html! { <>{ html! {} }</> });
+        assert_eq!(fragment().build(), html! {});
+        assert_eq!(fragment().children([]).build(), html! { <>{ html! {} }</> });
     }
 
     #[test]

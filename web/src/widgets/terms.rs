@@ -12,12 +12,12 @@ use web_sys::{Element, Event};
 use yew::prelude::*;
 
 use super::dom::{Content, El, el, fragment};
-use crate::browser::{self, Listener};
-use crate::pages;
+use crate::browser::Listener;
+use crate::{browser, pages};
 
 /// A word with its entry in the glossary (`static/glossary.json`), by its id.
-pub fn term(id: &'static str, words: impl Content) -> El {
-    el("a").class("term").set("href", format!("#glossary/{id}")).set("data-term", id).with(words)
+pub fn term_link(id: &'static str, words: impl Content) -> El {
+    el("a").class("term").attr("href", format!("#glossary/{id}")).attr("data-term", id).child(words)
 }
 
 /// Terms that are explained wherever they stand in a label or a sentence: the messages that say how they are written, each
@@ -90,18 +90,18 @@ fn forms() -> &'static [(&'static str, &'static str)] {
 }
 
 /// A text whose first word of the glossary explains itself.
-pub fn worded(text: &str) -> El {
-    let Some((at, end, id)) = known(text) else { return fragment().with(text.to_owned()) };
+pub fn link_first_term(text: &str) -> El {
+    let Some((at, end, id)) = known(text) else { return fragment().child(text.to_owned()) };
     let part = |from: usize, to: usize| text[from..to].to_owned();
-    fragment().with(part(0, at)).with(term(id, part(at, end))).with(part(end, text.len()))
+    fragment().child(part(0, at)).child(term_link(id, part(at, end))).child(part(end, text.len()))
 }
 
 /// What explains a heading that is part of a picture: a link that lies over it, as wide as its letters are.
-pub fn over(heading: &str) -> Option<El> {
+pub fn heading_overlay(heading: &str) -> Option<El> {
     let (.., id) = known(heading)?;
     let wide = format!("width:{}px", heading.chars().count() * 61 / 10);
-    let link = el("a").class("term over").set("href", format!("#glossary/{id}")).set("data-term", id);
-    Some(link.set("aria-label", heading.to_owned()).set("data-css", wide))
+    let link = el("a").class("term over").attr("href", format!("#glossary/{id}")).attr("data-term", id);
+    Some(link.attr("aria-label", heading.to_owned()).attr("data-css", wide))
 }
 
 /// The first word of a text that is explained, and the longest there: from where to where, and the term's id.
@@ -119,7 +119,7 @@ fn known(text: &str) -> Option<(usize, usize, &'static str)> {
 }
 
 /// What explains the words of the page.
-pub fn explainer() -> Html {
+pub fn tooltip_host() -> Html {
     html! { <Explainer /> }
 }
 
@@ -129,20 +129,20 @@ const SOON: u32 = 180;
 const LATE: u32 = 300;
 
 /// Which word is being explained, and which will be soon.
-struct Ear {
+struct TooltipState {
     shown: UseStateSetter<Option<Element>>,
     word: RefCell<Option<Element>>,
     soon: RefCell<Option<Timeout>>,
 }
 
-impl Ear {
+impl TooltipState {
     /// Explains a word, or none any more, after so long (ms).
-    fn turn(self: &Rc<Self>, word: Option<Element>, after: u32) {
+    fn show_after(self: &Rc<Self>, word: Option<Element>, after: u32) {
         if *self.word.borrow() == word {
             return self.stay();
         }
         let own = self.clone();
-        let turn = move || {
+        let apply = move || {
             if let Some(before) = own.word.replace(word.clone()) {
                 let _ = before.remove_attribute("aria-describedby");
             }
@@ -152,7 +152,7 @@ impl Ear {
             }
             own.shown.set(word.clone());
         };
-        self.soon.replace(Some(Timeout::new(after, turn)));
+        self.soon.replace(Some(Timeout::new(after, apply)));
     }
 
     /// What is shown stays.
@@ -160,7 +160,7 @@ impl Ear {
         self.soon.take();
     }
 
-    fn hear(self: &Rc<Self>, event: &Event) {
+    fn on_event(self: &Rc<Self>, event: &Event) {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let within =
             |selector: &str| target.as_ref().and_then(|target| target.closest(selector).ok().flatten());
@@ -173,22 +173,23 @@ impl Ear {
                 if open && escape {
                     // It takes nothing else with it.
                     event.prevent_default();
-                    self.turn(None, 0);
+                    self.show_after(None, 0);
                 }
             }
             // The first touch explains, the second one leads on.
             "click" if finger && word.is_some() && *self.word.borrow() != word => {
                 event.prevent_default();
-                self.turn(word, 0);
+                self.show_after(word, 0);
             }
-            "click" if word.is_some() => self.turn(None, 0),
+            "click" if word.is_some() => self.show_after(None, 0),
             "pointerover" if finger => {}
             _ if within(".explained").is_some() => self.stay(),
-            "pointerover" if word.is_some() => self.turn(word, if open { 0 } else { SOON }),
-            "pointerover" if browser::focused().is_some_and(|has| has.has_attribute("data-term")) => {}
-            "pointerover" => self.turn(None, LATE),
-            "focusin" => self.turn(word, 0),
-            "pointerdown" if word.is_none() => self.turn(None, 0),
+            "pointerover" if word.is_some() => self.show_after(word, if open { 0 } else { SOON }),
+            "pointerover" if browser::focused_element().is_some_and(|has| has.has_attribute("data-term")) => {
+            }
+            "pointerover" => self.show_after(None, LATE),
+            "focusin" => self.show_after(word, 0),
+            "pointerdown" if word.is_none() => self.show_after(None, 0),
             _ => {}
         }
     }
@@ -197,7 +198,7 @@ impl Ear {
 /// Tells the style sheet where a word is: what is said of it stands below, or above where the page ends soon.
 fn point(word: &Element) {
     let Some(root) = browser::document().document_element() else { return };
-    let (area, (_, height)) = (word.get_bounding_client_rect(), browser::viewport());
+    let (area, (_, height)) = (word.get_bounding_client_rect(), browser::viewport_size());
     let below = area.bottom() < height * 0.6;
     let (top, bottom) =
         (format!("{:.0}px", area.bottom() + 6.0), format!("{:.0}px", height - area.top() + 6.0));
@@ -206,7 +207,7 @@ fn point(word: &Element) {
     for (name, value) in
         [("--word-x", format!("{:.0}px", area.left())), ("--word-top", top), ("--word-low", bottom)]
     {
-        browser::style(&root, name, &value);
+        browser::set_style(&root, name, &value);
     }
 }
 
@@ -216,16 +217,17 @@ fn Explainer() -> Html {
     let shown = use_state_eq(|| None::<Element>);
     let setter = shown.setter();
     use_effect_with((), move |()| {
-        let ear = Rc::new(Ear { shown: setter, word: RefCell::default(), soon: RefCell::default() });
+        let tooltip =
+            Rc::new(TooltipState { shown: setter, word: RefCell::default(), soon: RefCell::default() });
         let events = ["pointerover", "pointerdown", "focusin", "click", "keydown"];
         let listeners = events.map(|name| {
-            let ear = ear.clone();
-            Listener::early(&browser::document(), name, move |event| ear.hear(&event))
+            let tooltip = tooltip.clone();
+            Listener::capturing(&browser::document(), name, move |event| tooltip.on_event(&event))
         });
         move || drop(listeners)
     });
     match &*shown {
-        Some(word) => pages::explained(word),
+        Some(word) => pages::term_tooltip(word),
         None => html! {},
     }
 }
@@ -246,7 +248,7 @@ mod tests {
 
     #[test]
     fn every_word_has_its_term() {
-        let terms = terms::read(include_str!("../../../static/glossary.json"));
+        let terms = terms::parse(include_str!("../../../static/glossary.json"));
         assert!(forms().iter().all(|(_, id)| terms.iter().any(|term| term.id == *id)));
     }
 }

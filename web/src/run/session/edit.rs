@@ -4,8 +4,8 @@ use netsplit_lab::scenario::{Action, Fault, Problems};
 use netsplit_lab::text::say;
 use netsplit_lab::{BranchFrame, Experiment};
 
-use super::{CHUNK, Session};
-use crate::model::console;
+use super::{EVENTS_PER_CHUNK, Session};
+use crate::inspector::command;
 
 impl Session {
     /// Breaks something now. Gives the fault's index.
@@ -13,8 +13,8 @@ impl Session {
     /// # Errors
     /// What is wrong with it.
     pub fn inject(&mut self, fault: Fault) -> Result<usize, Problems> {
-        let index = self.change(|x| x.inject(fault))?;
-        self.settle();
+        let index = self.apply_edit(|x| x.inject(fault))?;
+        self.reveal_edit();
         Ok(index)
     }
 
@@ -22,9 +22,9 @@ impl Session {
     ///
     /// # Errors
     /// What is wrong with it.
-    pub fn act(&mut self, action: Action) -> Result<usize, Problems> {
-        let index = self.change(|x| x.act(action))?;
-        self.settle();
+    pub fn perform_action(&mut self, action: Action) -> Result<usize, Problems> {
+        let index = self.apply_edit(|x| x.act(action))?;
+        self.reveal_edit();
         Ok(index)
     }
 
@@ -32,7 +32,7 @@ impl Session {
     ///
     /// # Errors
     /// What is wrong with it, for people.
-    pub fn ask(&mut self, line: &str, node: &str) -> Result<usize, String> {
+    pub fn send_command(&mut self, line: &str, node: &str) -> Result<usize, String> {
         let frame = self.frame();
         let id = |name: &str| frame.nodes.iter().find(|known| known.name == name).map(|known| known.id);
         let Some(asked) = id(node) else { return Err(say("console-no-node", &[("node", node.to_owned())])) };
@@ -43,10 +43,10 @@ impl Session {
         };
         let client = clients().find(|client| !apart(client.id)).or_else(|| clients().next());
         let Some(client) = client else { return Err(say("console-no-client", &[])) };
-        let offered = console::offered(self.lines.current().document());
-        let operation = console::parse(line, node, &client.name, offered)?;
-        let index = self.change(|x| x.operate(operation)).map_err(|problems| problems.to_string())?;
-        self.settle();
+        let offered = command::supported_operations(self.branches.current().document());
+        let operation = command::parse(line, node, &client.name, offered)?;
+        let index = self.apply_edit(|x| x.operate(operation)).map_err(|problems| problems.to_string())?;
+        self.reveal_edit();
         Ok(index)
     }
 
@@ -55,11 +55,11 @@ impl Session {
     /// # Errors
     /// Where there are as many branches as there may be.
     pub fn heal(&mut self, index: usize) -> Result<(), Problems> {
-        self.change(|x| {
+        self.apply_edit(|x| {
             x.end_fault(index);
             Ok(())
         })?;
-        self.settle();
+        self.reveal_edit();
         Ok(())
     }
 
@@ -68,12 +68,12 @@ impl Session {
     /// # Errors
     /// Where there are as many branches as there may be.
     pub fn heal_all(&mut self) -> Result<usize, Problems> {
-        let active = self.active();
-        self.change(|x| {
+        let active = self.active_faults();
+        self.apply_edit(|x| {
             active.iter().for_each(|index| x.end_fault(*index));
             Ok(())
         })?;
-        self.settle();
+        self.reveal_edit();
         Ok(active.len())
     }
 
@@ -82,32 +82,32 @@ impl Session {
     /// # Errors
     /// What is wrong with it.
     pub fn edit_fault(&mut self, index: usize, fault: Fault) -> Result<(), Problems> {
-        self.shape(index, |x| x.edit_fault(index, fault))
+        self.amend_fault(index, |x| x.edit_fault(index, fault))
     }
 
     /// Takes a fault out of the run.
     ///
     /// # Errors
     /// Where there are as many branches as there may be.
-    pub fn remove(&mut self, index: usize) -> Result<(), Problems> {
-        self.shape(index, |x| {
+    pub fn remove_fault(&mut self, index: usize) -> Result<(), Problems> {
+        self.amend_fault(index, |x| {
             x.remove_fault(index);
             Ok(())
         })
     }
 
-    fn shape(
+    fn amend_fault(
         &mut self,
         index: usize,
         change: impl FnOnce(&mut Experiment) -> Result<(), Problems>,
     ) -> Result<(), Problems> {
-        if self.shaping == Some((self.lines.shown(), index)) {
-            self.interrupt();
-            self.lines.amend(change)?;
-            return self.pair();
+        if self.fault_being_edited == Some((self.branches.shown(), index)) {
+            self.cancel_seek();
+            self.branches.amend(change)?;
+            return self.rebuild_second_run();
         }
-        self.change(change)?;
-        self.shaping = self.left.is_some().then(|| (self.lines.shown(), index));
+        self.apply_edit(change)?;
+        self.fault_being_edited = self.new_branch_name.is_some().then(|| (self.branches.shown(), index));
         Ok(())
     }
 
@@ -116,11 +116,11 @@ impl Session {
     /// # Errors
     /// Where there are as many as there may be.
     pub fn fork(&mut self) -> Result<u32, Problems> {
-        self.interrupt();
-        self.shaping = None;
-        let id = self.lines.fork()?;
-        self.seen = self.now();
-        self.pair()?;
+        self.cancel_seek();
+        self.fault_being_edited = None;
+        let id = self.branches.fork()?;
+        self.viewed_until = self.now();
+        self.rebuild_second_run()?;
         Ok(id)
     }
 
@@ -128,20 +128,20 @@ impl Session {
     ///
     /// # Errors
     /// What is wrong with a branch that a link brought along.
-    pub fn show_branch(&mut self, id: u32) -> Result<(), Problems> {
-        self.interrupt();
-        self.shaping = None;
+    pub fn switch_branch(&mut self, id: u32) -> Result<(), Problems> {
+        self.cancel_seek();
+        self.fault_being_edited = None;
         let now = self.now();
-        self.lines.switch(id)?;
-        self.seen = self.lines.current().frontier();
-        self.pair()?;
+        self.branches.switch(id)?;
+        self.viewed_until = self.branches.current().frontier();
+        self.rebuild_second_run()?;
         self.seek(now);
         Ok(())
     }
 
     /// Gives a branch another name; false where that is taken or none.
     pub fn rename_branch(&mut self, id: u32, name: &str) -> bool {
-        self.lines.rename(id, name)
+        self.branches.rename(id, name)
     }
 
     /// Takes a branch out.
@@ -149,54 +149,54 @@ impl Session {
     /// # Errors
     /// What is wrong with its parent, if a link brought that along.
     pub fn delete_branch(&mut self, id: u32) -> Result<(), Problems> {
-        self.interrupt();
-        let (now, shown) = (self.now(), self.lines.shown());
-        self.lines.delete(id)?;
-        if self.lines.shown() != shown {
-            self.seen = self.lines.current().frontier();
+        self.cancel_seek();
+        let (now, shown) = (self.now(), self.branches.shown());
+        self.branches.delete(id)?;
+        if self.branches.shown() != shown {
+            self.viewed_until = self.branches.current().frontier();
             self.seek(now);
         }
-        self.pair()
+        self.rebuild_second_run()
     }
 
     /// A course of events.
-    pub fn branch(&self, id: u32) -> Option<BranchFrame> {
-        self.lines.list().into_iter().find(|branch| branch.id == id)
+    pub fn branch_info(&self, id: u32) -> Option<BranchFrame> {
+        self.branches.list().into_iter().find(|branch| branch.id == id)
     }
 
     /// The name of the branch that the latest change has made, once.
-    pub fn take_left(&mut self) -> Option<String> {
-        self.left.take()
+    pub fn take_new_branch_name(&mut self) -> Option<String> {
+        self.new_branch_name.take()
     }
 
-    fn change<R>(
+    fn apply_edit<R>(
         &mut self,
         change: impl FnOnce(&mut Experiment) -> Result<R, Problems>,
     ) -> Result<R, Problems> {
-        self.interrupt();
-        self.shaping = None;
-        if self.seen <= self.now() {
-            self.lines.forget_the_future();
+        self.cancel_seek();
+        self.fault_being_edited = None;
+        if self.viewed_until <= self.now() {
+            self.branches.forget_the_future();
         }
-        let (answer, left) = self.lines.act(change)?;
-        self.left = left.and_then(|id| self.branch(id)).map(|branch| branch.name);
-        self.seen = self.now();
-        self.pair()?;
+        let (answer, left) = self.branches.act(change)?;
+        self.new_branch_name = left.and_then(|id| self.branch_info(id)).map(|branch| branch.name);
+        self.viewed_until = self.now();
+        self.rebuild_second_run()?;
         Ok(answer)
     }
 
     /// The run is about to become another one from here on.
-    fn interrupt(&mut self) {
-        (self.goal, self.hunt) = (None, None);
+    fn cancel_seek(&mut self) {
+        (self.seek_target, self.landmark_search_from) = (None, None);
     }
 
     /// What a hand did takes effect a nanosecond after the cursor: while the run stands still, it is shown at once.
-    fn settle(&mut self) {
+    fn reveal_edit(&mut self) {
         if !self.playback.playing {
-            let next = self.lines.current().now() + 1;
-            self.lines.current_mut().advance(next, CHUNK);
-            self.follow();
-            self.seen = self.seen.max(next);
+            let next = self.branches.current().now() + 1;
+            self.branches.current_mut().advance(next, EVENTS_PER_CHUNK);
+            self.sync_second_run();
+            self.viewed_until = self.viewed_until.max(next);
         }
     }
 }

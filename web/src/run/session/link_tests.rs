@@ -1,17 +1,19 @@
 //! A link shows its reader what its maker saw.
 
-use netsplit_lab::scenario::{Compare, Decoded, Fault, Mode, Scenario, Target, decode};
-use netsplit_lab::{declared, default_scenario};
+use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
+use netsplit_lab::{Frame, declared, default_scenario};
 
-use super::*;
-use crate::model::summary;
-use crate::model::ui::Selection;
+use super::Session;
+use super::document::LinkTarget;
+use super::panels::PanelOptions;
+use crate::shell::model::Selection;
+use crate::verdict::model::{Tone, verdict_cells};
 
 const SECOND: u64 = 1_000_000_000;
 
 /// Lets it work until it stands still.
 fn settle(session: &mut Session) {
-    while session.goal.is_some() || session.catching_up() {
+    while session.seek_target.is_some() || session.is_catching_up() {
         session.tick(16.0, f64::INFINITY, || 0.0);
     }
     session.tick(16.0, f64::INFINITY, || 0.0);
@@ -40,20 +42,20 @@ fn scenario() -> Scenario {
 
 /// Everything that the page makes sentences and numbers of.
 fn seen(session: &mut Session) -> Vec<String> {
-    let panels = session.panels(None, (24, 0), true);
+    let panels = session.panels(PanelOptions { log_entries: 24, charts: true });
     let frame = session.frame();
-    let cells = summary::cells(
+    let cells = verdict_cells(
         panels.consistency.as_ref(),
         &panels.operations,
-        panels.unanswered,
+        panels.availability_grade,
         &frame,
         &panels.faults,
     );
     let mut seen = vec![format!("{panels:?}"), format!("{cells:?}"), format!("{frame:?}")];
-    if let Some(results) = session.results() {
-        seen.push(format!("{:?} {:?}", results.titles, results.reached));
+    if let Some(results) = session.comparison_results() {
+        seen.push(format!("{:?} {:?}", results.titles, results.compared_until));
         seen.push(format!("{:?} {:?} {:?}", results.charts, results.bands, results.amounts));
-        seen.push(format!("{:?} {:?} {:?}", results.curves, results.rows, results.verdicts));
+        seen.push(format!("{:?} {:?} {:?}", results.latency_curves, results.rows, results.verdicts));
         seen.push(format!("{:?} {:?}", results.consistency, results.breaches));
     }
     seen
@@ -63,14 +65,14 @@ fn seen(session: &mut Session) -> Vec<String> {
 fn a_shared_comparison_says_the_same() {
     let mut maker = open(scenario());
     maker
-        .compare(Compare { algorithm: Some("two_choices".to_owned()), ..Compare::default() })
+        .start_comparison(Compare { algorithm: Some("two_choices".to_owned()), ..Compare::default() })
         .expect("valid");
     for (seen_up_to, moment) in [(20, 5), (20, 12), (9, 9)] {
         maker.seek(seen_up_to * SECOND);
         settle(&mut maker);
         maker.seek(moment * SECOND);
         settle(&mut maker);
-        let mut reader = follow(&maker.link(true, None, 10));
+        let mut reader = follow(&maker.link(LinkTarget::Cursor, None, 10));
         assert_eq!(reader.now(), moment * SECOND);
         for (mine, theirs) in seen(&mut maker).iter().zip(seen(&mut reader)) {
             assert_eq!(*mine, theirs, "at {moment} s of {seen_up_to} s");
@@ -90,15 +92,18 @@ fn a_link_of_one_run_says_the_same() {
     maker.seek(7 * SECOND);
     let frame = maker.frame();
     let node = Selection::Node(frame.nodes[2].id);
-    let mut reader = follow(&maker.link(true, node.name(&frame), 30));
+    let mut reader = follow(&maker.link(LinkTarget::Cursor, node.to_link_name(&frame), 30));
     assert_eq!(seen(&mut maker), seen(&mut reader));
-    let selected = reader.selected.take().expect("it travels");
-    assert_eq!((Selection::named(&selected, &reader.frame()), reader.window), (node, Some(30)));
+    let selected = reader.linked_selection.take().expect("it travels");
+    assert_eq!(
+        (Selection::from_link_name(&selected, &reader.frame()), reader.linked_chart_window),
+        (node, Some(30))
+    );
     let message = Selection::Message(Box::new(frame.messages[0].clone()));
     let link = Selection::Link(frame.nodes[0].id, frame.nodes[1].id);
     for selection in [message, link, Selection::None] {
-        let name = selection.name(&frame).unwrap_or_default();
-        assert_eq!(Selection::named(&name, &frame), selection);
+        let name = selection.to_link_name(&frame).unwrap_or_default();
+        assert_eq!(Selection::from_link_name(&name, &frame), selection);
     }
 }
 
@@ -115,20 +120,17 @@ fn clients_that_hang_are_not_answered() {
         let mut cell = |at: u64| {
             session.seek(at * SECOND / 10);
             settle(&mut session);
-            let panels = session.panels(None, (0, 0), false);
-            let cells = summary::cells(None, &panels.operations, panels.unanswered, &Frame::default(), &[]);
+            let panels = session.panels(PanelOptions::default());
+            let cells =
+                verdict_cells(None, &panels.operations, panels.availability_grade, &Frame::default(), &[]);
             (cells[1].tone, cells[1].title.clone())
         };
-        assert_eq!(
-            cell(79),
-            (summary::Tone::Ok, "100% answered in the last second".to_owned()),
-            "{algorithm}"
-        );
+        assert_eq!(cell(79), (Tone::Ok, "100% answered in the last second".to_owned()), "{algorithm}");
         // Less than a second later most of the last second is from before.
         let (tone, title) = cell(89);
-        assert!(tone == summary::Tone::Warn && !title.starts_with("100%"), "{algorithm}: {title}");
-        assert_eq!(cell(95), (summary::Tone::Warn, "No answer in the last second".to_owned()));
+        assert!(tone == Tone::Warn && !title.starts_with("100%"), "{algorithm}: {title}");
+        assert_eq!(cell(95), (Tone::Warn, "No answer in the last second".to_owned()));
         let (tone, title) = cell(600);
-        assert!(tone != summary::Tone::Ok && title.ends_with("in the whole run"), "{algorithm}: {title}");
+        assert!(tone != Tone::Ok && title.ends_with("in the whole run"), "{algorithm}: {title}");
     }
 }

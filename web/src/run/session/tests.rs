@@ -5,6 +5,7 @@ use netsplit_lab::scenario::{Action, Decoded, Duration, Scenario, decode, read};
 use netsplit_lab::{Experiment, Grade, default_scenario, gallery};
 
 use super::Session;
+use super::document::LinkTarget;
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -18,7 +19,7 @@ fn watch(session: &mut Session, playing: bool) {
     let mut wall = 0.0;
     session.playback.speed = 50.0;
     session.playback.set_playing(playing);
-    while session.goal.is_some() || session.playback.playing {
+    while session.seek_target.is_some() || session.playback.playing {
         wall += 16.0;
         session.tick(wall, 1e9, || 0.0);
     }
@@ -36,7 +37,7 @@ fn visited(session: &mut Session) -> Vec<u64> {
     let mut all = Vec::new();
     loop {
         let before = session.now();
-        session.jump(true);
+        session.jump_to_landmark(true);
         if session.now() == before || session.finished() {
             return all;
         }
@@ -77,12 +78,12 @@ fn only_what_was_promised_stops_the_playback() {
         let mut session = session(id);
         watch(&mut session, true);
         let grades = session.experiment().violation_grades();
-        assert!(session.finished() && session.take_stop().is_none(), "stopped at {}", session.now());
+        assert!(session.finished() && session.take_stop_message().is_none(), "stopped at {}", session.now());
         assert!(!grades.is_empty() && grades.iter().all(|grade| *grade == Grade::NeverPromised));
     }
     let mut broken = session("broken-log-not-persisted");
     watch(&mut broken, true);
-    assert!(!broken.finished() && broken.take_stop().is_some());
+    assert!(!broken.finished() && broken.take_stop_message().is_some());
     assert!(broken.experiment().breach_grades().contains(&Grade::Broken));
 }
 
@@ -106,16 +107,16 @@ fn servers_join_and_leave_by_hand_and_travel_in_the_link() {
             frame.nodes.iter().find(|node| node.name == joins).map(|node| node.status.clone())
         };
         assert_eq!(status(&session).as_deref(), Some("absent"), "{algorithm}");
-        session.act(act("add_node", None)).expect("one joins");
+        session.perform_action(act("add_node", None)).expect("one joins");
         let who = if pattern == "load_balancing" { "b1" } else { "n2" };
-        session.act(act(leaves, Some(who))).expect("one leaves");
+        session.perform_action(act(leaves, Some(who))).expect("one leaves");
         to_end(&mut session);
         assert_eq!(status(&session).as_deref(), Some("up"), "{algorithm}");
-        let link = session.link(true, None, 10);
+        let link = session.link(LinkTarget::Cursor, None, 10);
         let Decoded::Scenario(read) = decode(&link, shared()) else { panic!("a scenario: {link}") };
         assert_eq!(read.actions.len(), 2, "{algorithm}");
         let mut again = Session::open(*read).expect("it opens");
         to_end(&mut again);
-        assert_eq!(again.hash(), session.hash(), "{algorithm}");
+        assert_eq!(again.trace_hash(), session.trace_hash(), "{algorithm}");
     }
 }

@@ -2,28 +2,36 @@
 
 /// The axis: parts of time on one scale, and folds of one width between them.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Folded {
+pub struct FoldedAxis {
     /// Each part: from, to (ns) and where it begins (px).
     parts: Vec<(u64, u64, f64)>,
     /// Pixels for a nanosecond.
     scale: f64,
     /// Width of a fold (px).
-    pub fold: f64,
+    pub fold_width: f64,
 }
 
-impl Folded {
+/// A visible part of the axis: a time range (ns) and its edges (px).
+pub struct Segment {
+    pub from: u64,
+    pub to: u64,
+    pub left: f64,
+    pub right: f64,
+}
+
+impl FoldedAxis {
     /// These parts of time between two edges (px).
     pub fn new(spans: &[(u64, u64, usize)], left: f64, right: f64, fold: f64) -> Self {
         let long: u64 = spans.iter().map(|(from, to, _)| to - from).sum();
-        let room = right - left - fold * spans.len().saturating_sub(1) as f64;
-        let scale = room.max(1.0) / long.max(1) as f64;
+        let available_width = right - left - fold * spans.len().saturating_sub(1) as f64;
+        let scale = available_width.max(1.0) / long.max(1) as f64;
         let mut x = left;
         let mut parts = Vec::new();
         for (from, to, _) in spans {
             parts.push((*from, *to, x));
             x += (to - from) as f64 * scale + fold;
         }
-        Self { parts, scale, fold }
+        Self { parts, scale, fold_width: fold }
     }
 
     /// Where an instant is (px); one within a fold is in its midst.
@@ -32,7 +40,7 @@ impl Folded {
         let mut x = first.2;
         for (from, to, left) in &self.parts {
             if time < *from {
-                return if *left > first.2 { left - self.fold / 2.0 } else { *left };
+                return if *left > first.2 { left - self.fold_width / 2.0 } else { *left };
             }
             x = left + (time.min(*to) - from) as f64 * self.scale;
             if time <= *to {
@@ -43,17 +51,22 @@ impl Folded {
     }
 
     /// Whether an instant is not folded away.
-    pub fn shows(&self, time: u64) -> bool {
+    pub fn is_visible(&self, time: u64) -> bool {
         self.parts.iter().any(|(from, to, _)| (*from..=*to).contains(&time))
     }
 
     /// Each part: from, to (ns), and its edges (px).
-    pub fn parts(&self) -> impl Iterator<Item = (u64, u64, f64, f64)> + '_ {
-        self.parts.iter().map(|(from, to, x)| (*from, *to, *x, x + (to - from) as f64 * self.scale))
+    pub fn segments(&self) -> impl Iterator<Item = Segment> + '_ {
+        self.parts.iter().map(|(from, to, x)| Segment {
+            from: *from,
+            to: *to,
+            left: *x,
+            right: x + (to - from) as f64 * self.scale,
+        })
     }
 
     /// Parts of this stretch of time that are shown: their edges (px).
-    pub fn pieces(&self, from: u64, to: u64) -> impl Iterator<Item = (f64, f64)> + '_ {
+    pub fn visible_ranges(&self, from: u64, to: u64) -> impl Iterator<Item = (f64, f64)> + '_ {
         let touched = self.parts.iter().filter(move |(a, b, _)| from <= *b && to >= *a);
         touched.map(move |(a, b, _)| (self.x(from.max(*a)), self.x(to.min(*b))))
     }
@@ -65,14 +78,14 @@ mod tests {
 
     #[test]
     fn parts_share_a_scale_and_what_lies_between_is_one_fold() {
-        let axis = Folded::new(&[(100, 200, 3), (1000, 1300, 0)], 50.0, 500.0, 50.0);
+        let axis = FoldedAxis::new(&[(100, 200, 3), (1000, 1300, 0)], 50.0, 500.0, 50.0);
         let x = |at: u64| axis.x(at).round() as i64;
         assert_eq!([100, 200, 1000, 1300].map(x), [50, 150, 200, 500]);
         assert_eq!([0, 500, 9999].map(x), [50, 175, 500]);
-        assert!(axis.shows(1000) && !axis.shows(201));
+        assert!(axis.is_visible(1000) && !axis.is_visible(201));
         let whole = |(a, b): (f64, f64)| (a.round() as i64, b.round() as i64);
-        let pieces: Vec<_> = axis.pieces(150, 1100).map(whole).collect();
+        let pieces: Vec<_> = axis.visible_ranges(150, 1100).map(whole).collect();
         assert_eq!(pieces, [(100, 150), (200, 300)]);
-        assert!(Folded::new(&[], 0.0, 10.0, 5.0).x(7).abs() < 1e-9);
+        assert!(FoldedAxis::new(&[], 0.0, 10.0, 5.0).x(7).abs() < 1e-9);
     }
 }

@@ -1,36 +1,43 @@
-//! Where nodes stand, for a frame and a size.
+//! Computes the position of every node for a frame and a stage size.
+//!
+//! The frame names the arrangement: a circle, a hash ring, a grid or `tiers`. During a partition, `sides`
+//! moves clients so that a straight line can separate the two sides.
 
-use crate::model::math;
+mod sides;
+mod tiers;
+
 use std::f64::consts::{PI, TAU};
 
 use netsplit_lab::{Frame, NodeFrame};
 use netsplit_raster::Disc;
 
-use super::{groups, sides};
+use self::sides::partition_sides;
+use super::render::groups;
+use crate::util::math;
 
 /// What the words below nodes at the edges take beside these (px).
 const WORDS: f64 = 36.0;
 
 /// A node's place: centre and radius in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Place {
+pub struct NodePosition {
     /// Centre.
     pub x: f64,
     /// Centre.
     pub y: f64,
     /// Radius of a ring; half the width of a box.
-    pub r: f64,
+    pub radius: f64,
     /// Free to the right of it, up to the next column of tiers or the edge.
-    pub room: f64,
+    pub free_right: f64,
 }
 
-impl Place {
+impl NodePosition {
     /// Half the height: boxes are flatter than rings.
     pub fn half_height(&self, body: &str) -> f64 {
         match body {
-            "client" => self.r * 0.8,
-            "backend" => self.r * 0.62,
-            _ => self.r,
+            "client" => self.radius * 0.8,
+            "backend" => self.radius * 0.62,
+            _ => self.radius,
         }
     }
 }
@@ -52,7 +59,7 @@ pub struct Ring {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layout {
     /// By the node's position in the frame.
-    pub places: Vec<Place>,
+    pub positions: Vec<NodePosition>,
     /// The ring, where the frame has one.
     pub ring: Option<Ring>,
     /// Width of the stage.
@@ -60,13 +67,13 @@ pub struct Layout {
     /// Height of the stage.
     pub height: f64,
     /// How much of its lower edge tools lie over (px).
-    pub under: f64,
-    pub(super) index: Vec<u32>,
+    pub bottom_inset: f64,
+    pub(super) node_ids: Vec<u32>,
 }
 
 /// What a layout depends on; while it is the same, so is the layout.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Key {
+pub struct LayoutKey {
     kind: String,
     nodes: Vec<(u32, bool, u8, bool)>,
     groups: Vec<Vec<u32>>,
@@ -82,47 +89,50 @@ const LEAST: f64 = 150.0;
 
 /// A stage of this size (px) is drawn for an audience with everything as large as it is otherwise, a larger one with
 /// everything as much larger; where there are more nodes than so many, they are smaller.
-const LOUD: ((f64, f64), usize) = ((445.0, 201.0), 12);
+const PRESENTATION_BASE: ((f64, f64), usize) = ((445.0, 201.0), 12);
 
 /// How many times as large everything is drawn for an audience, on a stage of this size (px) with so many nodes.
-pub fn loud((width, height): (f64, f64), nodes: usize) -> f64 {
-    let ((wide, tall), few) = LOUD;
+pub fn presentation_scale((width, height): (f64, f64), nodes: usize) -> f64 {
+    let ((wide, tall), few) = PRESENTATION_BASE;
     let crowd = (nodes as f64 / few as f64).max(1.0).sqrt();
     ((width / wide).min(height / tall) / crowd).max(1.0)
 }
 
 /// The free area of the stage.
 #[derive(Clone, Copy)]
-pub(super) struct Area {
-    pub(super) left: f64,
-    pub(super) top: f64,
-    pub(super) right: f64,
-    pub(super) bottom: f64,
+pub struct Area {
+    left: f64,
+    top: f64,
+    right: f64,
+    bottom: f64,
 }
 
 impl Area {
     fn width(&self) -> f64 {
         (self.right - self.left).max(1.0)
     }
-    pub(super) fn height(&self) -> f64 {
+
+    fn height(&self) -> f64 {
         (self.bottom - self.top).max(1.0)
     }
+
     /// How many clients fit into one column.
-    pub(super) fn rows(&self) -> usize {
+    fn client_rows(&self) -> usize {
         (self.height() / 22.0).floor().max(1.0) as usize
     }
+
     fn centre(&self) -> (f64, f64) {
         ((self.left + self.right) / 2.0, (self.top + self.bottom) / 2.0)
     }
 }
 
 /// What the layout of a frame depends on.
-pub fn key(frame: &Frame, (width, height): (f64, f64), under: f64) -> Key {
-    Key {
+pub fn layout_key(frame: &Frame, (width, height): (f64, f64), under: f64) -> LayoutKey {
+    LayoutKey {
         kind: frame.layout.clone(),
         nodes: frame.nodes.iter().map(|n| (n.id, n.client, n.tier, n.status == "absent")).collect(),
         groups: frame.groups.iter().map(|group| group.nodes.clone()).collect(),
-        sides: sides::of(frame).to_vec(),
+        sides: partition_sides(frame).to_vec(),
         ring: !frame.ring.is_empty(),
         width,
         height,
@@ -130,14 +140,14 @@ pub fn key(frame: &Frame, (width, height): (f64, f64), under: f64) -> Key {
     }
 }
 
-impl Key {
+impl LayoutKey {
     /// Whether the layout of this frame would be the same.
-    pub fn fits(&self, frame: &Frame, (width, height): (f64, f64), under: f64) -> bool {
+    pub fn matches(&self, frame: &Frame, (width, height): (f64, f64), under: f64) -> bool {
         let own = self.nodes.iter().copied();
         let size = (self.width - width).abs() + (self.height - height).abs();
         size + (self.under - under).abs() < 0.01
             && self.kind == frame.layout
-            && self.sides == sides::of(frame)
+            && self.sides == partition_sides(frame)
             && self.ring != frame.ring.is_empty()
             && self.groups.iter().eq(frame.groups.iter().map(|group| &group.nodes))
             && own.eq(frame.nodes.iter().map(|n| (n.id, n.client, n.tier, n.status == "absent")))
@@ -161,16 +171,16 @@ impl Layout {
                 area.bottom -= 28.0;
             }
         }
-        let places = vec![Place::default(); frame.nodes.len()];
-        let mut layout = Self { places, width, height, under, ..Self::default() };
-        layout.index = frame.nodes.iter().map(|n| n.id).collect();
+        let places = vec![NodePosition::default(); frame.nodes.len()];
+        let mut layout = Self { positions: places, width, height, bottom_inset: under, ..Self::default() };
+        layout.node_ids = frame.nodes.iter().map(|n| n.id).collect();
         let there = |n: &&(usize, &NodeFrame)| n.1.status != "absent";
         let all: Vec<(usize, &NodeFrame)> = frame.nodes.iter().enumerate().collect();
         let present: Vec<(usize, &NodeFrame)> = all.iter().filter(there).copied().collect();
         if frame.layout == "tiers" {
-            layout.tiers(&present, area, phone);
-            if groups::stand(frame) {
-                groups::arrange(&mut layout, frame, (area.top, area.bottom), phone);
+            layout.place_tiers(&present, area, phone);
+            if groups::are_laid_out_in_rows(frame) {
+                groups::arrange_in_rows(&mut layout, frame, (area.top, area.bottom), phone);
             }
             return layout;
         }
@@ -178,50 +188,50 @@ impl Layout {
         let outside = |n: &&(usize, &NodeFrame)| n.1.client || n.1.body == "client";
         let clients: Vec<usize> = present.iter().filter(outside).map(|n| n.0).collect();
         let servers: Vec<usize> = present.iter().filter(|n| !outside(n)).map(|n| n.0).collect();
-        let mut inner = layout.clients(&clients, &|order| order % 2 == 0, area, phone);
+        let mut inner = layout.place_clients(&clients, &|order| order % 2 == 0, area, phone);
         if present.iter().any(|n| n.1.body == "client" && !n.1.client) {
             // They have words below them.
             (inner.left, inner.right) = (inner.left + WORDS, inner.right - WORDS);
         }
         if frame.layout == "ring" && !frame.ring.is_empty() {
             layout.on_ring(&servers, inner, phone);
-        } else if is_mass(frame) {
+        } else if is_huge_graph(frame) {
             layout.square(&servers, inner);
         } else {
             layout.circle(&servers, inner, phone);
-            sides::follow(&mut layout, frame, &clients, area, phone);
+            sides::move_clients_to_their_side(&mut layout, frame, &clients, area, phone);
         }
         layout
     }
 
-    fn position(&self, id: u32) -> Option<usize> {
-        let plain = self.index.get(id as usize) == Some(&id);
-        if plain { Some(id as usize) } else { self.index.iter().position(|known| *known == id) }
+    fn index_of(&self, id: u32) -> Option<usize> {
+        let plain = self.node_ids.get(id as usize) == Some(&id);
+        if plain { Some(id as usize) } else { self.node_ids.iter().position(|known| *known == id) }
     }
 
     /// A node's place by its number.
-    pub fn of(&self, id: u32) -> Option<Place> {
-        self.places.get(self.position(id)?).copied().filter(|place| place.r > 0.0)
+    pub fn position_of(&self, id: u32) -> Option<NodePosition> {
+        self.positions.get(self.index_of(id)?).copied().filter(|place| place.radius > 0.0)
     }
 
     /// Gives a node that has a place another one.
-    pub(super) fn put(&mut self, id: u32, place: Place) {
-        let own = self.position(id).and_then(|at| self.places.get_mut(at));
-        own.into_iter().filter(|own| own.r > 0.0).for_each(|own| *own = place);
+    pub(super) fn set_position(&mut self, id: u32, place: NodePosition) {
+        let own = self.index_of(id).and_then(|at| self.positions.get_mut(at));
+        own.into_iter().filter(|own| own.radius > 0.0).for_each(|own| *own = place);
     }
 
     /// Nodes by their numbers; who has no place has no radius.
     pub fn discs(&self) -> Vec<Disc> {
-        let end = self.index.iter().max().map_or(0, |last| *last as usize + 1);
+        let end = self.node_ids.iter().max().map_or(0, |last| *last as usize + 1);
         let mut discs = vec![Disc::default(); end];
-        for (id, place) in self.index.iter().zip(&self.places) {
-            discs[*id as usize] = Disc { x: place.x, y: place.y, r: place.r };
+        for (id, place) in self.node_ids.iter().zip(&self.positions) {
+            discs[*id as usize] = Disc { x: place.x, y: place.y, r: place.radius };
         }
         discs
     }
 
     /// Clients in columns at both edges, `right` saying by their order which stand there; what is left in the middle.
-    pub(super) fn clients(
+    fn place_clients(
         &mut self,
         clients: &[usize],
         right: &dyn Fn(usize) -> bool,
@@ -239,7 +249,7 @@ impl Layout {
             if count == 0 {
                 continue;
             }
-            let columns = count.div_ceil(area.rows());
+            let columns = count.div_ceil(area.client_rows());
             let rows = count.div_ceil(columns);
             let pitch = area.height() / rows as f64;
             let r = half.min(pitch * 0.42).max(4.0);
@@ -248,7 +258,7 @@ impl Layout {
                 let y = area.top + pitch * (row as f64 + 0.5);
                 let inset = r + 6.0 + col as f64 * (r * 2.0 + 8.0);
                 let x = if column > 0.0 { area.right - inset } else { area.left + inset };
-                self.places[*node] = Place { x, y, r, ..Place::default() };
+                self.positions[*node] = NodePosition { x, y, radius: r, ..NodePosition::default() };
             }
             let taken = columns as f64 * (r * 2.0 + 8.0) + if phone { 10.0 } else { 44.0 };
             if column > 0.0 {
@@ -278,7 +288,7 @@ impl Layout {
         let stretch = if low { 4.0 } else { 1.55 };
         let (a, b) = (a.max(10.0).min(b.max(10.0) * stretch), b.max(10.0));
         if count == 1 {
-            self.places[servers[0]] = Place { x, y, r: largest, ..Place::default() };
+            self.positions[servers[0]] = NodePosition { x, y, radius: largest, ..NodePosition::default() };
             return;
         }
         let y = area.top
@@ -296,9 +306,13 @@ impl Layout {
             return;
         }
         for (order, node) in servers.iter().enumerate() {
-            let turn = -PI + PI / count as f64 - order as f64 * TAU / count as f64;
-            self.places[*node] =
-                Place { x: x + a * math::cos(turn), y: y + b * math::sin(turn), r, ..Place::default() };
+            let angle = -PI + PI / count as f64 - order as f64 * TAU / count as f64;
+            self.positions[*node] = NodePosition {
+                x: x + a * math::cos(angle),
+                y: y + b * math::sin(angle),
+                radius: r,
+                ..NodePosition::default()
+            };
         }
     }
 
@@ -313,7 +327,7 @@ impl Layout {
         for (order, node) in servers.iter().enumerate() {
             let (row, column) = ((order / columns) as f64, (order % columns) as f64);
             let (x, y) = (area.left + dx * (column + 0.5), top + dy * row);
-            self.places[*node] = Place { x, y, r, ..Place::default() };
+            self.positions[*node] = NodePosition { x, y, radius: r, ..NodePosition::default() };
         }
     }
 
@@ -325,7 +339,7 @@ impl Layout {
         for (order, node) in servers.iter().enumerate() {
             let (row, column) = ((order / side) as f64, (order % side) as f64);
             let (x, y) = (area.left + dx * (column + 0.5), area.top + dy * (row + 0.5));
-            self.places[*node] = Place { x, y, r, ..Place::default() };
+            self.positions[*node] = NodePosition { x, y, radius: r, ..NodePosition::default() };
         }
     }
 
@@ -338,12 +352,12 @@ impl Layout {
         let count = servers.len().max(1) as f64;
         let r = (TAU * circle / count * 0.3).min(if phone { 24.0 } else { 34.0 }).max(3.0);
         for (order, node) in servers.iter().enumerate() {
-            let turn = -PI / 2.0 + order as f64 * TAU / count;
-            self.places[*node] = Place {
-                x: x + circle * math::cos(turn),
-                y: y + circle * math::sin(turn),
-                r,
-                ..Place::default()
+            let angle = -PI / 2.0 + order as f64 * TAU / count;
+            self.positions[*node] = NodePosition {
+                x: x + circle * math::cos(angle),
+                y: y + circle * math::sin(angle),
+                radius: r,
+                ..NodePosition::default()
             };
         }
     }
@@ -354,7 +368,7 @@ impl Layout {
 const MASS: usize = 300;
 
 /// Whether a picture shows such a mass.
-pub fn is_mass(frame: &Frame) -> bool {
+pub fn is_huge_graph(frame: &Frame) -> bool {
     frame.layout == "graph" && frame.nodes.len() > MASS
 }
 
@@ -380,25 +394,27 @@ mod tests {
     #[test]
     fn a_projector_has_everything_more_than_twice_as_large() {
         // 1280 × 720 at 125 %, above a verdict of 112 px.
-        assert!((loud((1024.0, 464.0), 7) - 2.3).abs() < 0.01);
-        assert!(loud((1920.0, 968.0), 7) > 4.0 && loud((1024.0, 464.0), 48) < 1.2);
-        assert!((loud((390.0, 200.0), 7) - 1.0).abs() < 1e-9);
+        assert!((presentation_scale((1024.0, 464.0), 7) - 2.3).abs() < 0.01);
+        assert!(
+            presentation_scale((1920.0, 968.0), 7) > 4.0 && presentation_scale((1024.0, 464.0), 48) < 1.2
+        );
+        assert!((presentation_scale((390.0, 200.0), 7) - 1.0).abs() < 1e-9);
     }
 
     #[test]
     fn clients_move_to_their_side_of_a_partition_where_no_line_would_show_it() {
         let size = (1000.0, 500.0);
         let mut frame = frame("circle", 5, 4);
-        let (whole, key) = (Layout::new(&frame, size, 0.0), key(&frame, size, 0.0));
+        let (whole, key) = (Layout::new(&frame, size, 0.0), layout_key(&frame, size, 0.0));
         let mut cut = |side: &[u32]| {
             let sides = vec![side.to_vec(), (0..9).filter(|id| !side.contains(id)).collect()];
             frame.partitions = vec![netsplit_lab::PartitionFrame { fault: 0, sides }];
-            assert!(!key.fits(&frame, size, 0.0));
+            assert!(!key.matches(&frame, size, 0.0));
             Layout::new(&frame, size, 0.0)
         };
         let moved = cut(&[0, 1, 5]);
-        assert_eq!(moved.places[..5], whole.places[..5]);
-        assert!(moved.places[5].x < 100.0 && moved.places[6..].iter().all(|place| place.x > 900.0));
+        assert_eq!(moved.positions[..5], whole.positions[..5]);
+        assert!(moved.positions[5].x < 100.0 && moved.positions[6..].iter().all(|place| place.x > 900.0));
         apart(&moved, "cut");
         // Left from right, above from below, and servers that no line parts.
         for side in [&[0, 1, 6, 8][..], &[0, 4, 5, 6], &[0, 2, 5]] {
@@ -413,12 +429,18 @@ mod tests {
                 for (width, height) in [(824.0, 628.0), (390.0, 330.0), (1400.0, 500.0)] {
                     let frame = frame(kind, servers, clients);
                     let layout = Layout::new(&frame, (width, height), 0.0);
-                    for (at, place) in layout.places.iter().enumerate() {
+                    for (at, place) in layout.positions.iter().enumerate() {
                         let name =
                             format!("{kind} {servers}+{clients} {width}x{height} node {at}: {place:?}");
-                        assert!(place.r > 0.0, "{name}");
-                        assert!(place.x - place.r >= -1.0 && place.x + place.r <= width + 1.0, "{name}");
-                        assert!(place.y - place.r >= -1.0 && place.y + place.r <= height + 1.0, "{name}");
+                        assert!(place.radius > 0.0, "{name}");
+                        assert!(
+                            place.x - place.radius >= -1.0 && place.x + place.radius <= width + 1.0,
+                            "{name}"
+                        );
+                        assert!(
+                            place.y - place.radius >= -1.0 && place.y + place.radius <= height + 1.0,
+                            "{name}"
+                        );
                     }
                     if servers <= 60 && width > 600.0 {
                         apart(&layout, &format!("{kind} {servers}+{clients}"));
@@ -432,9 +454,9 @@ mod tests {
     fn a_mass_stands_in_a_square() {
         let layout = Layout::new(&frame("graph", 10_000, 1), (824.0, 628.0), 0.0);
         // The neighbour to the right, and the one below.
-        let [here, right, below] = [5_050, 5_051, 5_150].map(|at| layout.places[at]);
+        let [here, right, below] = [5_050, 5_051, 5_150].map(|at| layout.positions[at]);
         assert!((here.y - right.y).abs() < 1e-9 && (here.x - below.x).abs() < 1e-9 && below.y > here.y);
-        assert!(below.y - here.y >= 2.0 * here.r);
+        assert!(below.y - here.y >= 2.0 * here.radius);
     }
 
     #[test]
@@ -445,19 +467,19 @@ mod tests {
         }
         for under in [0.0, 60.0, 108.0] {
             let layout = Layout::new(&shown, (824.0, 628.0), under);
-            let low = layout.places.iter().map(|place| place.y + place.r).fold(f64::MIN, f64::max);
+            let low = layout.positions.iter().map(|place| place.y + place.radius).fold(f64::MIN, f64::max);
             assert!(low <= 628.0 - under - 4.0, "{low} {under}");
             // Further out than any server.
-            let middle = |at: usize| (layout.places[at].x - 412.0).abs();
+            let middle = |at: usize| (layout.positions[at].x - 412.0).abs();
             let servers = (0..3).map(middle).fold(0.0, f64::max);
-            assert!((3..9).all(|at| middle(at) > servers + 60.0), "{:?}", layout.places);
+            assert!((3..9).all(|at| middle(at) > servers + 60.0), "{:?}", layout.positions);
         }
     }
 
     fn apart(layout: &Layout, name: &str) {
-        for (at, a) in layout.places.iter().enumerate() {
-            for b in &layout.places[at + 1..] {
-                assert!((a.x - b.x).hypot(a.y - b.y) > 1.2 * a.r.min(b.r), "{name}: {a:?} {b:?}");
+        for (at, a) in layout.positions.iter().enumerate() {
+            for b in &layout.positions[at + 1..] {
+                assert!((a.x - b.x).hypot(a.y - b.y) > 1.2 * a.radius.min(b.radius), "{name}: {a:?} {b:?}");
             }
         }
     }
@@ -465,9 +487,9 @@ mod tests {
     #[test]
     fn the_first_of_five_is_at_the_upper_left_and_the_fourth_at_the_right() {
         let layout = Layout::new(&frame("circle", 5, 3), (824.0, 628.0), 0.0);
-        let [n1, n2, _, n4, n5] = layout.places[..5] else { panic!("five") };
+        let [n1, n2, _, n4, n5] = layout.positions[..5] else { panic!("five") };
         assert!(n1.x < n4.x && n1.y < n2.y && n5.y < n4.y && n4.x > n5.x);
-        assert_eq!(layout.of(3), Some(n4));
-        assert_eq!(layout.of(99), None);
+        assert_eq!(layout.position_of(3), Some(n4));
+        assert_eq!(layout.position_of(99), None);
     }
 }

@@ -2,19 +2,19 @@
 
 use netsplit_lab::NodeFrame;
 
-use super::layout::{Area, Layout, Place};
+use super::{Area, Layout, NodePosition};
 
 /// Between the last column and the stage's edge (px).
 const EDGE: f64 = 10.0;
 
 impl Layout {
     /// Places all these nodes.
-    pub(super) fn tiers(&mut self, nodes: &[(usize, &NodeFrame)], area: Area, phone: bool) {
+    pub(super) fn place_tiers(&mut self, nodes: &[(usize, &NodeFrame)], area: Area, phone: bool) {
         let tiers: Vec<u8> = (0..=u8::MAX).filter(|tier| nodes.iter().any(|n| n.1.tier == *tier)).collect();
         let count = tiers.len();
         let queues = nodes.iter().any(|n| n.1.queue.is_some());
-        let room = if queues { if phone { 46.0 } else { 130.0 } } else { 40.0 };
-        let (from, to) = (area.left + if phone { 24.0 } else { 56.0 }, area.right - room);
+        let right_margin = if queues { if phone { 46.0 } else { 130.0 } } else { 40.0 };
+        let (from, to) = (area.left + if phone { 24.0 } else { 56.0 }, area.right - right_margin);
         for (at, tier) in tiers.iter().enumerate() {
             let members: Vec<&(usize, &NodeFrame)> = nodes.iter().filter(|n| n.1.tier == *tier).collect();
             let x = if count < 2 {
@@ -44,17 +44,21 @@ impl Layout {
                 let shift = (col as f64 - (columns as f64 - 1.0) / 2.0) * (r * 2.0 + gap);
                 let most = (columns as f64 - 1.0) * (r + gap / 2.0) + r + EDGE;
                 let middle = x.max(area.left + most).min((self.width - most).max(area.left + most));
-                self.places[*node] =
-                    Place { x: middle + shift, y: top + pitch * row as f64, r, ..Place::default() };
+                self.positions[*node] = NodePosition {
+                    x: middle + shift,
+                    y: top + pitch * row as f64,
+                    radius: r,
+                    ..NodePosition::default()
+                };
             }
         }
         // What a queue may take without touching the next column.
         let edges: Vec<(f64, f64)> =
-            nodes.iter().map(|(at, _)| self.places[*at]).map(|p| (p.x, p.r)).collect();
+            nodes.iter().map(|(at, _)| self.positions[*at]).map(|p| (p.x, p.radius)).collect();
         for (node, _) in nodes {
-            let Place { x, r, .. } = self.places[*node];
+            let NodePosition { x, radius: r, .. } = self.positions[*node];
             let next = edges.iter().filter(|(other, _)| *other > x + r).map(|(other, r)| other - r);
-            self.places[*node].room = next.fold(self.width, f64::min) - x - r;
+            self.positions[*node].free_right = next.fold(self.width, f64::min) - x - r;
         }
     }
 }

@@ -5,10 +5,10 @@ use netsplit_lab::{Frame, Legend, MessageFrame};
 use netsplit_raster::{Disc, Field, Traveller, Way};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
-use super::draw::{CROWD, Overlay, Stage};
-use super::glyphs::{self, circle, path};
-use super::hit;
-use crate::model::math;
+use super::shapes::{self, circle_path, polyline_path};
+use super::{CROWD_THRESHOLD, Overlay, Renderer};
+use crate::stage::hit;
+use crate::util::math;
 
 /// Above this many glyphs there are no tails.
 const TAILS: usize = 60;
@@ -26,30 +26,32 @@ const DOOR: f64 = 0.93;
 /// A lost message fades for so long (wall ms).
 const FADE: f64 = 420.0;
 
-impl Stage {
+impl Renderer {
     fn way(&self, message: &MessageFrame) -> Option<Way> {
-        let disc = |id: u32| self.layout.of(id).map(|place| Disc { x: place.x, y: place.y, r: place.r });
+        let disc = |id: u32| {
+            self.layout.position_of(id).map(|place| Disc { x: place.x, y: place.y, r: place.radius })
+        };
         Way::new(disc(message.from)?, disc(message.to)?, GAP, BESIDE)
     }
 
     /// How far along its way a message is shown.
     fn share(&self, message: &MessageFrame, way: &Way, frame: &Frame, over: &Overlay) -> f64 {
-        if over.still {
+        if over.reduced_motion {
             return 0.5;
         }
         if !stops(message) {
             return progress(message, frame.time);
         }
         // It comes to the cut; to a machine that is dead, or else about halfway.
-        let wall = self.cuts.iter().find_map(|cut| hit::crossing((way.from, way.to), *cut));
+        let wall = self.cut_lines.iter().find_map(|cut| hit::crossing((way.from, way.to), *cut));
         let dead = || frame.nodes.iter().any(|node| node.id == message.to && node.status == "crashed");
         let short = if message.held && dead() { DOOR } else { HALFWAY };
         up_to(message, frame.time, wall.map_or(short, |at| (at - 24.0 / way.length).max(0.04)))
     }
 
     /// A glyph for each message.
-    pub(super) fn draw_glyphs(&mut self, on: &Canvas, frame: &Frame, legend: &[Legend], over: &Overlay) {
-        self.glyphs.clear();
+    pub(super) fn draw_glyphs(&mut self, canvas: &Canvas, frame: &Frame, legend: &[Legend], over: &Overlay) {
+        self.message_positions.clear();
         let count = frame.messages.len();
         let mut crosses: Vec<(f64, f64, f64)> = Vec::new();
         for (at, message) in frame.messages.iter().enumerate() {
@@ -58,41 +60,45 @@ impl Stage {
             let (x, y) = way.at(share);
             let kind = legend.get(message.kind as usize);
             let (role, shape) = kind.map_or(("client", "circle"), |k| (k.role.as_str(), k.shape.as_str()));
-            self.glyphs.push((x as f32, y as f32, at as u32));
+            self.message_positions.push((x as f32, y as f32, at as u32));
             let Some(alpha) = self.opacity(message, frame, over) else { continue };
-            let ink = self.theme.role(role);
+            let ink = self.theme.role_color(role);
             let (ux, uy) = way.along;
-            if over.still {
-                arrow(on, way.from, way.to, &ink.css);
+            if over.reduced_motion {
+                arrow(canvas, way.from, way.to, &ink.css);
             } else if count <= TAILS {
                 let tail = (way.length * share).min(44.0) / 3.0;
-                on.set_stroke_style_str(&ink.css);
-                on.set_line_width(2.0);
+                canvas.set_stroke_style_str(&ink.css);
+                canvas.set_line_width(2.0);
                 for (step, strength) in [0.75, 0.42, 0.18].into_iter().enumerate() {
                     let near = tail * step as f64;
-                    on.set_global_alpha(strength * alpha);
+                    canvas.set_global_alpha(strength * alpha);
                     let far = near + tail;
-                    path(on, &[(x - ux * near, y - uy * near), (x - ux * far, y - uy * far)], false);
-                    on.stroke();
+                    polyline_path(
+                        canvas,
+                        &[(x - ux * near, y - uy * near), (x - ux * far, y - uy * far)],
+                        false,
+                    );
+                    canvas.stroke();
                 }
             }
-            on.set_global_alpha(alpha);
-            glyphs::message(on, &self.theme, ink, shape, x, y, math::atan2(uy, ux));
-            on.set_global_alpha(1.0);
-            if over.message.as_ref().is_some_and(|selected| selected.same(message)) {
-                self.halo(on, x, y);
+            canvas.set_global_alpha(alpha);
+            shapes::draw_message_glyph(canvas, &self.theme, ink, shape, x, y, math::atan2(uy, ux));
+            canvas.set_global_alpha(1.0);
+            if over.selected_message.as_ref().is_some_and(|selected| selected.same(message)) {
+                self.halo(canvas, x, y);
             }
             if message.lost {
                 crosses.push((x + ux * 15.0, y + uy * 15.0, alpha * 2.0));
             }
         }
         for (x, y, alpha) in crosses {
-            on.set_global_alpha(alpha);
-            glyphs::cross(on, &self.theme, x, y, 3.4);
+            canvas.set_global_alpha(alpha);
+            shapes::draw_cross(canvas, &self.theme, x, y, 3.4);
         }
-        on.set_global_alpha(1.0);
-        if self.died.len() > 400 {
-            self.died.retain(|_, born| over.wall - *born < 2000.0);
+        canvas.set_global_alpha(1.0);
+        if self.lost_since.len() > 400 {
+            self.lost_since.retain(|_, born| over.wall_ms - *born < 2000.0);
         }
     }
 
@@ -104,33 +110,40 @@ impl Stage {
         let name = (message.from, message.to, message.sent);
         let moving = message.due == message.sent && dying(message, frame.time) < 1.0;
         if !over.playing || moving {
-            self.died.remove(&name);
+            self.lost_since.remove(&name);
         }
-        let born = *self.died.slot(name, || over.wall);
-        let left = 1.0 - (over.wall - born) / FADE;
+        let born = *self.lost_since.slot(name, || over.wall_ms);
+        let left = 1.0 - (over.wall_ms - born) / FADE;
         (left > 0.0).then(|| if left > 0.4 { 0.5 } else { 0.5 * left / 0.4 })
     }
 
-    fn halo(&self, on: &Canvas, x: f64, y: f64) {
-        circle(on, x, y, 11.0);
-        on.set_stroke_style_str(&self.theme.focus);
-        on.set_line_width(2.0);
-        on.stroke();
+    fn halo(&self, canvas: &Canvas, x: f64, y: f64) {
+        circle_path(canvas, x, y, 11.0);
+        canvas.set_stroke_style_str(&self.theme.focus);
+        canvas.set_line_width(2.0);
+        canvas.stroke();
     }
 
     /// A dot for each message, into the image.
-    pub(super) fn dot_messages(&mut self, frame: &Frame, legend: &[Legend], over: &Overlay, ratio: f64) {
+    pub(super) fn rasterize_messages(
+        &mut self,
+        frame: &Frame,
+        legend: &[Legend],
+        over: &Overlay,
+        ratio: f64,
+    ) {
         let r = if frame.messages.len() > FINE.0 { FINE.1 } else { DOT } * ratio;
         let dot = self.raster.stamp(r as f32, 0.0);
         let ring = self.raster.stamp((r * 1.7) as f32, (1.5 * ratio) as f32);
-        let mut looks: Vec<_> = legend.iter().map(|kind| (dot, self.theme.role(&kind.role).rgb)).collect();
+        let mut looks: Vec<_> =
+            legend.iter().map(|kind| (dot, self.theme.role_color(&kind.role).rgb)).collect();
         let lost = looks.len() as u32;
         looks.push((ring, self.theme.fault_rgb));
-        let mut travellers = std::mem::take(&mut self.travellers);
+        let mut travellers = std::mem::take(&mut self.message_dots);
         travellers.clear();
         travellers.extend(frame.messages.iter().map(|message| {
             let (look, share) = match message.lost {
-                false if over.still => (message.kind.into(), 0.5),
+                false if over.reduced_motion => (message.kind.into(), 0.5),
                 false if !stops(message) => (message.kind.into(), progress(message, frame.time)),
                 _ => {
                     let look = if message.lost { lost } else { message.kind.into() };
@@ -140,68 +153,83 @@ impl Stage {
             };
             Traveller { from: message.from, to: message.to, share, look }
         }));
-        let shade = Some(&self.shade).filter(|_| frame.nodes.len() > CROWD);
+        let shade = Some(&self.node_mask).filter(|_| frame.nodes.len() > CROWD_THRESHOLD);
         let field = Field { discs: &self.discs, shade, looks: &looks, gap: GAP, beside: BESIDE, ratio };
-        self.glyphs.clear();
-        self.raster.travel(&field, &travellers, &mut self.glyphs);
-        self.travellers = travellers;
+        self.message_positions.clear();
+        self.raster.travel(&field, &travellers, &mut self.message_positions);
+        self.message_dots = travellers;
     }
 
     /// A stroke for each way that messages are on, the wider the more of them there are.
-    pub(super) fn draw_traffic(&mut self, on: &Canvas, frame: &Frame) {
-        self.glyphs.clear();
+    pub(super) fn draw_traffic(&mut self, canvas: &Canvas, frame: &Frame) {
+        self.message_positions.clear();
         let mut ways: Map<(u32, u32), u32> = Map::new();
         for message in &frame.messages {
             *ways.slot((message.from, message.to), || 0) += 1;
         }
         let most = ways.values().copied().max().unwrap_or(1);
-        on.set_stroke_style_str(&self.theme.ink_3);
+        canvas.set_stroke_style_str(&self.theme.text_faint);
         // Thousands of them cross.
-        on.set_global_alpha(if ways.len() > 400 { 0.3 } else { 0.6 });
+        canvas.set_global_alpha(if ways.len() > 400 { 0.3 } else { 0.6 });
         for width in 1..=STROKE {
-            on.begin_path();
+            canvas.begin_path();
             let class = |count: u32| 1 + (count - 1) * STROKE / most;
             for ((from, to), _) in ways.iter().filter(|(_, count)| class(**count) == width) {
-                let disc =
-                    |id: u32| self.layout.of(id).map(|place| Disc { x: place.x, y: place.y, r: place.r });
+                let disc = |id: u32| {
+                    self.layout.position_of(id).map(|place| Disc { x: place.x, y: place.y, r: place.radius })
+                };
                 let Some(way) = disc(*from).zip(disc(*to)).and_then(|(a, b)| Way::new(a, b, GAP, BESIDE))
                 else {
                     continue;
                 };
-                on.move_to(way.from.0, way.from.1);
-                on.line_to(way.to.0, way.to.1);
+                canvas.move_to(way.from.0, way.from.1);
+                canvas.line_to(way.to.0, way.to.1);
             }
-            on.set_line_width(f64::from(width) * 0.75);
-            on.stroke();
+            canvas.set_line_width(f64::from(width) * 0.75);
+            canvas.stroke();
         }
-        on.set_global_alpha(1.0);
+        canvas.set_global_alpha(1.0);
     }
 
     /// The glyph of the selected message, above the dots.
-    pub(super) fn selected_glyph(&self, on: &Canvas, frame: &Frame, legend: &[Legend], over: &Overlay) {
-        let Some(selected) = &over.message else { return };
-        let found = self.glyphs.iter().find_map(|(x, y, at)| {
+    pub(super) fn draw_selected_glyph(
+        &self,
+        canvas: &Canvas,
+        frame: &Frame,
+        legend: &[Legend],
+        over: &Overlay,
+    ) {
+        let Some(selected) = &over.selected_message else { return };
+        let found = self.message_positions.iter().find_map(|(x, y, at)| {
             let message = frame.messages.get(*at as usize).filter(|message| selected.same(message))?;
             Some((f64::from(*x), f64::from(*y), legend.get(message.kind as usize)?))
         });
         if let Some((x, y, kind)) = found {
-            glyphs::message(on, &self.theme, self.theme.role(&kind.role), &kind.shape, x, y, 0.0);
-            self.halo(on, x, y);
+            shapes::draw_message_glyph(
+                canvas,
+                &self.theme,
+                self.theme.role_color(&kind.role),
+                &kind.shape,
+                x,
+                y,
+                0.0,
+            );
+            self.halo(canvas, x, y);
         }
     }
 }
 
-fn arrow(on: &Canvas, from: (f64, f64), to: (f64, f64), css: &str) {
-    on.set_stroke_style_str(css);
-    on.set_line_width(1.25);
-    on.set_global_alpha(0.5);
-    path(on, &[from, to], false);
-    on.stroke();
-    let turn = math::atan2(to.1 - from.1, to.0 - from.0);
-    let wing = |by: f64| (to.0 - 7.0 * math::cos(turn + by), to.1 - 7.0 * math::sin(turn + by));
-    path(on, &[wing(0.45), to, wing(-0.45)], false);
-    on.stroke();
-    on.set_global_alpha(1.0);
+fn arrow(canvas: &Canvas, from: (f64, f64), to: (f64, f64), css: &str) {
+    canvas.set_stroke_style_str(css);
+    canvas.set_line_width(1.25);
+    canvas.set_global_alpha(0.5);
+    polyline_path(canvas, &[from, to], false);
+    canvas.stroke();
+    let angle = math::atan2(to.1 - from.1, to.0 - from.0);
+    let wing = |by: f64| (to.0 - 7.0 * math::cos(angle + by), to.1 - 7.0 * math::sin(angle + by));
+    polyline_path(canvas, &[wing(0.45), to, wing(-0.45)], false);
+    canvas.stroke();
+    canvas.set_global_alpha(1.0);
 }
 
 /// How far along its link a message is that nothing stops on its way; one that was lost on arrival stays there.

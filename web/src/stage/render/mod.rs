@@ -1,8 +1,17 @@
-//! The picture: two layers. Below, nodes and links, which in a crowd are drawn only where they changed; above,
-//! messages, sixty times a second.
+//! Draws a frame on the stage's two canvases.
+//!
+//! The lower canvas holds nodes, links and partitions; in a large cluster it is redrawn only when they
+//! change. The upper canvas holds messages and is redrawn on every frame. Each submodule draws one kind of
+//! object.
 
-use crate::apart;
-use crate::model::math;
+pub mod groups;
+mod links;
+mod log_cells;
+mod messages;
+mod nodes;
+mod partition;
+pub mod shapes;
+
 use std::f64::consts::TAU;
 
 use netsplit_lab::small::Map;
@@ -11,18 +20,19 @@ use netsplit_raster::{Disc, Raster, Shade, Traveller, Way};
 use wasm_bindgen::Clamped;
 use web_sys::{CanvasRenderingContext2d as Canvas, ImageData};
 
-use super::camera::{self, Camera, Moved};
-use super::glyphs::{Icons, circle, dash};
-use super::groups;
+use self::nodes::NodeStyle;
+use self::shapes::{BadgeIcons, circle_path, set_dash};
+use super::camera::{self, Camera, MovedNodes};
 use super::hit;
-use super::layout::{self, Layout, Place};
-use super::nodes::{self, Look};
+use super::layout::{self, Layout, LayoutKey, NodePosition, layout_key};
 use super::theme::Theme;
+use crate::out_of_line;
+use crate::util::math;
 
 /// Above this many nodes the lower layer is drawn only where it changed, without links that are well.
-pub const CROWD: usize = 60;
+pub const CROWD_THRESHOLD: usize = 60;
 /// Above this many glyphs they are dots.
-pub const SHAPES: usize = 200;
+pub const MAX_GLYPHS: usize = 200;
 /// Above this many dots each link's traffic is a stroke.
 const DOTS: usize = 20_000;
 /// Nodes smaller than this are dots as well (px).
@@ -37,94 +47,94 @@ pub type Line = ((f64, f64), (f64, f64));
 #[derive(Clone, Debug, Default)]
 pub struct Overlay {
     /// Selected node.
-    pub node: Option<u32>,
+    pub selected_node: Option<u32>,
     /// Selected link.
-    pub link: Option<(u32, u32)>,
+    pub selected_link: Option<(u32, u32)>,
     /// Selected message.
-    pub message: Option<Box<MessageFrame>>,
+    pub selected_message: Option<Box<MessageFrame>>,
     /// Names of nodes that are picked for the armed tool.
-    pub picked: Vec<String>,
+    pub picked_nodes: Vec<String>,
     /// A tool is armed: whether nodes are its targets.
-    pub aim: Option<bool>,
+    pub tool_targets_nodes: Option<bool>,
     /// The line that is being dragged.
-    pub drag: Option<Line>,
+    pub dragged_line: Option<Line>,
     /// Reduced motion: glyphs at mid-link with their whole arrow.
-    pub still: bool,
+    pub reduced_motion: bool,
     /// Hues are shards.
-    pub shards: bool,
+    pub hues_are_shards: bool,
     /// Lines that a hand drew, by the fault's index, in the layout's own places.
-    pub drawn: Map<usize, Line>,
+    pub drawn_lines: Map<usize, Line>,
     /// Wall time (ms).
-    pub wall: f64,
+    pub wall_ms: f64,
     /// Time passes.
     pub playing: bool,
     /// For an audience: no timers, names and links stronger.
-    pub loud: bool,
+    pub presenting: bool,
 }
 
 /// A stage with what it remembers from picture to picture.
 #[derive(Default)]
-pub struct Stage {
+pub struct Renderer {
     /// Where everything is, as it is seen.
     pub layout: Layout,
-    flat: Layout,
-    key: layout::Key,
+    base_layout: Layout,
+    layout_key: LayoutKey,
     /// How much of its lower edge the tools lie over (px).
-    pub under: f64,
+    pub bottom_inset: f64,
     /// How many times as large as it is laid out it is seen; 0 before it was drawn.
     pub scale: f64,
     /// Pan and zoom.
     pub camera: Camera,
     /// Nodes that a hand has moved.
-    pub moved: Moved,
+    pub moved_nodes: MovedNodes,
     /// Camera or moved nodes changed.
-    pub stale: bool,
+    pub layout_stale: bool,
     /// Where each drawn message is: (x, y, position in the frame).
-    pub glyphs: Vec<(f32, f32, u32)>,
+    pub message_positions: Vec<(f32, f32, u32)>,
     /// The lines of partitions that are drawn, with the fault's index.
-    pub lines: Vec<(usize, Line)>,
+    pub partition_lines: Vec<(usize, Line)>,
     /// The links that are drawn, by their nodes' numbers.
     pub drawn_links: Vec<(u32, u32)>,
-    pub(super) theme: Theme,
-    icons: Icons,
-    pub(super) links: Map<(u32, u32), f64>,
-    pub(super) died: Map<(u32, u32, u64), f64>,
-    pub(super) cuts: Vec<Line>,
-    pub(super) raster: Raster,
+    theme: Theme,
+    icons: BadgeIcons,
+    link_last_used: Map<(u32, u32), f64>,
+    lost_since: Map<(u32, u32, u64), f64>,
+    cut_lines: Vec<Line>,
+    raster: Raster,
     /// Where nodes have shapes.
-    pub(super) shade: Shade,
+    node_mask: Shade,
     /// Nodes by their numbers.
-    pub(super) discs: Vec<Disc>,
+    discs: Vec<Disc>,
     /// Messages as dots, in the list of the picture before.
-    pub(super) travellers: Vec<Traveller>,
+    message_dots: Vec<Traveller>,
     /// What the lower layer was drawn from.
-    drawn: u64,
+    lower_fingerprint: u64,
     /// Something is on the upper layer.
-    above: bool,
+    upper_has_content: bool,
 }
 
 /// The canvases with their size in CSS pixels and the device's pixels for each.
 pub struct Layers {
     /// Nodes and links.
-    pub below: Canvas,
+    pub lower: Canvas,
     /// Messages.
-    pub above: Canvas,
+    pub upper: Canvas,
     /// Width (px).
     pub width: f64,
     /// Height (px).
     pub height: f64,
     /// Device pixels for a CSS pixel.
-    pub ratio: f64,
+    pub pixel_ratio: f64,
 }
 
 /// The node that the frame's line is about, where there is just one that decides.
-pub fn spoken_for(frame: &Frame) -> Option<u32> {
+pub fn sole_balancer(frame: &Frame) -> Option<u32> {
     let mut balancers = frame.nodes.iter().filter(|node| node.body == "balancer");
     let first = balancers.next()?;
     balancers.next().is_none().then_some(first.id)
 }
 
-impl Stage {
+impl Renderer {
     /// The colours.
     pub fn theme(&self) -> &Theme {
         &self.theme
@@ -133,90 +143,91 @@ impl Stage {
     /// New colours.
     pub fn set_theme(&mut self, theme: Theme) {
         self.theme = theme;
-        self.drawn = 0;
+        self.lower_fingerprint = 0;
     }
 
     /// Forgets what it remembers of another run.
-    pub fn clear(&mut self) {
-        self.links.clear();
-        self.died.clear();
+    pub fn clear_history(&mut self) {
+        self.link_last_used.clear();
+        self.lost_since.clear();
     }
 
     /// The automatic layout, whole.
-    pub fn tidy(&mut self) {
-        self.moved.clear();
+    pub fn reset_view(&mut self) {
+        self.moved_nodes.clear();
         self.camera = Camera::default();
-        self.stale = true;
+        self.layout_stale = true;
     }
 
     /// Lays the frame out; true where something moved.
-    pub fn place(&mut self, frame: &Frame, width: f64, height: f64) -> bool {
-        let changed = !self.key.fits(frame, (width, height), self.under);
+    pub fn update_layout(&mut self, frame: &Frame, width: f64, height: f64) -> bool {
+        let changed = !self.layout_key.matches(frame, (width, height), self.bottom_inset);
         if changed {
-            self.flat = Layout::new(frame, (width, height), self.under);
-            self.key = layout::key(frame, (width, height), self.under);
+            self.base_layout = Layout::new(frame, (width, height), self.bottom_inset);
+            self.layout_key = layout_key(frame, (width, height), self.bottom_inset);
         }
-        if changed || self.stale {
-            self.camera.hold(width, height);
-            self.layout = camera::seen(&self.flat, self.camera, &self.moved);
+        if changed || self.layout_stale {
+            self.camera.clamp_to(width, height);
+            self.layout = camera::transform_layout(&self.base_layout, self.camera, &self.moved_nodes);
             // In a crowd, messages are on the upper layer and nodes that have a shape on the lower one.
-            let shapes = frame.nodes.iter().zip(&self.layout.places).filter(|(_, place)| place.r >= SMALL);
+            let shapes =
+                frame.nodes.iter().zip(&self.layout.positions).filter(|(_, place)| place.radius >= SMALL);
             let discs = shapes.map(|(node, place)| {
                 // A box reaches out of its disc at its corners.
                 let boxed = node.body == "client" || node.body == "backend";
-                Disc { x: place.x, y: place.y, r: place.r * if boxed { 1.2 } else { 1.0 } + 1.0 }
+                Disc { x: place.x, y: place.y, r: place.radius * if boxed { 1.2 } else { 1.0 } + 1.0 }
             });
-            self.shade.cover(width, height, discs);
+            self.node_mask.cover(width, height, discs);
             self.discs = self.layout.discs();
-            self.drawn = 0;
+            self.lower_fingerprint = 0;
         }
-        std::mem::take(&mut self.stale) || changed
+        std::mem::take(&mut self.layout_stale) || changed
     }
 
     /// Draws the frame; the canvases are already scaled to CSS pixels.
-    pub fn draw(&mut self, on: &Layers, frame: &Frame, legend: &[Legend], over: &Overlay) {
-        let mark = self.mark(frame, over);
-        if frame.nodes.len() <= CROWD || mark != self.drawn {
-            self.lower(&on.below, frame, over);
-            self.drawn = mark;
+    pub fn draw(&mut self, layers: &Layers, frame: &Frame, legend: &[Legend], over: &Overlay) {
+        let mark = self.fingerprint(frame, over);
+        if frame.nodes.len() <= CROWD_THRESHOLD || mark != self.lower_fingerprint {
+            self.draw_lower_layer(&layers.lower, frame, over);
+            self.lower_fingerprint = mark;
         }
-        let mass = layout::is_mass(frame);
+        let mass = layout::is_huge_graph(frame);
         let strokes = !mass && frame.messages.len() > DOTS;
-        let dots = !mass && frame.messages.len() > SHAPES;
-        let small = frame.nodes.len() > CROWD;
-        if self.above && (!dots || strokes) && !small {
-            on.above.clear_rect(0.0, 0.0, on.width, on.height);
+        let dots = !mass && frame.messages.len() > MAX_GLYPHS;
+        let small = frame.nodes.len() > CROWD_THRESHOLD;
+        if self.upper_has_content && (!dots || strokes) && !small {
+            layers.upper.clear_rect(0.0, 0.0, layers.width, layers.height);
         }
-        self.above = true;
+        self.upper_has_content = true;
         if dots && !strokes || small {
-            let size = |length: f64| (length * on.ratio).round().max(1.0) as usize;
-            self.raster.clear(size(on.width), size(on.height));
+            let size = |length: f64| (length * layers.pixel_ratio).round().max(1.0) as usize;
+            self.raster.clear(size(layers.width), size(layers.height));
             if dots && !strokes {
-                apart(|| self.dot_messages(frame, legend, over, on.ratio));
+                out_of_line(|| self.rasterize_messages(frame, legend, over, layers.pixel_ratio));
             }
             if small {
-                apart(|| self.dot_nodes(frame, over, on.ratio));
+                out_of_line(|| self.dot_nodes(frame, over, layers.pixel_ratio));
             }
             let (width, height) = self.raster.size();
             let pixels = Clamped(self.raster.pixels.as_slice());
             let image = ImageData::new_with_u8_clamped_array_and_sh(pixels, width as u32, height as u32);
             if let Ok(image) = image {
-                let _ = on.above.put_image_data(&image, 0.0, 0.0);
+                let _ = layers.upper.put_image_data(&image, 0.0, 0.0);
             }
         }
         if strokes {
-            apart(|| self.draw_traffic(&on.above, frame));
+            out_of_line(|| self.draw_traffic(&layers.upper, frame));
         } else if dots {
-            apart(|| self.selected_glyph(&on.above, frame, legend, over));
+            out_of_line(|| self.draw_selected_glyph(&layers.upper, frame, legend, over));
         } else if mass {
-            self.glyphs.clear();
+            self.message_positions.clear();
         } else {
-            self.draw_glyphs(&on.above, frame, legend, over);
+            self.draw_glyphs(&layers.upper, frame, legend, over);
         }
     }
 
     /// Everything that the lower layer of a crowd depends on, in one number.
-    fn mark(&self, frame: &Frame, over: &Overlay) -> u64 {
+    fn fingerprint(&self, frame: &Frame, over: &Overlay) -> u64 {
         let mut mark = 0xcbf2_9ce4_8422_2325_u64;
         let mut add = |value: u64| mark = (mark ^ value).wrapping_mul(0x0100_0000_01b3);
         let text = |text: &str| text.bytes().fold(7u64, |sum, byte| sum * 31 + u64::from(byte));
@@ -232,16 +243,16 @@ impl Stage {
                     ^ (node.cells.len() as u64) << 16);
             }
         }
-        add(over.node.map_or(0, |node| 1 + u64::from(node)));
-        add(over.link.map_or(0, |(a, b)| (1 + u64::from(a)) ^ (u64::from(b) << 32)));
-        add(over.picked.len() as u64
+        add(over.selected_node.map_or(0, |node| 1 + u64::from(node)));
+        add(over.selected_link.map_or(0, |(a, b)| (1 + u64::from(a)) ^ (u64::from(b) << 32)));
+        add(over.picked_nodes.len() as u64
             ^ (frame.links.len() as u64) << 16
             ^ (frame.partitions.len() as u64) << 40);
-        add(over.aim.map_or(0, |nodes| 1 + u64::from(nodes)));
+        add(over.tool_targets_nodes.map_or(0, |nodes| 1 + u64::from(nodes)));
         add(over
-            .drag
+            .dragged_line
             .map_or(0, |(a, b)| (a.0 * 7.0 + a.1 + b.0 * 4096.0) as u64 ^ ((b.1 * 16.0) as u64) << 32));
-        add(frame.line.as_deref().filter(|_| spoken_for(frame).is_some()).map_or(0, text));
+        add(frame.line.as_deref().filter(|_| sole_balancer(frame).is_some()).map_or(0, text));
         frame.groups.iter().for_each(|group| add(u64::from(group.awaited)));
         mark | 1
     }
@@ -250,127 +261,136 @@ impl Stage {
     fn labels(&self, frame: &Frame) -> bool {
         let servers = frame.nodes.iter().filter(|n| !n.client).count();
         let few = servers <= 32 && !(self.layout.width < 600.0 && servers > 12);
-        few || self.camera.zoom > 1.0 && self.layout.places.iter().any(|place| place.r >= 20.0)
+        few || self.camera.zoom > 1.0 && self.layout.positions.iter().any(|place| place.radius >= 20.0)
     }
 
     /// Whether an area below a node (half its width, its upper and its lower edge from the node's centre) meets no other.
-    fn free(&self, place: &Place, (half, top, low): (f64, f64, f64)) -> bool {
-        self.vacant((place.x - half, place.y + top, place.x + half, place.y + low), Some(place))
+    fn free(&self, place: &NodePosition, (half, top, low): (f64, f64, f64)) -> bool {
+        self.is_vacant((place.x - half, place.y + top, place.x + half, place.y + low), Some(place))
     }
 
     /// Whether words have room below a node.
-    fn room_below(&self, place: &Place, words: &str) -> bool {
+    fn label_fits_below(&self, place: &NodePosition, words: &str) -> bool {
         let half = (words.len() as f64 * 3.0).max(34.0);
-        let x = nodes::inward(place.x, half, self.layout.width);
-        self.vacant((x - half, place.y + place.r + 10.0, x + half, place.y + place.r + 26.0), Some(place))
-    }
-
-    /// Whether an area (left, top, right, bottom) meets no node but this one.
-    pub(super) fn vacant(&self, area: (f64, f64, f64, f64), own: Option<&Place>) -> bool {
-        let (left, top, right, low) = area;
-        self.layout.places.iter().filter(|place| place.r > 0.0 && own.is_none_or(|own| own != *place)).all(
-            |place| {
-                let (dx, dy) = (place.x - place.x.clamp(left, right), place.y - place.y.clamp(top, low));
-                dx * dx + dy * dy >= (place.r + 8.0) * (place.r + 8.0)
-            },
+        let x = nodes::clamp_label_x(place.x, half, self.layout.width);
+        self.is_vacant(
+            (x - half, place.y + place.radius + 10.0, x + half, place.y + place.radius + 26.0),
+            Some(place),
         )
     }
 
-    fn lower(&mut self, on: &Canvas, frame: &Frame, over: &Overlay) {
+    /// Whether an area (left, top, right, bottom) meets no node but this one.
+    fn is_vacant(&self, area: (f64, f64, f64, f64), own: Option<&NodePosition>) -> bool {
+        let (left, top, right, low) = area;
+        self.layout
+            .positions
+            .iter()
+            .filter(|place| place.radius > 0.0 && own.is_none_or(|own| own != *place))
+            .all(|place| {
+                let (dx, dy) = (place.x - place.x.clamp(left, right), place.y - place.y.clamp(top, low));
+                dx * dx + dy * dy >= (place.radius + 8.0) * (place.radius + 8.0)
+            })
+    }
+
+    fn draw_lower_layer(&mut self, canvas: &Canvas, frame: &Frame, over: &Overlay) {
         let (width, height) = (self.layout.width, self.layout.height);
-        on.set_fill_style_str(&self.theme.stage);
-        on.fill_rect(0.0, 0.0, width, height);
-        on.set_line_join("round");
-        on.set_line_cap("butt");
+        canvas.set_fill_style_str(&self.theme.background);
+        canvas.fill_rect(0.0, 0.0, width, height);
+        canvas.set_line_join("round");
+        canvas.set_line_cap("butt");
         if self.layout.ring.is_some() {
-            apart(|| self.draw_ring(on, frame));
+            out_of_line(|| self.draw_ring(canvas, frame));
         }
-        self.draw_links(on, frame, over);
-        self.draw_groups(on, frame, over.shards);
-        self.lines.clear();
+        self.draw_links(canvas, frame, over);
+        self.draw_groups(canvas, frame, over.hues_are_shards);
+        self.partition_lines.clear();
         for partition in &frame.partitions {
-            if let Some(line) = apart(|| self.draw_partition(on, frame, partition, over)) {
-                self.lines.push((partition.fault, line));
+            if let Some(line) = out_of_line(|| self.draw_partition(canvas, frame, partition, over)) {
+                self.partition_lines.push((partition.fault, line));
             }
         }
-        self.cuts = self.lines.iter().map(|(_, line)| *line).collect();
+        self.cut_lines = self.partition_lines.iter().map(|(_, line)| *line).collect();
         let labels = self.labels(frame);
-        let crowd = frame.nodes.len() > CROWD;
-        let by_groups = groups::stand(frame);
-        for (shown, place) in frame.nodes.iter().zip(&self.layout.places) {
-            let far = place.r + 120.0;
+        let crowd = frame.nodes.len() > CROWD_THRESHOLD;
+        let by_groups = groups::are_laid_out_in_rows(frame);
+        for (shown, place) in frame.nodes.iter().zip(&self.layout.positions) {
+            let far = place.radius + 120.0;
             let off = place.x < -far || place.y < -far || place.x > width + far || place.y > height + far;
-            let picked = over.picked.contains(&shown.name);
-            let selected = over.node == Some(shown.id);
-            if place.r <= 0.0 || off || crowd && place.r < SMALL && !picked && !selected {
+            let picked = over.picked_nodes.contains(&shown.name);
+            let selected = over.selected_node == Some(shown.id);
+            if place.radius <= 0.0 || off || crowd && place.radius < SMALL && !picked && !selected {
                 continue;
             }
             let grouped = by_groups && frame.groups.iter().any(|group| group.nodes.contains(&shown.id));
-            let look = Look {
+            let look = NodeStyle {
                 theme: &self.theme,
                 icons: &self.icons,
-                shards: over.shards,
-                labels,
-                words: !grouped && (!labels || self.room_below(place, &shown.state)),
+                hues_are_shards: over.hues_are_shards,
+                show_labels: labels,
+                state_label_fits: !grouped && (!labels || self.label_fits_below(place, &shown.state)),
                 grouped,
-                width,
-                cells: labels && width >= NARROW && self.free(place, (66.0, place.r + 26.0, place.r + 48.0)),
-                told: self.free(place, (80.0, place.r + 48.0, place.r + 68.0)),
-                tiers: frame.layout == "tiers",
-                dim: over.aim == Some(false),
-                target: over.aim == Some(true),
+                stage_width: width,
+                log_fits: labels
+                    && width >= NARROW
+                    && self.free(place, (66.0, place.radius + 26.0, place.radius + 48.0)),
+                ack_note_fits: self.free(place, (80.0, place.radius + 48.0, place.radius + 68.0)),
+                tiered: frame.layout == "tiers",
+                dimmed: over.tool_targets_nodes == Some(false),
+                targetable: over.tool_targets_nodes == Some(true),
                 picked,
                 selected,
-                loud: over.loud,
+                presenting: over.presenting,
             };
-            nodes::node(on, &look, shown, *place);
+            nodes::draw_node(canvas, &look, shown, *place);
         }
-        if let (Some(line), Some(speaker)) = (&frame.line, spoken_for(frame)) {
+        if let (Some(line), Some(speaker)) = (&frame.line, sole_balancer(frame)) {
             let log = frame.nodes.iter().any(|node| node.id == speaker && !node.cells.is_empty());
-            self.saying(on, line, speaker, log);
+            self.saying(canvas, line, speaker, log);
         }
-        if let Some((a, b)) = over.drag {
-            apart(|| self.draft(on, frame, a, b));
+        if let Some((a, b)) = over.dragged_line {
+            out_of_line(|| self.draft(canvas, frame, a, b));
         }
     }
 
     /// The line that is being drawn, with the nodes that it parts off.
-    fn draft(&self, on: &Canvas, frame: &Frame, a: (f64, f64), b: (f64, f64)) {
-        self.zigzag(on, a, b);
-        let part = hit::parted(&self.layout, a, b);
-        for place in part.iter().filter_map(|at| self.layout.places.get(*at)) {
-            circle(on, place.x, place.y, place.r + 8.0);
-            dash(on, &[4.0, 3.0]);
-            on.set_line_width(2.0);
-            on.stroke();
-            dash(on, &[]);
+    fn draft(&self, canvas: &Canvas, frame: &Frame, a: (f64, f64), b: (f64, f64)) {
+        self.draw_zigzag(canvas, a, b);
+        let part = hit::smaller_side(&self.layout, a, b);
+        for place in part.iter().filter_map(|at| self.layout.positions.get(*at)) {
+            circle_path(canvas, place.x, place.y, place.radius + 8.0);
+            set_dash(canvas, &[4.0, 3.0]);
+            canvas.set_line_width(2.0);
+            canvas.stroke();
+            set_dash(canvas, &[]);
         }
         let text = format!("{} | {}", part.len(), frame.nodes.len() - part.len());
-        self.text(on, &text, b.0 + 12.0, b.1, "left", true);
+        self.draw_text(canvas, &text, b.0 + 12.0, b.1, "left", true);
     }
 
     /// What a node has just decided, below its name and its `log`; a comma or colon may break the line.
-    fn saying(&self, on: &Canvas, line: &str, speaker: u32, log: bool) {
-        let Some(place) = self.layout.of(speaker) else { return };
-        let mut y = place.y + place.r + if log { 58.0 } else { 36.0 };
+    fn saying(&self, canvas: &Canvas, line: &str, speaker: u32, log: bool) {
+        let Some(place) = self.layout.position_of(speaker) else { return };
+        let mut y = place.y + place.radius + if log { 58.0 } else { 36.0 };
         for part in line.split_inclusive([',', ':']) {
-            self.text(on, part.trim(), place.x, y, "center", false);
+            self.draw_text(canvas, part.trim(), place.x, y, "center", false);
             y += 16.0;
         }
     }
 
-    pub(super) fn text(&self, on: &Canvas, text: &str, x: f64, y: f64, align: &str, strong: bool) {
-        on.set_font(&format!("{} 12px {}", if strong { "600" } else { "400" }, self.theme.font));
-        on.set_text_align(align);
-        on.set_fill_style_str(if strong { &self.theme.ink } else { &self.theme.ink_3 });
-        let _ = on.fill_text(text, x, y);
+    fn draw_text(&self, canvas: &Canvas, text: &str, x: f64, y: f64, align: &str, strong: bool) {
+        canvas.set_font(&format!("{} 12px {}", if strong { "600" } else { "400" }, self.theme.font));
+        canvas.set_text_align(align);
+        canvas.set_fill_style_str(if strong { &self.theme.text } else { &self.theme.text_faint });
+        let _ = canvas.fill_text(text, x, y);
     }
 
     /// A line from edge to edge of two places.
-    pub(super) fn span(&self, from: u32, to: u32, gap: f64) -> Option<(f64, f64, f64, f64)> {
-        let disc = |id: u32| self.layout.of(id).map(|place| Disc { x: place.x, y: place.y, r: place.r });
+    fn line_between(&self, from: u32, to: u32, gap: f64) -> Option<Line> {
+        let disc = |id: u32| {
+            self.layout.position_of(id).map(|place| Disc { x: place.x, y: place.y, r: place.radius })
+        };
         let way = Way::new(disc(from)?, disc(to)?, gap, 0.0)?;
-        Some((way.from.0, way.from.1, way.to.0, way.to.1))
+        Some((way.from, way.to))
     }
 
     /// In a crowd, what of nodes changes all the time, or is too small for a shape: into the image.
@@ -378,19 +398,20 @@ impl Stage {
         let queues = !self.labels(frame);
         let waiting = self.raster.stamp((1.6 * ratio) as f32, 0.0);
         for (node, shown) in frame.nodes.iter().enumerate() {
-            let Some(place) = self.layout.places.get(node).copied().filter(|place| place.r > 0.0) else {
+            let Some(place) = self.layout.positions.get(node).copied().filter(|place| place.radius > 0.0)
+            else {
                 continue;
             };
             let at = |value: f64| (value * ratio) as f32;
-            let (x, y, r) = (at(place.x), at(place.y), at(place.r));
-            if place.r < SMALL {
+            let (x, y, r) = (at(place.x), at(place.y), at(place.radius));
+            if place.radius < SMALL {
                 self.dot_node(shown, (x, y, r), over);
             }
-            if let Some((_, queued, _)) = shown.queue.filter(|_| queues && place.r >= 3.0) {
-                let most = (place.room / 4.0).clamp(0.0, 8.0) as u32;
+            if let Some((_, queued, _)) = shown.queue.filter(|_| queues && place.radius >= 3.0) {
+                let most = (place.free_right / 4.0).clamp(0.0, 8.0) as u32;
                 for dot in 0..queued.min(most) {
-                    let beside = at(place.r + 4.0 + f64::from(dot) * 4.0);
-                    self.raster.put(waiting, x + beside, y, self.theme.ink_rgb);
+                    let beside = at(place.radius + 4.0 + f64::from(dot) * 4.0);
+                    self.raster.put(waiting, x + beside, y, self.theme.text_muted_rgb);
                 }
             }
         }
@@ -398,68 +419,68 @@ impl Stage {
 
     /// As it wants to be seen: full in its hue, small and grey without one; a ring for one that is down.
     fn dot_node(&mut self, shown: &netsplit_lab::NodeFrame, (x, y, r): (f32, f32, f32), over: &Overlay) {
-        let (grown, line, colour) = match shown.status.as_str() {
+        let (grown, line, color) = match shown.status.as_str() {
             "crashed" => (r, r * 0.35, self.theme.fault_rgb),
-            "paused" => (r, r * 0.35, self.theme.ink_rgb),
+            "paused" => (r, r * 0.35, self.theme.text_muted_rgb),
             _ => match (shown.dot.as_str(), shown.hue) {
-                ("faint", _) => (r * 0.45, 0.0, self.theme.line_rgb),
-                ("fresh", _) => (r * 1.12, 0.0, self.theme.fresh_rgb),
-                ("ring", hue) => (r, r * 0.32, self.theme.hue(hue, over.shards).rgb),
-                (_, 0) => (r * 0.75, 0.0, self.theme.ink_3_rgb),
-                (_, hue) => (r * 1.12, 0.0, self.theme.hue(hue, over.shards).rgb),
+                ("faint", _) => (r * 0.45, 0.0, self.theme.line_strong_rgb),
+                ("fresh", _) => (r * 1.12, 0.0, self.theme.text_rgb),
+                ("ring", hue) => (r, r * 0.32, self.theme.hue_color(hue, over.hues_are_shards).rgb),
+                (_, 0) => (r * 0.75, 0.0, self.theme.text_faint_rgb),
+                (_, hue) => (r * 1.12, 0.0, self.theme.hue_color(hue, over.hues_are_shards).rgb),
             },
         };
         let stamp = self.raster.stamp(grown, line);
-        self.raster.put(stamp, x, y, colour);
+        self.raster.put(stamp, x, y, color);
     }
 
-    fn draw_ring(&self, on: &Canvas, frame: &Frame) {
+    fn draw_ring(&self, canvas: &Canvas, frame: &Frame) {
         let Some(ring) = self.layout.ring else { return };
-        let turn = |share: f64| share * TAU - TAU / 4.0;
+        let angle = |share: f64| share * TAU - TAU / 4.0;
         let hue = |id: u32| frame.nodes.iter().find(|n| n.id == id).map_or(0, |n| n.hue);
         for arc in &frame.ring {
-            let (from, mut to) = (turn(arc.from), turn(arc.to));
+            let (from, mut to) = (angle(arc.from), angle(arc.to));
             if to <= from {
                 to += TAU;
             }
             let gap = (0.6 / ring.radius).min((to - from) / 4.0);
             let lift = if arc.moving_from.is_some() { 10.0 } else { 0.0 };
             if let Some(old) = arc.moving_from {
-                on.begin_path();
-                let _ = on.arc(ring.x, ring.y, ring.radius - ring.band / 2.0, from, to);
-                on.set_stroke_style_str(&self.theme.hue(hue(old), true).css);
-                on.set_line_width(1.25);
-                dash(on, &[3.0, 2.5]);
-                on.stroke();
-                dash(on, &[]);
+                canvas.begin_path();
+                let _ = canvas.arc(ring.x, ring.y, ring.radius - ring.band / 2.0, from, to);
+                canvas.set_stroke_style_str(&self.theme.hue_color(hue(old), true).css);
+                canvas.set_line_width(1.25);
+                set_dash(canvas, &[3.0, 2.5]);
+                canvas.stroke();
+                set_dash(canvas, &[]);
             }
-            on.begin_path();
-            let _ = on.arc(ring.x, ring.y, ring.radius + lift, from + gap, to - gap);
-            on.set_stroke_style_str(&self.theme.hue(hue(arc.owner), true).css);
-            on.set_line_width(ring.band);
-            on.stroke();
+            canvas.begin_path();
+            let _ = canvas.arc(ring.x, ring.y, ring.radius + lift, from + gap, to - gap);
+            canvas.set_stroke_style_str(&self.theme.hue_color(hue(arc.owner), true).css);
+            canvas.set_line_width(ring.band);
+            canvas.stroke();
             // Whose it is, where the name has room.
             let out = ring.radius + lift + ring.band / 2.0 + 10.0;
             let owner = frame.nodes.iter().find(|n| n.id == arc.owner).filter(|_| (to - from) * out > 22.0);
             if let Some(owner) = owner {
                 let (x, y) = (math::cos((from + to) / 2.0), math::sin((from + to) / 2.0));
-                on.set_font(&format!("11px {}", self.theme.font));
-                on.set_text_align("center");
-                on.set_fill_style_str(&self.theme.ink_2);
-                let _ = on.fill_text(&owner.name, ring.x + x * out, ring.y + y * out + 4.0);
+                canvas.set_font(&format!("11px {}", self.theme.font));
+                canvas.set_text_align("center");
+                canvas.set_fill_style_str(&self.theme.text_muted);
+                let _ = canvas.fill_text(&owner.name, ring.x + x * out, ring.y + y * out + 4.0);
             }
         }
         // The key that is looked up.
         if let Some(place) = frame.sought {
-            let (x, y) = (math::cos(turn(place)), math::sin(turn(place)));
-            on.begin_path();
+            let (x, y) = (math::cos(angle(place)), math::sin(angle(place)));
+            canvas.begin_path();
             for (draw, out) in [(false, ring.radius - ring.band), (true, ring.radius + ring.band)] {
                 let (x, y) = (ring.x + x * out, ring.y + y * out);
-                if draw { on.line_to(x, y) } else { on.move_to(x, y) }
+                if draw { canvas.line_to(x, y) } else { canvas.move_to(x, y) }
             }
-            on.set_stroke_style_str(&self.theme.ink);
-            on.set_line_width(2.5);
-            on.stroke();
+            canvas.set_stroke_style_str(&self.theme.text);
+            canvas.set_line_width(2.5);
+            canvas.stroke();
         }
     }
 }

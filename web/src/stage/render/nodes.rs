@@ -6,79 +6,80 @@ use netsplit_lab::NodeFrame;
 use netsplit_lab::text::say;
 use web_sys::CanvasRenderingContext2d as Canvas;
 
-use super::cells::cells;
-use super::glyphs::{self, Icons, circle, dash, rounded};
-use super::layout::Place;
-use super::theme::{Ink, Theme};
+use super::log_cells::draw_log_cells;
+use super::shapes::{self, BadgeIcons, circle_path, rounded_rect_path, set_dash};
+use crate::stage::layout::NodePosition;
+use crate::stage::theme::{Color, Theme};
 
 /// What a node's picture depends on besides the node.
-pub struct Look<'a> {
+pub struct NodeStyle<'a> {
     /// Colours.
     pub theme: &'a Theme,
     /// Badges' icons.
-    pub icons: &'a Icons,
+    pub icons: &'a BadgeIcons,
     /// Hues are shards, not terms.
-    pub shards: bool,
+    pub hues_are_shards: bool,
     /// Draw labels and logs.
-    pub labels: bool,
+    pub show_labels: bool,
     /// There is room for the words below the node.
-    pub words: bool,
+    pub state_label_fits: bool,
     /// Its group's name is beside it.
     pub grouped: bool,
     /// Width of the stage (px).
-    pub width: f64,
+    pub stage_width: f64,
     /// There is room for its log below them.
-    pub cells: bool,
+    pub log_fits: bool,
     /// There is room for what clients were told of it.
-    pub told: bool,
+    pub ack_note_fits: bool,
     /// In tiers: labels beside, queues at the right.
-    pub tiers: bool,
+    pub tiered: bool,
     /// A tool is armed, and this node is no target.
-    pub dim: bool,
+    pub dimmed: bool,
     /// A tool is armed, and this node is one.
-    pub target: bool,
+    pub targetable: bool,
     /// Picked for the armed tool.
     pub picked: bool,
     /// Selected.
     pub selected: bool,
     /// For an audience: no timers, and a large name.
-    pub loud: bool,
+    pub presenting: bool,
 }
 
 /// Draws a node.
-pub fn node(on: &Canvas, look: &Look<'_>, shown: &NodeFrame, place: Place) {
+pub fn draw_node(canvas: &Canvas, look: &NodeStyle<'_>, shown: &NodeFrame, place: NodePosition) {
     let theme = look.theme;
     let crashed = shown.status == "crashed";
-    let neutral = Ink { css: theme.ink_3.clone(), fill: theme.stage.clone(), ..Ink::default() };
-    let ink = if crashed { &neutral } else { theme.hue(shown.hue, look.shards) };
-    on.set_global_alpha(if look.dim { 0.4 } else { 1.0 });
-    halo(on, look, shown, place);
+    let neutral = Color { css: theme.text_faint.clone(), fill: theme.background.clone(), ..Color::default() };
+    let ink = if crashed { &neutral } else { theme.hue_color(shown.hue, look.hues_are_shards) };
+    canvas.set_global_alpha(if look.dimmed { 0.4 } else { 1.0 });
+    halo(canvas, look, shown, place);
     match shown.body.as_str() {
-        "client" | "backend" => boxed(on, look, shown, place, ink, crashed),
-        _ => ring(on, look, shown, place, ink, crashed),
+        "client" | "backend" => boxed(canvas, look, shown, place, ink, crashed),
+        _ => ring(canvas, look, shown, place, ink, crashed),
     }
     if crashed {
-        hatch(on, theme, shown, place);
+        hatch(canvas, theme, shown, place);
     }
-    if place.r >= 11.0 {
-        name(on, look, shown, place);
+    if place.radius >= 11.0 {
+        name(canvas, look, shown, place);
     }
-    if look.labels {
-        if let Some((serving, waiting, limit)) = shown.queue.filter(|_| look.tiers && !shown.client) {
-            queue(on, theme, place, serving, waiting, limit);
+    if look.show_labels {
+        if let Some((serving, waiting, limit)) = shown.queue.filter(|_| look.tiered && !shown.client) {
+            queue(canvas, theme, place, serving, waiting, limit);
         }
-        below(on, look, shown, place);
+        below(canvas, look, shown, place);
         for (at, (kind, amount)) in shown.badges.iter().filter(|b| shows(&b.0)).take(2).enumerate() {
             let lift = 24.0 * at as f64;
-            let (x, y) = (place.x + place.r * 0.78, place.y + place.half_height(&shown.body) * 0.78 - lift);
-            look.icons.badge(on, theme, x, y, kind, amount);
+            let (x, y) =
+                (place.x + place.radius * 0.78, place.y + place.half_height(&shown.body) * 0.78 - lift);
+            look.icons.draw_badge(canvas, theme, x, y, kind, amount);
         }
     } else if shown.badges.iter().any(|b| shows(&b.0)) {
-        circle(on, place.x + place.r * 0.8, place.y + place.r * 0.8, 3.0);
-        on.set_fill_style_str(&theme.fault);
-        on.fill();
+        circle_path(canvas, place.x + place.radius * 0.8, place.y + place.radius * 0.8, 3.0);
+        canvas.set_fill_style_str(&theme.fault);
+        canvas.fill();
     }
-    on.set_global_alpha(1.0);
+    canvas.set_global_alpha(1.0);
 }
 
 /// Crashed and paused nodes are drawn so; they need no badge.
@@ -86,67 +87,74 @@ fn shows(kind: &str) -> bool {
     kind != "crash" && kind != "pause"
 }
 
-fn halo(on: &Canvas, look: &Look<'_>, shown: &NodeFrame, place: Place) {
-    if !look.picked && !look.selected && !look.target {
+fn halo(canvas: &Canvas, look: &NodeStyle<'_>, shown: &NodeFrame, place: NodePosition) {
+    if !look.picked && !look.selected && !look.targetable {
         return;
     }
     if shown.body == "client" || shown.body == "backend" {
         let half = place.half_height(&shown.body);
-        let (w, h) = (place.r + 5.0, half + 5.0);
-        rounded(on, place.x - w, place.y - h, w * 2.0, h * 2.0, 9.0);
+        let (w, h) = (place.radius + 5.0, half + 5.0);
+        rounded_rect_path(canvas, place.x - w, place.y - h, w * 2.0, h * 2.0, 9.0);
     } else {
         // Outside the disc that keeps links off the ring.
-        circle(on, place.x, place.y, place.r + 13.0);
+        circle_path(canvas, place.x, place.y, place.radius + 13.0);
     }
-    on.set_line_width(2.0);
-    on.set_stroke_style_str(match (look.picked, look.selected) {
+    canvas.set_line_width(2.0);
+    canvas.set_stroke_style_str(match (look.picked, look.selected) {
         (true, _) => &look.theme.fault,
         (false, true) => &look.theme.focus,
-        (false, false) => &look.theme.line_3,
+        (false, false) => &look.theme.line_strong,
     });
     if !look.picked && !look.selected {
-        on.set_line_width(1.25);
+        canvas.set_line_width(1.25);
     }
     if look.picked || !look.selected {
-        dash(on, &[4.0, 3.0]);
+        set_dash(canvas, &[4.0, 3.0]);
     }
-    on.stroke();
-    dash(on, &[]);
+    canvas.stroke();
+    set_dash(canvas, &[]);
 }
 
-fn ring(on: &Canvas, look: &Look<'_>, shown: &NodeFrame, place: Place, ink: &Ink, crashed: bool) {
+fn ring(
+    canvas: &Canvas,
+    look: &NodeStyle<'_>,
+    shown: &NodeFrame,
+    place: NodePosition,
+    ink: &Color,
+    crashed: bool,
+) {
     let theme = look.theme;
-    let Place { x, y, r, .. } = place;
+    let NodePosition { x, y, radius: r, .. } = place;
     let small = r < 14.0;
-    circle(on, x, y, r + if small { 2.0 } else { 11.0 });
-    on.set_fill_style_str(&theme.stage);
-    on.fill();
-    circle(on, x, y, r);
+    circle_path(canvas, x, y, r + if small { 2.0 } else { 11.0 });
+    canvas.set_fill_style_str(&theme.background);
+    canvas.fill();
+    circle_path(canvas, x, y, r);
     let balancer = shown.body == "balancer";
-    on.set_fill_style_str(if balancer { &theme.raised } else { &ink.fill });
-    on.fill();
-    on.set_stroke_style_str(&ink.css);
-    on.set_line_width(if small { 1.5 } else { 2.0 });
+    canvas.set_fill_style_str(if balancer { &theme.raised } else { &ink.fill });
+    canvas.fill();
+    canvas.set_stroke_style_str(&ink.css);
+    canvas.set_line_width(if small { 1.5 } else { 2.0 });
     if crashed {
-        dash(on, &[4.0, 4.0]);
+        set_dash(canvas, &[4.0, 4.0]);
     }
-    on.stroke();
-    dash(on, &[]);
+    canvas.stroke();
+    set_dash(canvas, &[]);
     if crashed {
         return;
     }
     match shown.mark.as_str() {
         "leader" | "leader_in_doubt" => {
             if !small {
-                circle(on, x, y, r - 5.0);
-                on.set_line_width(1.25);
-                on.stroke();
+                circle_path(canvas, x, y, r - 5.0);
+                canvas.set_line_width(1.25);
+                canvas.stroke();
             }
             let size = if small { 0.5 } else { (r / 34.0).clamp(0.6, 1.0) };
             // Outside the arc of its timer.
-            let lift = if shown.gauge.is_some() && !small && !look.loud { 8.0 * size } else { 0.0 };
-            glyphs::crown(
-                on,
+            let lift = if shown.gauge.is_some() && !small && !look.presenting { 8.0 * size } else { 0.0 };
+            shapes::draw_crown(
+                canvas,
                 theme,
                 ink,
                 x,
@@ -156,123 +164,145 @@ fn ring(on: &Canvas, look: &Look<'_>, shown: &NodeFrame, place: Place, ink: &Ink
             );
         }
         "candidate" => {
-            circle(on, x, y, r - 5.0);
-            dash(on, &[4.0, 3.0]);
-            on.set_line_width(1.5);
-            on.stroke();
-            dash(on, &[]);
+            circle_path(canvas, x, y, r - 5.0);
+            set_dash(canvas, &[4.0, 3.0]);
+            canvas.set_line_width(1.5);
+            canvas.stroke();
+            set_dash(canvas, &[]);
         }
-        "joining" => arc(on, theme, ink, place, f64::from(shown.progress)),
+        "joining" => arc(canvas, theme, ink, place, f64::from(shown.progress)),
         _ => {}
     }
-    if let Some(gauge) = shown.gauge.filter(|_| !small && !look.loud && shown.mark != "joining") {
-        let soft = Ink { css: theme.ink_3.clone(), ..Ink::default() };
-        arc(on, theme, &soft, place, f64::from(gauge));
+    if let Some(gauge) = shown.gauge.filter(|_| !small && !look.presenting && shown.mark != "joining") {
+        let soft = Color { css: theme.text_faint.clone(), ..Color::default() };
+        arc(canvas, theme, &soft, place, f64::from(gauge));
     }
 }
 
-fn arc(on: &Canvas, theme: &Theme, ink: &Ink, place: Place, share: f64) {
-    let out = place.r + (place.r * 0.24).clamp(4.0, 8.0);
-    on.set_line_width(if place.r < 22.0 { 2.0 } else { 3.0 });
-    circle(on, place.x, place.y, out);
-    on.set_stroke_style_str(&theme.line);
-    on.stroke();
-    on.begin_path();
-    let _ = on.arc(place.x, place.y, out, -FRAC_PI_2, -FRAC_PI_2 + TAU * share.clamp(0.0, 1.0));
-    on.set_stroke_style_str(&ink.css);
-    on.stroke();
+fn arc(canvas: &Canvas, theme: &Theme, ink: &Color, place: NodePosition, share: f64) {
+    let out = place.radius + (place.radius * 0.24).clamp(4.0, 8.0);
+    canvas.set_line_width(if place.radius < 22.0 { 2.0 } else { 3.0 });
+    circle_path(canvas, place.x, place.y, out);
+    canvas.set_stroke_style_str(&theme.line_faint);
+    canvas.stroke();
+    canvas.begin_path();
+    let _ = canvas.arc(place.x, place.y, out, -FRAC_PI_2, -FRAC_PI_2 + TAU * share.clamp(0.0, 1.0));
+    canvas.set_stroke_style_str(&ink.css);
+    canvas.stroke();
 }
 
-fn boxed(on: &Canvas, look: &Look<'_>, shown: &NodeFrame, place: Place, ink: &Ink, crashed: bool) {
+fn boxed(
+    canvas: &Canvas,
+    look: &NodeStyle<'_>,
+    shown: &NodeFrame,
+    place: NodePosition,
+    ink: &Color,
+    crashed: bool,
+) {
     let theme = look.theme;
     let half = place.half_height(&shown.body);
-    let corner = if shown.body == "client" { place.r * 0.28 } else { 6.0 };
-    rounded(on, place.x - place.r, place.y - half, place.r * 2.0, half * 2.0, corner);
+    let corner = if shown.body == "client" { place.radius * 0.28 } else { 6.0 };
+    rounded_rect_path(canvas, place.x - place.radius, place.y - half, place.radius * 2.0, half * 2.0, corner);
     let plain = shown.hue == 0 && !crashed;
-    on.set_fill_style_str(if crashed {
-        &theme.stage
+    canvas.set_fill_style_str(if crashed {
+        &theme.background
     } else if plain {
         &theme.raised
     } else {
         &ink.fill
     });
-    on.fill();
-    on.set_line_width(1.5);
-    on.set_stroke_style_str(if plain { &theme.line_3 } else { &ink.css });
+    canvas.fill();
+    canvas.set_line_width(1.5);
+    canvas.set_stroke_style_str(if plain { &theme.line_strong } else { &ink.css });
     if crashed {
-        dash(on, &[4.0, 4.0]);
+        set_dash(canvas, &[4.0, 4.0]);
     }
-    on.stroke();
-    dash(on, &[]);
+    canvas.stroke();
+    set_dash(canvas, &[]);
     // Who holds a lock, or goes on believing it.
-    if matches!(shown.mark.as_str(), "leader" | "leader_in_doubt") && !crashed && place.r >= 10.0 {
-        let own = Ink { css: theme.ink.clone(), ..Ink::default() };
+    if matches!(shown.mark.as_str(), "leader" | "leader_in_doubt") && !crashed && place.radius >= 10.0 {
+        let own = Color { css: theme.text.clone(), ..Color::default() };
         let hollow = shown.mark == "leader_in_doubt";
-        glyphs::crown(on, theme, if plain { &own } else { ink }, place.x, place.y - half - 9.0, 0.8, hollow);
+        shapes::draw_crown(
+            canvas,
+            theme,
+            if plain { &own } else { ink },
+            place.x,
+            place.y - half - 9.0,
+            0.8,
+            hollow,
+        );
     }
 }
 
-fn hatch(on: &Canvas, theme: &Theme, shown: &NodeFrame, place: Place) {
+fn hatch(canvas: &Canvas, theme: &Theme, shown: &NodeFrame, place: NodePosition) {
     let half = place.half_height(&shown.body);
-    on.save();
+    canvas.save();
     if shown.body == "client" || shown.body == "backend" {
-        rounded(on, place.x - place.r, place.y - half, place.r * 2.0, half * 2.0, 6.0);
+        rounded_rect_path(
+            canvas,
+            place.x - place.radius,
+            place.y - half,
+            place.radius * 2.0,
+            half * 2.0,
+            6.0,
+        );
     } else {
-        circle(on, place.x, place.y, place.r);
+        circle_path(canvas, place.x, place.y, place.radius);
     }
-    on.clip();
-    on.set_stroke_style_str(&theme.line_3);
-    let alpha = on.global_alpha();
-    on.set_global_alpha(alpha * 0.5);
-    on.set_line_width(1.25);
-    on.begin_path();
-    let mut at = -place.r - half;
-    while at < place.r + half {
-        on.move_to(place.x + at, place.y - half);
-        on.line_to(place.x + at + 2.0 * half, place.y + half);
+    canvas.clip();
+    canvas.set_stroke_style_str(&theme.line_strong);
+    let alpha = canvas.global_alpha();
+    canvas.set_global_alpha(alpha * 0.5);
+    canvas.set_line_width(1.25);
+    canvas.begin_path();
+    let mut at = -place.radius - half;
+    while at < place.radius + half {
+        canvas.move_to(place.x + at, place.y - half);
+        canvas.line_to(place.x + at + 2.0 * half, place.y + half);
         at += 6.0;
     }
-    on.stroke();
-    on.set_global_alpha(alpha);
-    on.restore();
-    glyphs::cross(on, theme, place.x, place.y - half * 0.2, (half * 0.34).clamp(2.5, 12.0));
+    canvas.stroke();
+    canvas.set_global_alpha(alpha);
+    canvas.restore();
+    shapes::draw_cross(canvas, theme, place.x, place.y - half * 0.2, (half * 0.34).clamp(2.5, 12.0));
 }
 
-fn name(on: &Canvas, look: &Look<'_>, shown: &NodeFrame, place: Place) {
+fn name(canvas: &Canvas, look: &NodeStyle<'_>, shown: &NodeFrame, place: NodePosition) {
     let theme = look.theme;
-    on.set_text_align("center");
+    canvas.set_text_align("center");
     if shown.status == "paused" {
         // Its name goes below it. Where that has no room, it stays, and the bars are at a corner.
-        let named = look.words && look.labels && place.r >= 15.0;
+        let named = look.state_label_fits && look.show_labels && place.radius >= 15.0;
         let (size, x, y) = if named {
-            ((place.r * 0.28).clamp(4.0, 10.0), place.x, place.y)
+            ((place.radius * 0.28).clamp(4.0, 10.0), place.x, place.y)
         } else {
-            (4.0, place.x + place.r * 0.72, place.y - place.half_height(&shown.body) * 0.6)
+            (4.0, place.x + place.radius * 0.72, place.y - place.half_height(&shown.body) * 0.6)
         };
-        on.set_fill_style_str(&theme.ink);
-        on.fill_rect(x - size * 0.75, y - size, size * 0.45, size * 2.0);
-        on.fill_rect(x + size * 0.3, y - size, size * 0.45, size * 2.0);
+        canvas.set_fill_style_str(&theme.text);
+        canvas.fill_rect(x - size * 0.75, y - size, size * 0.45, size * 2.0);
+        canvas.fill_rect(x + size * 0.3, y - size, size * 0.45, size * 2.0);
         if named {
             return;
         }
     }
     let crashed = shown.status == "crashed";
     // The cross is there.
-    let caption = place.r >= 24.0 && !shown.caption.is_empty() && shown.body != "client" && !crashed;
+    let caption = place.radius >= 24.0 && !shown.caption.is_empty() && shown.body != "client" && !crashed;
     let caption = caption && !look.grouped;
-    let size = if look.loud {
+    let size = if look.presenting {
         13.0
     } else if shown.body == "client" {
-        (place.r * 0.66).clamp(11.0, 14.0)
+        (place.radius * 0.66).clamp(11.0, 14.0)
     } else {
         // In a small one it fills the width, up to what is read with ease.
-        let fits = place.r * 2.4 / shown.name.len().max(1) as f64;
-        (place.r * 0.48).max(fits.min(12.0)).clamp(9.0, 16.0)
+        let fits = place.radius * 2.4 / shown.name.len().max(1) as f64;
+        (place.radius * 0.48).max(fits.min(12.0)).clamp(9.0, 16.0)
     };
-    on.set_font(&format!("600 {size:.0}px {}", theme.font));
-    on.set_fill_style_str(if crashed { &theme.ink_3 } else { &theme.ink });
+    canvas.set_font(&format!("600 {size:.0}px {}", theme.font));
+    canvas.set_fill_style_str(if crashed { &theme.text_faint } else { &theme.text });
     // A small ring has its words closer together.
-    let gap = 7.0 + place.r * 0.2;
+    let gap = 7.0 + place.radius * 0.2;
     let lift = match (crashed, caption) {
         // Below the cross.
         (true, _) => -place.half_height(&shown.body) * 0.5,
@@ -280,72 +310,72 @@ fn name(on: &Canvas, look: &Look<'_>, shown: &NodeFrame, place: Place) {
         (false, false) => 0.0,
     };
     let y = place.y + size * 0.36 - lift;
-    let _ = on.fill_text(&shown.name, place.x, y);
+    let _ = canvas.fill_text(&shown.name, place.x, y);
     if caption {
         let size = if shown.caption.chars().count() > 8 { 10 } else { 11 };
-        on.set_font(&format!("{size}px {}", theme.font));
-        on.set_fill_style_str(&theme.ink_2);
+        canvas.set_font(&format!("{size}px {}", theme.font));
+        canvas.set_fill_style_str(&theme.text_muted);
         // Within the inner ring of who leads or stands: as wide as that is at the letters' feet.
         let inner = matches!(shown.mark.as_str(), "leader" | "leader_in_doubt" | "candidate");
-        let (ring, below) = (place.r - if inner { 5.0 } else { 0.0 }, y + gap - place.y);
+        let (ring, below) = (place.radius - if inner { 5.0 } else { 0.0 }, y + gap - place.y);
         let wide = 2.0 * (ring * ring - below * below).max(0.0).sqrt() - 4.0;
-        let _ = on.fill_text_with_max_width(&shown.caption, place.x, y + gap, wide);
+        let _ = canvas.fill_text_with_max_width(&shown.caption, place.x, y + gap, wide);
     }
 }
 
 /// Work in service (hollow) and waiting (filled), to the right of the node.
-fn queue(on: &Canvas, theme: &Theme, place: Place, serving: u32, waiting: u32, limit: u32) {
-    let step = (place.r * 0.5).clamp(5.0, 16.0);
+fn queue(canvas: &Canvas, theme: &Theme, place: NodePosition, serving: u32, waiting: u32, limit: u32) {
+    let step = (place.radius * 0.5).clamp(5.0, 16.0);
     let r = step * 0.34;
-    let mut x = place.x + place.r + step;
+    let mut x = place.x + place.radius + step;
     // Dots for as many as there is room, the number for the rest.
-    let most = ((place.room / step) as u32).saturating_sub(1);
+    let most = ((place.free_right / step) as u32).saturating_sub(1);
     let most = if serving + waiting > most.min(8) { most.saturating_sub(1) } else { most };
     let shown_serving = serving.min(3).min(most);
     let shown_waiting = waiting.min(5).min(most - shown_serving);
     for _ in 0..shown_serving {
-        circle(on, x, place.y, r);
-        on.set_line_width(1.6);
-        on.set_stroke_style_str(&theme.ink_2);
-        on.stroke();
+        circle_path(canvas, x, place.y, r);
+        canvas.set_line_width(1.6);
+        canvas.set_stroke_style_str(&theme.text_muted);
+        canvas.stroke();
         x += step;
     }
     for _ in 0..shown_waiting {
-        circle(on, x, place.y, r + 0.6);
-        on.set_fill_style_str(&theme.ink_2);
-        on.fill();
+        circle_path(canvas, x, place.y, r + 0.6);
+        canvas.set_fill_style_str(&theme.text_muted);
+        canvas.fill();
         x += step;
     }
     let rest = (serving - shown_serving) + (waiting - shown_waiting);
-    if rest > 0 && place.r > 12.0 && place.room > step + 16.0 {
-        on.set_font(&format!("600 11px {}", theme.font));
-        on.set_text_align("left");
+    if rest > 0 && place.radius > 12.0 && place.free_right > step + 16.0 {
+        canvas.set_font(&format!("600 11px {}", theme.font));
+        canvas.set_text_align("left");
         let full = limit > 0 && waiting >= limit;
-        on.set_fill_style_str(if full { &theme.fault } else { &theme.ink_2 });
-        let _ = on.fill_text(&format!("+{rest}"), x - r, place.y + 4.0);
+        canvas.set_fill_style_str(if full { &theme.fault } else { &theme.text_muted });
+        let _ = canvas.fill_text(&format!("+{rest}"), x - r, place.y + 4.0);
     }
 }
 
 /// The middle of words so wide that belong at `x`: no part of them lies beyond an edge of the stage.
-pub fn inward(x: f64, half: f64, width: f64) -> f64 {
+pub fn clamp_label_x(x: f64, half: f64, width: f64) -> f64 {
     if (0.0..=width).contains(&x) { x.min(width - half).max(half) } else { x }
 }
 
 /// The state in words and the log, below the node.
-fn below(on: &Canvas, look: &Look<'_>, shown: &NodeFrame, place: Place) {
+fn below(canvas: &Canvas, look: &NodeStyle<'_>, shown: &NodeFrame, place: NodePosition) {
     let theme = look.theme;
     let half = place.half_height(&shown.body);
     // Below what is drawn around it.
-    let around = look.selected || look.picked || look.target;
+    let around = look.selected || look.picked || look.targetable;
     let mut y =
         place.y + half + if around { 27.0 } else { 18.0 + 4.0 * f64::from(u8::from(shown.gauge.is_some())) };
-    if look.tiers && shown.role == "backend" {
+    if look.tiered && shown.role == "backend" {
         return;
     }
     let id = match shown.status.as_str() {
-        _ if place.r < 15.0 || !look.words => "",
+        _ if place.radius < 15.0 || !look.state_label_fits => "",
         // The cells below are what its disk holds.
-        "crashed" if look.cells && place.r >= 22.0 && !shown.cells.is_empty() => "stage-crashed-disk",
+        "crashed" if look.log_fits && place.radius >= 22.0 && !shown.cells.is_empty() => "stage-crashed-disk",
         "crashed" => "stage-crashed",
         // Two bars stand where its name was.
         "paused" => "stage-paused",
@@ -353,21 +383,21 @@ fn below(on: &Canvas, look: &Look<'_>, shown: &NodeFrame, place: Place) {
     };
     let said = if id.is_empty() { String::new() } else { say(id, &[("node", shown.name.clone())]) };
     let text = if id.is_empty() && !shown.client { &shown.state } else { &said };
-    if !text.is_empty() && place.r >= 15.0 && look.words {
-        on.set_font(&format!("12px {}", theme.font));
-        on.set_text_align("center");
+    if !text.is_empty() && place.radius >= 15.0 && look.state_label_fits {
+        canvas.set_font(&format!("12px {}", theme.font));
+        canvas.set_text_align("center");
         let mut x = place.x;
-        if let Ok(size) = on.measure_text(text) {
+        if let Ok(size) = canvas.measure_text(text) {
             let half = size.width() / 2.0 + 3.0;
-            x = inward(x, half + 5.0, look.width);
-            on.set_fill_style_str(&theme.stage);
-            on.fill_rect(x - half, y - 11.0, half * 2.0, 15.0);
+            x = clamp_label_x(x, half + 5.0, look.stage_width);
+            canvas.set_fill_style_str(&theme.background);
+            canvas.fill_rect(x - half, y - 11.0, half * 2.0, 15.0);
         }
-        on.set_fill_style_str(&theme.ink_2);
-        let _ = on.fill_text(text, x, y);
+        canvas.set_fill_style_str(&theme.text_muted);
+        let _ = canvas.fill_text(text, x, y);
         y += 9.0;
     }
-    if !shown.cells.is_empty() && place.r >= 22.0 && look.cells {
-        cells(on, look, shown, place.x, y);
+    if !shown.cells.is_empty() && place.radius >= 22.0 && look.log_fits {
+        draw_log_cells(canvas, look, shown, place.x, y);
     }
 }

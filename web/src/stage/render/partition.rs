@@ -6,10 +6,10 @@ use netsplit_lab::text::say;
 use netsplit_lab::{Frame, NodeFrame, PartitionFrame, small};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
-use super::draw::{Line, Overlay, Stage};
-use super::glyphs::{circle, cross, path};
-use super::hit;
-use super::layout::{Layout, Place};
+use super::shapes::{circle_path, draw_cross, polyline_path};
+use super::{Line, Overlay, Renderer};
+use crate::stage::hit;
+use crate::stage::layout::{Layout, NodePosition};
 
 /// Nodes whose links words keep off; of more, some link crosses every place.
 const LINKED: usize = 16;
@@ -17,14 +17,14 @@ const LINKED: usize = 16;
 const NODE: u32 = 100;
 
 /// Which of those in force a partition is.
-fn turn(frame: &Frame, partition: &PartitionFrame) -> usize {
+fn partition_index(frame: &Frame, partition: &PartitionFrame) -> usize {
     frame.partitions.iter().position(|other| other.fault == partition.fault).unwrap_or(0)
 }
 
 /// A partition's sides are X, Y and Z, or P, Q, R … where there are more: A and B are two runs. A second one has letters of its own.
 fn letter(frame: &Frame, partition: &PartitionFrame, side: &[u32]) -> char {
     let at = partition.sides.iter().position(|other| other == side).unwrap_or(0);
-    let first = match turn(frame, partition) {
+    let first = match partition_index(frame, partition) {
         0 if partition.sides.len() > 3 => b'P',
         0 => b'X',
         1 => b'K',
@@ -77,38 +77,39 @@ fn severed<'a>(
     links.iter().copied().filter(move |(a, b)| side(*a) != side(*b))
 }
 
-impl Stage {
+impl Renderer {
     /// Draws a partition; gives the line, where one can be drawn.
     pub(super) fn draw_partition(
         &self,
-        on: &Canvas,
+        canvas: &Canvas,
         frame: &Frame,
         partition: &PartitionFrame,
         over: &Overlay,
     ) -> Option<Line> {
         let first = partition.sides.first()?;
-        let places = |clients: bool| -> Vec<(Place, bool)> {
-            let there = frame.nodes.iter().zip(&self.layout.places);
+        let places = |clients: bool| -> Vec<(NodePosition, bool)> {
+            let there = frame.nodes.iter().zip(&self.layout.positions);
             there
-                .filter(|(n, p)| p.r > 0.0 && (clients || !n.client))
+                .filter(|(n, p)| p.radius > 0.0 && (clients || !n.client))
                 .filter(|(n, _)| partition.sides.iter().any(|s| s.contains(&n.id)))
                 .map(|(n, p)| (*p, first.contains(&n.id)))
                 .collect()
         };
         let everyone = places(true);
-        let shown = |(a, b): Line| (self.camera.shown(a), self.camera.shown(b));
-        let by_hand = over.drawn.get(&partition.fault).copied().map(shown).filter(|(a, b)| {
+        let shown = |(a, b): Line| (self.camera.to_screen(a), self.camera.to_screen(b));
+        let by_user = over.drawn_lines.get(&partition.fault).copied().map(shown).filter(|(a, b)| {
             let side = |yes: bool| {
-                everyone.iter().filter(move |(_, g)| *g == yes).map(|(p, _)| hit::side(*a, *b, p))
+                everyone.iter().filter(move |(_, g)| *g == yes).map(|(p, _)| hit::side_of_line(*a, *b, p))
             };
             let positive = side(true).next().is_some_and(|s| s > 0.0);
             side(true).all(|s| (s > 0.0) == positive) && side(false).all(|s| (s > 0.0) != positive)
         });
         let two = partition.sides.len() == 2;
-        let part = |of: &[(Place, bool)]| {
-            hit::parting_line(of, (self.layout.width, self.layout.height), self.layout.under).filter(|_| two)
+        let part = |of: &[(NodePosition, bool)]| {
+            hit::separating_line(of, (self.layout.width, self.layout.height), self.layout.bottom_inset)
+                .filter(|_| two)
         };
-        let whole = by_hand.or_else(|| part(&everyone));
+        let whole = by_user.or_else(|| part(&everyone));
         // Where clients stand in the way, the line parts the servers, and letters say which side clients are on.
         let line = whole.or_else(|| part(&places(false)));
         let servers = |ids: &[u32]| {
@@ -116,7 +117,7 @@ impl Stage {
         };
         let total: usize = partition.sides.iter().map(|s| servers(s)).sum();
         if let Some((a, b)) = line {
-            self.zigzag(on, a, b);
+            self.draw_zigzag(canvas, a, b);
             let (top, low) = if a.1 <= b.1 { (a, b) } else { (b, a) };
             let steep = (low.1 - top.1).abs() > (low.0 - top.0).abs();
             let mut taken = None;
@@ -173,41 +174,42 @@ impl Stage {
                             .extend(corners.into_iter().filter(|(x, _)| !steep || (*x < right) == lies_left));
                         spots.retain(|spot| Some(*spot) != taken);
                     }
-                    (self.room(frame, &spots, wide), wide)
+                    (self.best_label_spot(frame, &spots, wide), wide)
                 };
                 // Where the words have no room, the numbers alone may have.
                 let [said, short] = &words;
                 let found = place(said);
-                let shorter = Some(place(short)).filter(|(room, _)| found.0.1 >= NODE && room.1 < NODE);
+                let shorter = Some(place(short)).filter(|(spot, _)| found.0.1 >= NODE && spot.1 < NODE);
                 let words = if shorter.is_some() { short } else { said };
                 let (((x, y), _), wide) = shorter.unwrap_or(found);
                 taken = Some((x, y));
                 let (x, align) = if steep && lies_left { (x + wide, "right") } else { (x, "left") };
-                self.text(on, words, x, y, align, true);
+                self.draw_text(canvas, words, x, y, align, true);
             }
         }
         if line.is_none() {
             // Each link between the sides is crossed out where messages stop.
             for (a, b) in severed(partition, &self.drawn_links) {
-                if let Some((x0, y0, x1, y1)) = self.span(a, b, 0.0) {
-                    cross(on, &self.theme, (x0 + x1) / 2.0, (y0 + y1) / 2.0, 4.0);
+                if let Some(((x0, y0), (x1, y1))) = self.line_between(a, b, 0.0) {
+                    draw_cross(canvas, &self.theme, (x0 + x1) / 2.0, (y0 + y1) / 2.0, 4.0);
                 }
             }
         }
         if whole.is_none() {
             // No straight line parts them all: each node carries its side's letter.
             for side in &partition.sides {
-                for (node, place) in frame.nodes.iter().zip(&self.layout.places) {
-                    if place.r <= 0.0 || !side.contains(&node.id) {
+                for (node, place) in frame.nodes.iter().zip(&self.layout.positions) {
+                    if place.radius <= 0.0 || !side.contains(&node.id) {
                         continue;
                     }
-                    on.set_font(&format!("600 11px {}", self.theme.font));
-                    on.set_text_align("center");
-                    on.set_fill_style_str(&self.theme.fault);
+                    canvas.set_font(&format!("600 11px {}", self.theme.font));
+                    canvas.set_text_align("center");
+                    canvas.set_fill_style_str(&self.theme.fault);
                     // Outside what is drawn around a node.
-                    let out = if node.client { 8.0 } else { 18.0 } + 11.0 * turn(frame, partition) as f64;
-                    let (x, y) = (place.x - place.r - out, place.y - place.r * 0.6);
-                    let _ = on.fill_text(&letter(frame, partition, side).to_string(), x, y);
+                    let out = if node.client { 8.0 } else { 18.0 }
+                        + 11.0 * partition_index(frame, partition) as f64;
+                    let (x, y) = (place.x - place.radius - out, place.y - place.radius * 0.6);
+                    let _ = canvas.fill_text(&letter(frame, partition, side).to_string(), x, y);
                 }
             }
         }
@@ -216,24 +218,28 @@ impl Stage {
 
     /// Down to where words are seen.
     fn foot(&self) -> f64 {
-        self.layout.height - self.layout.under - 4.0
+        self.layout.height - self.layout.bottom_inset - 4.0
     }
 
     /// Of these places (left end and base line) for words so wide, the one on the stage where the least is in the way:
     /// nodes and their names above all, then links, along which messages go. And how much that is: [`NODE`] or more where a node is.
-    fn room(&self, frame: &Frame, spots: &[(f64, f64)], wide: f64) -> ((f64, f64), u32) {
+    fn best_label_spot(&self, frame: &Frame, spots: &[(f64, f64)], wide: f64) -> ((f64, f64), u32) {
         let (width, foot) = (self.layout.width, self.foot());
         let in_way = |(x, y): (f64, f64)| {
             let area = (x - 2.0, y - 11.0, x + wide + 2.0, y + 3.0);
             let seen = x >= 4.0 && x + wide <= width - 4.0 && y >= 12.0 && y <= foot;
-            let meets = |place: &&Place| {
-                let name =
-                    (place.x - 34.0, place.y + place.r + 6.0, place.x + 34.0, place.y + place.r + 28.0);
+            let meets = |place: &&NodePosition| {
+                let name = (
+                    place.x - 34.0,
+                    place.y + place.radius + 6.0,
+                    place.x + 34.0,
+                    place.y + place.radius + 28.0,
+                );
                 let apart = area.2 < name.0 || area.0 > name.2 || area.3 < name.1 || area.1 > name.3;
-                place.r > 0.0 && !(apart && away(place, area) >= place.r + 12.0)
+                place.radius > 0.0 && !(apart && away(place, area) >= place.radius + 12.0)
             };
-            let nodes = self.layout.places.iter().filter(meets).count();
-            let crosses = |a: &Place, b: &Place| {
+            let nodes = self.layout.positions.iter().filter(meets).count();
+            let crosses = |a: &NodePosition, b: &NodePosition| {
                 // Somewhere in the area's height the link passes it.
                 let rise = b.y - a.y;
                 let at = |y: f64| a.x + (b.x - a.x) * ((y - a.y) / rise).clamp(0.0, 1.0);
@@ -242,9 +248,10 @@ impl Stage {
                 let within = a.y.min(b.y) <= area.3 && a.y.max(b.y) >= area.1;
                 within && one.min(other) <= area.2 && one.max(other) >= area.0
             };
-            let there =
-                || frame.nodes.iter().zip(&self.layout.places).filter(|(_, p)| p.r > 0.0).take(LINKED);
-            let from = |(node, a): (&NodeFrame, &Place)| {
+            let there = || {
+                frame.nodes.iter().zip(&self.layout.positions).filter(|(_, p)| p.radius > 0.0).take(LINKED)
+            };
+            let from = |(node, a): (&NodeFrame, &NodePosition)| {
                 let ends = there().filter(|(other, _)| !other.client && other.id != node.id);
                 ends.filter(|(_, b)| crosses(a, b)).count()
             };
@@ -254,7 +261,7 @@ impl Stage {
         spots.iter().map(|spot| (*spot, in_way(*spot))).min_by_key(|(_, cost)| *cost).unwrap_or_default()
     }
 
-    pub(super) fn zigzag(&self, on: &Canvas, a: (f64, f64), b: (f64, f64)) {
+    pub(super) fn draw_zigzag(&self, canvas: &Canvas, a: (f64, f64), b: (f64, f64)) {
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let length = dx.hypot(dy);
         if length < 8.0 {
@@ -269,34 +276,35 @@ impl Stage {
             points.push((a.0 + ux * along - uy * out, a.1 + uy * along + ux * out));
         }
         points.push(b);
-        path(on, &[a, b], false);
-        on.set_stroke_style_str(&self.theme.stage);
-        on.set_line_width(24.0);
-        on.stroke();
-        path(on, &points, false);
-        on.set_stroke_style_str(&self.theme.fault);
-        on.set_line_width(2.0);
-        on.stroke();
+        polyline_path(canvas, &[a, b], false);
+        canvas.set_stroke_style_str(&self.theme.background);
+        canvas.set_line_width(24.0);
+        canvas.stroke();
+        polyline_path(canvas, &points, false);
+        canvas.set_stroke_style_str(&self.theme.fault);
+        canvas.set_line_width(2.0);
+        canvas.stroke();
         for end in [a, b] {
-            circle(on, end.0, end.1, 5.0);
-            on.set_fill_style_str(&self.theme.stage);
-            on.fill();
-            on.stroke();
+            circle_path(canvas, end.0, end.1, 5.0);
+            canvas.set_fill_style_str(&self.theme.background);
+            canvas.fill();
+            canvas.stroke();
         }
     }
 }
 
 /// How far an area (left, top, right, bottom) is from a place's centre.
-fn away(place: &Place, (left, top, right, low): (f64, f64, f64, f64)) -> f64 {
+fn away(place: &NodePosition, (left, top, right, low): (f64, f64, f64, f64)) -> f64 {
     (place.x - place.x.clamp(left, right)).hypot(place.y - place.y.clamp(top, low))
 }
 
-fn places_of(frame: &Frame, layout: &Layout, side: &[u32], clients: bool) -> Vec<Place> {
-    let there = frame.nodes.iter().zip(&layout.places).filter(|(n, p)| p.r > 0.0 && side.contains(&n.id));
+fn places_of(frame: &Frame, layout: &Layout, side: &[u32], clients: bool) -> Vec<NodePosition> {
+    let there =
+        frame.nodes.iter().zip(&layout.positions).filter(|(n, p)| p.radius > 0.0 && side.contains(&n.id));
     there.filter(|(n, _)| clients || !n.client).map(|(_, place)| *place).collect()
 }
 
-fn middle(places: &[Place]) -> Option<(f64, f64)> {
+fn middle(places: &[NodePosition]) -> Option<(f64, f64)> {
     let count = places.len() as f64;
     (count > 0.0).then(|| {
         let sum = places.iter().fold((0.0, 0.0), |(x, y), p| (x + p.x, y + p.y));

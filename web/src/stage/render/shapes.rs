@@ -1,138 +1,146 @@
 //! The shapes of messages and badges.
 
-use crate::model::math;
 use std::cell::OnceCell;
 use std::f64::consts::TAU;
 
 use wasm_bindgen::JsValue;
 use web_sys::{CanvasRenderingContext2d as Canvas, Path2d};
 
-use super::theme::{Ink, Theme};
+use crate::stage::theme::{Color, Theme};
+use crate::util::math;
 
 /// A circle as the current path.
-pub fn circle(on: &Canvas, x: f64, y: f64, r: f64) {
-    on.begin_path();
-    let _ = on.arc(x, y, r.max(0.0), 0.0, TAU);
+pub fn circle_path(canvas: &Canvas, x: f64, y: f64, r: f64) {
+    canvas.begin_path();
+    let _ = canvas.arc(x, y, r.max(0.0), 0.0, TAU);
 }
 
 /// A rectangle with round corners as the current path.
-pub fn rounded(on: &Canvas, x: f64, y: f64, width: f64, height: f64, r: f64) {
+pub fn rounded_rect_path(canvas: &Canvas, x: f64, y: f64, width: f64, height: f64, r: f64) {
     let r = r.min(width / 2.0).min(height / 2.0);
-    on.begin_path();
-    on.move_to(x + r, y);
-    let _ = on.arc_to(x + width, y, x + width, y + height, r);
-    let _ = on.arc_to(x + width, y + height, x, y + height, r);
-    let _ = on.arc_to(x, y + height, x, y, r);
-    let _ = on.arc_to(x, y, x + width, y, r);
-    on.close_path();
+    canvas.begin_path();
+    canvas.move_to(x + r, y);
+    let _ = canvas.arc_to(x + width, y, x + width, y + height, r);
+    let _ = canvas.arc_to(x + width, y + height, x, y + height, r);
+    let _ = canvas.arc_to(x, y + height, x, y, r);
+    let _ = canvas.arc_to(x, y, x + width, y, r);
+    canvas.close_path();
 }
 
 /// Straight lines as the current path.
-pub fn path(on: &Canvas, points: &[(f64, f64)], close: bool) {
-    on.begin_path();
+pub fn polyline_path(canvas: &Canvas, points: &[(f64, f64)], close: bool) {
+    canvas.begin_path();
     for (at, (x, y)) in points.iter().enumerate() {
-        if at == 0 { on.move_to(*x, *y) } else { on.line_to(*x, *y) }
+        if at == 0 { canvas.move_to(*x, *y) } else { canvas.line_to(*x, *y) }
     }
     if close {
-        on.close_path();
+        canvas.close_path();
     }
 }
 
 /// Sets a dash pattern; empty for a solid line.
-pub fn dash(on: &Canvas, pattern: &[f64]) {
+pub fn set_dash(canvas: &Canvas, pattern: &[f64]) {
     let list: js_sys::Array = pattern.iter().map(|v| JsValue::from_f64(*v)).collect();
-    let _ = on.set_line_dash(&list);
+    let _ = canvas.set_line_dash(&list);
 }
 
 /// A message's glyph around (x, y); `turn` is the direction of travel, for the pill.
-pub fn message(on: &Canvas, theme: &Theme, ink: &Ink, shape: &str, x: f64, y: f64, turn: f64) {
-    on.set_fill_style_str(&ink.css);
-    on.set_stroke_style_str(&ink.css);
+pub fn draw_message_glyph(
+    canvas: &Canvas,
+    theme: &Theme,
+    ink: &Color,
+    shape: &str,
+    x: f64,
+    y: f64,
+    angle: f64,
+) {
+    canvas.set_fill_style_str(&ink.css);
+    canvas.set_stroke_style_str(&ink.css);
     let hollow = |width: f64| {
-        on.set_fill_style_str(&theme.stage);
-        on.fill();
-        on.set_line_width(width);
-        on.stroke();
+        canvas.set_fill_style_str(&theme.background);
+        canvas.fill();
+        canvas.set_line_width(width);
+        canvas.stroke();
     };
     match shape {
         "square" => {
-            rounded(on, x - 5.5, y - 5.5, 11.0, 11.0, 2.0);
-            on.fill();
+            rounded_rect_path(canvas, x - 5.5, y - 5.5, 11.0, 11.0, 2.0);
+            canvas.fill();
         }
         "hollow_square" => {
-            rounded(on, x - 4.75, y - 4.75, 9.5, 9.5, 1.5);
+            rounded_rect_path(canvas, x - 4.75, y - 4.75, 9.5, 9.5, 1.5);
             hollow(1.8);
         }
         "tick_square" => {
-            rounded(on, x - 5.0, y - 5.0, 10.0, 10.0, 1.5);
+            rounded_rect_path(canvas, x - 5.0, y - 5.0, 10.0, 10.0, 1.5);
             hollow(1.6);
-            path(on, &[(x - 2.4, y + 0.2), (x - 0.7, y + 1.9), (x + 2.5, y - 1.7)], false);
-            on.set_line_width(1.5);
-            on.stroke();
+            polyline_path(canvas, &[(x - 2.4, y + 0.2), (x - 0.7, y + 1.9), (x + 2.5, y - 1.7)], false);
+            canvas.set_line_width(1.5);
+            canvas.stroke();
         }
         "diamond" => {
-            path(on, &[(x, y - 7.0), (x + 7.0, y), (x, y + 7.0), (x - 7.0, y)], true);
-            on.fill();
+            polyline_path(canvas, &[(x, y - 7.0), (x + 7.0, y), (x, y + 7.0), (x - 7.0, y)], true);
+            canvas.fill();
         }
         "triangle" | "hollow_triangle" => {
-            path(on, &[(x, y - 6.5), (x + 6.5, y + 5.0), (x - 6.5, y + 5.0)], true);
-            if shape == "triangle" { on.fill() } else { hollow(1.6) }
+            polyline_path(canvas, &[(x, y - 6.5), (x + 6.5, y + 5.0), (x - 6.5, y + 5.0)], true);
+            if shape == "triangle" { canvas.fill() } else { hollow(1.6) }
         }
         "hollow_circle" => {
-            circle(on, x, y, 4.75);
+            circle_path(canvas, x, y, 4.75);
             hollow(1.8);
         }
         "pill" => {
-            on.save();
-            let _ = on.translate(x, y);
-            let _ = on.rotate(turn);
-            rounded(on, -7.0, -3.5, 14.0, 7.0, 3.5);
-            on.fill();
-            on.restore();
+            canvas.save();
+            let _ = canvas.translate(x, y);
+            let _ = canvas.rotate(angle);
+            rounded_rect_path(canvas, -7.0, -3.5, 14.0, 7.0, 3.5);
+            canvas.fill();
+            canvas.restore();
         }
         "hexagon" => {
             let corner = |at: i32| {
-                let turn = f64::from(at) * TAU / 6.0;
-                (x + 6.2 * math::cos(turn), y + 6.2 * math::sin(turn))
+                let angle = f64::from(at) * TAU / 6.0;
+                (x + 6.2 * math::cos(angle), y + 6.2 * math::sin(angle))
             };
-            path(on, &[corner(0), corner(1), corner(2), corner(3), corner(4), corner(5)], true);
-            on.fill();
+            polyline_path(canvas, &[corner(0), corner(1), corner(2), corner(3), corner(4), corner(5)], true);
+            canvas.fill();
         }
         _ => {
-            circle(on, x, y, 5.5);
-            on.fill();
+            circle_path(canvas, x, y, 5.5);
+            canvas.fill();
         }
     }
 }
 
 /// The cross where a message died.
-pub fn cross(on: &Canvas, theme: &Theme, x: f64, y: f64, size: f64) {
-    on.set_stroke_style_str(&theme.fault);
-    on.set_line_width(2.0);
-    on.begin_path();
-    on.move_to(x - size, y - size);
-    on.line_to(x + size, y + size);
-    on.move_to(x + size, y - size);
-    on.line_to(x - size, y + size);
-    on.stroke();
+pub fn draw_cross(canvas: &Canvas, theme: &Theme, x: f64, y: f64, size: f64) {
+    canvas.set_stroke_style_str(&theme.fault);
+    canvas.set_line_width(2.0);
+    canvas.begin_path();
+    canvas.move_to(x - size, y - size);
+    canvas.line_to(x + size, y + size);
+    canvas.move_to(x + size, y - size);
+    canvas.line_to(x - size, y + size);
+    canvas.stroke();
 }
 
 /// A crown above (x, y), hollow for a leader in doubt.
-pub fn crown(on: &Canvas, theme: &Theme, ink: &Ink, x: f64, y: f64, size: f64, hollow: bool) {
+pub fn draw_crown(canvas: &Canvas, theme: &Theme, ink: &Color, x: f64, y: f64, size: f64, hollow: bool) {
     let points =
         [(-10.0, 6.0), (-11.5, -6.0), (-5.0, -1.2), (0.0, -8.0), (5.0, -1.2), (11.5, -6.0), (10.0, 6.0)]
             .map(|(dx, dy)| (x + dx * size, y + dy * size));
-    path(on, &points, true);
-    on.set_fill_style_str(if hollow { &theme.stage } else { &ink.css });
-    on.fill();
-    on.set_stroke_style_str(&ink.css);
-    on.set_line_width(1.6);
-    on.stroke();
+    polyline_path(canvas, &points, true);
+    canvas.set_fill_style_str(if hollow { &theme.background } else { &ink.css });
+    canvas.fill();
+    canvas.set_stroke_style_str(&ink.css);
+    canvas.set_line_width(1.6);
+    canvas.stroke();
 }
 
 /// The icons of badges as paths on a 24 px square, made when the first badge is drawn.
 #[derive(Default)]
-pub struct Icons(OnceCell<Paths>);
+pub struct BadgeIcons(OnceCell<Paths>);
 
 struct Paths {
     slow: Option<Path2d>,
@@ -170,30 +178,30 @@ impl Paths {
     }
 }
 
-impl Icons {
+impl BadgeIcons {
     /// A badge: icon and amount.
-    pub fn badge(&self, on: &Canvas, theme: &Theme, x: f64, y: f64, kind: &str, amount: &str) {
-        circle(on, x, y, 11.0);
-        on.set_fill_style_str(&theme.stage);
-        on.fill();
+    pub fn draw_badge(&self, canvas: &Canvas, theme: &Theme, x: f64, y: f64, kind: &str, amount: &str) {
+        circle_path(canvas, x, y, 11.0);
+        canvas.set_fill_style_str(&theme.background);
+        canvas.fill();
         // What others hold of a node is a consequence, no fault.
         let held = matches!(kind, "left_out" | "waits_for_a_lock");
-        on.set_stroke_style_str(if held { &theme.ink } else { &theme.fault });
-        on.set_line_width(1.5);
-        on.stroke();
+        canvas.set_stroke_style_str(if held { &theme.text } else { &theme.fault });
+        canvas.set_line_width(1.5);
+        canvas.stroke();
         if let Some(icon) = self.0.get_or_init(Paths::new).of(kind) {
-            on.save();
-            let _ = on.translate(x - 7.0, y - 7.0);
-            let _ = on.scale(14.0 / 24.0, 14.0 / 24.0);
-            on.set_line_width(2.2);
-            on.stroke_with_path(icon);
-            on.restore();
+            canvas.save();
+            let _ = canvas.translate(x - 7.0, y - 7.0);
+            let _ = canvas.scale(14.0 / 24.0, 14.0 / 24.0);
+            canvas.set_line_width(2.2);
+            canvas.stroke_with_path(icon);
+            canvas.restore();
         }
         if !amount.is_empty() {
-            on.set_font(&format!("600 11px {}", theme.font));
-            on.set_text_align("left");
-            on.set_fill_style_str(&theme.fault);
-            let _ = on.fill_text(amount, x + 14.0, y + 4.0);
+            canvas.set_font(&format!("600 11px {}", theme.font));
+            canvas.set_text_align("left");
+            canvas.set_fill_style_str(&theme.fault);
+            let _ = canvas.fill_text(amount, x + 14.0, y + 4.0);
         }
     }
 }

@@ -1,0 +1,7 @@
+//! Breakpoints, which pause playback when a condition is met.
+//!
+//! This folder has the list and its editor. The session evaluates the conditions (`run::session::stops`).
+
+pub mod model;
+mod update;
+pub mod view;

@@ -1,0 +1,19 @@
+//! The Inspector tab, which describes the current selection.
+//!
+//! `view` picks the module for the selected `node`, `link`, `message`, `fault`, `violation` or invariant
+//! `breach`. A node's page also includes its `last_change`, its `internals`, its data `structures`, and a
+//! `console` for sending it a `command`. With nothing selected, the tab shows the scenario's `guide`.
+
+mod breach;
+pub mod command;
+mod console;
+mod fault;
+mod guide;
+mod internals;
+mod last_change;
+mod link;
+mod message;
+mod node;
+pub mod structures;
+pub mod view;
+mod violation;

@@ -1,0 +1,98 @@
+//! Converts probability distributions to and from the fields that edit them.
+
+use netsplit_lab::numbers;
+use netsplit_scenario::json::number as number_of;
+use netsplit_scenario::{Distribution, Duration};
+
+use crate::util::format::localize_decimal;
+
+/// A family of distributions that the setup panel can edit.
+pub struct DistributionKind {
+    pub id: &'static str,
+    /// The id of the message with its name.
+    pub label_id: &'static str,
+    /// The ids of the messages that name its parameters.
+    pub field_ids: &'static [&'static str],
+}
+
+/// The kinds of distribution that the page edits: its kind, and the messages that name it and its fields.
+pub const DISTRIBUTION_KINDS: [DistributionKind; 6] = [
+    DistributionKind { id: "constant", label_id: "law-constant", field_ids: &["law-value"] },
+    DistributionKind { id: "uniform", label_id: "law-uniform", field_ids: &["law-min", "law-max"] },
+    DistributionKind {
+        id: "log_normal",
+        label_id: "law-log-normal",
+        field_ids: &["law-median", "law-sigma"],
+    },
+    DistributionKind { id: "exponential", label_id: "law-exponential", field_ids: &["law-mean"] },
+    DistributionKind { id: "normal", label_id: "law-normal", field_ids: &["law-mean", "law-sd"] },
+    DistributionKind { id: "pareto", label_id: "law-pareto", field_ids: &["law-scale", "law-shape"] },
+];
+
+/// Kind of a distribution and its fields as text.
+pub fn to_fields(distribution: &Distribution) -> (&'static str, Vec<String>) {
+    match distribution {
+        Distribution::Constant(value) => ("constant", vec![value.to_string()]),
+        Distribution::Uniform { min, max } => ("uniform", vec![min.to_string(), max.to_string()]),
+        Distribution::LogNormal { median, sigma } => {
+            ("log_normal", vec![median.to_string(), localize_decimal(&sigma.to_string())])
+        }
+        Distribution::Exponential { mean } => ("exponential", vec![mean.to_string()]),
+        Distribution::Normal { mean, sd } => ("normal", vec![mean.to_string(), sd.to_string()]),
+        Distribution::Pareto { scale, shape } => {
+            ("pareto", vec![scale.to_string(), localize_decimal(&shape.to_string())])
+        }
+        Distribution::Mixture { .. } => ("mixture", Vec::new()),
+        Distribution::Empirical { .. } => ("empirical", Vec::new()),
+    }
+}
+
+/// The distribution of this kind with these fields; nothing where one cannot be read.
+pub fn from_fields(kind: &str, fields: &[String]) -> Option<Distribution> {
+    let span = |at: usize| fields.get(at).and_then(|text| numbers::typed(text).parse::<Duration>().ok());
+    let real = |at: usize| fields.get(at).and_then(|text| number_of(&numbers::typed(text)));
+    Some(match kind {
+        "constant" => Distribution::Constant(span(0)?),
+        "uniform" => {
+            let (a, b) = (span(0)?, span(1)?);
+            Distribution::Uniform { min: a.min(b), max: a.max(b) }
+        }
+        "log_normal" => {
+            Distribution::LogNormal { median: span(0)?, sigma: real(1).filter(|s| (0.0..=5.0).contains(s))? }
+        }
+        "exponential" => Distribution::Exponential { mean: span(0)? },
+        "normal" => Distribution::Normal { mean: span(0)?, sd: span(1)? },
+        "pareto" => {
+            Distribution::Pareto { scale: span(0)?, shape: real(1).filter(|s| (0.1..=100.0).contains(s))? }
+        }
+        _ => return None,
+    })
+}
+
+/// The same law in another kind, about as long.
+pub fn convert(distribution: &Distribution, kind: &str) -> Option<Distribution> {
+    let middle = Duration(typical_value(distribution).max(1_000));
+    let half = Duration(middle.0 / 2);
+    Some(match kind {
+        "constant" => Distribution::Constant(middle),
+        "uniform" => Distribution::Uniform { min: half, max: Duration(middle.0 + half.0) },
+        "log_normal" => Distribution::LogNormal { median: middle, sigma: 0.5 },
+        "exponential" => Distribution::Exponential { mean: middle },
+        "normal" => Distribution::Normal { mean: middle, sd: Duration(middle.0 / 4) },
+        "pareto" => Distribution::Pareto { scale: half, shape: 2.0 },
+        _ => return None,
+    })
+}
+
+/// About how long it is (ns): a median or a mean.
+pub fn typical_value(distribution: &Distribution) -> u64 {
+    match distribution {
+        Distribution::Constant(value) => value.0,
+        Distribution::Uniform { min, max } => min.0 / 2 + max.0 / 2,
+        Distribution::Normal { mean, .. } | Distribution::Exponential { mean } => mean.0,
+        Distribution::LogNormal { median, .. } => median.0,
+        Distribution::Pareto { scale, .. } => scale.0.saturating_mul(3) / 2,
+        Distribution::Mixture { parts } => parts.first().map_or(0, |part| typical_value(&part.of)),
+        Distribution::Empirical { quantiles } => quantiles.get(quantiles.len() / 2).map_or(0, |q| q.0),
+    }
+}

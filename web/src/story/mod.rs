@@ -1,0 +1,11 @@
+//! Stories and automatic playback speed.
+//!
+//! A story is a scenario with narrated moments. `lookahead` simulates a copy of the run ahead of the cursor
+//! to find out when those moments occur and where playback should slow down. Story mode replaces the panels
+//! with the narration, a `timeline` scaled to viewing time, and an `ending` card.
+
+pub mod ending;
+pub mod lookahead;
+pub mod timeline;
+pub mod update;
+pub mod view;

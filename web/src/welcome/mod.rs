@@ -1,0 +1,10 @@
+//! The welcome screen for first-time visitors: one cluster, one metric and one suggested action.
+//!
+//! Almost any other interaction opens the full workbench around the same run. `prerender` generates the
+//! static copy of this screen that is visible while the app loads.
+
+#[cfg(test)]
+mod prerender;
+pub mod scenarios;
+mod update;
+pub mod view;
