@@ -295,8 +295,18 @@ lost-writes = { $count ->
     [0] .
    *[other] {" "}und { $more } weitere.
  }
+    .headline = { $count ->
+        [one] Ein bestätigter Schreibvorgang ist
+       *[other] { $count } bestätigte Schreibvorgänge sind
+     } weg
+    .detail = { $which }{ $more ->
+        [0] .
+       *[other] {" "}und { $more } weitere.
+     }
 invariant-every-key-reached = Jeder Schlüssel ist erreichbar
 unreached = Niemand erreicht Schlüssel { $key }: Alle { $count } Anfragen danach sind in den letzten 10 s gescheitert, andere wurden beantwortet.
+    .headline = Niemand erreicht Schlüssel { $key }
+    .detail = Alle { $count } Anfragen danach sind in den letzten 10 s gescheitert, andere wurden beantwortet.
 judged-live-kept = { $count ->
     [one] { $count } Antwort
    *[other] { $count } Antworten

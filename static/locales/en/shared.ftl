@@ -295,8 +295,18 @@ lost-writes = { $count ->
     [0] .
    *[other] , and { $more } more.
  }
+    .headline = { $count ->
+        [one] An acknowledged write is
+       *[other] { $count } acknowledged writes are
+     } gone
+    .detail = { $which }{ $more ->
+        [0] .
+       *[other] , and { $more } more.
+     }
 invariant-every-key-reached = requests reach every key
 unreached = Nobody reaches key { $key }: all { $count } requests for it in the last 10 s failed, and others were answered.
+    .headline = Nobody reaches key { $key }
+    .detail = all { $count } requests for it in the last 10 s failed, and others were answered.
 judged-live-kept = { $count ->
     [one] { $count } answer
    *[other] { $count } answers

@@ -295,8 +295,18 @@ lost-writes = { $count ->
     [0] .
    *[other] , y { $more } más.
  }
+    .headline = { $count ->
+        [one] Ha desaparecido una escritura confirmada
+       *[other] Han desaparecido { $count } escrituras confirmadas
+     }
+    .detail = { $which }{ $more ->
+        [0] .
+       *[other] , y { $more } más.
+     }
 invariant-every-key-reached = acceso a todas las claves
 unreached = Nadie llega a la clave { $key }: sus { $count } peticiones de los últimos 10 s fallaron, y otras tuvieron respuesta.
+    .headline = Nadie llega a la clave { $key }
+    .detail = sus { $count } peticiones de los últimos 10 s fallaron, y otras tuvieron respuesta.
 judged-live-kept = { $count ->
     [one] { $count } respuesta
    *[other] { $count } respuestas

@@ -4,7 +4,9 @@ use netsplit_protocols::registry;
 use netsplit_scenario::{Mode, Scenario};
 use netsplit_sim::declare::Layout;
 
-use crate::{declared, text};
+use crate::catalog::params::{resolve_settings, to_sim_distribution};
+use crate::i18n::numbers::{format_decimal, format_duration};
+use crate::i18n::text;
 
 /// A word about a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,25 +23,25 @@ pub fn advice(scenario: &Scenario) -> Vec<Advice> {
     let Some(algorithm) = registry::find(&scenario.system.pattern, &scenario.system.algorithm) else {
         return Vec::new();
     };
-    let settings = declared::settings(algorithm.params, &[&scenario.system.params]);
+    let settings = resolve_settings(algorithm.params, &[&scenario.system.params]);
     let has = |id: &str| settings.get(id).is_some();
     let workload = &scenario.workload;
     let mut all = Vec::new();
     let mut say = |param: &'static str, id: &str, args: &[(&str, String)]| {
-        all.push(Advice { param, sentence: text::say(id, args) });
+        all.push(Advice { param, sentence: text::translate(id, args) });
     };
     // A request and its answer, through a balancer twice as many ways.
-    let latency = declared::distribution(&scenario.network.latency).mean();
+    let latency = to_sim_distribution(&scenario.network.latency).mean();
     let ways = if algorithm.layout == Layout::Tiers { 4.0 } else { 2.0 };
     let trip = latency * ways;
-    let span = |nanos: f64| text::span(nanos as u64);
+    let span = |nanos: f64| format_duration(nanos as u64);
     if (workload.timeout.0 as f64) < trip {
         say("timeout", "advice-timeout", &[("trip", span(trip))]);
     }
     if has("election_min") && has("heartbeat") {
         let (least, heartbeat) = (settings.duration("election_min"), settings.duration("heartbeat"));
         if least <= heartbeat {
-            say("election_min", "advice-heartbeat", &[("heartbeat", text::span(heartbeat))]);
+            say("election_min", "advice-heartbeat", &[("heartbeat", format_duration(heartbeat))]);
         } else if (least as f64) < latency * 2.0 {
             say("election_min", "advice-election", &[("trip", span(latency * 2.0))]);
         }
@@ -50,7 +52,7 @@ pub fn advice(scenario: &Scenario) -> Vec<Advice> {
     if has("check_interval") && settings.duration("check_interval") > 0 {
         let (interval, limit) = (settings.duration("check_interval"), settings.duration("check_timeout"));
         if limit > interval {
-            say("check_timeout", "advice-check", &[("interval", text::span(interval))]);
+            say("check_timeout", "advice-check", &[("interval", format_duration(interval))]);
         } else if (limit as f64) < latency * 2.0 {
             say("check_timeout", "advice-check-trip", &[("trip", span(latency * 2.0))]);
         }
@@ -61,7 +63,7 @@ pub fn advice(scenario: &Scenario) -> Vec<Advice> {
         let copies = if has("fan_out") { settings.int("fan_out").max(1) as f64 } else { 1.0 };
         let load = workload.rate * copies * settings.law("service").mean() / 1e9 / room;
         if load > 1.0 {
-            say("rate", "advice-load", &[("load", text::decimal(load, 2))]);
+            say("rate", "advice-load", &[("load", format_decimal(load, 2))]);
         }
     }
     all
@@ -70,11 +72,14 @@ pub fn advice(scenario: &Scenario) -> Vec<Advice> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::catalog::declarations::catalog;
+    use crate::catalog::defaults::default_scenario;
+    use crate::catalog::gallery;
     use netsplit_scenario::{Distribution, Duration};
     use serde_json::json;
 
     fn of(pattern: &str, algorithm: &str, change: impl Fn(&mut Scenario)) -> Vec<&'static str> {
-        let mut scenario = crate::default_scenario(pattern, algorithm);
+        let mut scenario = default_scenario(pattern, algorithm);
         assert_eq!(advice(&scenario), [], "{algorithm}: its defaults");
         change(&mut scenario);
         let advice = advice(&scenario);
@@ -113,10 +118,10 @@ mod tests {
 
     #[test]
     fn the_gallery_means_what_it_says() {
-        let meant: Vec<String> = crate::gallery()
+        let meant: Vec<String> = gallery::gallery()
             .iter()
             .filter_map(|entry| {
-                let scenario = netsplit_scenario::read(entry.json, declared::shared()).ok()?;
+                let scenario = netsplit_scenario::read(entry.json, catalog()).ok()?;
                 let advice = advice(&scenario);
                 (!advice.is_empty()).then(|| format!("{}: {}", entry.id, advice[0].param))
             })

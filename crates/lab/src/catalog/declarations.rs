@@ -5,53 +5,35 @@ use std::sync::OnceLock;
 
 use netsplit_protocols::aliases::Alias;
 use netsplit_protocols::operations::Object;
-use netsplit_protocols::registry::{self, Algorithm, Hues, Preset, PresetValue};
-pub use netsplit_protocols::registry::{ASKED, folder};
+use netsplit_protocols::registry::{self, Algorithm, Preset, PresetValue};
 use netsplit_scenario::catalogue::{
-    ActionDecl, AlgorithmDecl, Catalogue, Control, FaultDecl, NodeCount, NodeUse, OPERATIONS, ParamDecl,
-    ParamKind, PatternDecl, PresetDecl, PresetValueDecl, RoleCount, RoleDecl, TargetKind,
+    ActionDecl, AlgorithmDecl, Catalogue, FaultDecl, NodeCount, NodeUse, OPERATIONS, ParamDecl, ParamKind,
+    PatternDecl, PresetDecl, PresetValueDecl, RoleCount, RoleDecl, TargetKind,
 };
 use netsplit_scenario::product::{AliasDecl, ProductDecl, ProductNames};
-use netsplit_scenario::{
-    Distribution, Duration, LazyAlgorithm, Mode, ParamValue, Scenario, Transport, declarations, to_value,
-};
-use netsplit_sim::declare::{Kind, NodeRole, Param, Settings, Value};
-use netsplit_sim::distribution::Distribution as Law;
+use netsplit_scenario::{LazyAlgorithm, declarations};
+use netsplit_sim::declare::{Kind, NodeRole, Param};
 use netsplit_sim::fault::{FAULTS, Target};
-use netsplit_sim::network::Transport as Links;
-use serde_json::Value as Json;
 
-use crate::called;
-use crate::promised;
-use crate::text;
+use crate::catalog::defaults::default_transport;
+use crate::catalog::params::{declare_param, value_to_json};
+use crate::catalog::promises::promise_ids;
+use crate::i18n::{labels, text};
 
-/// What a number of some algorithm is called: as its series is, with the chart that it shares with others; one that is no
-/// series has a name of its own.
-pub(crate) fn value_label(id: &str) -> String {
-    let mut all =
-        registry::algorithms().flat_map(|algorithm| algorithm.series.iter().map(move |it| (algorithm, it)));
-    match all.find(|(_, series)| series.id == id) {
-        Some((algorithm, series)) if series.chart.is_empty() => called::series(algorithm, series),
-        Some((algorithm, series)) => {
-            let chart = text::say(&format!("chart-{}", series.chart), &[]);
-            format!("{chart}, {}", called::series(algorithm, series))
-        }
-        None => text::say(&format!("value-{}", id.replace('_', "-")), &[]),
-    }
-}
+pub use netsplit_protocols::registry::{ASKED, folder};
 
 /// The engine's semantics number: raised whenever the trace of an unchanged scenario changes.
 pub const ENGINE_SEMANTICS: u32 = 5;
 
 /// Everything that there is to choose from.
 #[must_use]
-pub fn catalogue() -> Catalogue {
-    shared().clone()
+pub fn owned_catalog() -> Catalogue {
+    catalog().clone()
 }
 
 /// The same, made once.
 #[must_use]
-pub fn shared() -> &'static Catalogue {
+pub fn catalog() -> &'static Catalogue {
     static CATALOGUE: OnceLock<Catalogue> = OnceLock::new();
     CATALOGUE.get_or_init(|| Catalogue {
         engine: ENGINE_SEMANTICS,
@@ -59,7 +41,7 @@ pub fn shared() -> &'static Catalogue {
             .iter()
             .map(|pattern| PatternDecl {
                 id: pattern.id.to_owned(),
-                label: called::pattern(pattern.id),
+                label: labels::pattern(pattern.id),
                 algorithms: netsplit_protocols::registry::algorithms_of(pattern)
                     .map(|known| {
                         LazyAlgorithm::new(known.id, || algorithm(known)).with_names(|| product_names(known))
@@ -73,8 +55,8 @@ pub fn shared() -> &'static Catalogue {
             .iter()
             .map(|fault| FaultDecl {
                 kind: fault.id.to_owned(),
-                label: called::fault(fault.id),
-                help: text::say(&format!("fault-{}.help", fault.id.replace('_', "-")), &[]),
+                label: labels::fault(fault.id),
+                help: text::translate(&format!("fault-{}.help", fault.id.replace('_', "-")), &[]),
                 target: match fault.target {
                     Target::Node => TargetKind::Node,
                     Target::Link => TargetKind::Link,
@@ -85,71 +67,38 @@ pub fn shared() -> &'static Catalogue {
                 has_duration: fault.lasts,
                 params: worded_alike(
                     &format!("fault-{}", fault.id),
-                    fault.params.iter().map(param).collect(),
+                    fault.params.iter().map(declare_param).collect(),
                 ),
             })
             .collect(),
     })
 }
 
-/// A scenario to begin with: the system's own defaults under a load that shows something.
-#[must_use]
-pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
-    let mut scenario = Scenario::new(pattern, algorithm);
-    let start = registry::find(pattern, algorithm).map_or(Algorithm::PLAIN.start, |known| known.start);
-    for (param, value) in start.params {
-        scenario.system.params.insert((*param).to_owned(), said_as(value));
-    }
-    if start.rate > 0.0 {
-        scenario.workload.mode = Mode::Open;
-        scenario.workload.rate = start.rate;
-    } else {
-        scenario.workload.think = Distribution::Exponential { mean: Duration(20_000_000) };
-    }
-    scenario
-}
-
-/// The transport that `auto` means for an algorithm.
-#[must_use]
-pub fn transport(algorithm: &Algorithm) -> Transport {
-    match algorithm.transport {
-        Links::Datagram => Transport::Datagram,
-        Links::Stream => Transport::Stream,
-    }
-}
-
-/// Whether hues tell shards apart in a run of this scenario, and not terms.
-#[must_use]
-pub fn hues_are_shards(scenario: &Scenario) -> bool {
-    let system = &scenario.system;
-    registry::find(&system.pattern, &system.algorithm).is_some_and(|known| known.hues == Hues::Shards)
-}
-
 fn algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
     let (min, max, default) = algorithm.nodes;
     AlgorithmDecl {
         id: algorithm.id.to_owned(),
-        label: called::name(algorithm),
-        summary: called::summary(algorithm),
+        label: labels::system_name(algorithm),
+        summary: labels::system_summary(algorithm),
         instead: (!algorithm.instead.is_empty()).then(|| algorithm.instead.to_owned()),
         semantics: algorithm.semantics,
         nodes: NodeCount { min, max, default },
-        transport: transport(algorithm),
+        transport: default_transport(algorithm),
         params: algorithm.params.iter().map(|it| worded(algorithm, it)).collect(),
         presets: algorithm
             .presets
             .iter()
             .map(|said| of_its_own(preset(algorithm, said), algorithm))
             .collect(),
-        messages: kinds(algorithm).into_iter().map(str::to_owned).collect(),
+        messages: message_labels(algorithm).into_iter().map(str::to_owned).collect(),
         former: algorithm.former.iter().map(|(before, _)| (*before).to_owned()).collect(),
         actions: algorithm
             .actions
             .iter()
             .map(|action| ActionDecl {
                 kind: action.id.to_owned(),
-                label: called::action(algorithm, action),
-                help: called::action(algorithm, action),
+                label: labels::action(algorithm, action),
+                help: labels::action(algorithm, action),
                 node: match (action.id, action.on_node) {
                     (ADD_NODE, _) => NodeUse::New,
                     (_, true) => NodeUse::Required,
@@ -159,7 +108,7 @@ fn algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
             })
             .collect(),
         operations: operations(algorithm),
-        promises: promised::promises(algorithm),
+        promises: promise_ids(algorithm),
         roles: algorithm.roles.iter().filter(|role| !role.client).map(|r| role(algorithm, r)).collect(),
     }
 }
@@ -173,7 +122,7 @@ fn product_names(algorithm: &Algorithm) -> ProductNames {
         name: alias.name.to_owned(),
         param: alias.param.to_owned(),
         unit: alias.unit.to_owned(),
-        values: alias.values.iter().map(|(text, value)| ((*text).to_owned(), said_as(value))).collect(),
+        values: alias.values.iter().map(|(text, value)| ((*text).to_owned(), value_to_json(value))).collect(),
         nonzero: alias.nonzero,
     };
     ProductNames {
@@ -183,7 +132,7 @@ fn product_names(algorithm: &Algorithm) -> ProductNames {
 }
 
 /// What its kinds of message are called, each name once.
-pub(crate) fn kinds(algorithm: &Algorithm) -> Vec<&'static str> {
+pub(crate) fn message_labels(algorithm: &Algorithm) -> Vec<&'static str> {
     let mut names: Vec<&'static str> = Vec::new();
     for kind in algorithm.messages {
         if !names.contains(&kind.label) {
@@ -235,60 +184,22 @@ fn role(algorithm: &Algorithm, role: &NodeRole) -> RoleDecl {
 }
 
 fn worded_alike(of: &str, params: Vec<ParamDecl>) -> Vec<ParamDecl> {
-    params.into_iter().map(|decl| called::alike(of, decl)).collect()
+    params.into_iter().map(|decl| labels::localize_common_param(of, decl)).collect()
 }
 
 /// A parameter with what its system calls it.
 fn worded(algorithm: &Algorithm, declared: &Param) -> ParamDecl {
-    let mut decl = param(declared);
-    decl.label = called::param(algorithm, declared);
-    decl.help = called::help(algorithm, declared);
-    decl.unit = called::unit(algorithm, declared);
-    decl.group = called::group(algorithm, declared);
+    let mut decl = declare_param(declared);
+    decl.label = labels::param(algorithm, declared);
+    decl.help = labels::param_help(algorithm, declared);
+    decl.unit = labels::param_unit(algorithm, declared);
+    decl.group = labels::param_group(algorithm, declared);
     if let (ParamKind::Choice { options }, Kind::Choice(known)) = (&mut decl.kind, declared.kind) {
         for (option, known) in options.iter_mut().zip(known) {
-            option.1 = called::option(algorithm, declared, *known);
+            option.1 = labels::param_option(algorithm, declared, *known);
         }
     }
     decl
-}
-
-fn param(param: &Param) -> ParamDecl {
-    let (kind, default, control) = match param.kind {
-        Kind::Bool(default) => (ParamKind::Bool, Json::from(default), Control::Switch),
-        Kind::Int(default, min, max) => {
-            let control = if max - min <= 200 { Control::Slider { log: false } } else { Control::Number };
-            (ParamKind::Int { min, max }, Json::from(default), control)
-        }
-        Kind::Real(default, min, max) => {
-            let log = min > 0.0 && max / min > 1000.0;
-            (ParamKind::Real { min, max }, Json::from(default), Control::Slider { log })
-        }
-        Kind::Duration(default, min, max) => (
-            ParamKind::Duration { min: Duration(min), max: Duration(max) },
-            to_value(&Duration(default)),
-            Control::Slider { log: true },
-        ),
-        Kind::Choice(options) => {
-            let owned = options.iter().map(|(id, label)| ((*id).to_owned(), (*label).to_owned())).collect();
-            let control = if options.len() <= 3 { Control::Segmented } else { Control::Select };
-            (ParamKind::Choice { options: owned }, Json::from(options.first().map_or("", |o| o.0)), control)
-        }
-        Kind::Law(law, max) => {
-            let law = spread(&law.distribution());
-            (ParamKind::Distribution { max: Duration(max) }, law, Control::Distribution)
-        }
-    };
-    ParamDecl {
-        id: param.id.to_owned(),
-        label: param.label.to_owned(),
-        help: param.help.to_owned(),
-        unit: param.unit.to_owned(),
-        group: param.group.to_owned(),
-        kind,
-        default,
-        control,
-    }
 }
 
 /// A preset without values for parameters that only other algorithms have.
@@ -300,127 +211,27 @@ fn of_its_own(mut preset: PresetDecl, algorithm: &Algorithm) -> PresetDecl {
 fn preset(algorithm: &Algorithm, preset: &Preset) -> PresetDecl {
     let value = |said: &PresetValue| PresetValueDecl {
         param: said.param.to_owned(),
-        value: said_as(&said.value),
+        value: value_to_json(&said.value),
         source: said.source.to_owned(),
     };
     PresetDecl {
         id: preset.id.to_owned(),
-        label: called::preset(algorithm, preset),
-        summary: called::preset_summary(algorithm, preset),
+        label: labels::preset(algorithm, preset),
+        summary: labels::preset_summary(algorithm, preset),
         values: preset.values.iter().map(value).collect(),
     }
-}
-
-/// A value as a document says it.
-fn said_as(value: &Value) -> Json {
-    match value {
-        Value::Bool(value) => Json::from(*value),
-        Value::Int(value) => Json::from(*value),
-        Value::Real(value) => Json::from(*value),
-        Value::Duration(span) => to_value(&Duration(*span)),
-        Value::Choice(id) => Json::from(*id),
-        Value::Law(law) => spread(law),
-    }
-}
-
-/// Settings by a table: the declared defaults, then what each of `layers` says.
-#[must_use]
-pub fn settings(table: &[Param], layers: &[&netsplit_scenario::Params]) -> Settings {
-    let mut settings = Settings::defaults(table);
-    for declared in table {
-        let decl = param(declared);
-        for layer in layers {
-            let Some(read) = layer.get(declared.id).and_then(|value| decl.read(value)) else { continue };
-            if let Some(value) = value(declared, read) {
-                // The id is from the table that the settings were made of.
-                let _ = settings.set(declared.id, value);
-            }
-        }
-    }
-    settings
-}
-
-fn value(declared: &Param, read: ParamValue) -> Option<Value> {
-    Some(match (read, declared.kind) {
-        (ParamValue::Bool(value), Kind::Bool(_)) => Value::Bool(value),
-        (ParamValue::Int(value), Kind::Int(_, min, max)) => Value::Int(value.clamp(min, max)),
-        (ParamValue::Real(value), Kind::Real(_, min, max)) => Value::Real(value.clamp(min, max)),
-        (ParamValue::Duration(value), Kind::Duration(_, min, max)) => {
-            Value::Duration(value.0.clamp(min, max))
-        }
-        (ParamValue::Text(text), Kind::Choice(options)) => {
-            Value::Choice(options.iter().find(|(id, _)| *id == text)?.0)
-        }
-        (ParamValue::Distribution(law), Kind::Law(..)) => Value::Law(distribution(&law)),
-        _ => return None,
-    })
-}
-
-/// The laws that a declaration can hold, as a document says them. Any other is null, which the check of the catalogue
-/// refuses.
-fn spread(law: &Law) -> Json {
-    to_value(&match law {
-        Law::Constant(span) => Distribution::Constant(Duration(*span)),
-        Law::Uniform { min, max } => Distribution::Uniform { min: Duration(*min), max: Duration(*max) },
-        Law::Exponential { mean } => Distribution::Exponential { mean: Duration(*mean) },
-        Law::LogNormal { median, sigma } => {
-            Distribution::LogNormal { median: Duration(*median), sigma: *sigma }
-        }
-        _ => return Json::Null,
-    })
-}
-
-/// A document's distribution as the engine's.
-#[must_use]
-pub fn distribution(law: &Distribution) -> Law {
-    match law {
-        Distribution::Constant(span) => Law::Constant(span.0),
-        Distribution::Uniform { min, max } => Law::Uniform { min: min.0, max: max.0 },
-        Distribution::Normal { mean, sd } => Law::Normal { mean: mean.0, sd: sd.0 },
-        Distribution::LogNormal { median, sigma } => Law::LogNormal { median: median.0, sigma: *sigma },
-        Distribution::Exponential { mean } => Law::Exponential { mean: mean.0 },
-        Distribution::Pareto { scale, shape } => Law::Pareto { scale: scale.0, shape: *shape },
-        Distribution::Mixture { parts } => {
-            Law::Mixture(parts.iter().map(|part| (part.weight, distribution(&part.of))).collect())
-        }
-        Distribution::Empirical { quantiles } => Law::Empirical(quantiles.iter().map(|q| q.0).collect()),
-    }
-}
-
-/// Spans (ns) that stand for a law, at equal steps of probability, the shortest first.
-#[must_use]
-pub fn quantiles(law: &Distribution) -> Vec<u64> {
-    const STEPS: u64 = 1000;
-    let law = distribution(law);
-    let word = |step: u64| (u64::MAX / STEPS) * step + u64::MAX / (2 * STEPS);
-    let mut spans: Vec<u64> = (0..STEPS).map(|step| law.sample(word(step))).collect();
-    netsplit_sim::small::sort_by_key(&mut spans, |span| *span);
-    spans
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use netsplit_sim::declare::Value;
+    use netsplit_sim::distribution::Distribution as Law;
 
     #[test]
     fn the_catalogue_is_sound() {
-        let problems = netsplit_scenario::validate::catalogue_problems(shared());
+        let problems = netsplit_scenario::validate::catalogue_problems(catalog());
         assert!(problems.is_empty(), "{problems}");
-    }
-
-    #[test]
-    fn every_number_has_a_name() {
-        let mut nameless = std::collections::BTreeSet::new();
-        for pattern in &registry::PATTERNS {
-            for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
-                let scenario = default_scenario(pattern.id, algorithm.id);
-                let mut x = crate::Experiment::open(&scenario).expect("valid");
-                x.seek(2_000_000_000);
-                let ids = x.report().metrics.own.into_keys();
-                nameless.extend(ids.filter(|id| value_label(id).starts_with("value-")));
-            }
-        }
-        assert!(nameless.is_empty(), "{nameless:?}");
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The scenarios that ship with netsplit, once its [`words`] are there.
+//! The scenarios that ship with netsplit, once its [`bundle`] are there.
 
 use std::sync::OnceLock;
 
@@ -8,7 +8,8 @@ use netsplit_sim::small;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::words;
+pub use crate::compat::gallery::*;
+use crate::i18n::bundle;
 
 /// A scenario of the gallery.
 #[derive(Clone, Copy, Debug, Serialize)]
@@ -55,7 +56,7 @@ fn entry(line: &'static str) -> Option<GalleryEntry> {
 #[must_use]
 pub fn gallery() -> &'static [GalleryEntry] {
     // Nothing is kept of a gallery that has not come yet.
-    let text = words::parts().1;
+    let text = bundle::sections().1;
     if text.is_empty() {
         return &[];
     }
@@ -78,7 +79,7 @@ pub fn is_lesson(id: &str) -> bool {
 /// All lessons and challenges that ship with netsplit, by their ids.
 #[must_use]
 pub fn lessons() -> &'static [GalleryEntry] {
-    let text = words::parts().1;
+    let text = bundle::sections().1;
     if text.is_empty() {
         return &[];
     }
@@ -88,7 +89,7 @@ pub fn lessons() -> &'static [GalleryEntry] {
 /// The document of this id, without a look at any other.
 #[must_use]
 pub fn document(id: &str) -> Option<&'static str> {
-    words::parts()
+    bundle::sections()
         .1
         .lines()
         .filter_map(|line| line.split_once('\t'))
@@ -97,7 +98,7 @@ pub fn document(id: &str) -> Option<&'static str> {
 }
 
 /// Says a run of the gallery's in the words that are spoken here: its document has those of whoever made it.
-pub fn retell(run: &mut Scenario) {
+pub fn localize(run: &mut Scenario) {
     let text = run.view.story.as_deref().and_then(document);
     let Some(told) = text.and_then(|text| from_value::<Scenario>(&json::parse(text).ok()?).ok()) else {
         return;
@@ -120,9 +121,9 @@ pub fn retell(run: &mut Scenario) {
 }
 
 /// Whether a run has the texts of the gallery's scenario that it names, as they are said here.
-pub(crate) fn is_told(run: &Scenario) -> bool {
+pub(crate) fn has_gallery_texts(run: &Scenario) -> bool {
     let mut told = run.clone();
-    retell(&mut told);
+    localize(&mut told);
     told == *run
 }
 

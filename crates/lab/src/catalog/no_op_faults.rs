@@ -4,16 +4,19 @@ use netsplit_protocols::registry;
 use netsplit_scenario::catalogue::AlgorithmDecl;
 use netsplit_scenario::{Mode, Scenario, Transport};
 
-use crate::{declared, text};
+use crate::catalog::declarations::ADD_NODE;
+use crate::catalog::defaults::default_transport;
+use crate::catalog::params::resolve_settings;
+use crate::i18n::text;
 
 /// Why a fault of this kind does nothing in a run of this scenario; nothing where it does something.
 #[must_use]
-pub fn idle(scenario: &Scenario, kind: &str) -> Option<String> {
+pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
     let system = &scenario.system;
     let algorithm = registry::find(&system.pattern, &system.algorithm)?;
-    let uses = (algorithm.uses)(&declared::settings(algorithm.params, &[&system.params]));
+    let uses = (algorithm.uses)(&resolve_settings(algorithm.params, &[&system.params]));
     let streams = || {
-        let auto = || declared::transport(algorithm);
+        let auto = || default_transport(algorithm);
         let stream = |said: Transport| match said {
             Transport::Auto => auto() == Transport::Stream,
             said => said == Transport::Stream,
@@ -32,16 +35,16 @@ pub fn idle(scenario: &Scenario, kind: &str) -> Option<String> {
         "duplicate" | "reorder" | "duplicate_message" if streams() => "streams",
         _ => return None,
     };
-    Some(text::say(&format!("idle-{why}"), &[]))
+    Some(text::translate(&format!("idle-{why}"), &[]))
 }
 
 /// Whether servers come and go in a run of this algorithm by its own protocol; or else why not.
 ///
 /// # Errors
 /// The reason, in a sentence.
-pub fn membership(algorithm: &AlgorithmDecl) -> Result<(), String> {
-    if algorithm.actions.iter().any(|action| action.kind == declared::ADD_NODE) {
+pub fn check_membership_changes(algorithm: &AlgorithmDecl) -> Result<(), String> {
+    if algorithm.actions.iter().any(|action| action.kind == ADD_NODE) {
         return Ok(());
     }
-    Err(text::say(&format!("members-{}", algorithm.id.replace('_', "-")), &[]))
+    Err(text::translate(&format!("members-{}", algorithm.id.replace('_', "-")), &[]))
 }

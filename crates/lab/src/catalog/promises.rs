@@ -5,7 +5,7 @@ use netsplit_sim::declare::Settings;
 
 /// The ids of its promises, each once: those under the defaults, then those that other settings add. An invariant judges each of
 /// these, so that its record names it.
-pub(crate) fn promises(algorithm: &Algorithm) -> Vec<String> {
+pub(crate) fn promise_ids(algorithm: &Algorithm) -> Vec<String> {
     let usual = (algorithm.promises)(&Settings::defaults(algorithm.params));
     let more = algorithm.invariants.iter().map(|invariant| invariant.promise);
     let mut all: Vec<String> = Vec::new();
@@ -25,7 +25,7 @@ mod tests {
     use netsplit_sim::draw;
 
     use super::*;
-    use crate::Experiment;
+    use crate::catalog::declarations::catalog;
 
     /// Any value that a parameter can have; of numbers the least, the greatest or the default.
     fn any(param: &Param, word: u64) -> Value {
@@ -45,7 +45,7 @@ mod tests {
     fn every_promise_under_any_settings_can_be_expected_and_no_other() {
         let mut wrong = Vec::new();
         for algorithm in registry::algorithms() {
-            let known = promises(algorithm);
+            let known = promise_ids(algorithm);
             let mut seen: Vec<&str> = Vec::new();
             for round in 0..200 {
                 let mut settings = Settings::defaults(algorithm.params);
@@ -64,6 +64,6 @@ mod tests {
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
         let mut scenario = Scenario::new("replication", "kafka");
         scenario.expect = ["exactly_once", "read_committed", "all_at_once"].map(str::to_owned).to_vec();
-        assert!(Experiment::open(&scenario).is_ok());
+        assert!(netsplit_scenario::validate(netsplit_scenario::to_value(&scenario), catalog()).is_ok());
     }
 }

@@ -1,21 +1,25 @@
 //! Whether clients were answered. A run that ends cannot refute that an answer comes some day; what it can show is a spell in
-//! which somebody waited and nobody was answered, for longer than a fault is felt after its end ([`verdict::recent`]).
+//! which somebody waited and nobody was answered, for longer than a fault is felt after its end ([`recovery_time`]).
 
 use netsplit_checker::{Event, Outcome};
-use netsplit_sim::declare::Condition;
+use netsplit_sim::declare::{Aspect, Condition};
 
-use super::Found;
-use crate::experiment::Experiment;
-use crate::operator;
-use crate::text::{self, say};
-use crate::verdict;
+use crate::check::assumptions::{fault_breaks, has_failing_backend, is_network_too_slow};
+use crate::check::grade::Grade;
+use crate::check::promises::Evidence;
+use crate::check::remedy::operator_waits;
+use crate::i18n::numbers::{format_duration, format_time};
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+use crate::run::timeline::faults::FaultBlock;
+use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, recovery_time};
 
 /// Who asks nothing for so long waits for nothing (ns).
 const IDLE: u64 = 1_000_000_000;
 
 /// A spell in which somebody waited.
 #[derive(Clone, Copy)]
-pub(super) struct Spell {
+pub(super) struct WaitingPeriod {
     pub from: u64,
     pub to: u64,
     /// The first that was asked for in it, and not before.
@@ -23,12 +27,12 @@ pub(super) struct Spell {
 }
 
 /// The spells between answers in which somebody waited, and how many answers there were.
-pub(super) fn spells(x: &Experiment) -> (Vec<Spell>, usize) {
+pub(super) fn waiting_periods(x: &Experiment) -> (Vec<WaitingPeriod>, usize) {
     let (mut spells, mut answers) = (Vec::new(), 0);
     let (mut waiting, mut ended) = (0_usize, 0);
-    let mut open: Option<Spell> = None;
-    for (index, record) in x.history().prefix(x.events()).iter().enumerate() {
-        if !x.history().is_load(record) {
+    let mut open: Option<WaitingPeriod> = None;
+    for (index, record) in x.instance().history().prefix(x.events()).iter().enumerate() {
+        if !x.instance().history().is_load(record) {
             continue;
         }
         let time = record.time;
@@ -36,9 +40,9 @@ pub(super) fn spells(x: &Experiment) -> (Vec<Spell>, usize) {
             Event::Invoke(_) => {
                 if waiting == 0 && time.saturating_sub(ended) > IDLE {
                     // They had given up; the spell has ended with that.
-                    spells.extend(open.take().map(|spell| Spell { to: ended, ..spell }));
+                    spells.extend(open.take().map(|spell| WaitingPeriod { to: ended, ..spell }));
                 }
-                let spell = open.get_or_insert(Spell { from: time, to: time, asked: None });
+                let spell = open.get_or_insert(WaitingPeriod { from: time, to: time, asked: None });
                 spell.asked.get_or_insert(index);
                 waiting += 1;
             }
@@ -46,19 +50,19 @@ pub(super) fn spells(x: &Experiment) -> (Vec<Spell>, usize) {
                 (waiting, ended) = (waiting.saturating_sub(1), time);
                 if matches!(outcome, Outcome::Ok(_)) {
                     answers += 1;
-                    spells.extend(open.take().map(|spell| Spell { to: time, ..spell }));
-                    open = (waiting > 0).then_some(Spell { from: time, to: time, asked: None });
+                    spells.extend(open.take().map(|spell| WaitingPeriod { to: time, ..spell }));
+                    open = (waiting > 0).then_some(WaitingPeriod { from: time, to: time, asked: None });
                 }
             }
         }
     }
     let to = if waiting > 0 { x.now() } else { ended };
-    spells.extend(open.map(|spell| Spell { to, ..spell }));
+    spells.extend(open.map(|spell| WaitingPeriod { to, ..spell }));
     (spells, answers)
 }
 
 /// The longest part of a spell without a fault in force; `faults` are in the order in which they begin.
-fn calm(spell: Spell, faults: &[(u64, u64)]) -> u64 {
+fn calm(spell: WaitingPeriod, faults: &[(u64, u64)]) -> u64 {
     let (mut longest, mut from) = (0, spell.from);
     for (begin, end) in faults.iter().filter(|(begin, end)| *begin < spell.to && *end > spell.from) {
         longest = longest.max(begin.saturating_sub(from));
@@ -69,13 +73,17 @@ fn calm(spell: Spell, faults: &[(u64, u64)]) -> u64 {
 
 /// The periods up to the cursor in which only clients were running (ns). No system can answer then.
 fn total_outages(x: &Experiment) -> Vec<(u64, u64)> {
-    let meta = &x.world.core().meta;
+    let meta = &x.simulation.core().meta;
     let is_server = |node: u32| {
-        x.algorithm.roles.get(usize::from(meta[node as usize].role)).is_none_or(|role| !role.client)
+        x.instance()
+            .algorithm()
+            .roles
+            .get(usize::from(meta[node as usize].role))
+            .is_none_or(|role| !role.client)
     };
     let (mut outages, mut running, mut since) = (Vec::new(), 0_usize, None);
-    for turn in x.recorder.lives.iter().filter(|turn| turn.event <= x.events() && is_server(turn.node)) {
-        if turn.died.is_some() {
+    for turn in x.recorder.lifecycle.iter().filter(|turn| turn.event <= x.events() && is_server(turn.node)) {
+        if turn.crash_lost_writes.is_some() {
             running = running.saturating_sub(1);
             since = (running == 0).then_some(turn.time);
         } else {
@@ -88,27 +96,27 @@ fn total_outages(x: &Experiment) -> Vec<(u64, u64)> {
 }
 
 /// What the run says about the promise to answer under these conditions; nothing where nobody was answered, and nobody waited for long.
-pub(super) fn answered(x: &Experiment, assuming: &[Condition]) -> Option<Found> {
-    let (spells, answers) = spells(x);
-    let recent = verdict::recent(x, assuming);
+pub(super) fn liveness_evidence(x: &Experiment, assuming: &[Condition]) -> Option<Evidence> {
+    let (spells, answers) = waiting_periods(x);
+    let recent = recovery_time(x, assuming);
     let all = x.faults();
-    let excuses = all.iter().filter(|fault| verdict::broken_by(x, fault, assuming));
+    let excuses = all.iter().filter(|fault| fault_breaks(x, fault, assuming));
     let mut faults: Vec<(u64, u64)> = excuses.map(|fault| (fault.from, fault.to)).collect();
     // No system promises to answer while it waits for an operator.
-    faults.extend(operator::waits(x).into_iter().map(|wait| (wait.start, wait.end)));
+    faults.extend(operator_waits(x).into_iter().map(|wait| (wait.start, wait.end)));
     faults.extend(total_outages(x));
     netsplit_sim::small::sort_by_key(&mut faults, |fault| fault.0);
-    let long = |spell: &&Spell| spell.to - spell.from > verdict::RECENT;
+    let long = |spell: &&WaitingPeriod| spell.to - spell.from > MIN_RECOVERY_TIME;
     // Where no fault is to blame, no long timeout is an excuse either.
-    let felt = |spell: &Spell| {
+    let felt = |spell: &WaitingPeriod| {
         faults.iter().any(|(from, to)| *from < spell.to && spell.from < to.saturating_add(recent))
     };
-    let enough = |spell: &Spell| if felt(spell) { recent } else { verdict::RECENT };
-    let all: Vec<Spell> = spells.iter().filter(long).copied().collect();
-    let bare: Vec<Spell> =
+    let enough = |spell: &WaitingPeriod| if felt(spell) { recent } else { MIN_RECOVERY_TIME };
+    let all: Vec<WaitingPeriod> = spells.iter().filter(long).copied().collect();
+    let bare: Vec<WaitingPeriod> =
         all.iter().filter(|spell| calm(**spell, &faults) > enough(spell)).copied().collect();
     // No system promises to answer under settings that it warns about.
-    let misconfigured = !bare.is_empty() && !x.setting_warnings().is_empty();
+    let misconfigured = !bare.is_empty() && !x.diagnostics().setting_warnings().is_empty();
     let (shown, id) = match (bare.is_empty(), misconfigured) {
         (true, _) => (&all, "judged-live-excused"),
         (false, true) => (&bare, "judged-live-misconfigured"),
@@ -116,19 +124,47 @@ pub(super) fn answered(x: &Experiment, assuming: &[Condition]) -> Option<Found> 
     };
     let Some(first) = shown.first() else {
         let longest = spells.iter().map(|spell| calm(*spell, &faults)).max().unwrap_or(0);
-        let args = [("count", answers.to_string()), ("longest", text::span(longest))];
-        return (answers > 0).then(|| Found { sentence: say("judged-live-kept", &args), ..Found::default() });
+        let args = [("count", answers.to_string()), ("longest", format_duration(longest))];
+        return (answers > 0)
+            .then(|| Evidence { sentence: translate("judged-live-kept", &args), ..Evidence::default() });
     };
     let number = shown.len() as u64;
-    let args = [("count", number.to_string()), ("time", text::instant(first.from))];
-    let records = x.history().records();
-    Some(Found {
+    let args = [("count", number.to_string()), ("time", format_time(first.from))];
+    let records = x.instance().history().records();
+    Some(Evidence {
         number,
         excused: bare.is_empty() || misconfigured,
-        sentence: say(id, &args),
+        sentence: translate(id, &args),
         first: first.asked.map(|asked| (records[asked].event, records[asked].time)),
         operations: shown.iter().filter_map(|spell| spell.asked).collect(),
-        ..Found::default()
+        ..Evidence::default()
+    })
+}
+
+/// What became of the promise that requests are answered, where some were not; nothing where the algorithm says nothing
+/// about it. What the conditions say of load is not looked at: a fault may have broken them, and without one they hold.
+pub(crate) fn unanswered_grade(x: &Experiment) -> Option<Grade> {
+    let promises = x.instance().promises();
+    let promise = promises.iter().find(|promise| promise.aspect == Aspect::Liveness)?;
+    let recent = recovery_time(x, promise.assuming);
+    let recently = |fault: &FaultBlock| {
+        let felt = fault.from <= x.now() && x.now() <= fault.to.saturating_add(recent);
+        felt && fault_breaks(x, fault, promise.assuming)
+    };
+    let down = || x.simulation.core().nodes.iter().any(|node| !node.up && !node.absent);
+    Some(match promise.promised {
+        false => Grade::NeverPromised,
+        true if x.faults().iter().any(recently) || down() || is_network_too_slow(x, promise) => {
+            Grade::AssumptionBroken
+        }
+        true if has_failing_backend(x, promise) => Grade::AssumptionBroken,
+        true if operator_waits(x).last().is_some_and(|wait| x.now() <= wait.end.saturating_add(recent)) => {
+            Grade::AssumptionBroken
+        }
+        true if !x.diagnostics().setting_warnings().is_empty() => Grade::AssumptionBroken,
+        // Whoever has just been started has to find together first.
+        true if x.now() < recent => Grade::Undecided,
+        true => Grade::Broken,
     })
 }
 
@@ -138,7 +174,7 @@ mod tests {
 
     #[test]
     fn what_is_calm_of_a_spell_is_between_the_faults() {
-        let spell = |from: u64, to: u64| Spell { from, to, asked: None };
+        let spell = |from: u64, to: u64| WaitingPeriod { from, to, asked: None };
         assert_eq!(calm(spell(5, 25), &[]), 20);
         assert_eq!(calm(spell(5, 25), &[(0, 10)]), 15);
         assert_eq!(calm(spell(5, 25), &[(0, 8), (9, 12), (10, 11), (20, 99)]), 8);

@@ -2,24 +2,24 @@
 
 use std::cell::OnceCell;
 
-use netsplit_checker::linear;
 use netsplit_checker::live::{Live, Prefix};
 use netsplit_checker::model::Model;
 use netsplit_checker::session::{self, Answer, Guarantee, Undecidable};
 use netsplit_checker::staleness::{self, Building, Loss, Replica, Staleness};
 use netsplit_checker::versions::Order;
 use netsplit_checker::witness::witness;
-use netsplit_checker::{Record, sequential};
+use netsplit_checker::{Record, linear, sequential};
 use netsplit_protocols::operations::{self, Object};
 use netsplit_sim::view::Data;
 
-use super::Found;
-use crate::experiment::Experiment;
-use crate::losses;
-use crate::text::{self, say};
+use crate::check::promises::Evidence;
+use crate::i18n::numbers::{format_duration, format_time};
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+use crate::run::monitors::lost_writes::{missing_writes, surviving_versions, vanished_reads};
 
 /// All models, the strongest first.
-pub(super) const ALL: [&str; 10] = [
+pub(super) const MODEL_IDS: [&str; 10] = [
     "linearizable",
     "sequential",
     "read_your_writes",
@@ -33,7 +33,7 @@ pub(super) const ALL: [&str; 10] = [
 ];
 
 /// What there is to judge.
-pub(super) struct Models<'a> {
+pub(super) struct ModelChecker<'a> {
     x: &'a Experiment,
     records: &'a [Record],
     data: Data,
@@ -44,22 +44,23 @@ pub(super) struct Models<'a> {
     real: OnceCell<Option<Prefix>>,
 }
 
-impl<'a> Models<'a> {
-    pub(super) fn of(x: &'a Experiment) -> Self {
-        let records = x.history().prefix(x.events());
-        let data = x.world.data();
+impl<'a> ModelChecker<'a> {
+    pub(super) fn new(x: &'a Experiment) -> Self {
+        let records = x.instance().history().prefix(x.events());
+        let data = x.simulation.data();
         let order = data.versions.clone().and_then(Order::new);
         let keyed = |record: &&Record| {
-            record.ended() == Some(true) && x.history().call(record).is_some_and(|call| call.key().is_some())
+            record.ended() == Some(true)
+                && x.instance().history().call(record).is_some_and(|call| call.key().is_some())
         };
         let answered = records.iter().filter(keyed).count();
         Self { x, records, data, order, answered, real: OnceCell::new() }
     }
 
     /// What a model says; nothing where there is nothing that it could be about.
-    pub(super) fn judge(&self, model: &str, steps: u64) -> Option<Found> {
+    pub(super) fn check(&self, model: &str, steps: u64) -> Option<Evidence> {
         // Replicas that hold no keys with values may differ as well, and who publishes to a topic reads nothing.
-        let any = |of: fn(&Object) -> bool| self.x.algorithm.operations.iter().any(of);
+        let any = |of: fn(&Object) -> bool| self.x.instance().algorithm().operations.iter().any(of);
         let (keys, topic) =
             (any(|object| !object.is_special()), any(|object| object.model == operations::Model::Topic));
         if self.answered == 0 && (keys || model != "eventual") || topic && model != "durable" {
@@ -80,15 +81,19 @@ impl<'a> Models<'a> {
     }
 
     fn checked(&self) -> String {
-        say("judged-kept", &[("count", self.answered.to_string())])
+        translate("judged-kept", &[("count", self.answered.to_string())])
     }
 
-    fn undecided(why: &str) -> Found {
-        Found { undecided: true, sentence: say(&format!("judged-undecided-{why}"), &[]), ..Found::default() }
+    fn undecided(why: &str) -> Evidence {
+        Evidence {
+            undecided: true,
+            sentence: translate(&format!("judged-undecided-{why}"), &[]),
+            ..Evidence::default()
+        }
     }
 
-    fn kept(&self) -> Found {
-        Found { sentence: self.checked(), ..Found::default() }
+    fn kept(&self) -> Evidence {
+        Evidence { sentence: self.checked(), ..Evidence::default() }
     }
 
     /// When the operation with this invocation began.
@@ -96,15 +101,15 @@ impl<'a> Models<'a> {
         self.records.get(invoke).map(|record| (record.event, record.time))
     }
 
-    fn found(&self, id: &str, number: u64, operations: Vec<usize>, more: &[(&str, String)]) -> Found {
+    fn found(&self, id: &str, number: u64, operations: Vec<usize>, more: &[(&str, String)]) -> Evidence {
         let mut args = vec![("count", number.to_string())];
         args.extend(more.iter().cloned());
-        Found {
+        Evidence {
             number,
-            sentence: say(&format!("judged-{id}"), &args),
+            sentence: translate(&format!("judged-{id}"), &args),
             first: operations.last().and_then(|last| self.moment(*last)),
             operations,
-            ..Found::default()
+            ..Evidence::default()
         }
     }
 
@@ -112,7 +117,8 @@ impl<'a> Models<'a> {
     fn real(&self, steps: u64) -> Option<&Prefix> {
         let known = self.real.get_or_init(|| {
             let mut live = Live::new();
-            let caught_up = live.feed(self.x.history(), steps.saturating_add(self.records.len() as u64));
+            let caught_up =
+                live.feed(self.x.instance().history(), steps.saturating_add(self.records.len() as u64));
             let known = live.as_of(self.x.events());
             (known.first.is_some() || caught_up && known.undecided == 0).then_some(known)
         });
@@ -124,16 +130,12 @@ impl<'a> Models<'a> {
         self.real(steps).is_some_and(|known| known.first.is_none())
     }
 
-    fn linearizable(&self, steps: u64) -> Found {
+    fn linearizable(&self, steps: u64) -> Evidence {
         let Some(known) = self.real(steps) else { return Self::undecided("budget") };
         let Some(first) = known.first else { return self.kept() };
         let shown = self.witness(first.key, first.record, steps);
-        let mut found = self.found(
-            "linearizable",
-            known.violations as u64,
-            shown,
-            &[("time", text::instant(first.time))],
-        );
+        let mut found =
+            self.found("linearizable", known.violations as u64, shown, &[("time", format_time(first.time))]);
         found.first = Some((first.event, first.time));
         found
     }
@@ -151,7 +153,7 @@ impl<'a> Models<'a> {
         }
     }
 
-    fn sequential(&self, steps: u64) -> Found {
+    fn sequential(&self, steps: u64) -> Evidence {
         if self.is_linearizable(steps) {
             return self.kept();
         }
@@ -165,7 +167,7 @@ impl<'a> Models<'a> {
         }
     }
 
-    fn session(&self, guarantee: Guarantee, steps: u64) -> Found {
+    fn session(&self, guarantee: Guarantee, steps: u64) -> Evidence {
         let versions = self.order.as_ref().map_or(session::Versions::Unknown, session::Versions::Known);
         let mut report = session::check(self.records, versions, steps);
         if report.why == Some(Undecidable::ValueFromNowhere) && self.order.is_some() {
@@ -176,8 +178,9 @@ impl<'a> Models<'a> {
         match (report.answer(guarantee), breaches.first()) {
             (Answer::Broken, Some(first)) => {
                 let shown = first.operations.clone();
-                let client =
-                    shown.last().map_or_else(String::new, |at| self.x.client(self.records[*at].process));
+                let client = shown
+                    .last()
+                    .map_or_else(String::new, |at| self.x.process_name(self.records[*at].process));
                 let id = format!("session-{}", guarantee.id().replace('_', "-"));
                 self.found(&id, breaches.len() as u64, shown, &[("client", client)])
             }
@@ -195,7 +198,7 @@ impl<'a> Models<'a> {
     }
 
     /// Stale reads, by the order of versions where it is known, otherwise as real time shows at least.
-    fn fresh(&self) -> Found {
+    fn fresh(&self) -> Evidence {
         let known = self.order.as_ref().and_then(|order| staleness::staleness(self.records, order));
         // What is gone is no version any more, but whoever read what was before it read what was stale.
         let stale = |found: &Staleness| !found.stale.is_empty();
@@ -206,7 +209,7 @@ impl<'a> Models<'a> {
         let Some(worst) = found.stale.iter().max_by_key(|stale| stale.time) else { return self.kept() };
         let args = [
             ("reads", found.reads.to_string()),
-            ("longest", text::span(worst.time)),
+            ("longest", format_duration(worst.time)),
             ("versions", found.most_versions().to_string()),
         ];
         let mut told = self.found("fresh-reads", found.stale.len() as u64, vec![worst.read], &args);
@@ -215,13 +218,13 @@ impl<'a> Models<'a> {
     }
 
     /// Acknowledged writes that nobody was ever to see, or (`gone`) that are not there any more.
-    fn lost(&self, gone: bool) -> Found {
+    fn lost(&self, gone: bool) -> Evidence {
         let Some(order) = &self.order else { return Self::undecided("order") };
         let Some(all) = staleness::lost_updates(self.records, order, Building::Comparisons, &[]) else {
             return Self::undecided("values");
         };
-        let lost: Vec<usize> = match losses::versions(&self.data).filter(|_| gone) {
-            Some(versions) => losses::missing(self.x.history(), self.records, &versions),
+        let lost: Vec<usize> = match surviving_versions(&self.data).filter(|_| gone) {
+            Some(versions) => missing_writes(self.x.instance().history(), self.records, &versions),
             None => all.iter().filter(|lost| lost.how != Loss::Gone).map(|lost| lost.write).collect(),
         };
         if lost.is_empty() {
@@ -236,30 +239,44 @@ impl<'a> Models<'a> {
     }
 
     /// Writes that a client has read and that are lost now; nothing if the system does not order its versions.
-    pub(super) fn read_lasts(&self) -> Option<Found> {
-        let reads = losses::vanished_reads(self.x.history(), self.records, &losses::versions(&self.data)?);
+    pub(super) fn check_reads_survive(&self) -> Option<Evidence> {
+        let reads =
+            vanished_reads(self.x.instance().history(), self.records, &surviving_versions(&self.data)?);
         let Some(first) = reads.first().copied() else { return Some(self.kept()) };
         let found = self.found("read-lasts", reads.len() as u64, reads, &[]);
-        Some(Found { first: self.moment(first), undecided: self.away(), ..found })
+        Some(Evidence { first: self.moment(first), undecided: self.away(), ..found })
     }
 
     /// A server is down and its disk is unknown: what nobody else has may be there.
     fn away(&self) -> bool {
-        if self.x.world.data_covers_disks() {
+        if self.x.simulation.data_covers_disks() {
             return false;
         }
-        let core = self.x.world.core();
+        let core = self.x.simulation.core();
         core.nodes.iter().zip(core.meta.iter()).any(|(node, meta)| {
-            let client = self.x.algorithm.roles.get(usize::from(meta.role)).is_some_and(|role| role.client);
+            let client = self
+                .x
+                .instance()
+                .algorithm()
+                .roles
+                .get(usize::from(meta.role))
+                .is_some_and(|role| role.client);
             !node.up && !node.absent && !client
         })
     }
 
     /// How many acknowledged writes were lost, in whatever way; nothing where nobody can tell.
-    pub(super) fn all_lost(&self) -> Option<u64> {
+    pub(super) fn lost_write_count(&self) -> Option<u64> {
         let mut all =
             staleness::lost_updates(self.records, self.order.as_ref()?, Building::Comparisons, &[])?;
-        if self.x.algorithm.operations.iter().any(|object| object.model == operations::Model::Topic) {
+        if self
+            .x
+            .instance()
+            .algorithm()
+            .operations
+            .iter()
+            .any(|object| object.model == operations::Model::Topic)
+        {
             // Messages do not overwrite each other, so a late duplicate loses nothing.
             all.retain(|lost| lost.how == Loss::Gone);
         }
@@ -267,7 +284,7 @@ impl<'a> Models<'a> {
         (!gone || !self.away()).then_some(all.len() as u64)
     }
 
-    fn converged(&self) -> Option<Found> {
+    fn converged(&self) -> Option<Evidence> {
         if self.data.replicas.len() < 2 {
             return None;
         }
@@ -276,6 +293,6 @@ impl<'a> Models<'a> {
         let id = if differ == 0 { "eventual-none" } else { "eventual" };
         let replicas = [("replicas", replicas.len().to_string())];
         // That they differ now says nothing about the end.
-        Some(Found { undecided: differ > 0, ..self.found(id, differ, Vec::new(), &replicas) })
+        Some(Evidence { undecided: differ > 0, ..self.found(id, differ, Vec::new(), &replicas) })
     }
 }

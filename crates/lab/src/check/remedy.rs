@@ -5,8 +5,8 @@ use std::ops::Range;
 use netsplit_scenario::Action;
 use serde::Serialize;
 
-use crate::experiment::Experiment;
-use crate::{setup, text};
+use crate::i18n::text;
+use crate::run::experiment::Experiment;
 
 /// The step that an operator has to take before the system serves again.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -21,7 +21,7 @@ pub struct Remedy {
 }
 
 impl Remedy {
-    /// The action, ready for [`Experiment::act`].
+    /// The action, ready for [`Experiment::inject_action`].
     #[must_use]
     pub fn to_action(&self) -> Action {
         Action { kind: self.action.clone(), node: self.node.clone(), ..Action::default() }
@@ -32,25 +32,18 @@ impl Experiment {
     /// The step that an operator has to take at the cursor, if the system cannot recover on its own.
     #[must_use]
     pub fn remedy(&self) -> Option<Remedy> {
-        let remedy = self.world.overview().remedy?;
+        let remedy = self.simulation.overview().remedy?;
         Some(Remedy {
-            sentence: text::sentence(&remedy.text, |node| self.name(node)),
+            sentence: text::render_text(&remedy.text, |node| self.node_name(node)),
             action: remedy.action.to_owned(),
-            node: remedy.node.map(|node| self.name(node)),
+            node: remedy.node.map(|node| self.node_name(node)),
         })
-    }
-
-    /// One sentence for each combination of settings that makes no sense in this system.
-    #[must_use]
-    pub fn setting_warnings(&self) -> Vec<String> {
-        let warnings = (self.algorithm.warnings)(&setup::of(&self.scenario, self.algorithm));
-        warnings.iter().map(|warning| text::sentence(warning, |node| self.name(node))).collect()
     }
 }
 
 /// The periods up to the cursor in which the system waited for an operator (ns), to the resolution of the samples.
-pub(crate) fn waits(x: &Experiment) -> Vec<Range<u64>> {
-    let (samples, tick) = (x.recorder.sampled(0, x.now()), x.recorder.tick);
+pub(crate) fn operator_waits(x: &Experiment) -> Vec<Range<u64>> {
+    let (samples, tick) = (x.recorder.samples_between(0, x.now()), x.recorder.sample_interval);
     let mut waits: Vec<Range<u64>> = Vec::new();
     let mut add = |period: Range<u64>| match waits.last_mut() {
         Some(last) if last.end >= period.start => last.end = period.end,
@@ -60,7 +53,7 @@ pub(crate) fn waits(x: &Experiment) -> Vec<Range<u64>> {
         add(at * tick..(at + 1) * tick);
     }
     // A sweep takes no samples, so there a wait that is still open reaches back to the start.
-    if x.world.overview().remedy.is_some() {
+    if x.simulation.overview().remedy.is_some() {
         add(samples.len() as u64 * tick..x.now());
     }
     waits

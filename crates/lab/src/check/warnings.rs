@@ -1,31 +1,37 @@
 //! Warnings about a document that is valid but probably does not do what its author meant.
 
-mod conditions;
-mod vocabulary;
-
 use netsplit_protocols::registry::Leader;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 
-use crate::experiment::Experiment;
-use crate::text;
+use crate::i18n::text;
+use crate::run::experiment::Experiment;
+use crate::run::setup::system_setup;
+
+/// Warnings about an experiment's scenario. Returned by [`Experiment::diagnostics`].
+#[derive(Clone, Copy)]
+pub struct Diagnostics<'a> {
+    pub(crate) experiment: &'a Experiment,
+}
 
 impl Experiment {
+    /// Warnings about likely mistakes in the scenario.
+    #[must_use]
+    pub fn diagnostics(&self) -> Diagnostics<'_> {
+        Diagnostics { experiment: self }
+    }
+}
+
+impl Diagnostics<'_> {
     /// The warnings that need no simulation: conflicting settings, entries scheduled after the end of the run, and faults on
     /// the leader of a system that has none.
     #[must_use]
-    pub fn warnings(&self) -> Vec<String> {
+    pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();
-        warnings.extend(late_entries(&self.scenario));
-        if self.algorithm.leader == Leader::None {
-            warnings.extend(leader_faults(&self.scenario));
+        warnings.extend(late_entries(&self.experiment.scenario));
+        if self.experiment.instance().algorithm().leader == Leader::None {
+            warnings.extend(leader_faults(&self.experiment.scenario));
         }
         warnings
-    }
-
-    /// [`Self::warnings`] followed by [`Self::condition_warnings`].
-    #[must_use]
-    pub fn all_warnings(&self) -> Vec<String> {
-        [self.warnings(), self.condition_warnings()].concat()
     }
 }
 
@@ -55,7 +61,7 @@ fn leader_faults(scenario: &Scenario) -> Vec<String> {
         for (index, _) in timeline.faults.iter().enumerate().filter(|(_, fault)| fault.target.names_leader())
         {
             let path = format!("{}faults[{index}]", timeline.prefix);
-            warnings.push(text::say(
+            warnings.push(text::translate(
                 "warning-no-leader",
                 &[("path", path), ("system", scenario.system.algorithm.clone())],
             ));
@@ -71,7 +77,7 @@ fn late_entries(scenario: &Scenario) -> Vec<String> {
             for (index, at) in times.enumerate().filter(|(_, at)| *at >= scenario.duration) {
                 let path = format!("{}{list}[{index}]", timeline.prefix);
                 let args = [("path", path), ("at", at.to_string()), ("end", scenario.duration.to_string())];
-                warnings.push(text::say("warning-late", &args));
+                warnings.push(text::translate("warning-late", &args));
             }
         };
         check("faults", &mut timeline.faults.iter().map(|fault| fault.at));
@@ -79,4 +85,19 @@ fn late_entries(scenario: &Scenario) -> Vec<String> {
         check("operations", &mut timeline.operations.iter().map(|operation| operation.at));
     }
     warnings
+}
+
+impl Diagnostics<'_> {
+    /// One sentence for each combination of settings that makes no sense in this system.
+    #[must_use]
+    pub fn setting_warnings(&self) -> Vec<String> {
+        let warnings = (self.experiment.instance().algorithm().warnings)(&system_setup(
+            &self.experiment.scenario,
+            self.experiment.instance().algorithm(),
+        ));
+        warnings
+            .iter()
+            .map(|warning| text::render_text(warning, |node| self.experiment.node_name(node)))
+            .collect()
+    }
 }

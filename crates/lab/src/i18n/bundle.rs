@@ -1,29 +1,30 @@
-//! What netsplit says, in one language: its messages ([`crate::text`]) and its gallery ([`crate::gallery`]). With the
-//! feature `gallery` the English words are part of the program; otherwise they are a file that is handed to [`fill`].
+//! The language bundle: the compiled messages and the gallery of one language, as a single string.
+//!
+//! With the `gallery` feature, the English bundle is part of the program. Without it, load a bundle and pass it to [`install`].
 
 use std::sync::OnceLock;
 
-/// The English words, for [`fill`]. Without the feature `gallery` they are part of a program only if it names them.
+/// The English words, for [`install`]. Without the feature `gallery` they are part of a program only if it names them.
 pub const ENGLISH: &str = include_str!(concat!(env!("OUT_DIR"), "/words.txt"));
 const EMBEDDED: &str = if cfg!(feature = "gallery") { ENGLISH } else { "" };
 
-/// The words that were handed in, and their [`parts`].
+/// The words that were handed in, and their [`sections`].
 static FILLED: OnceLock<(&str, (&str, &str))> = OnceLock::new();
 
 /// Takes the words of a language, unless some are there already: messages, an empty line, scenarios. Lines that say
 /// anything else are left out.
-pub fn fill(text: &'static str) {
+pub fn install(text: &'static str) {
     FILLED.get_or_init(|| (text, split(text)));
 }
 
 /// All of them, as they were handed in; nothing before.
 #[must_use]
-pub fn all() -> &'static str {
+pub fn contents() -> &'static str {
     FILLED.get().map_or(EMBEDDED, |(all, _)| all)
 }
 
 /// The messages, and the gallery.
-pub(crate) fn parts() -> (&'static str, &'static str) {
+pub(crate) fn sections() -> (&'static str, &'static str) {
     FILLED.get().map_or_else(|| split(EMBEDDED), |(_, parts)| *parts)
 }
 

@@ -1,11 +1,12 @@
-//! Numbers as the page's language writes them. Documents, exports and the command line have them as English does, and so has
-//! a page that never called [`fill`].
+//! Formats and parses numbers, durations and times in the active language.
+//!
+//! The format is English unless [`install`] is called. Documents, exports and the command line always use English.
 
 use std::sync::OnceLock;
 
 /// How a language writes numbers, and which form of a word follows one.
 #[derive(Clone, Debug)]
-pub struct Numbers {
+pub struct NumberFormat {
     /// Between whole and fraction.
     pub point: char,
     /// Between each three digits of a whole number.
@@ -16,33 +17,33 @@ pub struct Numbers {
     pub plural: fn(u64) -> String,
 }
 
-const ENGLISH: Numbers = Numbers { point: '.', group: ',', least: 4, plural: english };
+const ENGLISH: NumberFormat = NumberFormat { point: '.', group: ',', least: 4, plural: english };
 
 fn english(number: u64) -> String {
     if number == 1 { "one" } else { "other" }.to_owned()
 }
 
-static FILLED: OnceLock<Numbers> = OnceLock::new();
+static FILLED: OnceLock<NumberFormat> = OnceLock::new();
 
 /// Takes a language's numbers, unless some are there already: before anything is said.
-pub fn fill(numbers: Numbers) {
+pub fn install(numbers: NumberFormat) {
     FILLED.get_or_init(|| numbers);
 }
 
-pub(crate) fn all() -> &'static Numbers {
+pub(crate) fn active_format() -> &'static NumberFormat {
     FILLED.get().unwrap_or(&ENGLISH)
 }
 
 /// What somebody typed for a number, perhaps with a unit behind it, as documents have it ("1,234.5 ms" is "1234.5ms"). It may
 /// be written as the page writes numbers, or as English does; where it could be either, the page's way counts.
 #[must_use]
-pub fn typed(text: &str) -> String {
-    all().read(text)
+pub fn normalize_input(text: &str) -> String {
+    active_format().read(text)
 }
 
-impl Numbers {
+impl NumberFormat {
     /// The digits of a whole number, perhaps after a minus, in groups.
-    pub(crate) fn grouped(&self, digits: &str) -> String {
+    pub(crate) fn group_digits(&self, digits: &str) -> String {
         let (sign, digits) = digits.strip_prefix('-').map_or(("", digits), |rest| ("-", rest));
         let mut out = String::from(sign);
         for (at, digit) in digits.chars().enumerate() {
@@ -55,7 +56,7 @@ impl Numbers {
     }
 
     /// The plural category of what stands in a sentence; what is no whole number has that of most numbers.
-    pub(crate) fn category(&self, value: &str) -> String {
+    pub(crate) fn plural_category(&self, value: &str) -> String {
         let number = value.replace(self.group, "").parse();
         number.map_or_else(|_| "other".to_owned(), |number| (self.plural)(number))
     }
@@ -88,17 +89,71 @@ impl Numbers {
     }
 }
 
+/// A span for people: "250 µs", "1.5 ms", "12.48 s".
+#[must_use]
+pub fn format_duration(nanos: u64) -> String {
+    let (unit, name) = match nanos {
+        0..1_000 => return format!("{nanos} ns"),
+        1_000..1_000_000 => (1_000u64, "µs"),
+        1_000_000..1_000_000_000 => (1_000_000, "ms"),
+        _ => (1_000_000_000, "s"),
+    };
+    let thousandths = (nanos % unit * 1000 + unit / 2) / unit;
+    let (whole, rest) = (nanos / unit + thousandths / 1000, thousandths % 1000);
+    if rest == 0 {
+        return format!("{whole} {name}");
+    }
+    format!("{whole}{}{} {name}", decimal_separator(), format!("{rest:03}").trim_end_matches('0'))
+}
+
+/// An instant for people: "12.480 s".
+#[must_use]
+pub fn format_time(nanos: u64) -> String {
+    format!("{}{}{:03} s", nanos / 1_000_000_000, decimal_separator(), nanos / 1_000_000 % 1000)
+}
+
+/// What stands between whole and fraction in the page's language.
+#[must_use]
+pub fn decimal_separator() -> char {
+    active_format().point
+}
+
+/// A whole number in groups of three digits.
+#[must_use]
+pub fn format_count(value: u64) -> String {
+    group_digits(&value.to_string())
+}
+
+/// The digits of a whole number, perhaps after a minus, in groups of three.
+#[must_use]
+pub fn group_digits(digits: &str) -> String {
+    active_format().group_digits(digits)
+}
+
+/// A number of at least 0 with so many digits after the point, rounded.
+#[must_use]
+pub fn format_decimal(value: f64, digits: u32) -> String {
+    let scale = 10u64.pow(digits);
+    let scaled = (value * scale as f64).round() as u64;
+    let whole = (scaled / scale).to_string();
+    if digits == 0 {
+        return whole;
+    }
+    format!("{whole}{}{:0width$}", decimal_separator(), scaled % scale, width = digits as usize)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const GERMAN: Numbers = Numbers { point: ',', group: '.', ..ENGLISH };
-    const SPANISH: Numbers = Numbers { least: 5, ..GERMAN };
-    const FRENCH: Numbers = Numbers { point: ',', group: '\u{202f}', ..ENGLISH };
+    const GERMAN: NumberFormat = NumberFormat { point: ',', group: '.', ..ENGLISH };
+    const SPANISH: NumberFormat = NumberFormat { least: 5, ..GERMAN };
+    const FRENCH: NumberFormat = NumberFormat { point: ',', group: '\u{202f}', ..ENGLISH };
 
     #[test]
     fn whole_numbers_come_in_groups_where_the_language_has_them() {
-        let said = |numbers: &Numbers| ["999", "1234", "-12345678"].map(|digits| numbers.grouped(digits));
+        let said =
+            |numbers: &NumberFormat| ["999", "1234", "-12345678"].map(|digits| numbers.group_digits(digits));
         assert_eq!(said(&ENGLISH), ["999", "1,234", "-12,345,678"]);
         assert_eq!(said(&GERMAN), ["999", "1.234", "-12.345.678"]);
         assert_eq!(said(&SPANISH), ["999", "1234", "-12.345.678"]);
@@ -127,7 +182,7 @@ mod tests {
 
     #[test]
     fn a_number_in_groups_has_its_plural() {
-        let said = |value: &str| GERMAN.category(value);
+        let said = |value: &str| GERMAN.plural_category(value);
         assert_eq!(["1", "2", "1.001", "1,5", "none"].map(said), ["one", "other", "other", "other", "other"]);
     }
 }

@@ -4,7 +4,7 @@
 
 use std::sync::OnceLock;
 
-use crate::{text, words};
+use crate::i18n::{bundle, text};
 
 /// Names of the parts that are no words, in their order.
 const PARTS: [&str; 4] = ["a", "b", "c", "d"];
@@ -13,18 +13,18 @@ const PARTS: [&str; 4] = ["a", "b", "c", "d"];
 pub(crate) fn phrase(said: &str) -> String {
     static ENGLISH: OnceLock<bool> = OnceLock::new();
     let english = || *ENGLISH.get_or_init(|| text::language() == "en");
-    if said.is_empty() || words::all().is_empty() || english() {
+    if said.is_empty() || bundle::contents().is_empty() || english() {
         return said.to_owned();
     }
     let (id, parts) = read(said);
     let args: Vec<(&str, String)> = PARTS.into_iter().zip(parts.iter().cloned()).collect();
-    let known = parts.len() <= PARTS.len() && text::has(&id);
-    if known { text::say(&id, &args) } else { said.to_owned() }
+    let known = parts.len() <= PARTS.len() && text::has_message(&id);
+    if known { text::translate(&id, &args) } else { said.to_owned() }
 }
 
 /// The id of a phrase's message ("phrase-term-x"); `phrase-x` where nothing in it is a word.
 #[must_use]
-pub fn id(said: &str) -> String {
+pub fn message_id(said: &str) -> String {
     read(said).0
 }
 
@@ -76,12 +76,14 @@ mod tests {
     fn english_says_each_as_systems_do() {
         let args = PARTS.map(|part| (part, part.to_uppercase()));
         let ids: Vec<&str> =
-            words::all().lines().filter_map(|line| line.split_once('\0')).map(|(id, _)| id).collect();
-        let shown: Vec<&&str> =
-            ids.iter().filter(|id| id.starts_with("phrase-") && text::say(id, &args).len() < 60).collect();
+            bundle::contents().lines().filter_map(|line| line.split_once('\0')).map(|(id, _)| id).collect();
+        let shown: Vec<&&str> = ids
+            .iter()
+            .filter(|id| id.starts_with("phrase-") && text::translate(id, &args).len() < 60)
+            .collect();
         assert!(shown.len() > 60, "{}", shown.len());
         for id in shown {
-            let said = text::say(id, &args);
+            let said = text::translate(id, &args);
             assert_eq!(read(&said).0, **id, "{said}");
         }
     }

@@ -1,4 +1,4 @@
-//! Sentences, from the messages of the language that [`words`] has.
+//! Sentences, from the messages of the language that [`bundle`] has.
 
 use std::sync::OnceLock;
 
@@ -7,7 +7,8 @@ use netsplit_scenario::validate::WHAT;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::view::{Arg, Text};
 
-use crate::{numbers, words};
+use crate::i18n::bundle;
+use crate::i18n::numbers::{active_format, format_duration, group_digits};
 
 const ARG: u8 = 1;
 const NAMED: char = '\u{2}';
@@ -25,9 +26,9 @@ fn find(id: &str) -> Option<&'static str> {
     let (messages, lines) = match LINES.get() {
         Some(known) => known,
         // Nothing is kept of words that have not come yet.
-        None if words::all().is_empty() => return None,
+        None if bundle::contents().is_empty() => return None,
         None => LINES.get_or_init(|| {
-            let text = words::parts().0;
+            let text = bundle::sections().0;
             let ends = text.match_indices('\n').map(|(at, _)| at as u32 + 1);
             (text, std::iter::once(0).chain(ends).collect())
         }),
@@ -41,7 +42,7 @@ fn find(id: &str) -> Option<&'static str> {
 
 /// A message without arguments; nothing where the locale has none.
 #[must_use]
-pub fn known(id: &str) -> Option<String> {
+pub fn lookup(id: &str) -> Option<String> {
     find(id).map(|text| {
         let mut out = String::with_capacity(text.len());
         render(text, &[], &mut out);
@@ -51,7 +52,7 @@ pub fn known(id: &str) -> Option<String> {
 
 /// Whether the locale has this message.
 #[must_use]
-pub fn has(id: &str) -> bool {
+pub fn has_message(id: &str) -> bool {
     find(id).is_some()
 }
 
@@ -63,7 +64,7 @@ const COUNTS: [&str; 13] = [
 
 /// The sentence of a message with these arguments; without such a message its id and arguments.
 #[must_use]
-pub fn say(id: &str, args: &[(&str, String)]) -> String {
+pub fn translate(id: &str, args: &[(&str, String)]) -> String {
     let mut out = String::new();
     match find(id) {
         Some(text) => render(text, args, &mut out),
@@ -85,32 +86,32 @@ pub fn say(id: &str, args: &[(&str, String)]) -> String {
 
 /// A message without arguments, as it stands among the words; its id where the locale has none.
 #[must_use]
-pub fn plain(id: &'static str) -> &'static str {
+pub fn raw_message(id: &'static str) -> &'static str {
     find(id).unwrap_or(id)
 }
 
 /// The sentence of a message whose only argument is `count`.
 #[must_use]
-pub fn counted(id: &str, count: u64) -> String {
-    say(id, &[("count", count.to_string())])
+pub fn translate_count(id: &str, count: u64) -> String {
+    translate(id, &[("count", count.to_string())])
 }
 
 /// A label that may be a message's id; otherwise it stands for itself.
 #[must_use]
-pub fn label(label: &str) -> String {
-    known(label).unwrap_or_else(|| label.to_owned())
+pub fn translate_label(label: &str) -> String {
+    lookup(label).unwrap_or_else(|| label.to_owned())
 }
 
 /// The code of the language that is spoken.
 #[must_use]
 pub fn language() -> String {
-    say("language", &[])
+    translate("language", &[])
 }
 
 /// What documents call a label: its English text, whatever the page speaks.
 #[must_use]
-pub fn in_english(id: &str) -> String {
-    known(&format!("{id}.en")).unwrap_or_else(|| label(id))
+pub fn english_label(id: &str) -> String {
+    lookup(&format!("{id}.en")).unwrap_or_else(|| translate_label(id))
 }
 
 /// What nodes show of themselves: each name in English, and in another language that is spoken.
@@ -118,13 +119,13 @@ fn names() -> &'static [(&'static str, String)] {
     static NAMES: OnceLock<Vec<(&str, String)>> = OnceLock::new();
     let name = |line: &'static str| {
         let (id, english) = line.split_once('\0')?;
-        Some((english, known(id.strip_suffix(".en")?)?))
+        Some((english, lookup(id.strip_suffix(".en")?)?))
     };
     // Nothing is kept of words that have not come yet.
-    if words::all().is_empty() {
+    if bundle::contents().is_empty() {
         return &[];
     }
-    NAMES.get_or_init(|| words::parts().0.lines().filter_map(name).collect())
+    NAMES.get_or_init(|| bundle::sections().0.lines().filter_map(name).collect())
 }
 
 /// What the page calls something that a document names in English ("Leader").
@@ -141,28 +142,40 @@ pub fn to_english(named: &str) -> String {
 
 /// What is wrong with a document, or with what was asked of a run.
 #[must_use]
-pub fn problem(said: &Sentence) -> String {
-    let value = |name: &str, value: &String| if name == WHAT { label(value) } else { value.clone() };
+pub fn problem_sentence(said: &Sentence) -> String {
+    let value =
+        |name: &str, value: &String| if name == WHAT { translate_label(value) } else { value.clone() };
     let args: Vec<(&str, String)> = said.args.iter().map(|(name, said)| (*name, value(name, said))).collect();
-    say(said.id, &args)
+    translate(said.id, &args)
 }
 
 /// What a promise takes for granted, in a few words.
 #[must_use]
-pub fn condition(condition: Condition) -> String {
-    say(&format!("condition-{}", condition.id()), &[])
+pub fn condition_name(condition: Condition) -> String {
+    translate(&format!("condition-{}", condition.id()), &[])
 }
 
 /// What an invariant is called, by its id.
 #[must_use]
-pub fn invariant(id: &str) -> String {
+pub fn invariant_name(id: &str) -> String {
     let label = format!("invariant-{}", id.replace('_', "-"));
-    known(&label).unwrap_or_else(|| id.replace('_', " "))
+    lookup(&label).unwrap_or_else(|| id.replace('_', " "))
 }
 
 /// The sentence of an algorithm's text; `name` gives a node's name.
 #[must_use]
-pub fn sentence(text: &Text, name: impl Fn(u32) -> String) -> String {
+pub fn render_text(text: &Text, name: impl Fn(u32) -> String) -> String {
+    render_with_id(text.id, text, name)
+}
+
+/// Like [`render_text`], but renders an attribute of the message. Returns `None` if the message lacks that attribute.
+pub(crate) fn render_attribute(text: &Text, attribute: &str, name: impl Fn(u32) -> String) -> Option<String> {
+    let id = format!("{}.{attribute}", text.id);
+    has_message(&id).then(|| render_with_id(&id, text, name))
+}
+
+/// Renders the message `id` with the arguments of `text`.
+fn render_with_id(id: &str, text: &Text, name: impl Fn(u32) -> String) -> String {
     let args: Vec<(&str, String)> = text
         .args
         .iter()
@@ -170,15 +183,15 @@ pub fn sentence(text: &Text, name: impl Fn(u32) -> String) -> String {
             let value = match value {
                 Arg::Node(node) => name(*node),
                 Arg::Number(number) => number.to_string(),
-                Arg::Time(nanos) => span(*nanos),
+                Arg::Time(nanos) => format_duration(*nanos),
                 Arg::Word(word) => word.clone(),
             };
             (*key, value)
         })
         .collect();
-    let sentence = say(text.id, &args);
+    let sentence = translate(id, &args);
     match args.iter().find(|(key, _)| *key == Text::LABEL) {
-        Some((_, label)) => say(label, &[("sentence", sentence)]),
+        Some((_, label)) => translate(label, &[("sentence", sentence)]),
         None => sentence,
     }
 }
@@ -195,7 +208,7 @@ fn render(text: &str, args: &[(&str, String)], out: &mut String) {
             let Some((variants, after)) = rest.split_once(SELECTED) else { return };
             rest = after;
             let value = value(name).unwrap_or("");
-            let plural = numbers::all().category(value);
+            let plural = active_format().plural_category(value);
             let variants = || variants.split(VARIANT).filter_map(|variant| variant.split_once(KEYED));
             let of = |wanted: &str| variants().find(|(key, _)| *key == wanted);
             if let Some((_, text)) = of(value).or_else(|| of(&plural)).or_else(|| variants().next_back()) {
@@ -205,7 +218,7 @@ fn render(text: &str, args: &[(&str, String)], out: &mut String) {
         }
         match value(name) {
             Some(value) if COUNTS.contains(&name) && value.bytes().all(|byte| byte.is_ascii_digit()) => {
-                out.push_str(&group(value));
+                out.push_str(&group_digits(value));
             }
             Some(value) => out.push_str(value),
             None => {
@@ -217,83 +230,31 @@ fn render(text: &str, args: &[(&str, String)], out: &mut String) {
     out.push_str(rest);
 }
 
-/// A span for people: "250 µs", "1.5 ms", "12.48 s".
-#[must_use]
-pub fn span(nanos: u64) -> String {
-    let (unit, name) = match nanos {
-        0..1_000 => return format!("{nanos} ns"),
-        1_000..1_000_000 => (1_000u64, "µs"),
-        1_000_000..1_000_000_000 => (1_000_000, "ms"),
-        _ => (1_000_000_000, "s"),
-    };
-    let thousandths = (nanos % unit * 1000 + unit / 2) / unit;
-    let (whole, rest) = (nanos / unit + thousandths / 1000, thousandths % 1000);
-    if rest == 0 {
-        return format!("{whole} {name}");
-    }
-    format!("{whole}{}{} {name}", point(), format!("{rest:03}").trim_end_matches('0'))
-}
-
-/// An instant for people: "12.480 s".
-#[must_use]
-pub fn instant(nanos: u64) -> String {
-    format!("{}{}{:03} s", nanos / 1_000_000_000, point(), nanos / 1_000_000 % 1000)
-}
-
-/// What stands between whole and fraction in the page's language.
-#[must_use]
-pub fn point() -> char {
-    numbers::all().point
-}
-
-/// A whole number in groups of three digits.
-#[must_use]
-pub fn count(value: u64) -> String {
-    group(&value.to_string())
-}
-
-/// The digits of a whole number, perhaps after a minus, in groups of three.
-#[must_use]
-pub fn group(digits: &str) -> String {
-    numbers::all().grouped(digits)
-}
-
-/// A number of at least 0 with so many digits after the point, rounded.
-#[must_use]
-pub fn decimal(value: f64, digits: u32) -> String {
-    let scale = 10u64.pow(digits);
-    let scaled = (value * scale as f64).round() as u64;
-    let whole = (scaled / scale).to_string();
-    if digits == 0 {
-        return whole;
-    }
-    format!("{whole}{}{:0width$}", point(), scaled % scale, width = digits as usize)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::i18n::numbers::format_time;
 
     #[test]
     fn spans_are_short() {
-        assert_eq!(span(0), "0 ns");
-        assert_eq!(span(1_500_000), "1.5 ms");
-        assert_eq!(span(12_480_000_000), "12.48 s");
-        assert_eq!(span(60_000_000_000), "60 s");
-        assert_eq!(instant(12_480_123_456), "12.480 s");
+        assert_eq!(format_duration(0), "0 ns");
+        assert_eq!(format_duration(1_500_000), "1.5 ms");
+        assert_eq!(format_duration(12_480_000_000), "12.48 s");
+        assert_eq!(format_duration(60_000_000_000), "60 s");
+        assert_eq!(format_time(12_480_123_456), "12.480 s");
     }
 
     #[test]
     fn a_missing_message_shows_its_id_and_arguments() {
         let text = Text::new("no-such-message").with("peer", netsplit_sim::NodeId(1)).with("term", 3u64);
-        assert_eq!(sentence(&text, |n| format!("n{}", n + 1)), "no-such-message (peer n2, term 3)");
+        assert_eq!(render_text(&text, |n| format!("n{}", n + 1)), "no-such-message (peer n2, term 3)");
     }
 
     #[test]
     fn counts_come_in_groups_and_names_do_not() {
         let args =
             [("count", "1101".to_owned()), ("unknown", "2,345".to_owned()), ("number", "1234".to_owned())];
-        assert_eq!(say("verdict-checked", &args), "1,101 operations checked, 2,345 unknown.");
+        assert_eq!(translate("verdict-checked", &args), "1,101 operations checked, 2,345 unknown.");
         let mut out = String::new();
         render("\u{1}number\u{2} of \u{1}count\u{2}", &args, &mut out);
         assert_eq!(out, "1234 of 1,101");
@@ -313,10 +274,10 @@ mod tests {
     #[test]
     fn every_message_is_found_by_its_id_and_no_other() {
         let mut count = 0;
-        for line in words::parts().0.lines() {
+        for line in bundle::sections().0.lines() {
             let (id, text) = line.split_once('\0').expect("an id and a text");
             assert_eq!(find(id), Some(text), "{id}");
-            assert!(!has(&format!("{id}-")) && !has(&format!("-{id}")), "{id}");
+            assert!(!has_message(&format!("{id}-")) && !has_message(&format!("-{id}")), "{id}");
             count += 1;
         }
         assert!(count > 300 && find("").is_none() && find("zzz").is_none(), "{count}");

@@ -6,17 +6,19 @@ use netsplit_sim::small::Set;
 use netsplit_sim::trace::{Kind, Record};
 use serde::Serialize;
 
-use crate::experiment::Experiment;
-use crate::window::{self, Window};
+use crate::catalog::ids::EventKind;
+use crate::catalog::ids::StringId;
+use crate::present::trace_window::TraceWindow;
+use crate::run::experiment::Experiment;
 
 /// Steps of a chain that are told at once.
-pub const STEPS: usize = 12;
+pub const MAX_CHAIN_STEPS: usize = 12;
 /// Events before the one asked for in which the causal past is looked for, if nobody says otherwise.
-pub const NEAR: u64 = 4_096;
+pub const DEFAULT_LOOKBACK_EVENTS: u64 = 4_096;
 
 /// A step of a chain.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Step {
+pub struct CausalStep {
     /// Number of the event.
     pub event: u64,
     /// When (ns).
@@ -35,9 +37,17 @@ pub struct Step {
     pub cause: u64,
 }
 
+impl CausalStep {
+    /// The `kind` field as an enum.
+    #[must_use]
+    pub fn event_kind(&self) -> Option<EventKind> {
+        EventKind::from_id(self.kind)
+    }
+}
+
 /// The causal past of an event within a part of the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Past {
+pub struct CausalPast {
     /// The event.
     pub event: u64,
     /// All events of the part that happened before it, itself among them, in order.
@@ -45,15 +55,15 @@ pub struct Past {
     /// Events in the part, up to this one.
     pub of: usize,
     /// The chain, oldest first; the event itself is the last one.
-    pub chain: Vec<Step>,
-    /// The event that the chain's oldest step was caused by, where it goes on; see [`chain`].
+    pub chain: Vec<CausalStep>,
+    /// The event that the chain's oldest step was caused by, where it goes on; see [`causal_chain`].
     pub older: u64,
 }
 
 /// What happened before an event among those from `from` on; nothing where the run has no such event so far.
 #[must_use]
-pub fn past(x: &Experiment, event: u64, from: u64) -> Option<Past> {
-    let window = Window::of(x, from.clamp(1, event.max(1)), event);
+pub fn causal_past(x: &Experiment, event: u64, from: u64) -> Option<CausalPast> {
+    let window = TraceWindow::replay(x, from.clamp(1, event.max(1)), event);
     let record = *window.event(event)?;
     // Backwards: an event belongs to the past if one that does was caused by it, or came after it at its node.
     let (mut nodes, mut causes): (Set<u32>, Set<u64>) = (Set::new(), Set::new());
@@ -71,10 +81,10 @@ pub fn past(x: &Experiment, event: u64, from: u64) -> Option<Past> {
         }
     }
     events.reverse();
-    let mut chain = chain(x, event, STEPS);
+    let mut chain = causal_chain(x, event, MAX_CHAIN_STEPS);
     let older = chain.first().map_or(0, |step| step.cause);
     gather(x, &window, &record, &mut chain);
-    Some(Past { event, events, of, chain, older })
+    Some(CausalPast { event, events, of, chain, older })
 }
 
 fn is_event(record: &Record) -> bool {
@@ -83,11 +93,11 @@ fn is_event(record: &Record) -> bool {
 
 /// From an event back to its cause and on, at most so many steps; oldest first. Older parts of the run are made again.
 #[must_use]
-pub fn chain(x: &Experiment, event: u64, most: usize) -> Vec<Step> {
-    let (mut steps, mut window, mut at) = (Vec::new(), Window::default(), event);
+pub fn causal_chain(x: &Experiment, event: u64, most: usize) -> Vec<CausalStep> {
+    let (mut steps, mut window, mut at) = (Vec::new(), TraceWindow::default(), event);
     while at > 0 && steps.len() < most {
-        if at < window.first() {
-            window = Window::of(x, at, at);
+        if at < window.first_event() {
+            window = TraceWindow::replay(x, at, at);
         }
         let Some(record) = window.event(at) else { break };
         steps.push(step(x, &window, record));
@@ -97,13 +107,13 @@ pub fn chain(x: &Experiment, event: u64, most: usize) -> Vec<Step> {
     steps
 }
 
-fn step(x: &Experiment, window: &Window, record: &Record) -> Step {
-    Step {
+fn step(x: &Experiment, window: &TraceWindow, record: &Record) -> CausalStep {
+    CausalStep {
         event: record.event,
         time: record.time,
         node: record.node,
-        name: if record.node == u32::MAX { String::new() } else { x.name(record.node) },
-        kind: window::kind(record.kind),
+        name: if record.node == u32::MAX { String::new() } else { x.node_name(record.node) },
+        kind: record.kind.id(),
         message: (record.sent > 0 || record.kind == Kind::Arrive).then_some(record.label),
         sentence: window.sentence(x, record),
         cause: record.cause(),
@@ -113,8 +123,8 @@ fn step(x: &Experiment, window: &Window, record: &Record) -> Step {
 /// Adds the answers that the event's node had gathered before it: what came to it since it asked (the last step there
 /// before the chain came from elsewhere) and goes back to that, with what lies between. So a majority's votes are in the
 /// chain of the vote that made it one.
-fn gather(x: &Experiment, window: &Window, last: &Record, chain: &mut Vec<Step>) {
-    let here = |step: &&Step| step.node == last.node;
+fn gather(x: &Experiment, window: &TraceWindow, last: &Record, chain: &mut Vec<CausalStep>) {
+    let here = |step: &&CausalStep| step.node == last.node;
     let mut asked = chain.iter().rev().skip_while(here).filter(here);
     let Some(round) = asked.next().map(|step| step.event) else { return };
     let start = window.records.partition_point(|record| record.event <= round);
@@ -124,7 +134,7 @@ fn gather(x: &Experiment, window: &Window, last: &Record, chain: &mut Vec<Step>)
             continue;
         }
         let (mut path, mut at) = (vec![record.event], record.cause());
-        while at > round && path.len() < STEPS {
+        while at > round && path.len() < MAX_CHAIN_STEPS {
             path.push(at);
             at = window.event(at).map_or(0, Record::cause);
         }
@@ -133,7 +143,7 @@ fn gather(x: &Experiment, window: &Window, last: &Record, chain: &mut Vec<Step>)
         }
     }
     let known = |event: u64| chain.iter().any(|step| step.event == event);
-    let new: Vec<u64> = found.keys().copied().filter(|event| !known(*event)).take(STEPS).collect();
+    let new: Vec<u64> = found.keys().copied().filter(|event| !known(*event)).take(MAX_CHAIN_STEPS).collect();
     chain.extend(
         new.into_iter().filter_map(|event| window.event(event)).map(|record| step(x, window, record)),
     );

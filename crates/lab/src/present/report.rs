@@ -2,22 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_checker::{Call, Event, Outcome, Record};
-use netsplit_protocols::operations::{self, Model};
-use netsplit_sim::history::Function;
 use serde::Serialize;
-use serde_json::{Value, json};
 
-use crate::called;
-use crate::declared::ENGINE_SEMANTICS;
-use crate::experiment::Experiment;
-use crate::judges::{self, Row};
-use crate::losses;
-use crate::metrics::{Latency, Operations};
-use crate::objects::lines;
-use crate::operator::Remedy;
-use crate::outage::WriteOutage;
-use crate::verdict::Grade;
+use crate::catalog::declarations::ENGINE_SEMANTICS;
+use crate::catalog::ids::StringId;
+use crate::check::explain;
+use crate::check::grade::Grade;
+use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_all, check_declared};
+use crate::check::remedy::Remedy;
+use crate::i18n::labels;
+use crate::present::event_log::sentences::timeline_entry_label;
+use crate::run::experiment::Experiment;
+use crate::run::monitors::lost_writes::series_values;
+use crate::run::recording::metrics::{Latency, Operations};
+use crate::run::recording::write_outage::WriteOutage;
 
 /// A run's result.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -139,10 +137,18 @@ pub struct Verdict {
 }
 
 impl Verdict {
+    /// The `verdict` field as an enum.
+    #[must_use]
+    pub fn grade(&self) -> Grade {
+        Grade::from_id(&self.verdict).unwrap_or_default()
+    }
+}
+
+impl Verdict {
     /// Whether the run speaks against it. That it was never promised is no excuse for what somebody expects; that an
     /// assumption of the promise was broken is one.
     #[must_use]
-    pub fn speaks_against(&self) -> bool {
+    pub fn is_violated(&self) -> bool {
         self.number > 0 && ["broken", "never_promised"].contains(&self.verdict.as_str())
     }
 }
@@ -150,10 +156,10 @@ impl Verdict {
 /// Operations of a verdict that are shown.
 const SHOWN: usize = 40;
 
-pub(crate) fn report(x: &Experiment) -> Report {
+pub(crate) fn build_report(x: &Experiment) -> Report {
     let counted = x.metrics();
     let operations = counted.operations();
-    let (latency_ms, latency_from_intended_ms) = counted.latency(&x.waiting());
+    let (latency_ms, latency_from_intended_ms) = counted.latency(&x.overdue_waits());
     let seconds = x.now().saturating_sub(counted.warm_up) as f64 / 1e9;
     let rate = |count: u64| if seconds > 0.0 { count as f64 / seconds } else { 0.0 };
     let ended = match x.limit().filter(|_| x.finished()) {
@@ -176,7 +182,7 @@ pub(crate) fn report(x: &Experiment) -> Report {
             name: "netsplit".to_owned(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             semantics: ENGINE_SEMANTICS,
-            algorithm_semantics: x.algorithm.semantics,
+            algorithm_semantics: x.instance().algorithm().semantics,
         },
         metrics: Metrics {
             throughput_per_s: rate(operations.ok + operations.failed + operations.timed_out),
@@ -186,9 +192,9 @@ pub(crate) fn report(x: &Experiment) -> Report {
             latency_from_intended_ms,
             longest_write_outage: counted.write_gaps.longest(x.now(), counted.warm_up, stop),
             queues: queues(x),
-            own: losses::series_values(x).into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
+            own: series_values(x).into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
         },
-        verdicts: judges::declared(x, judges::BUDGET).into_iter().map(|row| verdict(x, row)).collect(),
+        verdicts: check_declared(x, DEFAULT_STEP_BUDGET).into_iter().map(|row| verdict(x, row)).collect(),
         no_effect: blocks.into_iter().filter(|block| block.no_effect).map(|block| block.label).collect(),
         leader_faults: leader_faults(x),
         remedy: x.remedy(),
@@ -196,17 +202,17 @@ pub(crate) fn report(x: &Experiment) -> Report {
 }
 
 fn leader_faults(x: &Experiment) -> Vec<LeaderFault> {
-    let hits = x.leader_hits.iter().map(|(entry, node)| LeaderFault {
-        at_ns: x.timeline[*entry].at,
-        node: x.name(node.0),
-        label: crate::log::entry_label(x, *entry as u32),
+    let hits = x.timeline.leader_hits.iter().map(|(entry, node)| LeaderFault {
+        at_ns: x.timeline.entries[*entry].at,
+        node: x.node_name(node.0),
+        label: timeline_entry_label(x, *entry as u32),
     });
     hits.filter(|hit| hit.at_ns <= x.now()).collect()
 }
 
 fn queues(x: &Experiment) -> BTreeMap<String, Queue> {
-    let samples = x.recorder.sampled(x.scenario.workload.warm_up.0, x.now());
-    let core = x.world.core();
+    let samples = x.recorder.samples_between(x.scenario.workload.warm_up.0, x.now());
+    let core = x.simulation.core();
     let works = |id: &usize| core.meta[*id].workers > 0 && !core.nodes[*id].absent && !samples.is_empty();
     (0..core.meta.len())
         .filter(works)
@@ -214,21 +220,26 @@ fn queues(x: &Experiment) -> BTreeMap<String, Queue> {
             let loads = samples.iter().filter_map(|sample| sample.load.get(id).copied());
             let (sum, most) =
                 loads.fold((0u64, 0), |(sum, most), load| (sum + u64::from(load), most.max(load)));
-            (x.name(id as u32), Queue { mean: sum as f64 / samples.len() as f64, most })
+            (x.node_name(id as u32), Queue { mean: sum as f64 / samples.len() as f64, most })
         })
         .collect()
 }
 
 /// A row of the judges as a report has it. The algorithm's own sentence says what it promises.
-fn verdict(x: &Experiment, row: Row) -> Verdict {
-    let promises = (x.algorithm.promises)(&x.settings);
+fn verdict(x: &Experiment, row: CheckResult) -> Verdict {
+    let promises = x.instance().promises();
     let own = promises.iter().find(|promise| promise.id == row.id);
-    let said = own.map(|promise| called::promise(x.algorithm, promise));
+    let said = own.map(|promise| labels::promise(x.instance().algorithm(), promise));
     Verdict {
         // What nobody promised is not kept either, even if nothing speaks against it.
         verdict: if row.promised { row.grade.id() } else { Grade::NeverPromised.id() }.to_owned(),
         sentence: said.clone().unwrap_or_else(|| row.title.clone()),
-        witness: row.operations.iter().take(SHOWN).map(|invoke| judges::told(x, *invoke)).collect(),
+        witness: row
+            .operations
+            .iter()
+            .take(SHOWN)
+            .map(|invoke| explain::describe_operation(x, *invoke))
+            .collect(),
         found: (said.as_ref() != Some(&row.sentence)).then_some(row.sentence),
         promise: row.id,
         aspect: row.aspect.to_owned(),
@@ -241,50 +252,37 @@ fn verdict(x: &Experiment, row: Row) -> Verdict {
 
 /// All that the judges know of, as of the cursor: slower than the report, which has the algorithm's own promises only.
 #[must_use]
-pub fn verdicts(x: &Experiment, steps: u64) -> Vec<Verdict> {
-    judges::rows(x, steps).into_iter().map(|row| verdict(x, row)).collect()
+pub fn all_verdicts(x: &Experiment, steps: u64) -> Vec<Verdict> {
+    check_all(x, steps).into_iter().map(|row| verdict(x, row)).collect()
 }
 
-/// A record of the history as one line of JSON, in the convention of Jepsen and Maelstrom.
-#[must_use]
-pub fn history_line(x: &Experiment, record: &Record) -> String {
-    let Some(call) = x.history().call(record) else { return String::new() };
-    let (mut kind, outcome) = match &record.what {
-        Event::Invoke(_) => ("invoke", None),
-        Event::Complete { outcome: Outcome::Ok(value), .. } => ("ok", Some(*value)),
-        Event::Complete { outcome: Outcome::Fail(_), .. } => ("fail", None),
-        Event::Complete { outcome: Outcome::Unknown(_), .. } => ("info", None),
-    };
-    let (f, value) = match call {
-        Call::Read { .. } => ("read", json!(outcome.flatten())),
-        Call::Write { value, .. } => ("write", json!(Some(value).filter(|value| **value != Call::NOTHING))),
-        Call::Cas { old, new, .. } => ("cas", json!([old, new])),
-        Call::Work => ("call", Value::Null),
-        Call::Other(asked) => {
-            let (f, value, undone) = lines::line(x, record, asked);
-            kind = if undone { "fail" } else { kind };
-            (f, value)
+impl Experiment {
+    /// What happened up to the cursor.
+    #[must_use]
+    pub fn report(&self) -> Report {
+        build_report(self)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_protocols::registry;
+
+    use super::*;
+    use crate::catalog::defaults::default_scenario;
+
+    #[test]
+    fn every_number_has_a_name() {
+        let mut nameless = std::collections::BTreeSet::new();
+        for pattern in &registry::PATTERNS {
+            for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
+                let scenario = default_scenario(pattern.id, algorithm.id);
+                let mut x = Experiment::open(&scenario).expect("valid");
+                x.seek(2_000_000_000);
+                let ids = x.report().metrics.own.into_keys();
+                nameless.extend(ids.filter(|id| labels::metric(id).starts_with("value-")));
+            }
         }
-    };
-    let mut line = json!({ "process": record.process, "type": kind, "f": f });
-    let of_all = ["transfer", "txn"].contains(&f) || value.is_object();
-    let own = if let Call::Other(asked) = call { Some(asked.key).filter(|_| !of_all) } else { None };
-    if let Some(key) = call.key().or(own) {
-        line["key"] = json!(key);
+        assert!(nameless.is_empty(), "{nameless:?}");
     }
-    if let [_, _, ..] = x.algorithm.operations {
-        let function =
-            if let Call::Other(asked) = call { Function::ALL.get(usize::from(asked.function)) } else { None };
-        let object = function.and_then(|function| operations::of(x.algorithm.operations, *function));
-        line["object"] = json!(lines::model(object.map_or(Model::Registers, |object| object.model)));
-    }
-    line["value"] = value;
-    line["time"] = json!(record.time);
-    if let (Call::Cas { .. }, Some(held)) = (call, outcome) {
-        line["result"] = json!(held != Some(0));
-    }
-    if let Event::Complete { outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), .. } = &record.what {
-        line["error"] = json!(cause.id());
-    }
-    line.to_string()
 }

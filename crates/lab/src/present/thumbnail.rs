@@ -1,8 +1,8 @@
 //! The moment that shows in one still picture what a run is about.
 
-use super::Experiment;
-use super::begin::{first, warm};
-use crate::frame::Frame;
+use crate::present::frame::Frame;
+use crate::run::experiment::Experiment;
+use crate::run::experiment::bookmark::{default_opening_time, first_scheduled_time};
 
 /// After the first thing that happens it is looked for from here … (ns)
 const AFTER: u64 = 200_000_000;
@@ -14,8 +14,9 @@ const MANY: usize = 12;
 
 impl Experiment {
     /// Goes on to it and gives its picture: soon after the first fault or action, when most is under way.
-    pub fn telling(&mut self) -> Frame {
-        let from = first(&self.scenario).map_or(warm(&self.scenario), |first| first + AFTER);
+    pub fn seek_to_thumbnail(&mut self) -> Frame {
+        let from = first_scheduled_time(&self.scenario)
+            .map_or(default_opening_time(&self.scenario), |first| first + AFTER);
         let from = from.min(self.duration().saturating_sub(WITHIN));
         let mut best = Frame::default();
         for look in 0..LOOKS {

@@ -3,46 +3,33 @@
 use netsplit_sim::history::{Observation, Outcome, What};
 use netsplit_sim::trace::{Kind, Record};
 
-use crate::called;
-use crate::experiment::Experiment;
-use crate::log;
-use crate::replay::Replay;
-use crate::text::{instant, say};
+use crate::i18n::labels;
+use crate::i18n::numbers::format_time;
+use crate::i18n::text::translate;
+use crate::present::event_log::sentences::observation_sentence;
+use crate::run::experiment::Experiment;
+use crate::run::time_travel::replay::Replay;
 
 /// Records in the order of their events, from a copy of the world on.
 #[derive(Default)]
-pub(crate) struct Window {
+pub(crate) struct TraceWindow {
     pub records: Vec<Record>,
-    pub heard: Vec<Observation>,
+    pub observations: Vec<Observation>,
 }
 
-/// The name of a kind of event.
-pub(crate) fn kind(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Start => "start",
-        Kind::Arrive => "arrive",
-        Kind::Served => "served",
-        Kind::Timer => "timer",
-        Kind::Synced => "synced",
-        Kind::Broken => "broken",
-        Kind::Schedule => "fault",
-        Kind::Lost => "lost",
-    }
-}
-
-impl Window {
+impl TraceWindow {
     /// From the copy of the world before an event up to another one.
-    pub(crate) fn of(x: &Experiment, from: u64, to: u64) -> Self {
+    pub(crate) fn replay(x: &Experiment, from: u64, to: u64) -> Self {
         let mut window = Self::default();
         let mut replay = Replay::before_event(x, from);
-        replay.watch(x, to, x.frontier(), &mut window.records, Some(&mut window.heard));
+        replay.run_traced(x, to, x.frontier(), &mut window.records, Some(&mut window.observations));
         // A fault on several nodes makes several events at once.
         window.records.truncate(window.records.partition_point(|record| record.event <= to));
         window
     }
 
     /// The number of its first event.
-    pub(crate) fn first(&self) -> u64 {
+    pub(crate) fn first_event(&self) -> u64 {
         self.records.first().map_or(u64::MAX, |record| record.event)
     }
 
@@ -53,14 +40,14 @@ impl Window {
     }
 
     /// The label of the message that a record is about.
-    pub(crate) fn message(x: &Experiment, record: &Record) -> String {
-        called::message_at(x.algorithm, record.label)
+    pub(crate) fn message_label(x: &Experiment, record: &Record) -> String {
+        labels::message_by_index(x.instance().algorithm(), record.label)
     }
 
     /// What happened in an event, in a sentence: what its node said, otherwise what the engine knows.
     pub(crate) fn sentence(&self, x: &Experiment, record: &Record) -> String {
-        let from = self.heard.partition_point(|seen| seen.event < record.event);
-        let said = self.heard[from..].iter().take_while(|seen| seen.event == record.event);
+        let from = self.observations.partition_point(|seen| seen.event < record.event);
+        let said = self.observations[from..].iter().take_while(|seen| seen.event == record.event);
         let said: Vec<String> = said.filter_map(|seen| spoken(x, seen)).collect();
         if !said.is_empty() {
             return said.join("; ");
@@ -77,24 +64,24 @@ impl Window {
             Kind::Lost => "step-lost",
         };
         let args = [
-            ("peer", x.name(record.peer)),
-            ("message", Self::message(x, record)),
-            ("sent", instant(record.sent)),
+            ("peer", x.node_name(record.peer)),
+            ("message", Self::message_label(x, record)),
+            ("sent", format_time(record.sent)),
         ];
-        say(id, &args)
+        translate(id, &args)
     }
 }
 
 /// What an observation says about its event; nothing for those that belong to other records.
 fn spoken(x: &Experiment, seen: &Observation) -> Option<String> {
     Some(match &seen.what {
-        What::Note(..) | What::Fault(..) | What::NoEffect(_) => log::spoken(x, seen)?,
+        What::Note(..) | What::Fault(..) | What::NoEffect(_) => observation_sentence(x, seen)?,
         What::Invoke(operation, _) => {
-            let what = log::asked(operation.function, operation.key);
-            say("step-invoke", &[("what", what)])
+            let what = labels::operation(operation.function, operation.key);
+            translate("step-invoke", &[("what", what)])
         }
-        What::Complete(_, Outcome::Ok(_), _) => say("step-answered", &[]),
-        What::Complete(..) => say("step-failed", &[]),
+        What::Complete(_, Outcome::Ok(_), _) => translate("step-answered", &[]),
+        What::Complete(..) => translate("step-failed", &[]),
         What::Born | What::Died(_) | What::Lost(..) | What::Breach(_) => return None,
     })
 }

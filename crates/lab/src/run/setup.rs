@@ -9,16 +9,17 @@ use netsplit_sim::network::{self, Network, Own, Profile};
 use netsplit_sim::small::Map;
 use netsplit_sim::{NodeId, Simulation};
 
-use crate::declared;
+use crate::catalog::defaults::default_transport;
+use crate::catalog::params::{resolve_settings, to_sim_distribution};
 
 /// A world at time 0 and what was needed to make it.
-pub(crate) struct World {
+pub(crate) struct BuiltSystem {
     pub settings: Settings,
     pub simulation: Box<dyn Simulation>,
 }
 
 /// The algorithm of a scenario.
-pub(crate) fn algorithm(scenario: &Scenario) -> Result<&'static Algorithm, Problems> {
+pub(crate) fn find_algorithm(scenario: &Scenario) -> Result<&'static Algorithm, Problems> {
     let system = &scenario.system;
     registry::find(&system.pattern, &system.algorithm).ok_or_else(|| {
         let message = Sentence::new(
@@ -30,13 +31,13 @@ pub(crate) fn algorithm(scenario: &Scenario) -> Result<&'static Algorithm, Probl
 }
 
 /// The setup of a validated scenario. Its network does not include the overrides for single links yet.
-pub(crate) fn of(scenario: &Scenario, algorithm: &'static Algorithm) -> Setup {
+pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -> Setup {
     let system = &scenario.system;
-    let settings = declared::settings(algorithm.params, &[&system.params]);
+    let settings = resolve_settings(algorithm.params, &[&system.params]);
     let overrides = system
         .overrides
         .iter()
-        .map(|(node, own)| (node.clone(), declared::settings(algorithm.params, &[&system.params, own])))
+        .map(|(node, own)| (node.clone(), resolve_settings(algorithm.params, &[&system.params, own])))
         .collect();
     let zones = scenario.topology.zones.iter().enumerate();
     Setup {
@@ -54,13 +55,13 @@ pub(crate) fn of(scenario: &Scenario, algorithm: &'static Algorithm) -> Setup {
 }
 
 /// Builds the world of a scenario that has been validated.
-pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> World {
-    let setup = of(scenario, algorithm);
+pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> BuiltSystem {
+    let setup = system_setup(scenario, algorithm);
     let settings = setup.settings.clone();
     let mut simulation = (algorithm.build)(&setup);
     if !scenario.topology.links.is_empty() {
         // Links are kept by number, and numbers are known once the world has been built.
-        let network = network(scenario, &|name| number(simulation.as_ref(), name));
+        let network = network(scenario, &|name| node_index(simulation.as_ref(), name));
         simulation = (algorithm.build)(&Setup { network, ..setup });
     }
     for node in (0..simulation.core().meta.len() as u32).map(NodeId) {
@@ -69,11 +70,11 @@ pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> World
             simulation.set_restart_time(node, scenario.system.restart_time.0);
         }
     }
-    World { settings, simulation }
+    BuiltSystem { settings, simulation }
 }
 
 /// The number of the node with this name.
-pub(crate) fn number(simulation: &dyn Simulation, name: &str) -> Option<u32> {
+pub(crate) fn node_index(simulation: &dyn Simulation, name: &str) -> Option<u32> {
     simulation.core().meta.iter().position(|meta| meta.name == name).map(|at| at as u32)
 }
 
@@ -87,7 +88,7 @@ fn workload(scenario: &Scenario) -> Workload {
             Mode::Paced => Arrivals::Paced,
         },
         rate: said.rate,
-        think: declared::distribution(&said.think),
+        think: to_sim_distribution(&said.think),
         read_share: said.read_share,
         keys: u64::from(said.keys),
         skew: said.skew,
@@ -108,7 +109,7 @@ fn workload(scenario: &Scenario) -> Workload {
 }
 
 fn transport(said: Transport, system: &System) -> network::Transport {
-    let assumed = registry::find(&system.pattern, &system.algorithm).map(declared::transport);
+    let assumed = registry::find(&system.pattern, &system.algorithm).map(default_transport);
     match (said, assumed.unwrap_or_default()) {
         (Transport::Datagram, _) | (Transport::Auto, Transport::Datagram) => network::Transport::Datagram,
         _ => network::Transport::Stream,
@@ -124,7 +125,7 @@ fn own(said: &Messages, system: &System) -> Vec<Own> {
         let before =
             || former.iter().find(|(_, now)| *now == about.label).and_then(|(before, _)| said.get(*before));
         let law = said.get(about.label).or_else(before)?;
-        Some(Own { kind, latency: declared::distribution(law), adds: false })
+        Some(Own { kind, latency: to_sim_distribution(law), adds: false })
     };
     kinds.filter_map(law).collect()
 }
@@ -137,7 +138,7 @@ fn network(scenario: &Scenario, number: &dyn Fn(&str) -> Option<u32>) -> Network
         duplicate: said.duplicate,
         reorder: said.reorder,
         bandwidth: said.bandwidth,
-        ..Profile::new(declared::distribution(&said.latency), transport(said.transport, &scenario.system))
+        ..Profile::new(to_sim_distribution(&said.latency), transport(said.transport, &scenario.system))
     };
     let mut network = Network::uniform(base.clone());
     // Zone 0 holds the nodes that the scenario puts in none.
@@ -188,13 +189,16 @@ fn network(scenario: &Scenario, number: &dyn Fn(&str) -> Option<u32>) -> Network
 
 /// Gives zones or a link a latency of their own: kinds of message that have one as well take both.
 fn further(profile: &mut Profile, latency: &Distribution) {
-    profile.latency = declared::distribution(latency);
+    profile.latency = to_sim_distribution(latency);
     profile.own.iter_mut().for_each(|own| own.adds = true);
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::catalog::declarations::catalog;
+    use crate::run::experiment::Experiment;
+    use crate::run::timeline::entry::EntryKind;
     use netsplit_scenario::{Duration, Fault, Scenario, Target};
 
     #[test]
@@ -210,12 +214,16 @@ mod tests {
                 "links": [{"from": "n1", "to": "n2", "messages": {"Update": "70ms"}, "one_way": true}],
             },
         });
-        let scenario = netsplit_scenario::validate(document, declared::shared()).expect("valid");
-        let mut x = crate::Experiment::open(&scenario).expect("valid");
+        let scenario = netsplit_scenario::validate(document, catalog()).expect("valid");
+        let mut x = Experiment::open(&scenario).expect("valid");
         x.seek(scenario.duration.0);
-        let names: Vec<&str> = x.algorithm.messages.iter().map(|kind| kind.label).collect();
-        let arrived =
-            x.world.core().trace.iter().filter(|record| record.kind == netsplit_sim::trace::Kind::Arrive);
+        let names: Vec<&str> = x.instance().algorithm().messages.iter().map(|kind| kind.label).collect();
+        let arrived = x
+            .simulation
+            .core()
+            .trace
+            .iter()
+            .filter(|record| record.kind == netsplit_sim::trace::Kind::Arrive);
         let mut took: Vec<(u32, u32, &str, u64)> = arrived
             .filter(|record| ["Update", "Ack"].contains(&names[usize::from(record.label)]))
             .map(|record| {
@@ -258,22 +266,22 @@ mod tests {
         for spike in [None, Some(spike)] {
             scenario.faults.extend(spike);
             let doubled = scenario.faults.len() as f64 * 0.5 + 1.0;
-            let mut experiment = crate::Experiment::open(&scenario).expect("valid");
+            let mut experiment = Experiment::open(&scenario).expect("valid");
             let mut counts = [0.0; 3];
             // The world tells who asks; the lab keeps no more than it needs.
-            experiment.world.listen(true);
-            for item in &experiment.timeline {
-                if let crate::timeline::What::Fault(fault) = &item.what {
-                    experiment.world.schedule_fault(fault.clone());
+            experiment.simulation.listen(true);
+            for item in &experiment.timeline.entries {
+                if let EntryKind::Fault(fault) = &item.kind {
+                    experiment.simulation.schedule_fault(fault.clone());
                 }
             }
             let mut seen = Vec::new();
-            experiment.world.run(scenario.duration.0, u64::MAX);
-            experiment.world.drain(&mut seen);
+            experiment.simulation.run(scenario.duration.0, u64::MAX);
+            experiment.simulation.drain(&mut seen);
             for asked in
                 seen.iter().filter(|seen| matches!(seen.what, netsplit_sim::history::What::Invoke(..)))
             {
-                let name = experiment.name(asked.node.0);
+                let name = experiment.node_name(asked.node.0);
                 counts[usize::from(name.as_bytes()[1] - b'1')] += 1.0;
             }
             // 55 a second for 120 s, in the ratio 6 : 3 : 2; three standard deviations are below 5 %.

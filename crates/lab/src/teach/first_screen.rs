@@ -6,14 +6,12 @@ use netsplit_scenario::{Fault, Scenario, Target, from_value};
 use netsplit_sim::fault::FAULTS;
 use serde_json::Value;
 
-use crate::called;
-use crate::experiment::Experiment;
-use crate::recorder::SAMPLES;
+use crate::i18n::labels;
 
 /// What a first screen offers.
 #[derive(Clone, Debug, PartialEq)]
-pub struct First {
-    /// The number, as [`Experiment::recent`] knows it.
+pub struct FirstScreen {
+    /// The number, as `TimeSeries::recent_values` knows it.
     pub number: String,
     /// What it is called.
     pub label: String,
@@ -29,10 +27,10 @@ pub struct First {
     pub legend: Vec<(String, String)>,
 }
 
-impl First {
+impl FirstScreen {
     /// What a document says; nothing where it has no first screen.
     #[must_use]
-    pub fn of(scenario: &Scenario) -> Option<Self> {
+    pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
         let said = scenario.lesson.as_ref()?.get("first")?;
         let words = |value: Option<&Value>| value.and_then(Value::as_str).unwrap_or_default().to_owned();
         let text = |name: &str| words(said.get(name));
@@ -40,7 +38,7 @@ impl First {
         let algorithm = registry::find(&scenario.system.pattern, &scenario.system.algorithm)?;
         let called = |label: &str| {
             let kind = algorithm.messages.iter().find(|kind| kind.label == label);
-            kind.map_or_else(|| label.to_owned(), |kind| called::message(algorithm, kind))
+            kind.map_or_else(|| label.to_owned(), |kind| labels::message(algorithm, kind))
         };
         Some(Self {
             number: text("number"),
@@ -63,29 +61,5 @@ impl First {
             Target::Groups(groups) => groups.first()?.first().map(String::as_str),
             _ => None,
         }
-    }
-}
-
-impl Experiment {
-    /// What a number was in each of the last so many complete windows before the cursor: a series of the algorithm by its id,
-    /// "ok" (answers per second), or else the 99th percentile of latency (ms). Windows without a value are left out.
-    #[must_use]
-    pub fn recent(&self, number: &str, most: usize) -> Vec<f64> {
-        let metrics = self.recorder.metrics();
-        let series = self.algorithm.series.iter().position(|series| series.id == number);
-        let complete = (self.now() / metrics.bucket) as usize;
-        let value = |at: usize| {
-            if let Some(series) = series {
-                // Where it stood at the window's end.
-                let last = (at + 1) * SAMPLES as usize - 1;
-                return *self.recorder.samples.get(last)?.values.get(series)?;
-            }
-            let window = metrics.buckets.get(at);
-            if number == "ok" {
-                return Some(window.map_or(0, |window| window.ok) as f64 * 1e9 / metrics.bucket as f64);
-            }
-            self.recorder.p99(at)
-        };
-        (complete.saturating_sub(most)..complete).filter_map(value).collect()
     }
 }

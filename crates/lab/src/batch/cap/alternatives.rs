@@ -6,11 +6,11 @@ use netsplit_protocols::registry::{Algorithm, PATTERNS};
 use netsplit_scenario::{Params, Scenario};
 use netsplit_sim::declare::{Aspect, Kind, Promise};
 
-use crate::called;
-use crate::compare;
-use crate::declared;
-use crate::experiment::Experiment;
-use crate::verdict::LINEARIZABLE;
+use crate::catalog::params::resolve_settings;
+use crate::check::consistency::LINEARIZABLE;
+use crate::i18n::labels;
+use crate::run::branches::compared_scenario;
+use crate::run::experiment::Experiment;
 
 /// How much is promised: how strong reads are, whether acknowledged writes survive, and that any node answers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,18 +31,18 @@ fn strength(promises: &[Promise]) -> (Strength, bool) {
 }
 
 fn promises(algorithm: &Algorithm, params: &Params) -> Vec<Promise> {
-    (algorithm.promises)(&declared::settings(algorithm.params, &[params]))
+    (algorithm.promises)(&resolve_settings(algorithm.params, &[params]))
 }
 
 /// The run in hand, and what it is compared with: titles and scenarios.
-pub(super) fn of(x: &Experiment) -> Option<Vec<(String, Scenario)>> {
-    let mut here = x.expanded();
+pub(super) fn scenarios_to_compare(x: &Experiment) -> Option<Vec<(String, Scenario)>> {
+    let mut here = x.expanded_scenario();
     here.view.leave_moment();
     here.semantics = None;
-    let own = promises(x.algorithm, &here.system.params);
+    let own = promises(x.instance().algorithm(), &here.system.params);
     own.iter().find(|promise| promise.id == LINEARIZABLE)?;
     let (strength_here, available_here) = strength(&own);
-    let mut runs = vec![(called::name(x.algorithm), here.clone())];
+    let mut runs = vec![(labels::system_name(x.instance().algorithm()), here.clone())];
     let (mut stronger, mut durable, mut weaker, mut available) = (None, None, None, None);
     for (at, (title, scenario)) in candidates(x, &here).into_iter().enumerate() {
         let Some(algorithm) =
@@ -67,7 +67,7 @@ pub(super) fn of(x: &Experiment) -> Option<Vec<(String, Scenario)>> {
         } else {
             continue;
         };
-        if place.is_none() && Experiment::fits(&scenario) {
+        if place.is_none() && Experiment::is_valid(&scenario) {
             *place = Some((title, scenario));
         }
     }
@@ -82,21 +82,21 @@ pub(super) fn of(x: &Experiment) -> Option<Vec<(String, Scenario)>> {
 fn candidates(x: &Experiment, here: &Scenario) -> Vec<(String, Scenario)> {
     let mut all = Vec::new();
     if let Some(said) = here.compare.as_ref().filter(|compare| compare.branch.is_none())
-        && let Ok(other) = compare::other(here)
+        && let Ok(other) = compared_scenario(here)
     {
         all.push((said.title.clone(), other));
     }
-    for param in x.algorithm.params {
+    for param in x.instance().algorithm().params {
         let mut with = |label: &str, value: serde_json::Value| {
             let mut other = here.clone();
             other.system.params.insert(param.id.to_owned(), value);
-            all.push((format!("{}: {label}", called::param(x.algorithm, param)), other));
+            all.push((format!("{}: {label}", labels::param(x.instance().algorithm(), param)), other));
         };
         match param.kind {
             Kind::Choice(options) => {
-                options
-                    .iter()
-                    .for_each(|option| with(&called::option(x.algorithm, param, *option), option.0.into()));
+                options.iter().for_each(|option| {
+                    with(&labels::param_option(x.instance().algorithm(), param, *option), option.0.into())
+                });
             }
             Kind::Bool(_) => {
                 [(true, "on"), (false, "off")].iter().for_each(|(on, label)| with(label, (*on).into()))
@@ -118,7 +118,8 @@ fn candidates(x: &Experiment, here: &Scenario) -> Vec<(String, Scenario)> {
             let asked = algorithm.operations.iter().filter(|object| !object.aside);
             asked.map(|object| object.model).collect::<Vec<_>>()
         };
-        let alike = prefixes(algorithm) == prefixes(x.algorithm) && models(algorithm) == models(x.algorithm);
+        let alike = prefixes(algorithm) == prefixes(x.instance().algorithm())
+            && models(algorithm) == models(x.instance().algorithm());
         if algorithm.id == here.system.algorithm || !alike || !algorithm.instead.is_empty() {
             continue;
         }
@@ -126,11 +127,11 @@ fn candidates(x: &Experiment, here: &Scenario) -> Vec<(String, Scenario)> {
         (other.system.pattern, other.system.algorithm) = (pattern.id.to_owned(), algorithm.id.to_owned());
         other.system.params.clear();
         other.system.overrides.clear();
-        other.system.nodes = Some(here.system.nodes.unwrap_or(x.algorithm.nodes.2));
+        other.system.nodes = Some(here.system.nodes.unwrap_or(x.instance().algorithm().nodes.2));
         other.actions.clear();
         other.expect.clear();
         other.compare = None;
-        all.push((called::name(algorithm), other));
+        all.push((labels::system_name(algorithm), other));
     }
     all
 }

@@ -7,11 +7,14 @@ use netsplit_scenario::{Duration, Operation, Scenario};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 
-use super::{Calm, Cut, GivenUp, Impact, Measured, Side};
-use crate::called;
-use crate::experiment::{Experiment, warm};
-use crate::judge::Violated;
-use crate::story;
+use crate::batch::cap::{FaultFreeStats, GivenUp, Impact, Measurement, PartitionCost, Side};
+use crate::catalog::ids::FaultType;
+use crate::check::client_impact::client_impact;
+use crate::i18n::labels;
+use crate::present::frame::kinds::NodeStatus;
+use crate::run::checker::ViolationMark;
+use crate::run::experiment::Experiment;
+use crate::run::experiment::bookmark::default_opening_time;
 
 /// A run is followed for so long after its last partition, or as far as the run in hand (ns).
 const AFTER: u64 = 10_000_000_000;
@@ -32,27 +35,27 @@ const KEY: &str = "probe";
 /// Events of a copy of the world at most.
 const PROBE: u64 = 2_000_000;
 
-pub(super) struct Run {
+pub(super) struct MeasuredRun {
     x: Experiment,
     title: String,
     until: u64,
-    cuts: Vec<Cut>,
+    cuts: Vec<PartitionCost>,
     /// Sides of each, by numbers of nodes.
     parted: Vec<Vec<Vec<u32>>>,
     /// Instants at which nodes were asked, and cuts whose end was looked at.
     probed: usize,
     healed: usize,
-    measured: Option<Calm>,
+    measured: Option<FaultFreeStats>,
     impact: Option<Impact>,
 }
 
-impl Run {
+impl MeasuredRun {
     pub(super) fn new(of: &Experiment, title: String, scenario: &Scenario) -> Option<Self> {
-        let x = Experiment::open_lean(scenario).ok()?;
+        let x = Experiment::open_lightweight(scenario).ok()?;
         let partitions = |x: &Experiment| -> Vec<(u64, u64)> {
             let blocks = x.faults().into_iter();
             let mut cuts: Vec<(u64, u64)> = blocks
-                .filter(|block| block.kind == "partition")
+                .filter(|block| block.fault_type() == Some(FaultType::Partition))
                 .map(|block| (block.from, block.to))
                 .collect();
             small::sort(&mut cuts);
@@ -68,8 +71,10 @@ impl Run {
             }
             until = until.max(*to + AFTER);
         }
-        let cuts: Vec<Cut> =
-            cuts.iter().map(|(from, to)| Cut { from: *from, to: *to, ..Cut::default() }).collect();
+        let cuts: Vec<PartitionCost> = cuts
+            .iter()
+            .map(|(from, to)| PartitionCost { from: *from, to: *to, ..PartitionCost::default() })
+            .collect();
         let until = until.min(x.duration());
         Some(Self {
             x,
@@ -84,21 +89,22 @@ impl Run {
         })
     }
 
-    pub(super) fn done(&self) -> bool {
+    pub(super) fn is_done(&self) -> bool {
         self.measured.is_some()
     }
 
     pub(super) fn progress(&self) -> u64 {
-        if self.done() { 1000 } else { 950 * self.x.now().min(self.until) / self.until.max(1) }
+        if self.is_done() { 1000 } else { 950 * self.x.now().min(self.until) / self.until.max(1) }
     }
 
-    pub(super) fn measured(&self) -> Measured {
-        let promises = (self.x.algorithm.promises)(&self.x.settings);
+    pub(super) fn measurement(&self) -> Measurement {
+        let promises = self.x.instance().promises();
         let reads = promises.iter().filter(|promise| promise.aspect == Aspect::Consistency);
         let said = reads.clone().find(|promise| promise.promised).or(reads.clone().next());
-        Measured {
+        Measurement {
             title: self.title.clone(),
-            promise: said.map_or_else(String::new, |promise| called::promise(self.x.algorithm, promise)),
+            promise: said
+                .map_or_else(String::new, |promise| labels::promise(self.x.instance().algorithm(), promise)),
             cuts: self.cuts.clone(),
             calm: self.measured.clone().unwrap_or_default(),
             impact: self.impact.clone(),
@@ -106,8 +112,8 @@ impl Run {
     }
 
     /// Goes on, by about so many events.
-    pub(super) fn work(&mut self, events: u64) {
-        let due = |cut: &Cut, tenths: u64| cut.from + (cut.to - cut.from) / 10 * tenths;
+    pub(super) fn advance(&mut self, events: u64) {
+        let due = |cut: &PartitionCost, tenths: u64| cut.from + (cut.to - cut.from) / 10 * tenths;
         let probe =
             self.cuts.get(self.probed / PROBES.len()).map(|cut| due(cut, PROBES[self.probed % PROBES.len()]));
         let waits = self.cuts.get(self.healed).map(|cut| {
@@ -119,7 +125,7 @@ impl Run {
             if !self.x.advance(goal, events).done {
                 return;
             }
-        } else if self.x.now() >= self.until && !self.x.judge(events * 4) {
+        } else if self.x.now() >= self.until && !self.x.run_checker(events * 4) {
             return;
         }
         let now = self.x.now();
@@ -129,7 +135,7 @@ impl Run {
         if waits.is_some_and(|due| now >= due) {
             self.compare();
         }
-        if now >= self.until && self.x.judge(events) {
+        if now >= self.until && self.x.run_checker(events) {
             self.count();
         }
     }
@@ -142,7 +148,7 @@ impl Run {
         let frame = self.x.frame();
         let node = |id: u32| frame.nodes.iter().find(|node| node.id == id);
         // Nodes that have not joined are on no side.
-        let there = |id: &u32| node(*id).filter(|node| node.status != "absent");
+        let there = |id: &u32| node(*id).filter(|node| node.is_present());
         let servers =
             |side: &Vec<u32>| side.iter().filter(|id| there(id).is_some_and(|node| !node.client)).count();
         let mut sides = frame.partitions.first().map_or_else(Vec::new, |partition| partition.sides.clone());
@@ -151,17 +157,15 @@ impl Run {
         let named: Vec<Side> = sides
             .iter()
             .map(|side| {
-                let of = side
-                    .iter()
-                    .filter_map(|id| node(*id))
-                    .filter(|node| !node.client && node.status != "absent");
+                let of =
+                    side.iter().filter_map(|id| node(*id)).filter(|node| !node.client && node.is_present());
                 Side { servers: of.map(|node| node.name.clone()).collect(), ..Side::default() }
             })
             .collect();
         let mut asked = Vec::new();
         let mut copy = self.x.fork();
         for side in &sides {
-            let up = |id: &&u32| node(**id).is_some_and(|node| node.status == "up");
+            let up = |id: &&u32| node(**id).is_some_and(|node| node.status() == NodeStatus::Up);
             let clients: Vec<&u32> =
                 side.iter().filter(up).filter(|id| node(**id).is_some_and(|node| node.client)).collect();
             for (at, id) in side.iter().filter(up).enumerate() {
@@ -193,13 +197,13 @@ impl Run {
                 });
             }
         }
-        copy.retime();
+        copy.rebuild_timeline();
         let workload = &copy.scenario.workload;
         let timeout = if workload.timeout.0 == 0 { AFTER } else { workload.timeout.0 };
         let patience = (timeout + workload.backoff.0) * (u64::from(workload.retries) + 1) + 1_000_000;
-        let before = copy.history().records().len();
+        let before = copy.instance().history().records().len();
         copy.advance(copy.now() + patience.min(PATIENCE), PROBE);
-        let records = copy.history().records();
+        let records = copy.instance().history().records();
         let key = words::name(KEY);
         let begun = records
             .iter()
@@ -222,7 +226,7 @@ impl Run {
 
     /// When it healed, and again and again until replicas agree.
     fn compare(&mut self) {
-        let data = self.x.world.data();
+        let data = self.x.simulation.data();
         let replicas: Vec<Replica> = data.replicas.iter().map(|held| staleness::replica(held)).collect();
         let differ = (replicas.len() > 1).then(|| staleness::divergences(&replicas).len() as u64);
         let cut = &mut self.cuts[self.healed];
@@ -240,17 +244,18 @@ impl Run {
 
     /// What was answered, and what nothing explains.
     fn count(&mut self) {
-        let records = self.x.history().records();
+        let records = self.x.instance().history().records();
         let mut ends: Vec<Option<(u64, Outcome)>> = vec![None; records.len()];
         for record in records {
             if let Event::Complete { invoke, outcome } = &record.what {
                 ends[*invoke] = Some((record.time, *outcome));
             }
         }
-        let load = |found: &&Violated| self.x.history().is_load(&records[found.record]);
+        let load = |found: &&ViolationMark| self.x.instance().history().is_load(&records[found.record]);
         let violations: Vec<u64> =
-            self.x.judge_of().found().iter().filter(load).map(|found| found.time).collect();
-        let owner = |process: u64| self.x.recorder.owners.get(process as usize).copied().unwrap_or(u32::MAX);
+            self.x.instance().checker().violations().iter().filter(load).map(|found| found.time).collect();
+        let owner =
+            |process: u64| self.x.recorder.process_owners.get(process as usize).copied().unwrap_or(u32::MAX);
         let blocks = self.x.faults();
         let calm = |from: u64, to: u64| {
             !blocks
@@ -258,11 +263,11 @@ impl Run {
                 .any(|fault| from <= fault.to.saturating_add(FELT) && to >= fault.from && !fault.no_effect)
         };
         let (mut reads, mut writes) = (Vec::new(), Vec::new());
-        let mut quiet = Calm::default();
+        let mut quiet = FaultFreeStats::default();
         let starts: Vec<u64> = self.cuts.iter().map(|cut| cut.from).collect();
         for (at, record) in records.iter().enumerate() {
             let Event::Invoke(call) = &record.what else { continue };
-            if !self.x.history().is_load(record) {
+            if !self.x.instance().history().is_load(record) {
                 continue;
             }
             let end = ends[at];
@@ -313,7 +318,8 @@ impl Run {
         self.measured = Some(quiet);
         self.impact = self.x.faults().iter().any(|fault| fault.from < self.until).then(|| {
             let document = self.x.document();
-            let ending = story::ending(&self.x, warm(document).max(document.workload.warm_up.0));
+            let ending =
+                client_impact(&self.x, default_opening_time(document).max(document.workload.warm_up.0));
             let outage = ending.outage.map(|(from, to)| to - from);
             Impact { until: self.until, asked: ending.asked, answered: ending.answered, outage }
         });

@@ -8,17 +8,18 @@
 //! read, by a client on its side. How many of the run's own requests were answered within the client's timeout is counted
 //! besides: some of them reach no node at all.
 //!
-//! - [`settings`]: which other settings the run is compared with;
-//! - [`measure`]: one run, measured.
+//! - `alternatives`: which other settings the run is compared with;
+//! - `measure`: one run, measured.
 
+mod alternatives;
 mod measure;
-mod settings;
 
 use netsplit_scenario::Scenario;
 use serde::Serialize;
 
-use crate::experiment::Experiment;
-use measure::Run;
+use crate::run::experiment::Experiment;
+use alternatives::scenarios_to_compare;
+use measure::MeasuredRun;
 
 /// What was given up during a partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -48,7 +49,7 @@ pub struct Side {
 
 /// A partition in one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Cut {
+pub struct PartitionCost {
     /// From (ns).
     pub from: u64,
     /// To (ns).
@@ -71,10 +72,10 @@ pub struct Cut {
     pub converged: Option<u64>,
 }
 
-impl Cut {
+impl PartitionCost {
     /// Requests, and those that were answered in time.
     #[must_use]
-    pub fn answered(&self) -> (u64, u64) {
+    pub fn request_counts(&self) -> (u64, u64) {
         self.sides
             .iter()
             .fold((0, 0), |(asked, answered), side| (asked + side.asked, answered + side.answered))
@@ -83,7 +84,7 @@ impl Cut {
 
 /// The time without any fault.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Calm {
+pub struct FaultFreeStats {
     /// Median latency of reads (ns).
     pub read: Option<u64>,
     /// Median latency of writes (ns).
@@ -107,57 +108,59 @@ pub struct Impact {
 
 /// A run, measured.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Measured {
+pub struct Measurement {
     /// What it is called: an algorithm, or a parameter and its value.
     pub title: String,
     /// What it promises readers, in a sentence.
     pub promise: String,
     /// Its partitions.
-    pub cuts: Vec<Cut>,
+    pub cuts: Vec<PartitionCost>,
     /// The time without faults.
-    pub calm: Calm,
+    pub calm: FaultFreeStats,
     /// The whole run, if it has any fault.
     pub impact: Option<Impact>,
 }
 
 /// The runs that are compared, on their way.
-pub struct Cap {
-    runs: Vec<Run>,
+pub struct CapAnalysis {
+    runs: Vec<MeasuredRun>,
 }
 
-impl Cap {
+impl CapAnalysis {
     /// What would be compared: the scenarios of these runs, none of which is built yet.
     #[must_use]
     pub fn scenarios(x: &Experiment) -> Vec<Scenario> {
-        settings::of(x).into_iter().flatten().map(|(_, scenario)| scenario).collect()
+        scenarios_to_compare(x).into_iter().flatten().map(|(_, scenario)| scenario).collect()
     }
 
     /// For the run in hand, as far as it goes; nothing where the algorithm keeps no data.
     #[must_use]
     pub fn new(x: &Experiment) -> Option<Self> {
-        let runs: Vec<Run> =
-            settings::of(x)?.into_iter().filter_map(|(title, s)| Run::new(x, title, &s)).collect();
+        let runs: Vec<MeasuredRun> = scenarios_to_compare(x)?
+            .into_iter()
+            .filter_map(|(title, s)| MeasuredRun::new(x, title, &s))
+            .collect();
         (!runs.is_empty()).then_some(Self { runs })
     }
 
     /// Goes on, by about so many events; true when all is measured.
-    pub fn work(&mut self, events: u64) -> bool {
-        match self.runs.iter_mut().find(|run| !run.done()) {
-            Some(run) => run.work(events),
+    pub fn advance(&mut self, events: u64) -> bool {
+        match self.runs.iter_mut().find(|run| !run.is_done()) {
+            Some(run) => run.advance(events),
             None => return true,
         }
-        self.runs.iter().all(Run::done)
+        self.runs.iter().all(MeasuredRun::is_done)
     }
 
     /// How much of the way is behind it, in thousandths.
     #[must_use]
     pub fn progress(&self) -> u64 {
-        self.runs.iter().map(Run::progress).sum::<u64>() / self.runs.len().max(1) as u64
+        self.runs.iter().map(MeasuredRun::progress).sum::<u64>() / self.runs.len().max(1) as u64
     }
 
     /// What was measured so far: a run is there once it is done. The first is the run in hand.
     #[must_use]
-    pub fn measured(&self) -> Vec<Measured> {
-        self.runs.iter().filter(|run| run.done()).map(Run::measured).collect()
+    pub fn measurements(&self) -> Vec<Measurement> {
+        self.runs.iter().filter(|run| run.is_done()).map(MeasuredRun::measurement).collect()
     }
 }

@@ -7,22 +7,23 @@ use netsplit_checker::witness;
 use netsplit_sim::small;
 use serde::Serialize;
 
-use crate::experiment::Experiment;
-use crate::judge::{Judge, Violated};
-use crate::why::{self, BUDGET, OnKey};
+use crate::check::explain;
+use crate::check::explain::registers::{KeyHistory, WITNESS_STEP_BUDGET};
+use crate::run::checker::{OnlineChecker, ViolationMark};
+use crate::run::experiment::Experiment;
 
 /// Longest and shortest time that is shown on either side of an operation (ns).
 const BESIDE: (u64, u64) = (2_000_000, 2_000_000_000);
 
 /// The operations around a violation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Around {
+pub struct WitnessContext {
     /// The key.
     pub key: String,
     /// The clients that asked for it in the time shown, in the order of their names.
     pub clients: Vec<String>,
     /// Operations, by their beginnings.
-    pub bars: Vec<Bar>,
+    pub bars: Vec<OperationBar>,
     /// An order that explains all but one: indices in `bars` with an instant at which each may have taken effect.
     pub order: Vec<(usize, u64)>,
     /// What the key holds along it: from when (ns), and the value.
@@ -35,8 +36,8 @@ pub struct Around {
 
 /// An operation as an interval.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Bar {
-    /// Its client: index in [`Around::clients`].
+pub struct OperationBar {
+    /// Its client: index in [`WitnessContext::clients`].
     pub client: usize,
     /// When it asked (ns).
     pub from: u64,
@@ -53,10 +54,14 @@ pub struct Bar {
 }
 
 /// The picture of a violation.
-pub(crate) fn around(x: &Experiment, judge: &Judge, found: &Violated) -> Option<Around> {
-    let Some(violation) = judge.of_key(found) else { return Some(objects(x, judge, found)) };
-    let (live, records) = (judge.keys(), x.history().records());
-    let on_key = OnKey::of(records, live, violation)?;
+pub(crate) fn witness_context(
+    x: &Experiment,
+    judge: &OnlineChecker,
+    found: &ViolationMark,
+) -> Option<WitnessContext> {
+    let Some(violation) = judge.register_violation(found) else { return Some(objects(x, judge, found)) };
+    let (live, records) = (judge.registers(), x.instance().history().records());
+    let on_key = KeyHistory::new(records, live, violation)?;
     let list = on_key.ops.list();
     let time = |at: u32| records[at as usize].time;
     let end = |op: &Op| match op.end {
@@ -64,10 +69,10 @@ pub(crate) fn around(x: &Experiment, judge: &Judge, found: &Violated) -> Option<
         End::Failed(_) | End::Unknown => None,
     };
     let witness = on_key.witness();
-    let sources = witness.map_or_else(|| vec![on_key.violated], |found| found.sources);
+    let sources = witness.map_or_else(|| vec![on_key.culprit], |found| found.sources);
     let spans = spans(sources.iter().map(|at| (time(list[*at].begin), end(&list[*at]))), violation.time);
     let within = |from: u64, to: u64| spans.iter().any(|(a, b)| from <= *b && to >= *a);
-    let mut around = Around { key: on_key.key().to_owned(), ..Around::default() };
+    let mut around = WitnessContext { key: on_key.key().to_owned(), ..WitnessContext::default() };
     let mut places = vec![None; list.len()];
     let mut owners: Vec<u32> = Vec::new();
     for (at, op) in list.iter().enumerate().filter(|(_, op)| op.counts() && !matches!(op.end, End::Failed(_)))
@@ -79,29 +84,30 @@ pub(crate) fn around(x: &Experiment, judge: &Judge, found: &Violated) -> Option<
         if number == 0 && !within(from, to.unwrap_or(from)) {
             continue;
         }
-        let owner = x.recorder.owners.get(op.process as usize).copied().unwrap_or(0);
+        let owner = x.recorder.process_owners.get(op.process as usize).copied().unwrap_or(0);
         if !owners.contains(&owner) {
             owners.push(owner);
         }
         places[at] = Some(around.bars.len());
         let write = !op.action.observes();
         let label = on_key.label(op.action);
-        around.bars.push(Bar {
+        around.bars.push(OperationBar {
             client: owner as usize,
             from,
             to,
             write,
             label,
             number,
-            odd: at == on_key.violated,
+            odd: at == on_key.culprit,
         });
     }
     small::sort(&mut owners);
     for bar in &mut around.bars {
         bar.client = owners.iter().position(|owner| *owner as usize == bar.client).unwrap_or(0);
     }
-    around.clients = owners.iter().map(|owner| x.name(*owner)).collect();
-    let turns = witness::order(&on_key.ops, Model::Register, on_key.violated, BUDGET).unwrap_or_default();
+    around.clients = owners.iter().map(|owner| x.node_name(*owner)).collect();
+    let turns =
+        witness::order(&on_key.ops, Model::Register, on_key.culprit, WITNESS_STEP_BUDGET).unwrap_or_default();
     // Each takes effect between its start and its end, and none before the one before it.
     let mut earliest = 0;
     let mut latest = violation.time;
@@ -140,8 +146,8 @@ pub(crate) fn around(x: &Experiment, judge: &Judge, found: &Violated) -> Option<
 }
 
 /// The picture of a violation of another object than a key: the operations that show it.
-fn objects(x: &Experiment, judge: &Judge, found: &Violated) -> Around {
-    let shown = why::finding(x, judge, found).shown;
+fn objects(x: &Experiment, judge: &OnlineChecker, found: &ViolationMark) -> WitnessContext {
+    let shown = explain::finding(x, judge, found).shown;
     let mut clients: Vec<String> = Vec::new();
     let mut bars = Vec::new();
     for (at, op) in shown.iter().enumerate() {
@@ -149,7 +155,7 @@ fn objects(x: &Experiment, judge: &Judge, found: &Violated) -> Around {
             clients.push(op.client.clone());
             clients.len() - 1
         });
-        bars.push(Bar {
+        bars.push(OperationBar {
             client,
             from: op.from,
             to: op.to,
@@ -160,12 +166,12 @@ fn objects(x: &Experiment, judge: &Judge, found: &Violated) -> Around {
         });
     }
     let spans = spans(shown.iter().map(|op| (op.from, op.to)), found.time);
-    Around {
+    WitnessContext {
         clients,
         fits: (shown.len().saturating_sub(1), shown.len()),
         spans: spans.into_iter().map(|(from, to)| (from, to, 0)).collect(),
         bars,
-        ..Around::default()
+        ..WitnessContext::default()
     }
 }
 

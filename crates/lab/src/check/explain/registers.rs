@@ -7,80 +7,23 @@ use netsplit_checker::model::{Action, Model};
 use netsplit_checker::witness::{self, Witness};
 use netsplit_checker::{Call, Event, Outcome, Record};
 use netsplit_protocols::parts::words;
-use serde::Serialize;
 
-use crate::experiment::Experiment;
-use crate::judge::{Judge, Violated};
-use crate::text::{self, say};
+use crate::catalog::ids::StringId;
+use crate::i18n::numbers::{format_count, format_duration, format_time};
+use crate::i18n::text::translate;
+use crate::run::checker::finding::FindingKind;
+use crate::run::checker::finding::{Finding, WitnessOperation};
+use crate::run::experiment::Experiment;
 
 /// Steps for each of the checks that a witness takes.
-pub(crate) const BUDGET: u64 = 100_000;
-
-/// An operation that nothing explains.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Finding {
-    /// Number of the event with which it was answered.
-    pub event: u64,
-    /// When (ns).
-    pub time: u64,
-    /// "stale_read", "unwritten_value", "no_order"; of locks "two_holders", of transactions "anomaly".
-    pub kind: &'static str,
-    /// In a few words.
-    pub title: String,
-    /// In a sentence.
-    pub sentence: String,
-    /// The operations that show it, as few as there can be, by their beginnings.
-    pub shown: Vec<Shown>,
-    /// The one that contradicts the last of them: its index there.
-    pub clash: Option<usize>,
-    /// How real time orders these two, and how their values do; empty where no two contradict each other.
-    pub order: (String, String),
-    /// Which of them must have come before which, each with its reason; of transactions that form a cycle.
-    pub links: Vec<Link>,
-    /// Why no order explains them.
-    pub because: String,
-    /// That they are as few as can be, and how many operations were checked.
-    pub proof: String,
-}
-
-/// One of the operations shown must have come before another.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Link {
-    /// The first one: its index in [`Finding::shown`].
-    pub from: usize,
-    /// The one after it.
-    pub to: usize,
-    /// Elle's name for the reason: "wr", "ww", "rw", "process" or "realtime".
-    pub kind: &'static str,
-    /// The reason in a sentence, which calls the operations by their numbers from 1.
-    pub sentence: String,
-}
-
-/// An operation as a person sees it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Shown {
-    /// The client.
-    pub client: String,
-    /// When it asked (ns).
-    pub from: u64,
-    /// When it was answered (ns); nothing if it was not.
-    pub to: Option<u64>,
-    /// Whether it wrote.
-    pub write: bool,
-    /// Key and value ("x = 7").
-    pub words: String,
-    /// What it did, in a sentence.
-    pub sentence: String,
-    /// Whether it is the one that nothing explains.
-    pub odd: bool,
-}
+pub(crate) const WITNESS_STEP_BUDGET: u64 = 100_000;
 
 /// What kind of violation it is, by the operation that ends it; cheap, for every one that is met.
-pub(crate) fn kind(records: &[Record], violation: &Violation) -> &'static str {
+pub(crate) fn finding_kind(records: &[Record], violation: &Violation) -> &'static str {
     let Some(Event::Complete { invoke, outcome: Outcome::Ok(seen) }) =
         records.get(violation.record).map(|record| &record.what)
     else {
-        return "no_order";
+        return FindingKind::NoOrder.id();
     };
     match records.get(*invoke).map(|record| &record.what) {
         Some(Event::Invoke(Call::Read { key })) => {
@@ -91,24 +34,24 @@ pub(crate) fn kind(records: &[Record], violation: &Violation) -> &'static str {
                 _ => false,
             };
             let known = seen.is_none() || records[..violation.record].iter().rev().any(wrote);
-            if known { "stale_read" } else { "unwritten_value" }
+            if known { FindingKind::StaleRead.id() } else { FindingKind::UnwrittenValue.id() }
         }
-        _ => "no_order",
+        _ => FindingKind::NoOrder.id(),
     }
 }
 
 /// The operations on the key of a violation, up to it.
-pub(crate) struct OnKey {
+pub(crate) struct KeyHistory {
     pub ops: Ops,
     /// The operation that nothing explains.
-    pub violated: usize,
+    pub culprit: usize,
     key: String,
     /// Values by their numbers in `ops`; 0 is what a key holds initially.
     values: Vec<u64>,
 }
 
-impl OnKey {
-    pub(crate) fn of(records: &[Record], live: &Live, violation: &Violation) -> Option<Self> {
+impl KeyHistory {
+    pub(crate) fn new(records: &[Record], live: &Live, violation: &Violation) -> Option<Self> {
         let ops = live.operations(records, violation);
         let violated = ops.list().iter().position(|op| op.end.at() == Some(violation.record as u32))?;
         let mut values = vec![0];
@@ -133,7 +76,7 @@ impl OnKey {
                 _ => {}
             }
         }
-        Some(Self { ops, violated, key: words::key(violation.key), values })
+        Some(Self { ops, culprit: violated, key: words::key(violation.key), values })
     }
 
     /// How many of the operations were answered.
@@ -149,7 +92,7 @@ impl OnKey {
     /// A value in words.
     pub(crate) fn value(&self, number: u32) -> String {
         match number {
-            0 => say("value-none", &[]),
+            0 => translate("value-none", &[]),
             _ => words::value(self.values.get(number as usize).copied().unwrap_or(0)),
         }
     }
@@ -164,14 +107,14 @@ impl OnKey {
     }
 
     pub(crate) fn witness(&self) -> Option<Witness> {
-        witness::witness(&self.ops, Model::Register, self.violated, BUDGET)
+        witness::witness(&self.ops, Model::Register, self.culprit, WITNESS_STEP_BUDGET)
     }
 
-    fn shown(&self, x: &Experiment, op: &Op, clash: Option<(usize, &Op)>, odd: bool) -> Shown {
-        let records = x.history().records();
+    fn shown(&self, x: &Experiment, op: &Op, clash: Option<(usize, &Op)>, odd: bool) -> WitnessOperation {
+        let records = x.instance().history().records();
         let time = |at: u32| records[at as usize].time;
         let (from, to) = (time(op.begin), op.end.at().map(time));
-        let client = x.client(op.process);
+        let client = x.process_name(op.process);
         let words = match op.action {
             Action::Differs(_) => format!("{} {}", self.key, self.label(op.action)),
             _ => format!("{} = {}", self.key, self.label(op.action)),
@@ -179,8 +122,8 @@ impl OnKey {
         let args = [
             ("client", client.clone()),
             ("what", words.clone()),
-            ("from", text::instant(from)),
-            ("to", to.map(text::instant).unwrap_or_default()),
+            ("from", format_time(from)),
+            ("to", to.map(format_time).unwrap_or_default()),
             ("other", clash.map_or_else(String::new, |(at, _)| (at + 1).to_string())),
         ];
         let write = !op.action.observes();
@@ -190,7 +133,7 @@ impl OnKey {
             _ if odd && clash.is_some() => "shown-read-after",
             _ => "shown-read",
         };
-        Shown { from, to, write, words, sentence: say(id, &args), odd, client }
+        WitnessOperation { from, to, write, words, sentence: translate(id, &args), odd, client }
     }
 }
 
@@ -219,42 +162,29 @@ fn rounded(span: u64) -> u64 {
     unit.map_or(span, |unit| span / (unit / 100) * (unit / 100))
 }
 
-/// A violation, explained.
-pub(crate) fn finding(x: &Experiment, judge: &Judge, of: &Violated) -> Finding {
-    if let Some((_, found)) = x.findings.borrow().iter().find(|(record, _)| *record == of.record) {
-        return found.clone();
-    }
-    let found = match (judge.of_key(of), judge.others()) {
-        (Some(violation), _) => explain(x, judge.keys(), violation),
-        (None, Some(others)) => others.finding(x, of),
-        (None, None) => Finding::default(),
-    };
-    x.findings.borrow_mut().push((of.record, found.clone()));
-    found
-}
-
-fn explain(x: &Experiment, live: &Live, violation: &Violation) -> Finding {
-    let records = x.history().records();
-    let kind = kind(records, violation);
-    let on_key = OnKey::of(records, live, violation);
-    let witness = on_key.as_ref().and_then(OnKey::witness);
+pub(super) fn register_finding(x: &Experiment, live: &Live, violation: &Violation) -> Finding {
+    let records = x.instance().history().records();
+    let kind = finding_kind(records, violation);
+    let on_key = KeyHistory::new(records, live, violation);
+    let witness = on_key.as_ref().and_then(KeyHistory::witness);
     let mut shown = Vec::new();
     let mut against = None;
     if let Some(on_key) = &on_key {
         match &witness {
             // What nobody wrote needs no other operation to be odd.
-            Some(witness) if kind != "unwritten_value" => {
+            Some(witness) if kind != FindingKind::UnwrittenValue.id() => {
                 let clash = clash(&witness.ops, witness.last);
                 against = clash.map(|(at, _)| at);
                 let list = witness.ops.list().iter().enumerate();
                 shown = list.map(|(at, op)| on_key.shown(x, op, clash, at == witness.last)).collect();
             }
-            _ => shown.push(on_key.shown(x, &on_key.ops.list()[on_key.violated], None, true)),
+            _ => shown.push(on_key.shown(x, &on_key.ops.list()[on_key.culprit], None, true)),
         }
     }
     let odd = shown.iter().position(|op| op.odd).unwrap_or(0);
-    let client =
-        shown.get(odd).map_or_else(|| x.client(records[violation.record].process), |op| op.client.clone());
+    let client = shown
+        .get(odd)
+        .map_or_else(|| x.process_name(records[violation.record].process), |op| op.client.clone());
     let key = words::key(violation.key);
     let other = against.and_then(|at| shown.get(at));
     let gap =
@@ -263,19 +193,19 @@ fn explain(x: &Experiment, live: &Live, violation: &Violation) -> Finding {
         ("client", client),
         ("what", shown.get(odd).map_or_else(|| key.clone(), |op| op.words.clone())),
         ("newer", other.map_or_else(String::new, |op| op.words.clone())),
-        ("time", text::instant(violation.time)),
+        ("time", format_time(violation.time)),
         ("last", (odd + 1).to_string()),
         ("other", against.map_or_else(String::new, |at| (at + 1).to_string())),
-        ("gap", text::span(rounded(gap.unwrap_or(0)))),
+        ("gap", format_duration(rounded(gap.unwrap_or(0)))),
         ("count", shown.len().to_string()),
-        ("all", text::count(live.as_of(violation.event).operations as u64)),
-        ("own", text::count(on_key.as_ref().map_or(0, OnKey::answered))),
+        ("all", format_count(live.as_of(violation.event).operations as u64)),
+        ("own", format_count(on_key.as_ref().map_or(0, KeyHistory::answered))),
         ("key", key),
     ];
     let id = kind.replace('_', "-");
     let apart = against.is_some();
-    let pair = |id: &str| if apart { say(id, &args) } else { String::new() };
-    let because = if kind == "stale_read" && !apart {
+    let pair = |id: &str| if apart { translate(id, &args) } else { String::new() };
+    let because = if kind == FindingKind::StaleRead.id() && !apart {
         "finding-no-order-because"
     } else {
         &format!("finding-{id}-because")
@@ -285,11 +215,11 @@ fn explain(x: &Experiment, live: &Live, violation: &Violation) -> Finding {
         event: violation.event,
         time: violation.time,
         kind,
-        title: say(&format!("finding-{id}"), &args),
-        sentence: say(&format!("finding-{id}-sentence"), &args),
+        title: translate(&format!("finding-{id}"), &args),
+        sentence: translate(&format!("finding-{id}-sentence"), &args),
         order: (pair("finding-real-time"), pair("finding-by-value")),
-        because: say(because, &args),
-        proof: say(proof, &args),
+        because: translate(because, &args),
+        proof: translate(proof, &args),
         clash: against,
         shown,
         links: Vec::new(),

@@ -3,24 +3,21 @@
 use netsplit_protocols::registry;
 use netsplit_sim::declare::Layout;
 
-use crate::called;
-use crate::experiment::Experiment;
-use crate::frame::{Amounts, Band, Chart, FaultBlock, Plot};
-use crate::idle;
-use crate::metrics::Bucket;
-use crate::phrase::phrase;
-use crate::recorder::{SAMPLES, Sample};
-use crate::text;
-use crate::timeline::{self, Origin};
+use crate::i18n::{labels, text};
+use crate::present::charts::{Chart, Plot};
+use crate::run::experiment::Experiment;
+use crate::run::recording::metrics::Bucket;
+use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
+use crate::run::recording::records::Sample;
 
 /// With more servers than this, a chart shows the mean and the greatest instead of each.
 const LINES: usize = 12;
 
 pub(crate) fn charts(x: &Experiment) -> Vec<Chart> {
     let metrics = x.recorder.metrics();
-    let bucket = metrics.bucket;
+    let bucket = metrics.bucket_width;
     // The bucket that is not complete yet is left out, except at the end of the run.
-    let reached = x.frontier.now;
+    let reached = x.time_travel.frontier.now;
     let mut complete = (reached / bucket) as usize;
     if reached >= x.duration() && !reached.is_multiple_of(bucket) {
         complete += 1;
@@ -30,7 +27,7 @@ pub(crate) fn charts(x: &Experiment) -> Vec<Chart> {
         (0..complete).map(|at| value(metrics.buckets.get(at).map(AsRef::as_ref))).collect()
     };
     let count = |which: fn(&Bucket) -> u64| series(&|b| Some(per_second(b.map_or(0, which))));
-    let label = |id: &str| text::say(&format!("chart-{id}"), &[]);
+    let label = |id: &str| text::translate(&format!("chart-{id}"), &[]);
     let p50 = series(&|b| b.and_then(|b| b.quantile(0.5)));
     let p99: Vec<Option<f64>> = (0..complete).map(|at| x.recorder.p99(at)).collect();
     let waited = series(&|b| b.and_then(|b| b.quantile_from_intended(0.99)));
@@ -65,7 +62,7 @@ pub(crate) fn charts(x: &Experiment) -> Vec<Chart> {
         },
     ];
     // Where requests queue up at backends, that is what to look at first.
-    if x.algorithm.layout == Layout::Tiers {
+    if x.instance().algorithm().layout == Layout::Tiers {
         charts.extend(queues(x, bucket, complete));
         charts.extend(own(x, bucket, complete));
     } else {
@@ -78,7 +75,7 @@ pub(crate) fn charts(x: &Experiment) -> Vec<Chart> {
 /// A value over the samples of each bucket: where it stood at the end, where it is a whole number (there is no term 1.4),
 /// else its mean.
 fn stood(x: &Experiment, complete: usize, value: impl Fn(&Sample) -> Option<f64>) -> Vec<Option<f64>> {
-    let mut ends = x.recorder.samples.chunks(SAMPLES as usize).map(|bucket| {
+    let mut ends = x.recorder.samples.chunks(SAMPLES_PER_BUCKET as usize).map(|bucket| {
         let whole = bucket.iter().filter_map(&value).all(|value| value.fract() == 0.0);
         bucket.iter().rev().find_map(&value).filter(|_| whole)
     });
@@ -92,8 +89,8 @@ fn sampled(x: &Experiment, complete: usize, value: impl Fn(&Sample) -> Option<f6
     let samples = &x.recorder.samples;
     (0..complete)
         .map(|at| {
-            let from = (at * SAMPLES as usize).min(samples.len());
-            let to = (from + SAMPLES as usize).min(samples.len());
+            let from = (at * SAMPLES_PER_BUCKET as usize).min(samples.len());
+            let to = (from + SAMPLES_PER_BUCKET as usize).min(samples.len());
             let values: Vec<f64> = samples[from..to].iter().filter_map(&value).collect();
             (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
         })
@@ -104,7 +101,7 @@ fn sampled(x: &Experiment, complete: usize, value: impl Fn(&Sample) -> Option<f6
 /// its memory, nothing is known to have happened.
 fn growth(samples: &[Option<f64>], seconds: f64, complete: usize) -> Vec<Option<f64>> {
     let mut last = 0.0;
-    let mut ticks = samples.chunks(SAMPLES as usize);
+    let mut ticks = samples.chunks(SAMPLES_PER_BUCKET as usize);
     (0..complete)
         .map(|_| {
             let ticks = ticks.next()?;
@@ -122,15 +119,15 @@ fn growth(samples: &[Option<f64>], seconds: f64, complete: usize) -> Vec<Option<
 /// The algorithm's own series.
 fn own(x: &Experiment, bucket: u64, complete: usize) -> Vec<Chart> {
     let mut charts: Vec<Chart> = Vec::new();
-    for (at, series) in x.algorithm.series.iter().enumerate() {
+    for (at, series) in x.instance().algorithm().series.iter().enumerate() {
         let value = |sample: &Sample| sample.values.get(at).copied().flatten();
         let values = if series.counts {
             let totals: Vec<Option<f64>> = x.recorder.samples.iter().map(value).collect();
-            growth(&totals, x.recorder.tick as f64 / 1e9, complete)
+            growth(&totals, x.recorder.sample_interval as f64 / 1e9, complete)
         } else {
             stood(x, complete, value)
         };
-        let line = (called::series(x.algorithm, series), values);
+        let line = (labels::series(x.instance().algorithm(), series), values);
         if let Some(chart) = charts.iter_mut().find(|chart| chart.id == series.chart) {
             chart.lines.push(line);
             continue;
@@ -140,13 +137,13 @@ fn own(x: &Experiment, bucket: u64, complete: usize) -> Vec<Chart> {
         charts.push(Chart {
             id: id.to_owned(),
             label: if alone {
-                called::series(x.algorithm, series)
+                labels::series(x.instance().algorithm(), series)
             } else {
-                text::say(&format!("chart-{id}"), &[])
+                text::translate(&format!("chart-{id}"), &[])
             },
             unit: format!(
                 "{}{}",
-                called::series_unit(x.algorithm, series),
+                labels::series_unit(x.instance().algorithm(), series),
                 if series.counts { "/s" } else { "" }
             ),
             bucket,
@@ -158,7 +155,7 @@ fn own(x: &Experiment, bucket: u64, complete: usize) -> Vec<Chart> {
 }
 
 fn queues(x: &Experiment, bucket: u64, complete: usize) -> Option<Chart> {
-    let core = x.world.core();
+    let core = x.simulation.core();
     let works = |id: &usize| core.meta[*id].workers > 0 && !core.nodes[*id].absent;
     let workers: Vec<usize> = (0..core.meta.len()).filter(works).collect();
     if workers.is_empty() {
@@ -166,7 +163,7 @@ fn queues(x: &Experiment, bucket: u64, complete: usize) -> Option<Chart> {
     }
     let load = |sample: &Sample, id: usize| sample.load.get(id).map(|load| f64::from(*load));
     let lines = if workers.len() <= LINES {
-        let line = |id: &usize| (x.name(*id as u32), sampled(x, complete, |sample| load(sample, *id)));
+        let line = |id: &usize| (x.node_name(*id as u32), sampled(x, complete, |sample| load(sample, *id)));
         workers.iter().map(line).collect()
     } else {
         let loads = |sample: &Sample| workers.iter().filter_map(|id| load(sample, *id)).collect::<Vec<_>>();
@@ -175,103 +172,10 @@ fn queues(x: &Experiment, bucket: u64, complete: usize) -> Option<Chart> {
             Some(loads.iter().sum::<f64>() / loads.len().max(1) as f64)
         });
         let most = sampled(x, complete, |sample| loads(sample).into_iter().reduce(f64::max));
-        vec![(text::say("chart-mean", &[]), mean), (text::say("chart-most", &[]), most)]
+        vec![(text::translate("chart-mean", &[]), mean), (text::translate("chart-most", &[]), most)]
     };
-    let label = text::say("chart-queues", &[]);
+    let label = text::translate("chart-queues", &[]);
     Some(Chart { id: "queues".to_owned(), label, unit: String::new(), bucket, lines, log: false })
-}
-
-pub(crate) fn faults(x: &Experiment) -> Vec<FaultBlock> {
-    let duration = x.duration();
-    let made = x.chaos_faults();
-    let said = x.scenario.faults.iter().chain(&made).enumerate();
-    let unfelt = |index: usize| {
-        let own = |entry: &u32| match x.origin(*entry) {
-            Some(Origin::Fault(at)) => at == index,
-            Some(Origin::Chaos(at)) => at + x.scenario.faults.len() == index,
-            _ => false,
-        };
-        x.recorder.no_effect.iter().any(|(_, entry)| own(entry))
-    };
-    said.map(|(index, fault)| {
-        let from = fault.at.0.min(duration);
-        let declared = netsplit_sim::fault::FAULTS.iter().find(|declared| declared.id == fault.kind);
-        let instant = declared.is_some_and(|declared| !declared.lasts);
-        let to = match fault.lasts {
-            _ if instant => from,
-            Some(lasts) => from.saturating_add(lasts.0).min(duration),
-            None => duration,
-        };
-        let origin = index.checked_sub(x.scenario.faults.len()).map_or(Origin::Fault(index), Origin::Chaos);
-        let label = timeline::label(&x.as_hit(fault, origin));
-        let no_effect = unfelt(index) || idle::idle(&x.scenario, &fault.kind).is_some();
-        FaultBlock { index, kind: fault.kind.clone(), label, from, to, no_effect }
-    })
-    .collect()
-}
-
-pub(crate) fn bands(x: &Experiment) -> Vec<Band> {
-    let mut bands: Vec<Band> = Vec::new();
-    // A band is seen at a sample: it began since the sample before.
-    let tick = x.recorder.tick;
-    let changes = &x.recorder.bands;
-    let mut open: Vec<usize> = Vec::new();
-    for (at, (time, now)) in changes.iter().enumerate() {
-        let from = if at == 0 { time.saturating_sub(tick) } else { *time };
-        let mut still = Vec::new();
-        for (lane, label, hue) in now {
-            let same = |index: &&usize| {
-                let band = &bands[**index];
-                band.lane == *lane && band.label == *label && band.hue == *hue
-            };
-            match open.iter().find(same) {
-                Some(index) => still.push(*index),
-                None => {
-                    let (lane, label) = ((*lane).to_owned(), label.clone());
-                    bands.push(Band { lane, label, hue: *hue, from, to: from });
-                    still.push(bands.len() - 1);
-                }
-            }
-        }
-        let to = changes.get(at + 1).map_or(x.frontier.now, |(next, _)| *next);
-        for index in &still {
-            bands[*index].to = to;
-        }
-        open = still;
-    }
-    bands.iter_mut().for_each(|band| band.label = phrase(&band.label));
-    bands
-}
-
-/// What the lanes of every algorithm show: how much work waits, where backends have queues, and how many operations
-/// failed.
-pub(crate) fn amounts(x: &Experiment) -> Vec<Amounts> {
-    let bucket = x.recorder.metrics().bucket;
-    let lane = |lane: &str, values| {
-        let label = text::say(&format!("lane-{lane}"), &[]);
-        Amounts { lane: lane.to_owned(), label, bucket, values, gauge: false }
-    };
-    let series = |id: &&str| {
-        let at = x.algorithm.series.iter().position(|series| series.id == *id)?;
-        let value = |sample: &Sample| sample.values.get(at).copied().flatten();
-        // A little is more than nothing.
-        let most = |samples: &[Sample]| samples.iter().filter_map(value).fold(0.0, f64::max).ceil() as u64;
-        let values = x.recorder.samples.chunks(SAMPLES as usize).map(most).collect();
-        let label = called::lane(x.algorithm, (*id, ""));
-        Some(Amounts { lane: (*id).to_owned(), label, bucket, values, gauge: true })
-    };
-    let waiting = |sample: &Sample| -> u64 {
-        let servers = x.world.core().meta.iter().zip(&sample.load).filter(|(meta, _)| meta.workers > 0);
-        servers.map(|(meta, load)| u64::from(load.saturating_sub(meta.workers))).sum()
-    };
-    let most = |samples: &[Sample]| samples.iter().map(waiting).max().unwrap_or(0);
-    let tiers = x.algorithm.layout == Layout::Tiers;
-    let queues =
-        tiers.then(|| lane("queues", x.recorder.samples.chunks(SAMPLES as usize).map(most).collect()));
-    let failed = |bucket: &Bucket| bucket.failed + bucket.timed_out;
-    let failures =
-        lane("failures", x.recorder.metrics().buckets.iter().map(|bucket| failed(bucket)).collect());
-    x.algorithm.amounts.iter().filter_map(series).chain(queues).chain([failures]).collect()
 }
 
 /// Points of a theory's line.
@@ -280,9 +184,9 @@ const POINTS: u32 = 48;
 /// Series against each other, up to the cursor.
 pub(crate) fn plots(x: &Experiment) -> Vec<Plot> {
     let samples = &x.recorder.samples;
-    let samples = &samples[..samples.len().min((x.now() / x.recorder.tick) as usize)];
+    let samples = &samples[..samples.len().min((x.now() / x.recorder.sample_interval) as usize)];
     let plot = |plot: &registry::Plot| {
-        let series = |id: &str| x.algorithm.series.iter().position(|series| series.id == id);
+        let series = |id: &str| x.instance().algorithm().series.iter().position(|series| series.id == id);
         let (along, up) = (series(plot.along)?, series(plot.up.0)?);
         let value = |sample: &Sample, at: usize| sample.values.get(at).copied().flatten();
         let point = |sample| Some((value(sample, along)?, plot.up.1(value(sample, up)?)));
@@ -292,15 +196,16 @@ pub(crate) fn plots(x: &Experiment) -> Vec<Plot> {
         let right = (run.last().map_or(0.0, |(along, _)| *along) / 2.0).ceil().max(2.0) * 2.0;
         let places = (0..=POINTS).map(|at| right * f64::from(at) / f64::from(POINTS));
         let expected = places.map(|along| (along, (plot.theory)(along))).collect();
-        let [label, along, theory] = called::plot(x.algorithm, plot.id);
+        let [label, along, theory] = labels::plot(x.instance().algorithm(), plot.id);
         Some(Plot { id: plot.id.to_owned(), label, along, theory, run, expected })
     };
-    x.algorithm.plots.iter().filter_map(plot).collect()
+    x.instance().algorithm().plots.iter().filter_map(plot).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
     use netsplit_protocols::registry::PATTERNS;
     use netsplit_scenario::{Duration, Fault, Mode, Scenario, Target};
 
@@ -331,7 +236,7 @@ mod tests {
         let lines = |scenario: &Scenario| {
             let mut experiment = Experiment::open(scenario).expect("valid");
             experiment.seek(scenario.duration.0);
-            let latency = experiment.charts().into_iter().find(|chart| chart.id == "latency");
+            let latency = experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency");
             latency.map(|chart| chart.lines).unwrap_or_default()
         };
         assert_eq!(lines(&scenario).len(), 2);
@@ -357,11 +262,11 @@ mod tests {
                 if series.chart.is_empty() {
                     continue;
                 }
-                assert!(text::has(&format!("chart-{}", series.chart)), "chart-{}", series.chart);
+                assert!(text::has_message(&format!("chart-{}", series.chart)), "chart-{}", series.chart);
                 for other in algorithm.series {
                     assert_ne!(other.id, series.chart, "{}: a chart of its own has this id", algorithm.id);
                     let together = other.chart == series.chart;
-                    let unit = |series| called::series_unit(algorithm, series);
+                    let unit = |series| labels::series_unit(algorithm, series);
                     let alike = (unit(other), other.counts) == (unit(series), series.counts);
                     assert!(!together || alike, "{}: {} and {}", algorithm.id, series.id, other.id);
                 }
@@ -378,7 +283,7 @@ mod tests {
         scenario.faults.push(crash);
         let mut experiment = Experiment::open(&scenario).expect("valid");
         experiment.seek(scenario.duration.0);
-        let lanes = experiment.amounts();
+        let lanes = experiment.time_series().amounts();
         let [queues, failures] = &lanes[..] else { panic!("{lanes:?}") };
         assert_eq!((queues.lane.as_str(), failures.lane.as_str()), ("queues", "failures"));
         let (first, last) =
@@ -389,7 +294,7 @@ mod tests {
         assert_eq!(failures.values.iter().sum::<u64>(), report.failed + report.timed_out);
         // Waiting is what is beyond the work in service: at no instant more than all work that there is.
         let all = |sample: &Sample| u64::from(sample.load.iter().sum::<u32>());
-        let samples = experiment.recorder.samples.chunks(SAMPLES as usize);
+        let samples = experiment.recorder.samples.chunks(SAMPLES_PER_BUCKET as usize);
         for (most, samples) in queues.values.iter().zip(samples) {
             assert!(*most < samples.iter().map(all).max().unwrap_or(0).max(1), "{most}");
         }
@@ -400,7 +305,8 @@ mod tests {
         for pattern in &PATTERNS {
             for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
                 let experiment = Experiment::open(&Scenario::new(pattern.id, algorithm.id)).expect("valid");
-                let lanes = 1 + experiment.lanes().len() + experiment.amounts().len();
+                let lanes =
+                    1 + experiment.instance().lanes().len() + experiment.time_series().amounts().len();
                 assert!(lanes <= 4, "{}: {lanes}", algorithm.id);
             }
         }

@@ -1,10 +1,11 @@
 //! The event log as a list of which only a part is seen: which lines a filter takes is known for all of them, sentences
 //! are made of those that are looked at.
 
-use crate::experiment::Experiment;
-use crate::frame::LogEntry;
-use crate::log::{KINDS, entry, kind};
-use crate::recorder::{Line, LineKind};
+use crate::catalog::ids::StringId;
+use crate::present::event_log::sentences::to_entry;
+use crate::present::event_log::{LogEntry, log_kind};
+use crate::run::experiment::Experiment;
+use crate::run::recording::records::{LogEvent, LogRecord};
 
 /// Which lines are listed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,7 +20,7 @@ pub struct LogFilter {
 
 /// The lines that a filter takes, by their numbers: how many were written before them in this run.
 #[derive(Clone, Debug, Default)]
-pub struct LogView {
+pub struct FilteredLog {
     filter: LogFilter,
     found: Vec<u64>,
     /// So many lines were looked at.
@@ -27,17 +28,17 @@ pub struct LogView {
 }
 
 impl LogFilter {
-    fn takes(&self, x: &Experiment, line: &Line) -> bool {
-        if !self.kind.is_empty() && !self.kind.split(' ').any(|of| of == KINDS[kind(&line.what)]) {
+    fn takes(&self, x: &Experiment, line: &LogRecord) -> bool {
+        if !self.kind.is_empty() && !self.kind.split(' ').any(|of| of == log_kind(&line.kind).id()) {
             return false;
         }
         // A fault's sentence names whom it strikes.
-        let fault = matches!(line.what, LineKind::Fault(..) | LineKind::NoEffect(_));
-        let about = |node: u32| match line.what {
-            LineKind::Lost(to, _) => line.node == node || to == node,
+        let fault = matches!(line.kind, LogEvent::Fault(..) | LogEvent::NoOp(_));
+        let about = |node: u32| match line.kind {
+            LogEvent::Lost(to, _) => line.node == node || to == node,
             _ if fault => {
-                let name = x.name(node);
-                entry(x, line).sentence.split([' ', ',', ':', '|', '<', '>']).any(|word| word == name)
+                let name = x.node_name(node);
+                to_entry(x, line).sentence.split([' ', ',', ':', '|', '<', '>']).any(|word| word == name)
             }
             _ => line.node == node,
         };
@@ -45,23 +46,23 @@ impl LogFilter {
             return false;
         }
         self.text.is_empty()
-            || entry(x, line).sentence.to_ascii_lowercase().contains(&self.text.to_ascii_lowercase())
+            || to_entry(x, line).sentence.to_ascii_lowercase().contains(&self.text.to_ascii_lowercase())
     }
 }
 
-impl LogView {
+impl FilteredLog {
     /// The run has become another one.
-    pub fn forget(&mut self) {
+    pub fn reset(&mut self) {
         self.found.clear();
         self.seen = 0;
     }
 
     /// Looks at what was written since, at so many lines at most; whether that was all.
-    pub fn bring(&mut self, x: &Experiment, filter: &LogFilter, most: usize) -> bool {
-        let written = x.recorder.written();
-        let first = written - x.recorder.lines.len() as u64;
+    pub fn update(&mut self, x: &Experiment, filter: &LogFilter, most: usize) -> bool {
+        let written = x.recorder.log_records_written();
+        let first = written - x.recorder.log.len() as u64;
         if self.filter != *filter || written < self.seen {
-            self.forget();
+            self.reset();
             self.filter = filter.clone();
         }
         // What the log has forgotten is not listed any more.
@@ -70,7 +71,7 @@ impl LogView {
         let from = self.seen.max(first);
         let to = written.min(from.saturating_add(most as u64));
         for number in from..to {
-            if let Some(line) = x.recorder.lines.get((number - first) as usize)
+            if let Some(line) = x.recorder.log.get((number - first) as usize)
                 && filter.takes(x, line)
             {
                 self.found.push(number);
@@ -94,8 +95,8 @@ impl LogView {
 
     /// How many of them are after the cursor.
     #[must_use]
-    pub fn later(&self, x: &Experiment) -> usize {
-        let past = |line: &Line| line.event <= x.events() && line.time <= x.now();
+    pub fn count_after_cursor(&self, x: &Experiment) -> usize {
+        let past = |line: &LogRecord| line.event <= x.events() && line.time <= x.now();
         let after = self.found.partition_point(|number| at(x, *number).is_none_or(past));
         self.found.len() - after
     }
@@ -104,19 +105,19 @@ impl LogView {
     #[must_use]
     pub fn rows(&self, x: &Experiment, skip: usize, count: usize) -> Vec<(u64, LogEntry)> {
         let shown = self.found.iter().rev().skip(skip).take(count);
-        shown.filter_map(|number| Some((*number, entry(x, at(x, *number)?)))).collect()
+        shown.filter_map(|number| Some((*number, to_entry(x, at(x, *number)?)))).collect()
     }
 
     /// The place of a line in the list, the newest first.
     #[must_use]
-    pub fn place(&self, line: u64) -> Option<usize> {
+    pub fn position_of(&self, line: u64) -> Option<usize> {
         let after = self.found.partition_point(|known| *known < line);
         (self.found.get(after) == Some(&line)).then(|| self.found.len() - 1 - after)
     }
 
     /// The line of an event, the first one of several.
     #[must_use]
-    pub fn of_event(&self, x: &Experiment, event: u64) -> Option<u64> {
+    pub fn line_of_event(&self, x: &Experiment, event: u64) -> Option<u64> {
         let after = self.found.partition_point(|number| at(x, *number).is_none_or(|line| line.event < event));
         let number = *self.found.get(after)?;
         at(x, number).filter(|line| line.event == event).map(|_| number)
@@ -124,7 +125,7 @@ impl LogView {
 }
 
 /// A line by its number, as long as the log has it.
-fn at(x: &Experiment, number: u64) -> Option<&Line> {
-    let first = x.recorder.written() - x.recorder.lines.len() as u64;
-    x.recorder.lines.get(number.checked_sub(first)? as usize)
+fn at(x: &Experiment, number: u64) -> Option<&LogRecord> {
+    let first = x.recorder.log_records_written() - x.recorder.log.len() as u64;
+    x.recorder.log.get(number.checked_sub(first)? as usize)
 }

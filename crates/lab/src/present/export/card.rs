@@ -6,8 +6,11 @@ use std::fmt::Write as _;
 
 use netsplit_sim::math::{cos, sin, sqrt};
 
-use super::svg::at;
-use crate::frame::{Frame, Legend, MessageFrame, NodeFrame};
+use crate::catalog::ids::Body;
+use crate::catalog::ids::Layout;
+use crate::present::export::svg;
+use crate::present::frame::kinds::NodeStatus;
+use crate::present::frame::{Frame, LegendEntry, LinkFrame, MessageFrame, NodeFrame};
 
 /// Width of the picture.
 pub const WIDTH: f64 = 280.0;
@@ -50,20 +53,32 @@ impl Pen {
     fn line(&mut self, class: &str, points: &[(f64, f64)]) {
         let mut path = String::new();
         for (order, (x, y)) in points.iter().enumerate() {
-            let _ = write!(path, "{}{} {}", if order == 0 { "M" } else { "L" }, at(*x), at(*y));
+            let _ = write!(
+                path,
+                "{}{} {}",
+                if order == 0 { "M" } else { "L" },
+                svg::coordinate(*x),
+                svg::coordinate(*y)
+            );
         }
         self.draw(class, &path);
     }
 
     fn circle(&mut self, class: &str, (x, y): (f64, f64), r: f64) {
-        let (left, r, wide) = (at(x - r), at(r), at(2.0 * r));
-        self.draw(class, &format!("M{left} {}a{r} {r} 0 1 0 {wide} 0a{r} {r} 0 1 0-{wide} 0", at(y)));
+        let (left, r, wide) = (svg::coordinate(x - r), svg::coordinate(r), svg::coordinate(2.0 * r));
+        self.draw(
+            class,
+            &format!("M{left} {}a{r} {r} 0 1 0 {wide} 0a{r} {r} 0 1 0-{wide} 0", svg::coordinate(y)),
+        );
     }
 
     /// A box around a point, by half its width and height.
     fn rect(&mut self, class: &str, (x, y): (f64, f64), (half, tall): (f64, f64)) {
-        let (wide, high) = (at(2.0 * half), at(2.0 * tall));
-        self.draw(class, &format!("M{} {}h{wide}v{high}h-{wide}z", at(x - half), at(y - tall)));
+        let (wide, high) = (svg::coordinate(2.0 * half), svg::coordinate(2.0 * tall));
+        self.draw(
+            class,
+            &format!("M{} {}h{wide}v{high}h-{wide}z", svg::coordinate(x - half), svg::coordinate(y - tall)),
+        );
     }
 
     fn cross(&mut self, (x, y): (f64, f64), size: f64) {
@@ -72,7 +87,7 @@ impl Pen {
     }
 
     /// The shape of a kind of message.
-    fn message(&mut self, kind: &Legend, (x, y): (f64, f64)) {
+    fn message(&mut self, kind: &LegendEntry, (x, y): (f64, f64)) {
         let hollow = ["hollow_square", "tick_square", "hollow_triangle", "hollow_circle"];
         let hollow = if hollow.contains(&kind.shape.as_str()) { " o" } else { "" };
         let class = format!("m{hollow} g-{}", kind.role);
@@ -80,14 +95,23 @@ impl Pen {
         match kind.shape.as_str() {
             "square" | "hollow_square" | "tick_square" => self.rect(&class, (x, y), (3.5, 3.5)),
             "diamond" => {
-                self.draw(&class, &format!("M{} {}l4.5 4.5-4.5 4.5-4.5-4.5z", at(x), at(y - 4.5)));
+                self.draw(
+                    &class,
+                    &format!("M{} {}l4.5 4.5-4.5 4.5-4.5-4.5z", svg::coordinate(x), svg::coordinate(y - 4.5)),
+                );
             }
             "triangle" | "hollow_triangle" => {
-                self.draw(&class, &format!("M{} {}l4.2 7.4h-8.4z", at(x), at(y - 4.4)));
+                self.draw(
+                    &class,
+                    &format!("M{} {}l4.2 7.4h-8.4z", svg::coordinate(x), svg::coordinate(y - 4.4)),
+                );
             }
             "pill" => self.rect(&class, (x, y), (4.5, 2.2)),
             "hexagon" => {
-                self.draw(&class, &format!("M{} {}l2-3.5h4l2 3.5-2 3.5h-4z", at(x - 4.0), at(y)));
+                self.draw(
+                    &class,
+                    &format!("M{} {}l2-3.5h4l2 3.5-2 3.5h-4z", svg::coordinate(x - 4.0), svg::coordinate(y)),
+                );
             }
             _ => self.circle(&class, (x, y), 3.4),
         }
@@ -110,12 +134,12 @@ struct Spot {
 /// The picture's content: what is to stand in an `svg` of [`WIDTH`] by [`HEIGHT`]. With `shards` hues are those of shards,
 /// otherwise those of terms.
 #[must_use]
-pub fn card(frame: &Frame, legend: &[Legend], shards: bool) -> String {
+pub fn card(frame: &Frame, legend: &[LegendEntry], shards: bool) -> String {
     let nodes: Vec<&NodeFrame> =
-        frame.nodes.iter().filter(|node| !node.client && node.status != "absent").collect();
+        frame.nodes.iter().filter(|node| !node.client && node.is_present()).collect();
     let hue = |hue: u32| hue_class(hue, shards);
     let mut pen = Pen::default();
-    let ring = frame.layout == "ring" && !frame.ring.is_empty();
+    let ring = frame.layout() == Layout::Ring && !frame.ring.is_empty();
     let spots = match frame.layout.as_str() {
         "tiers" => tiers(&nodes),
         _ => round(&nodes, ring),
@@ -130,7 +154,7 @@ pub fn card(frame: &Frame, legend: &[Legend], shards: bool) -> String {
         nodes.iter().filter_map(|node| node.queue).map(|queue| queue.0 + queue.1).max().unwrap_or(0);
     for (node, spot) in nodes.iter().zip(&spots) {
         shape(&mut pen, node, *spot, &hue(node.hue));
-        if frame.layout == "tiers" {
+        if frame.layout() == Layout::Tiers {
             queue(&mut pen, node, *spot, longest);
         } else if nodes.len() <= FEW && !ring {
             cells(&mut pen, node, *spot, &hue);
@@ -139,7 +163,7 @@ pub fn card(frame: &Frame, legend: &[Legend], shards: bool) -> String {
     pen.layer();
     partition(&mut pen, frame, &spots);
     pen.layer();
-    if frame.layout == "tiers" {
+    if frame.layout() == Layout::Tiers {
         arriving(&mut pen, frame, &nodes, &spots);
     }
     let drawn =
@@ -180,13 +204,14 @@ fn tiers(nodes: &[&NodeFrame]) -> Vec<Spot> {
         Spot {
             id: node.id,
             at: (x, y),
-            r: if node.body == "balancer" { (pitch * 0.42).min(13.0) } else { (pitch * 0.4).min(9.5) },
+            r: if node.body() == Body::Balancer { (pitch * 0.42).min(13.0) } else { (pitch * 0.4).min(9.5) },
         }
     };
     let mut spots: Vec<Spot> = nodes.iter().map(spot).collect();
     // One alone may be larger.
     for (node, spot) in nodes.iter().zip(&mut spots) {
-        if node.body == "balancer" && nodes.iter().filter(|other| other.tier == node.tier).count() == 1 {
+        if node.body() == Body::Balancer && nodes.iter().filter(|other| other.tier == node.tier).count() == 1
+        {
             spot.r = 13.0;
         }
     }
@@ -195,7 +220,7 @@ fn tiers(nodes: &[&NodeFrame]) -> Vec<Spot> {
 
 /// Servers on an ellipse, whoever only asks at the sides; many in rows.
 fn round(nodes: &[&NodeFrame], ring: bool) -> Vec<Spot> {
-    let outside = |node: &NodeFrame| node.body == "client";
+    let outside = |node: &NodeFrame| node.body() == Body::Client;
     let count = nodes.iter().filter(|node| !outside(node)).count();
     let (mut servers, mut others) = (0usize, 0usize);
     let middle = (WIDTH / 2.0, HEIGHT / 2.0 + if ring { 0.0 } else { 4.0 });
@@ -256,11 +281,14 @@ fn arcs(pen: &mut Pen, frame: &Frame, hue: &dyn Fn(u32) -> String) {
         let r = if moving { r + 6.0 } else { r };
         let point = |share: f64| {
             let turn = -PI / 2.0 + share * TAU;
-            (at(x + r * cos(turn)), at(y + r * sin(turn)))
+            (svg::coordinate(x + r * cos(turn)), svg::coordinate(y + r * sin(turn)))
         };
         let ((x0, y0), (x1, y1)) = (point(from), point(to));
         let large = u8::from(to - from > 0.5);
-        pen.draw(&format!("a {}", hue(own)), &format!("M{x0} {y0}A{r} {r} 0 {large} 1 {x1} {y1}", r = at(r)));
+        pen.draw(
+            &format!("a {}", hue(own)),
+            &format!("M{x0} {y0}A{r} {r} 0 {large} 1 {x1} {y1}", r = svg::coordinate(r)),
+        );
     }
 }
 
@@ -271,7 +299,7 @@ fn links(pen: &mut Pen, frame: &Frame, nodes: &[&NodeFrame], spots: &[Spot]) {
         let sides = frame.partitions.iter().flat_map(|partition| &partition.sides);
         sides.enumerate().find(|(_, side)| side.contains(&id)).map(|(at, _)| at)
     };
-    let tiers = frame.layout == "tiers";
+    let tiers = frame.layout() == Layout::Tiers;
     if !tiers && nodes.len() > FEW + 1 || nodes.len() > 2 * ROUND {
         return;
     }
@@ -281,7 +309,7 @@ fn links(pen: &mut Pen, frame: &Frame, nodes: &[&NodeFrame], spots: &[Spot]) {
             if tiers && near != 1 {
                 continue;
             }
-            let between = |link: &&crate::frame::LinkFrame| {
+            let between = |link: &&LinkFrame| {
                 (link.from, link.to) == (node.id, other.id) || (link.to, link.from) == (node.id, other.id)
             };
             let state = frame.links.iter().find(between).map(|link| link.state.as_str());
@@ -299,7 +327,7 @@ fn links(pen: &mut Pen, frame: &Frame, nodes: &[&NodeFrame], spots: &[Spot]) {
 
 fn shape(pen: &mut Pen, node: &NodeFrame, spot: Spot, hue: &str) {
     let Spot { at: (x, y), r, .. } = spot;
-    let crashed = node.status == "crashed";
+    let crashed = node.status() == NodeStatus::Crashed;
     let well = ["crash", "pause", "left_out", "waits_for_a_lock"];
     let ill = node.badges.iter().any(|(kind, _)| !well.contains(&kind.as_str()));
     let boxed = matches!(node.body.as_str(), "client" | "backend");
@@ -316,7 +344,7 @@ fn shape(pen: &mut Pen, node: &NodeFrame, spot: Spot, hue: &str) {
     if crashed {
         return pen.cross((x, y), r * 0.36);
     }
-    if node.status == "paused" {
+    if node.status() == NodeStatus::Paused {
         pen.line("p", &[(x - r * 0.25, y - r * 0.4), (x - r * 0.25, y + r * 0.4)]);
         pen.line("p", &[(x + r * 0.25, y - r * 0.4), (x + r * 0.25, y + r * 0.4)]);
     }
@@ -331,8 +359,8 @@ fn shape(pen: &mut Pen, node: &NodeFrame, spot: Spot, hue: &str) {
                 &class,
                 &format!(
                     "M{} {}l-.8-6.500 3.500 2.700 2.800-3.900 2.800 3.900 3.500-2.700-.8 6.500z",
-                    at(x - 5.5),
-                    at(top)
+                    svg::coordinate(x - 5.5),
+                    svg::coordinate(top)
                 ),
             );
         }
@@ -388,7 +416,7 @@ fn travelling(
     pen: &mut Pen,
     now: u64,
     message: &MessageFrame,
-    legend: &[Legend],
+    legend: &[LegendEntry],
     from: (f64, f64),
     to: (f64, f64),
 ) {
@@ -456,7 +484,7 @@ fn widest(nodes: &[(Spot, bool)]) -> Option<((f64, f64), f64)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::frame::PartitionFrame;
+    use crate::present::frame::PartitionFrame;
 
     fn node(id: u32) -> NodeFrame {
         NodeFrame { id, hue: 2, status: "up".into(), body: "ring".into(), ..NodeFrame::default() }

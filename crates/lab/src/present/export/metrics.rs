@@ -3,7 +3,9 @@
 use netsplit_scenario::json;
 use serde_json::Value;
 
-use crate::experiment::Experiment;
+use crate::i18n::labels;
+use crate::present::report::Queue;
+use crate::run::experiment::Experiment;
 
 /// A number as short as it can be said.
 fn number(value: f64) -> String {
@@ -26,7 +28,7 @@ fn field(text: &str) -> String {
 /// was not measured is empty.
 #[must_use]
 pub fn csv(x: &Experiment) -> String {
-    let charts = x.charts();
+    let charts = x.time_series().charts();
     let mut columns: Vec<(String, &[Option<f64>])> = Vec::new();
     for chart in &charts {
         for (label, values) in &chart.lines {
@@ -129,11 +131,11 @@ pub fn prometheus(x: &Experiment) -> String {
         metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], queue.mean));
         let name = "netsplit_node_work_most";
         out.family(name, "gauge", "Work in service and waiting at a node, most over the run.");
-        let most = |queue: &crate::report::Queue| f64::from(queue.most);
+        let most = |queue: &Queue| f64::from(queue.most);
         metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], most(queue)));
     }
     for (id, value) in &metrics.own {
-        let counts = x.algorithm.series.iter().any(|series| series.id == id && series.counts);
+        let counts = x.instance().algorithm().series.iter().any(|series| series.id == id && series.counts);
         // A suffix that means something else in Prometheus is not left at the end.
         let reserved = ["_total", "_sum", "_count", "_bucket", "_info"].iter().any(|end| id.ends_with(end));
         let end = if counts && !id.ends_with("_total") {
@@ -144,7 +146,7 @@ pub fn prometheus(x: &Experiment) -> String {
             ""
         };
         let name = format!("netsplit_{id}{end}");
-        let help = format!("{}.", crate::declared::value_label(id));
+        let help = format!("{}.", labels::metric(id));
         out.family(&name, if counts { "counter" } else { "gauge" }, &help);
         out.sample(&name, &[], *value);
     }

@@ -1,10 +1,13 @@
-//! For other programs:
-//! - [`trace`]: every event as a line of JSON, or as a log with vector clocks for ShiViz;
-//! - [`metrics`]: the charts as CSV, the numbers in Prometheus' text format;
-//! - [`svg`]: the space-time diagram and the stage as pictures;
-//! - [`mod@card`]: the small picture of a cluster for the gallery.
+//! Exports for other programs.
+//!
+//! - [`trace`]: every event as a line of JSON, or as a log with vector clocks for ShiViz.
+//! - [`history`]: client operations as lines of JSON, in Jepsen's format.
+//! - [`metrics`]: the charts as CSV, and the totals in Prometheus' text format.
+//! - [`svg`]: the space-time diagram and the cluster as images.
+//! - [`mod@card`]: the thumbnail of a cluster for the gallery.
 
 pub mod card;
+pub mod history;
 pub mod metrics;
 pub mod svg;
 pub mod trace;

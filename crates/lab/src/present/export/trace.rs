@@ -3,10 +3,11 @@
 
 use netsplit_sim::trace::{Kind, Record};
 
-use crate::experiment::Experiment;
-use crate::replay::Replay;
-use crate::spacetime::Clocks;
-use crate::window::{Window, kind};
+use crate::catalog::ids::StringId;
+use crate::present::spacetime::clocks::LogicalClocks;
+use crate::present::trace_window::TraceWindow;
+use crate::run::experiment::Experiment;
+use crate::run::time_travel::replay::Replay;
 
 /// Events that are made at once.
 const SLICE: u64 = 4_096;
@@ -18,18 +19,24 @@ pub const SHIVIZ_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 const ENVIRONMENT: &str = "environment";
 
 /// Goes through the records of events from `from` to `to`, both included, as far as the run was simulated.
-fn each(x: &Experiment, from: u64, to: u64, see: &mut dyn FnMut(&Window, &Record)) {
-    let to = to.min(x.frontier.events);
+fn each(x: &Experiment, from: u64, to: u64, see: &mut dyn FnMut(&TraceWindow, &Record)) {
+    let to = to.min(x.time_travel.frontier.events);
     let mut replay = Replay::before_event(x, from);
-    let mut window = Window::default();
-    while replay.world.events() < to {
-        let before = replay.world.events();
-        replay.watch(x, to.min(before + SLICE), x.frontier(), &mut window.records, Some(&mut window.heard));
+    let mut window = TraceWindow::default();
+    while replay.simulation.events() < to {
+        let before = replay.simulation.events();
+        replay.run_traced(
+            x,
+            to.min(before + SLICE),
+            x.frontier(),
+            &mut window.records,
+            Some(&mut window.observations),
+        );
         let within = |record: &&Record| record.event >= from && record.event <= to;
         window.records.iter().filter(within).for_each(|record| see(&window, record));
         window.records.clear();
-        window.heard.clear();
-        if replay.world.events() == before {
+        window.observations.clear();
+        if replay.simulation.events() == before {
             return;
         }
     }
@@ -51,7 +58,7 @@ fn quoted(text: &str) -> String {
 }
 
 fn place(x: &Experiment, node: u32) -> String {
-    if node == u32::MAX { ENVIRONMENT.to_owned() } else { x.name(node) }
+    if node == u32::MAX { ENVIRONMENT.to_owned() } else { x.node_name(node) }
 }
 
 /// Each event from `from` to `to` as a line of JSON, given to `write`: number, instant (ns), kind, node, and where they
@@ -63,7 +70,7 @@ pub fn json_lines(x: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str
             "{{\"event\":{},\"time\":{},\"kind\":\"{}\",\"node\":{}",
             record.event,
             record.time,
-            kind(record.kind),
+            record.kind.id(),
             quoted(&place(x, record.node))
         );
         if record.cause() > 0 {
@@ -72,11 +79,11 @@ pub fn json_lines(x: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str
         }
         if record.peer != u32::MAX {
             line.push_str(",\"peer\":");
-            line.push_str(&quoted(&x.name(record.peer)));
+            line.push_str(&quoted(&x.node_name(record.peer)));
         }
         if record.peer != u32::MAX && record.kind != Kind::Broken {
             line.push_str(",\"message\":");
-            line.push_str(&quoted(&Window::message(x, record)));
+            line.push_str(&quoted(&TraceWindow::message_label(x, record)));
             line.push_str(",\"sent\":");
             line.push_str(&record.sent.to_string());
         }
@@ -92,13 +99,13 @@ pub fn json_lines(x: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str
 /// The events from `from` to `to` as a log for ShiViz, which reads it as it is ([`SHIVIZ_PARSER`]): clocks count from the first one
 /// of them. Two empty lines come first: of a file that is chosen there, these may name another expression and a delimiter.
 pub fn shiviz(x: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
-    let mut clocks = Clocks::default();
+    let mut clocks = LogicalClocks::default();
     write("\n\n");
     each(x, from, to, &mut |window, record| {
         if record.kind == Kind::Lost {
             return;
         }
-        let clock = clocks.next(record.node, record.event, record.cause());
+        let clock = clocks.tick(record.node, record.event, record.cause());
         let mut line = window.sentence(x, record).replace('\n', " ");
         line.push('\n');
         line.push_str(&place(x, record.node));

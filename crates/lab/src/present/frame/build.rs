@@ -1,28 +1,25 @@
 //! The picture at the cursor.
 
-mod crowd;
-
-use netsplit_protocols::parts::words;
-use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::MessageName;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::{Core, InFlight};
-use netsplit_sim::declare::{Layout, Role, Shape};
 use netsplit_sim::fault::{Entry, Fault, FaultKind};
-use netsplit_sim::small;
-use netsplit_sim::small::{Map, Set};
+use netsplit_sim::small::{self, Set};
 use netsplit_sim::trace::Kind;
-use netsplit_sim::view::{Arc, Body, ClusterView, Detail, Dot, Group, Item, Mark, Told};
+use netsplit_sim::view::{Arc, Detail, Group};
 
-use crate::called;
-use crate::experiment::Experiment;
-use crate::frame::{
-    ArcFrame, Frame, GroupFrame, Legend, Life, LinkFrame, MessageFrame, NodeFrame, PartitionFrame, ToldFrame,
+use crate::catalog::ids::{FaultType, StringId};
+use crate::i18n::phrase::phrase;
+use crate::i18n::{labels, text};
+use crate::present::frame::node::{add_held_badges, fault_badges, inspect_node, node_frame};
+use crate::present::frame::node_cache::try_reuse;
+use crate::present::frame::sharding::{key_frame, sharding_frame};
+use crate::present::frame::{
+    ArcFrame, Frame, GroupFrame, KeyFrame, LegendEntry, LinkFrame, MessageFrame, NodeFrame, PartitionFrame,
 };
-use crate::phrase::phrase;
-use crate::split;
-use crate::text;
-use crate::timeline::Origin;
+use crate::run::experiment::Experiment;
+use crate::run::instance::Instance;
+use crate::run::timeline::entry::Origin;
 
 /// How long a lost message stays in the picture (ns).
 const LOST_FOR: u64 = 300_000_000;
@@ -32,74 +29,59 @@ const LOST: usize = 400;
 const LINKS: usize = 4096;
 /// With more nodes than this, nodes show no more than a dot.
 const CARDS: usize = 64;
-/// So many writes are on their way to other servers at any time: that is no news.
-const PASSING: u64 = 3;
 
-pub(crate) fn legend(algorithm: &Algorithm) -> Vec<Legend> {
-    let role = |role| match role {
-        Role::Append => "append",
-        Role::VoteRequest => "vote_request",
-        Role::Vote => "vote",
-        Role::Client => "client",
-        Role::Data => "data",
-        Role::Gossip => "gossip",
-    };
-    let shape = |shape| match shape {
-        Shape::Square => "square",
-        Shape::HollowSquare => "hollow_square",
-        Shape::TickSquare => "tick_square",
-        Shape::Diamond => "diamond",
-        Shape::Triangle => "triangle",
-        Shape::HollowTriangle => "hollow_triangle",
-        Shape::Circle => "circle",
-        Shape::HollowCircle => "hollow_circle",
-        Shape::Pill => "pill",
-        Shape::Hexagon => "hexagon",
-    };
-    let kinds = algorithm.messages.iter();
-    kinds
-        .map(|kind| Legend {
-            label: called::message(algorithm, kind),
-            role: role(kind.role).to_owned(),
-            shape: shape(kind.shape).to_owned(),
-        })
-        .collect()
+impl Instance {
+    /// The system's message kinds, indexed by [`MessageFrame::kind`].
+    #[must_use]
+    pub fn legend(&self) -> Vec<LegendEntry> {
+        let algorithm = self.algorithm();
+        let entries = algorithm.messages.iter().map(|kind| LegendEntry {
+            label: labels::message(algorithm, kind),
+            role: kind.role.id().to_owned(),
+            shape: kind.shape.id().to_owned(),
+        });
+        entries.collect()
+    }
 }
 
-pub(crate) fn frame(x: &Experiment) -> Frame {
+/// Selects the work that [`Experiment::update_frame`] does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FrameUpdate {
+    /// Update only the time and the messages, and leave nodes, links and everything else as they are.
+    pub messages_only: bool,
+    /// Give the messages ids and sort them by the time they were sent.
+    pub message_ids: bool,
+}
+
+pub(crate) fn build_frame(x: &Experiment) -> Frame {
     let mut frame = Frame::default();
-    glance(x, &mut frame, true, true);
+    refresh(x, &mut frame, FrameUpdate { messages_only: false, message_ids: true });
     frame
 }
 
-pub(crate) fn glance(x: &Experiment, frame: &mut Frame, all: bool, ids: bool) {
-    let core = x.world.core();
+pub(crate) fn refresh(x: &Experiment, frame: &mut Frame, update: FrameUpdate) {
+    let core = x.simulation.core();
     (frame.time, frame.events) = (core.now, core.events);
-    messages(x, &mut frame.messages, ids);
-    if !all {
+    messages(x, &mut frame.messages, update.message_ids);
+    if update.messages_only {
         return;
     }
-    let overview = x.world.overview();
+    let overview = x.simulation.overview();
     let detail = if core.nodes.len() > CARDS { Detail::Dot } else { Detail::Card };
-    let mut badges = badges(x);
-    hold(&mut badges, &overview);
+    let mut badges = fault_badges(x);
+    add_held_badges(&mut badges, &overview);
     let none = Vec::new();
     frame.layout.clear();
-    frame.layout.push_str(match x.algorithm.layout {
-        Layout::Tiers => "tiers",
-        Layout::Ring => "ring",
-        Layout::Circle => "circle",
-        Layout::Graph => "graph",
-    });
+    frame.layout.push_str(x.instance().algorithm().layout.id());
     frame.nodes.truncate(core.nodes.len());
     let mut states = Vec::new();
     for id in 0..core.nodes.len() as u32 {
         let badges = badges.get(&id).unwrap_or(&none);
         let known = frame.nodes.get_mut(id as usize).filter(|_| detail == Detail::Dot);
-        if known.is_some_and(|known| crowd::is_as_before(x, id, known, badges, &mut states)) {
+        if known.is_some_and(|known| try_reuse(x, id, known, badges, &mut states)) {
             continue;
         }
-        let made = node(x, id, detail, badges.clone());
+        let made = node_frame(x, id, detail, badges.clone());
         match frame.nodes.get_mut(id as usize) {
             Some(known) => *known = made,
             None => frame.nodes.push(made),
@@ -108,7 +90,7 @@ pub(crate) fn glance(x: &Experiment, frame: &mut Frame, all: bool, ids: bool) {
     frame.links = links(core);
     frame.partitions = partitions(x);
     frame.ring = overview.ring.iter().map(arc).collect();
-    frame.split = split::frame(x, &overview.split, &frame.nodes);
+    frame.split = sharding_frame(x, &overview.split, &frame.nodes);
     let group = |it: Group| GroupFrame {
         label: phrase(&it.label),
         hue: it.hue,
@@ -116,55 +98,7 @@ pub(crate) fn glance(x: &Experiment, frame: &mut Frame, all: bool, ids: bool) {
         awaited: it.awaited,
     };
     frame.groups = overview.groups.into_iter().map(group).collect();
-    frame.line = overview.line.map(|line| text::sentence(&line, |n| x.name(n)));
-}
-
-fn dot(dot: Dot) -> &'static str {
-    match dot {
-        Dot::Full => "",
-        Dot::Faint => "faint",
-        Dot::Fresh => "fresh",
-        Dot::Ring => "ring",
-    }
-}
-
-fn body(body: Body) -> &'static str {
-    match body {
-        Body::Ring => "ring",
-        Body::Client => "client",
-        Body::Balancer => "balancer",
-        Body::Backend => "backend",
-    }
-}
-
-pub(crate) fn inspect(x: &Experiment, id: u32) -> NodeFrame {
-    let core = x.world.core();
-    if id as usize >= core.nodes.len() {
-        return NodeFrame::default();
-    }
-    let mut badges = badges(x);
-    hold(&mut badges, &x.world.overview());
-    let mut frame = node(x, id, Detail::Full, badges.remove(&id).unwrap_or_default());
-    let (of, inside) = (NodeId(id), frame.inside.get_or_insert_default());
-    inside.writes = core.writes(of);
-    inside.next_sync = core.next_sync(of);
-    inside.clock = core.clock(of);
-    inside.lives = lives(x, id);
-    frame
-}
-
-/// A node's lives up to the cursor.
-fn lives(x: &Experiment, id: u32) -> Vec<Life> {
-    let mut lives: Vec<Life> = Vec::new();
-    let known = x.recorder.lives.iter().filter(|turn| turn.node == id && turn.event <= x.events());
-    for turn in known {
-        match (turn.died, lives.last_mut()) {
-            (None, _) => lives.push(Life { from: turn.time, to: None, lost: 0 }),
-            (Some(lost), Some(life)) => (life.to, life.lost) = (Some(turn.time), lost),
-            (Some(_), None) => {}
-        }
-    }
-    lives
+    frame.line = overview.line.map(|line| text::render_text(&line, |n| x.node_name(n)));
 }
 
 fn arc(arc: &Arc) -> ArcFrame {
@@ -173,9 +107,9 @@ fn arc(arc: &Arc) -> ArcFrame {
 }
 
 fn messages(x: &Experiment, messages: &mut Vec<MessageFrame>, ids: bool) {
-    let core = x.world.core();
+    let core = x.simulation.core();
     let id = |m: &InFlight| {
-        let (from, to) = (x.name(m.from.0), x.name(m.to.0));
+        let (from, to) = (x.node_name(m.from.0), x.node_name(m.to.0));
         MessageName { from, to, at: m.sent, nth: m.count, copy: u32::from(m.copy) }.to_string()
     };
     messages.clear();
@@ -217,65 +151,24 @@ fn messages(x: &Experiment, messages: &mut Vec<MessageFrame>, ids: bool) {
 }
 
 /// Faults in force with their engine's index.
-fn active(core: &Core) -> impl Iterator<Item = (u32, &Fault)> {
+pub(super) fn active_faults(core: &Core) -> impl Iterator<Item = (u32, &Fault)> {
     core.active.iter().filter_map(|index| match core.entries.get(*index as usize) {
         Some(Entry::Fault(fault)) => Some((*index, fault)),
         _ => None,
     })
 }
 
-fn badges(x: &Experiment) -> Map<u32, Vec<(String, String)>> {
-    let core = x.world.core();
-    let mut badges: Map<u32, Vec<(String, String)>> = Map::new();
-    for (_, fault) in active(core) {
-        let (kind, amount) = match &fault.kind {
-            FaultKind::Crash { .. } => ("crash", String::new()),
-            FaultKind::Pause => ("pause", String::new()),
-            FaultKind::Slow(factor) => ("slow", format!("×{factor}")),
-            FaultKind::StallDisk => ("disk_stalled", String::new()),
-            FaultKind::FillDisk => ("disk_full", String::new()),
-            FaultKind::ClockOffset(by) => ("clock_offset", signed(*by)),
-            FaultKind::ClockDrift(ppm) => ("clock_drift", format!("{ppm:+} ppm")),
-            FaultKind::HotKey(key, share) => {
-                // A fault of the traffic shows at whom it hits.
-                if let Some(node) = x.world.keeper(*key) {
-                    let amount = format!("{} {} %", words::key(*key), (share * 100.0) as u32);
-                    badges.slot(node, Vec::new).push(("hot_key".to_owned(), amount));
-                }
-                continue;
-            }
-            _ => continue,
-        };
-        for node in core.selected(&fault.from) {
-            badges.slot(node.0, Vec::new).push((kind.to_owned(), amount.clone()));
-        }
-    }
-    badges
-}
-
-/// What others hold of a node stands beside its faults.
-fn hold(badges: &mut Map<u32, Vec<(String, String)>>, overview: &ClusterView) {
-    for (node, what) in &overview.held {
-        badges.slot(*node, Vec::new).push(((*what).to_owned(), String::new()));
-    }
-}
-
-fn signed(span: i64) -> String {
-    let sign = if span < 0 { "−" } else { "+" };
-    format!("{sign}{}", text::span(span.unsigned_abs()))
-}
-
 fn links(core: &Core) -> Vec<LinkFrame> {
     let mut links: Vec<LinkFrame> = Vec::new();
-    for (_, fault) in active(core) {
-        let state = match &fault.kind {
-            FaultKind::OneWay | FaultKind::Cut => "cut",
-            FaultKind::Flap(_) => "flap",
-            FaultKind::Loss(_) => "loss",
-            FaultKind::Duplicate(_) => "duplicate",
-            FaultKind::Reorder(..) => "reorder",
-            FaultKind::Latency(_) => "latency",
-            FaultKind::Bandwidth(_) => "bandwidth",
+    for (_, fault) in active_faults(core) {
+        let fault_type = match &fault.kind {
+            FaultKind::OneWay | FaultKind::Cut => FaultType::Cut,
+            FaultKind::Flap(_) => FaultType::Flap,
+            FaultKind::Loss(_) => FaultType::Loss,
+            FaultKind::Duplicate(_) => FaultType::Duplicate,
+            FaultKind::Reorder(..) => FaultType::Reorder,
+            FaultKind::Latency(_) => FaultType::Latency,
+            FaultKind::Bandwidth(_) => FaultType::Bandwidth,
             _ => continue,
         };
         let directed = fault.directed || fault.kind == FaultKind::OneWay;
@@ -290,9 +183,9 @@ fn links(core: &Core) -> Vec<LinkFrame> {
                 if links.len() + 2 > LINKS {
                     return links;
                 }
-                links.push(LinkFrame { from: a.0, to: b.0, state: state.to_owned() });
+                links.push(LinkFrame { from: a.0, to: b.0, state: fault_type.id().to_owned() });
                 if !directed {
-                    links.push(LinkFrame { from: b.0, to: a.0, state: state.to_owned() });
+                    links.push(LinkFrame { from: b.0, to: a.0, state: fault_type.id().to_owned() });
                 }
             }
         }
@@ -301,9 +194,9 @@ fn links(core: &Core) -> Vec<LinkFrame> {
 }
 
 fn partitions(x: &Experiment) -> Vec<PartitionFrame> {
-    let core = x.world.core();
+    let core = x.simulation.core();
     let mut partitions = Vec::new();
-    for (index, fault) in active(core) {
+    for (index, fault) in active_faults(core) {
         let FaultKind::Partition(groups) = &fault.kind else { continue };
         let mut sides: Vec<Vec<u32>> =
             groups.iter().map(|group| core.selected(group).iter().map(|n| n.0).collect()).collect();
@@ -313,7 +206,7 @@ fn partitions(x: &Experiment) -> Vec<PartitionFrame> {
         // Who is not there yet is on no side.
         sides.iter_mut().for_each(|side| side.retain(|id| !core.nodes[*id as usize].absent));
         sides.retain(|side| !side.is_empty());
-        let fault = match x.origin(index) {
+        let fault = match x.timeline.origin(index) {
             Some(Origin::Fault(at)) => at,
             Some(Origin::Chaos(at)) => x.scenario.faults.len() + at,
             _ => usize::MAX,
@@ -323,138 +216,27 @@ fn partitions(x: &Experiment) -> Vec<PartitionFrame> {
     partitions
 }
 
-fn node(x: &Experiment, id: u32, detail: Detail, badges: Vec<(String, String)>) -> NodeFrame {
-    let core = x.world.core();
-    let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
-    let role = x.algorithm.roles.get(usize::from(meta.role));
-    let view = x.world.observe(NodeId(id), detail);
-    let status = match (state.absent, state.up, state.paused()) {
-        (true, ..) => "absent",
-        (_, false, _) => "crashed",
-        (_, _, true) => "paused",
-        _ => "up",
-    };
-    let (mark, progress) = match view.mark {
-        Mark::None => ("none", 0.0),
-        Mark::Leader => ("leader", 1.0),
-        Mark::LeaderInDoubt => ("leader_in_doubt", 1.0),
-        Mark::Candidate => ("candidate", 0.0),
-        Mark::Joining(permille) => ("joining", f32::from(permille) / 1000.0),
-    };
-    let mut frame = NodeFrame {
-        id,
-        name: meta.name.clone(),
-        role: role.map_or("", |role| role.id).to_owned(),
-        tier: role.map_or(0, |role| role.tier),
-        client: role.is_some_and(|role| role.client),
-        body: body(view.body).to_owned(),
-        state: text::say(view.role, &[]),
-        mark: mark.to_owned(),
-        progress,
-        hue: view.hue,
-        dot: dot(view.dot).to_owned(),
-        caption: phrase(&text::label(&view.caption)),
-        status: status.to_owned(),
-        badges,
-        ..NodeFrame::default()
-    };
-    if meta.workers > 0 {
-        frame.queue = Some((state.busy, state.queued, meta.queue_limit));
+impl Experiment {
+    /// The picture at the cursor.
+    #[must_use]
+    pub fn frame(&self) -> Frame {
+        build_frame(self)
     }
-    for item in view.items {
-        show(x, &mut frame, item, detail);
-    }
-    frame.name_in_words = in_words(&frame);
-    frame
-}
 
-fn show(x: &Experiment, frame: &mut NodeFrame, item: Item, detail: Detail) {
-    match item {
-        Item::Fact(label, value) => frame.facts.push((text::label(label), phrase(&value))),
-        Item::Timer(label, left, of) => {
-            frame.gauge = Some(left as f32 / of.max(1) as f32);
-            if detail == Detail::Full {
-                let timers = &mut frame.inside.get_or_insert_default().timers;
-                timers.push((text::label(label), left, of));
-            }
-        }
-        Item::Queue(busy, waiting, limit) => frame.queue = Some((busy, waiting, limit)),
-        Item::Lasting(_) => {}
-        Item::Interval(label, from, to) | Item::Clock(label, from, to) => {
-            let span = format!("{} – {}", text::instant(from), text::instant(to));
-            frame.facts.push((text::label(label), span));
-        }
-        Item::Cells(title, cells) => {
-            if detail == Detail::Full && !title.ends_with("log") {
-                frame.cells_are = text::label(title);
-            }
-            frame.cells = cells.into_iter().map(|cell| (cell.label, cell.hue, cell.solid)).collect();
-        }
-        Item::Told(Told { alone, after, lost, gone }) => {
-            let alone = if alone > PASSING { alone } else { 0 };
-            let gone: Vec<_> = gone.into_iter().map(|cell| (cell.label, cell.hue)).collect();
-            let news = alone > 0 || !gone.is_empty();
-            frame.told = news.then(|| Box::new(ToldFrame { alone, after, lost, gone }));
-        }
-        Item::Strip(title, ranges) => {
-            let ranges = ranges.into_iter().map(|it| (phrase(&it.label), it.width, it.hue, it.solid));
-            frame.strips.push((text::label(title), ranges.collect()));
-        }
-        Item::Tree(title, rows) => {
-            let rows = rows.into_iter().map(|it| (it.depth, phrase(&it.label), phrase(&it.value), it.hue));
-            frame.trees.push((text::label(title), rows.collect()));
-        }
-        Item::Ring(arcs) => {
-            // The same, unrolled: who owns how much is seen at a glance.
-            let part = |arc: &Arc| {
-                (x.name(arc.owner), arc.to.wrapping_sub(arc.from), arc.owner + 1, arc.moving_from.is_none())
-            };
-            frame.strips.push((text::say("ring-title", &[]), arcs.iter().map(part).collect()));
-            let rows = arcs.iter().map(|arc| {
-                let range = format!("{:08x}–{:08x}", arc.from, arc.to);
-                (range, x.name(arc.owner), arc.owner)
-            });
-            frame.tables.push((text::say("ring-title", &[]), rows.collect()));
-        }
-        Item::Table(title, rows) => {
-            let rows = rows.into_iter().map(|(name, state, hue)| (name, phrase(&state), hue));
-            frame.tables.push((text::label(title), rows.collect()));
-        }
-        Item::Matrix(title, rows) => {
-            let rows = rows.into_iter().map(|(node, state, hue)| (x.name(node), phrase(&state), hue));
-            frame.tables.push((text::label(title), rows.collect()));
-        }
-        Item::Line(line) => {
-            frame.facts.push((String::new(), text::sentence(&line, |n| x.name(n))));
-        }
+    /// Updates an earlier frame to the cursor. This is cheaper than [`Self::frame`], for frontends that draw 60 times a second.
+    pub fn update_frame(&self, frame: &mut Frame, update: FrameUpdate) {
+        refresh(self, frame, update);
     }
-}
 
-/// "n1, Leader, term 3, slow ×8".
-fn in_words(frame: &NodeFrame) -> String {
-    // Most of thousands have nothing else to say.
-    if frame.status == "up" && frame.caption.is_empty() && frame.badges.is_empty() && !frame.state.is_empty()
-    {
-        return [&*frame.name, &*frame.state].join(", ");
+    /// Everything about one node at the cursor; nothing much where there is no such node.
+    #[must_use]
+    pub fn inspect(&self, node: u32) -> NodeFrame {
+        inspect_node(self, node)
     }
-    let mut words = vec![frame.name.clone()];
-    if frame.status == "up" {
-        words.push(frame.state.clone());
-        words.push(frame.caption.clone());
-    } else {
-        words.push(text::say(&format!("status-{}", frame.status), &[]));
-        if frame.status == "crashed" && !frame.caption.is_empty() {
-            words.push(text::say("status-kept", &[("what", frame.caption.clone())]));
-        }
+
+    /// Where the key of this name is, in a system that splits its keys.
+    #[must_use]
+    pub fn locate_key(&self, key: &str) -> Option<KeyFrame> {
+        key_frame(self, key)
     }
-    let badges = frame.badges.iter().filter(|(kind, _)| *kind != frame.status && kind != "crash");
-    for (kind, amount) in badges {
-        words.push(format!("{} {amount}", called::fault(kind)).trim_end().to_owned());
-    }
-    if let Some(told) = &frame.told {
-        let (id, count) = if told.alone > 0 { ("told-alone", told.alone) } else { ("told-lost", told.lost) };
-        words.push(text::counted(id, count));
-    }
-    words.retain(|word| !word.is_empty());
-    words.join(", ")
 }

@@ -1,6 +1,15 @@
 //! What a face draws: plain data in the user's words. A recorded frame can drive a screenshot or a test.
 
+mod build;
+pub(crate) mod kinds;
+mod node;
+mod node_cache;
+mod sharding;
+
 use serde::{Deserialize, Serialize};
+
+pub use build::FrameUpdate;
+pub use kinds::NodeStatus;
 
 /// One picture of the run at one instant.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -23,7 +32,7 @@ pub struct Frame {
     pub ring: Vec<ArcFrame>,
     /// How keys are split over servers, where they are.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub split: Option<Box<SplitFrame>>,
+    pub split: Option<Box<ShardingFrame>>,
     /// Nodes that belong together.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub groups: Vec<GroupFrame>,
@@ -49,7 +58,7 @@ pub struct GroupFrame {
 
 /// How keys are split over servers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct SplitFrame {
+pub struct ShardingFrame {
     /// Who has how much.
     pub shares: Vec<ShareFrame>,
     /// Ranges or slots in the order of the keys: (label, width beside the others, hue, settled). Empty where there is a ring.
@@ -130,12 +139,12 @@ pub struct NodeFrame {
     pub gauge: Option<f32>,
     /// Cells of its log: (label, hue class, committed).
     pub cells: Vec<(String, u32, bool)>,
-    /// What the cells are where they are no log ("copies"); only in what [`crate::Experiment::inspect`] gives.
+    /// What the cells are where they are no log ("copies"); only in what [`Experiment::inspect`](crate::run::experiment::Experiment::inspect) gives.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub cells_are: String,
     /// Writes that clients were told are saved, and that are not safe; nothing where there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub told: Option<Box<ToldFrame>>,
+    pub told: Option<Box<UnsafeWritesFrame>>,
     /// Labelled facts for card and inspector.
     pub facts: Vec<(String, String)>,
     /// Tables for the inspector: (title, rows of (label, value, hue)).
@@ -150,12 +159,12 @@ pub struct NodeFrame {
     pub name_in_words: String,
     /// What only the inspector asks for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub inside: Option<Box<Inside>>,
+    pub inside: Option<Box<NodeInternals>>,
 }
 
 /// Writes that clients were told are saved, and that are not safe.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct ToldFrame {
+pub struct UnsafeWritesFrame {
     /// So many are on this node alone.
     pub alone: u64,
     /// So many entries follow them in its log.
@@ -168,7 +177,7 @@ pub struct ToldFrame {
 
 /// What a node has inside: its timers, disk, clock and lives.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Inside {
+pub struct NodeInternals {
     /// Running timers: (label, left, of how long), in ns by its own clock.
     pub timers: Vec<(String, u64, u64)>,
     /// Writes to its disk in all, and those that are not durable yet.
@@ -178,12 +187,12 @@ pub struct Inside {
     /// What its own clock shows (ns).
     pub clock: u64,
     /// Its lives so far.
-    pub lives: Vec<Life>,
+    pub lives: Vec<Incarnation>,
 }
 
 /// A life of a node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Life {
+pub struct Incarnation {
     /// From (ns).
     pub from: u64,
     /// To (ns); nothing for the one that lasts.
@@ -203,7 +212,7 @@ pub struct MessageFrame {
     pub sent: u64,
     /// Arrives at (ns); for a lost one, when it was lost.
     pub due: u64,
-    /// Index in [`Legend`].
+    /// Index in [`LegendEntry`].
     pub kind: u8,
     /// Lost on the way.
     pub lost: bool,
@@ -220,7 +229,7 @@ pub struct MessageFrame {
 impl MessageFrame {
     /// Whether both show the same message, maybe at different moments.
     #[must_use]
-    pub fn same(&self, other: &Self) -> bool {
+    pub fn is_same_message(&self, other: &Self) -> bool {
         let name = |m: &Self| (m.from, m.to, m.sent, m.kind);
         // What is sent again is due later.
         let moved = |m: &Self| m.lost || m.held || m.left > m.sent;
@@ -263,7 +272,7 @@ pub struct ArcFrame {
 
 /// A row of the legend, by message kind.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Legend {
+pub struct LegendEntry {
     /// "AppendEntries".
     pub label: String,
     /// "append", "vote_request", "vote", "client", "data", "gossip".
@@ -271,114 +280,4 @@ pub struct Legend {
     /// "square", "hollow_square", "tick_square", "diamond", "triangle", "hollow_triangle", "circle",
     /// "hollow_circle", "pill", "hexagon".
     pub shape: String,
-}
-
-/// An entry of the event log.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct LogEntry {
-    /// Number of the event.
-    pub event: u64,
-    /// When (ns).
-    pub time: u64,
-    /// Node's name.
-    pub node: String,
-    /// "note", "notable", "fault", "lost", "operation", "answer".
-    pub kind: String,
-    /// The sentence.
-    pub sentence: String,
-}
-
-/// A part of the event log.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct LogPage {
-    /// Entries, oldest first.
-    pub rows: Vec<LogEntry>,
-    /// How many of them, at the end, are after the cursor.
-    pub later: usize,
-    /// How many the whole log has so far: notes, notable ones, faults, lost messages, operations that failed, answers to
-    /// operations by hand.
-    pub counts: [u64; 6],
-}
-
-/// A chart: several lines over one time axis, equal buckets.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Chart {
-    /// Id ("throughput", "latency", "queues", or the algorithm's own).
-    pub id: String,
-    /// Title.
-    pub label: String,
-    /// Unit.
-    pub unit: String,
-    /// Width of a bucket (ns).
-    pub bucket: u64,
-    /// (label, one value a bucket; NaN-free: `None` where nothing was measured).
-    pub lines: Vec<(String, Vec<Option<f64>>)>,
-    /// Draw on a logarithmic axis.
-    pub log: bool,
-}
-
-/// Two measures against each other, up to the cursor, beside what theory says of them.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Plot {
-    /// Id.
-    pub id: String,
-    /// What is drawn upwards.
-    pub label: String,
-    /// What is drawn to the right.
-    pub along: String,
-    /// What the theory is called.
-    pub theory: String,
-    /// The run's way: (to the right, upwards), a share of 1.
-    pub run: Vec<(f64, f64)>,
-    /// The theory's line, from 0 to the right edge.
-    pub expected: Vec<(f64, f64)>,
-}
-
-/// A fault as an object on the time line.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct FaultBlock {
-    /// Index in the scenario's list.
-    pub index: usize,
-    /// Kind id.
-    pub kind: String,
-    /// "crash n5", "partition n1 n2 | n3 n4 n5".
-    pub label: String,
-    /// From (ns).
-    pub from: u64,
-    /// Until (ns); the run's end where it is not healed.
-    pub to: u64,
-    /// Found no target.
-    pub no_effect: bool,
-}
-
-/// A band on a lane of the time line (who led when).
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Band {
-    /// Lane id.
-    pub lane: String,
-    /// Printed in it.
-    pub label: String,
-    /// Hue class.
-    pub hue: u32,
-    /// From (ns).
-    pub from: u64,
-    /// To (ns).
-    pub to: u64,
-}
-
-/// An amount on a lane of the time line, in equal buckets from the run's start: how often something happened, or how much of
-/// something there was.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Amounts {
-    /// Lane id ("queues", "failures").
-    pub lane: String,
-    /// Printed beside it.
-    pub label: String,
-    /// Width of a bucket (ns).
-    pub bucket: u64,
-    /// The most in each bucket, or how many.
-    pub values: Vec<u64>,
-    /// It says how much there was: the newest value counts.
-    #[serde(default)]
-    pub gauge: bool,
 }

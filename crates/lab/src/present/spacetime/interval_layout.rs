@@ -2,9 +2,12 @@
 
 use netsplit_sim::small;
 
-use super::{Reading, Span};
-use crate::spacetime::Lane;
-use crate::text::{instant, say, span};
+use crate::catalog::ids::Form;
+use crate::catalog::ids::StringId;
+use crate::i18n::numbers::{format_duration, format_time};
+use crate::i18n::text::translate;
+use crate::present::spacetime::Lane;
+use crate::present::spacetime::intervals::{ClockReading, Interval};
 
 /// Height of a line of words, and how far its foot is below its middle (px).
 const LINE: f64 = 13.0;
@@ -19,7 +22,7 @@ const SHORT: f64 = 10.0;
 const WORDS: usize = 60;
 
 /// The picture: where instants and nodes are, how high a lane is, its left and right edge, how wide words are (px).
-pub struct Ground<'a> {
+pub struct Viewport<'a> {
     /// Of an instant (ns).
     pub x: &'a dyn Fn(u64) -> f64,
     /// Of a node's line.
@@ -36,7 +39,7 @@ pub struct Ground<'a> {
 
 /// A bar on a node's line.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Bar {
+pub struct IntervalBar {
     /// "lease", "lock", "wait".
     pub form: &'static str,
     /// Hue class.
@@ -53,9 +56,17 @@ pub struct Bar {
     pub over: Option<f64>,
 }
 
+impl IntervalBar {
+    /// The `form` field as an enum.
+    #[must_use]
+    pub fn form(&self) -> Form {
+        Form::from_id(self.form).unwrap_or(Form::Lease)
+    }
+}
+
 /// What a clock said of the time, below the node's line.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Doubt {
+pub struct UncertaintyBar {
     /// From the earliest to the latest that it may have been.
     pub x: (f64, f64),
     /// Where it is drawn.
@@ -70,7 +81,7 @@ pub struct Doubt {
 
 /// Words, from their left end.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Words {
+pub struct Label {
     /// Left end.
     pub x: f64,
     /// Foot of the letters.
@@ -85,13 +96,13 @@ pub struct Words {
 
 /// All that is drawn.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Placed {
+pub struct IntervalLayout {
     /// Bars, in the order in which they are drawn.
-    pub bars: Vec<Bar>,
+    pub bars: Vec<IntervalBar>,
     /// What clocks said.
-    pub doubts: Vec<Doubt>,
+    pub doubts: Vec<UncertaintyBar>,
     /// Words.
-    pub words: Vec<Words>,
+    pub words: Vec<Label>,
 }
 
 /// An area: left, top, right, bottom.
@@ -99,7 +110,7 @@ type Area = (f64, f64, f64, f64);
 
 /// Areas that are taken.
 struct Taken<'a> {
-    ground: &'a Ground<'a>,
+    ground: &'a Viewport<'a>,
     areas: Vec<Area>,
 }
 
@@ -117,16 +128,16 @@ impl Taken<'_> {
     }
 
     /// Words at the first of these places that is free: left ends and feet.
-    fn say(&mut self, text: String, places: impl Iterator<Item = (f64, f64)>) -> Option<Words> {
+    fn say(&mut self, text: String, places: impl Iterator<Item = (f64, f64)>) -> Option<Label> {
         let wide = (self.ground.wide)(&text);
         let mut areas = places.map(|(x, y)| (x - 2.0, y + FOOT - LINE, x + wide + 2.0, y + FOOT));
         let area = areas.find(|area| self.take(*area))?;
-        Some(Words { x: area.0 + 2.0, y: area.3 - FOOT, wide, text, inside: false })
+        Some(Label { x: area.0 + 2.0, y: area.3 - FOOT, wide, text, inside: false })
     }
 }
 
 /// The rows beside each other in which spans lie that are there at the same time, at most so many; and how many there are.
-fn rows(spans: &[&Span], most: usize) -> (Vec<Option<usize>>, usize) {
+fn rows(spans: &[&Interval], most: usize) -> (Vec<Option<usize>>, usize) {
     let mut free: Vec<u64> = Vec::new();
     let rows = spans.iter().map(|span| {
         let row = free.iter().position(|end| *end <= span.from).unwrap_or(free.len());
@@ -147,13 +158,13 @@ fn about(nanos: u64) -> String {
     while nanos / unit >= 1_000 {
         unit *= 10;
     }
-    span((nanos + unit / 2) / unit * unit)
+    format_duration((nanos + unit / 2) / unit * unit)
 }
 
 /// Where all of it is in a picture.
 #[must_use]
-pub fn place(lanes: &[Lane], ground: &Ground<'_>) -> Placed {
-    let (mut placed, mut said) = (Placed::default(), Vec::new());
+pub fn lay_out(lanes: &[Lane], ground: &Viewport<'_>) -> IntervalLayout {
+    let (mut placed, mut said) = (IntervalLayout::default(), Vec::new());
     let mut taken = Taken { ground, areas: Vec::new() };
     if ground.lane < LEAST {
         return placed;
@@ -162,7 +173,7 @@ pub fn place(lanes: &[Lane], ground: &Ground<'_>) -> Placed {
         let y = (ground.y)(lane.node);
         let waits = lane.spans.iter().any(|span| span.form == "wait");
         for (order, form) in (0u64..).zip(["wait", "lock", "lease"]) {
-            let mut spans: Vec<&Span> = lane.spans.iter().filter(|span| span.form == form).collect();
+            let mut spans: Vec<&Interval> = lane.spans.iter().filter(|span| span.form == form).collect();
             small::sort_by_key(&mut spans, |span| span.from);
             for (bar, span) in bars(&spans, waits, y, ground) {
                 // Nothing but its own words lies over a box, and none over a line that is far from the node's own.
@@ -198,7 +209,12 @@ pub fn place(lanes: &[Lane], ground: &Ground<'_>) -> Placed {
 }
 
 /// The bars of spans of one form on a line.
-fn bars<'a>(spans: &[&'a Span], waits: bool, y: f64, ground: &Ground<'_>) -> Vec<(Bar, &'a Span)> {
+fn bars<'a>(
+    spans: &[&'a Interval],
+    waits: bool,
+    y: f64,
+    ground: &Viewport<'_>,
+) -> Vec<(IntervalBar, &'a Interval)> {
     let lane = ground.lane;
     let form = spans.first().map_or("", |span| span.form);
     let under = if waits { half(lane) + 3.0 } else { 0.0 };
@@ -217,13 +233,13 @@ fn bars<'a>(spans: &[&'a Span], waits: bool, y: f64, ground: &Ground<'_>) -> Vec
             (y - whole / 2.0 + tall * row as f64, tall)
         }
     };
-    let bar = |(span, row): (&&'a Span, Option<usize>)| {
+    let bar = |(span, row): (&&'a Interval, Option<usize>)| {
         let (from, to) = ((ground.x)(span.from), (ground.x)(span.to));
         let x = (from.max(ground.left), to.min(ground.right));
         let (top, tall) = place(row?);
         let ends = (!span.before && from >= ground.left, !span.after && to <= ground.right);
         let over = span.over.map(|at| (ground.x)(at).max(x.0)).filter(|at| *at < x.1);
-        let bar = Bar { form: span.form, hue: span.hue, x, ends, top, tall, over };
+        let bar = IntervalBar { form: span.form, hue: span.hue, x, ends, top, tall, over };
         (x.1 - x.0 >= 1.0).then_some((bar, *span))
     };
     spans.iter().zip(rows).filter_map(bar).collect()
@@ -243,7 +259,7 @@ fn beside(y: f64, lane: f64) -> impl Iterator<Item = f64> + Clone {
 }
 
 /// What a bar is, and where it was over.
-fn words(bar: &Bar, span: &Span, y: f64, taken: &mut Taken<'_>) -> Vec<Words> {
+fn words(bar: &IntervalBar, span: &Interval, y: f64, taken: &mut Taken<'_>) -> Vec<Label> {
     let (from, to) = bar.x;
     let whole = bar.form == "wait" && !span.before && !span.after;
     let text =
@@ -251,7 +267,7 @@ fn words(bar: &Bar, span: &Span, y: f64, taken: &mut Taken<'_>) -> Vec<Words> {
     let wide = (taken.ground.wide)(&text);
     if bar.form == "wait" && bar.tall >= LINE && to - from >= wide + 10.0 {
         let (x, y) = ((from + to - wide) / 2.0, bar.top + bar.tall / 2.0 + FOOT);
-        return vec![Words { x, y, wide, text, inside: true }];
+        return vec![Label { x, y, wide, text, inside: true }];
     }
     if to - from < NARROW {
         return Vec::new();
@@ -262,38 +278,38 @@ fn words(bar: &Bar, span: &Span, y: f64, taken: &mut Taken<'_>) -> Vec<Words> {
     let room = (to - from - wide).max(0.0);
     let starts = [0.0, 0.35, 0.7, 1.0].map(|share| (from + 3.0 + room * share).min(last));
     let places = starts.into_iter().flat_map(|x| rows.clone().map(move |y| (x, y)));
-    let mut all: Vec<Words> = taken.say(text, places).into_iter().collect();
+    let mut all: Vec<Label> = taken.say(text, places).into_iter().collect();
     if let Some(over) = bar.over {
         let rows = rows.map(|y| (over + 3.0, y));
-        all.extend(taken.say(say("lasting-over", &[]), rows));
+        all.extend(taken.say(translate("lasting-over", &[]), rows));
     }
     all
 }
 
 /// What a clock said, below the line: with its words, or else alone.
-fn doubt(reading: &Reading, y: f64, taken: &mut Taken<'_>) -> Option<(Doubt, Option<Words>)> {
+fn doubt(reading: &ClockReading, y: f64, taken: &mut Taken<'_>) -> Option<(UncertaintyBar, Option<Label>)> {
     let ground = taken.ground;
     let x = ((ground.x)(reading.earliest), (ground.x)(reading.latest));
     let at = (ground.x)(reading.at);
     if x.1 - x.0 < SHORT || at < ground.left || at > ground.right {
         return None;
     }
-    let text = match (reading.ends, reading.past()) {
-        (false, _) => say("lasting-date", &[("date", instant(reading.date))]),
-        (true, true) => say("lasting-past", &[]),
-        (true, false) => say("lasting-not-past", &[]),
+    let text = match (reading.ends, reading.is_surely_past()) {
+        (false, _) => translate("lasting-date", &[("date", format_time(reading.date))]),
+        (true, true) => translate("lasting-past", &[]),
+        (true, false) => translate("lasting-not-past", &[]),
     };
     let shown = (x.0.max(ground.left), x.1.min(ground.right));
     let wide = (ground.wide)(&text);
     let rows = (0..4).map(|row| y + half(ground.lane) + 12.0 + LINE * f64::from(row));
     let rows: Vec<f64> = rows.filter(|row| row + 5.0 <= y + ground.lane / 2.0 + 2.0).collect();
-    let line = |row: f64| Doubt { x: shown, y: row, at, date: (ground.x)(reading.date), line: y };
+    let line = |row: f64| UncertaintyBar { x: shown, y: row, at, date: (ground.x)(reading.date), line: y };
     let around = |row: f64, left: f64, right: f64| (left, row - 6.0, right, row + 6.0);
     for row in &rows {
         // Behind it, or before it.
         for left in [shown.1 + 7.0, shown.0 - 7.0 - wide] {
             if taken.take(around(*row, left.min(shown.0), (left + wide).max(shown.1))) {
-                let words = Words { x: left, y: row + FOOT, wide, text, inside: false };
+                let words = Label { x: left, y: row + FOOT, wide, text, inside: false };
                 return Some((line(*row), Some(words)));
             }
         }

@@ -3,22 +3,21 @@
 //!
 //! Whoever acted is looked at after each event, as the stage looks at it: a system shows such things with [`Item::Interval`],
 //! [`Item::Lasting`] and [`Item::Clock`], and does nothing else for them. What is over by a node's own clock is looked for at
-//! that instant as well. [`place`] says where all that is drawn.
-
-pub mod place;
+//! that instant as well. [`interval_layout`](crate::present::spacetime::interval_layout) says where all that is drawn.
 
 use netsplit_sim::view::{Detail, Form, Item, Lasting, Text};
 use netsplit_sim::{NodeId, Simulation};
 use serde::Serialize;
 
-use crate::text;
+use crate::catalog::ids::StringId;
+use crate::i18n::text;
 
 /// With more nodes than this nobody is looked at: their lines are too close to each other to have anything on them.
 const NODES: usize = 40;
 
 /// Something that a node had for a time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Span {
+pub struct Interval {
     /// "lease", "lock", "wait".
     pub form: &'static str,
     /// What it was.
@@ -38,9 +37,17 @@ pub struct Span {
     pub over: Option<u64>,
 }
 
+impl Interval {
+    /// The `form` field as an enum.
+    #[must_use]
+    pub fn form(&self) -> Form {
+        Form::from_id(self.form).unwrap_or(Form::Lease)
+    }
+}
+
 /// What a node's clock said of the time when a wait began or ended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Reading {
+pub struct ClockReading {
     /// When (ns).
     pub at: u64,
     /// By that clock it was not earlier (ns) …
@@ -53,10 +60,10 @@ pub struct Reading {
     pub ends: bool,
 }
 
-impl Reading {
+impl ClockReading {
     /// Whether the date had surely passed.
     #[must_use]
-    pub fn past(&self) -> bool {
+    pub fn is_surely_past(&self) -> bool {
         self.earliest >= self.date
     }
 }
@@ -64,7 +71,7 @@ impl Reading {
 /// What is there now.
 struct Open {
     is: Lasting,
-    span: Span,
+    span: Interval,
     /// When the node's own clock will have it end (ns); never where it has, or where that is not settled.
     ends: u64,
 }
@@ -73,58 +80,58 @@ struct Open {
 #[derive(Default)]
 struct Own {
     open: Vec<Open>,
-    spans: Vec<Span>,
-    readings: Vec<Reading>,
+    spans: Vec<Interval>,
+    readings: Vec<ClockReading>,
 }
 
 /// Looks at nodes while a part of the run is made again.
-pub(crate) struct Watching(Vec<Own>);
+pub(crate) struct IntervalTracker(Vec<Own>);
 
-impl Watching {
+impl IntervalTracker {
     pub(crate) fn new(nodes: usize) -> Self {
         let watched = if nodes > NODES { 0 } else { nodes };
         Self((0..watched).map(|_| Own::default()).collect())
     }
 
     /// Nobody is looked at.
-    pub(crate) fn is_off(&self) -> bool {
+    pub(crate) fn is_disabled(&self) -> bool {
         self.0.is_empty()
     }
 
     /// The next instant at which something is over by a node's own clock (ns).
-    pub(crate) fn next(&self) -> u64 {
+    pub(crate) fn next_expiry(&self) -> u64 {
         self.0.iter().flat_map(|own| &own.open).map(|open| open.ends).min().unwrap_or(u64::MAX)
     }
 
     /// Looks at all nodes: the part begins, or a fault may have changed any of them.
-    pub(crate) fn look_round(&mut self, world: &dyn Simulation, begins: bool) {
-        (0..self.0.len()).for_each(|node| self.look(world, node, begins));
+    pub(crate) fn observe_all(&mut self, world: &dyn Simulation, begins: bool) {
+        (0..self.0.len()).for_each(|node| self.observe(world, node, begins));
     }
 
     /// Looks at those of whom something is over now.
-    pub(crate) fn look_at_ends(&mut self, world: &dyn Simulation) {
+    pub(crate) fn observe_expired(&mut self, world: &dyn Simulation) {
         let now = world.core().now;
         for node in 0..self.0.len() {
             if self.0[node].open.iter().any(|open| open.ends <= now) {
-                self.look(world, node, false);
+                self.observe(world, node, false);
             }
         }
     }
 
     /// Looks at a node.
-    pub(crate) fn look(&mut self, world: &dyn Simulation, node: usize, begins: bool) {
+    pub(crate) fn observe(&mut self, world: &dyn Simulation, node: usize, begins: bool) {
         let Some(own) = self.0.get_mut(node) else { return };
         let (core, id) = (world.core(), NodeId(node as u32));
         let (now, clock) = (core.now, core.clock(id));
         let (mut shown, says) = if core.nodes[node].up { seen(world, id) } else { (Vec::new(), None) };
         let reading = |is: &Lasting, ends: bool| {
             let (date, (earliest, latest)) = (is.until.filter(|_| is.form == Form::Wait)?, says?);
-            Some(Reading { at: now, earliest, latest, date, ends })
+            Some(ClockReading { at: now, earliest, latest, date, ends })
         };
         for mut open in std::mem::take(&mut own.open) {
             let Some(at) = shown.iter().position(|is| same(is, &open.is)) else {
                 own.readings.extend(reading(&open.is, true));
-                own.spans.push(Span { to: now, ..open.span });
+                own.spans.push(Interval { to: now, ..open.span });
                 continue;
             };
             open.is = shown.remove(at);
@@ -136,21 +143,18 @@ impl Watching {
         }
         for is in shown {
             own.readings.extend(reading(&is, false).filter(|_| !begins));
-            let form = match is.form {
-                Form::Lease => "lease",
-                Form::Lock => "lock",
-                Form::Wait => "wait",
-            };
-            let label = text::sentence(&is.text, |node| core.meta[node as usize].name.clone());
-            let span = Span { form, label, hue: is.hue, from: now, before: begins, ..Span::default() };
+            let form = is.form.id();
+            let label = text::render_text(&is.text, |node| core.meta[node as usize].name.clone());
+            let span =
+                Interval { form, label, hue: is.hue, from: now, before: begins, ..Interval::default() };
             own.open.push(Open { ends: ends(&is, now, clock), is, span });
         }
     }
 
     /// Of each node what it had in the part from one instant to another.
-    pub(crate) fn done(self, from: u64, to: u64) -> Vec<(Vec<Span>, Vec<Reading>)> {
+    pub(crate) fn finish(self, from: u64, to: u64) -> Vec<(Vec<Interval>, Vec<ClockReading>)> {
         let finish = |mut own: Own| {
-            own.spans.extend(own.open.into_iter().map(|open| Span { to, after: true, ..open.span }));
+            own.spans.extend(own.open.into_iter().map(|open| Interval { to, after: true, ..open.span }));
             own.spans.iter_mut().for_each(|span| span.from = span.from.max(from));
             (own.spans, own.readings)
         };

@@ -1,11 +1,11 @@
 //! How one run's time line differs from another's: from when on, in words, and as a branch of a document.
 
 use netsplit_scenario::{Action, Branch, Duration, Fault, Operation, Scenario};
-
 use netsplit_sim::small;
 
-use crate::text::{instant, say};
-use crate::timeline;
+use crate::i18n::numbers::format_time;
+use crate::i18n::text::translate;
+use crate::run::timeline::faults::fault_label;
 
 /// What has an instant on a time line.
 trait Entry: PartialEq + Clone {
@@ -27,7 +27,7 @@ impl Entry for Fault {
         if same && self.chaos().is_none() { end(self).min(end(other)) } else { self.at.0.min(other.at.0) }
     }
     fn label(&self) -> String {
-        let mut label = timeline::label(self);
+        let mut label = fault_label(self);
         label.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
         label
     }
@@ -76,7 +76,7 @@ fn first_of<E: Entry>(a: &[E], b: &[E]) -> Option<u64> {
 }
 
 /// The first instant at which the two runs may differ; nothing where their time lines are the same.
-pub(crate) fn first(a: &Scenario, b: &Scenario) -> Option<u64> {
+pub(crate) fn first_difference(a: &Scenario, b: &Scenario) -> Option<u64> {
     let faults = first_of(&a.faults, &b.faults);
     // Chaos entries draw by their place among each other.
     let chaos =
@@ -90,7 +90,7 @@ pub(crate) fn first(a: &Scenario, b: &Scenario) -> Option<u64> {
 }
 
 /// Whether two runs are the same but for what happens to them.
-pub(crate) fn in_time_only(a: &Scenario, b: &Scenario) -> bool {
+pub(crate) fn same_setup(a: &Scenario, b: &Scenario) -> bool {
     a.system == b.system
         && a.seed == b.seed
         && a.workload == b.workload
@@ -102,17 +102,17 @@ pub(crate) fn in_time_only(a: &Scenario, b: &Scenario) -> bool {
 /// Says each entry that is gone, changed or new by these sentences.
 fn say_only<E: Entry>(parent: &[E], own: &[E], by: [&str; 3], out: &mut Vec<String>) {
     let (mut gone, mut new) = only(parent, own);
-    let what = |entry: &E| format!("{} ({})", entry.label(), instant(entry.at()));
+    let what = |entry: &E| format!("{} ({})", entry.label(), format_time(entry.at()));
     // One that was changed is said once.
     gone.retain(|entry| {
         let same = new.iter().position(|other| what(other) == what(entry));
         if let Some(at) = same {
-            out.push(say(by[1], &[("what", what(new.remove(at)))]));
+            out.push(translate(by[1], &[("what", what(new.remove(at)))]));
         }
         same.is_none()
     });
-    out.extend(gone.into_iter().map(|entry| say(by[0], &[("what", what(entry))])));
-    out.extend(new.into_iter().map(|entry| say(by[2], &[("what", what(entry))])));
+    out.extend(gone.into_iter().map(|entry| translate(by[0], &[("what", what(entry))])));
+    out.extend(new.into_iter().map(|entry| translate(by[2], &[("what", what(entry))])));
 }
 
 /// The same of all that a time line has.
@@ -123,7 +123,7 @@ fn say_time_line(parent: &Scenario, own: &Scenario, by: [&str; 3], out: &mut Vec
 }
 
 /// How a run differs from its parent: "without crash n1 (5.000 s), with slow n2 (6.000 s)".
-pub(crate) fn words(parent: &Scenario, own: &Scenario) -> String {
+pub(crate) fn describe_difference(parent: &Scenario, own: &Scenario) -> String {
     let mut all = Vec::new();
     say_time_line(parent, own, ["branch-without", "branch-changed", "branch-with"], &mut all);
     all.join(", ")
@@ -131,27 +131,29 @@ pub(crate) fn words(parent: &Scenario, own: &Scenario) -> String {
 
 /// What was done between two documents, in few words: "crash n2 (1.200 s)". Empty where nothing is known.
 #[must_use]
-pub fn step(before: &Scenario, after: &Scenario) -> String {
+pub fn describe_edit(before: &Scenario, after: &Scenario) -> String {
     let mut done = Vec::new();
     if before.system.algorithm != after.system.algorithm {
-        done.push(say("step-algorithm", &[]));
-    } else if !in_time_only(&Scenario { seed: after.seed.clone(), ..before.clone() }, after) {
-        done.push(say("step-setup", &[]));
+        done.push(translate("step-algorithm", &[]));
+    } else if !same_setup(&Scenario { seed: after.seed.clone(), ..before.clone() }, after) {
+        done.push(translate("step-setup", &[]));
     } else if before.seed != after.seed {
-        done.push(say("step-seed", &[]));
+        done.push(translate("step-seed", &[]));
     }
     say_time_line(before, after, ["step-out", "branch-changed", "step-in"], &mut done);
     if done.is_empty() && before.branches != after.branches {
         say_branches(before, after, &mut done);
     }
     if done.is_empty() && before.compare != after.compare {
-        done.push(say("step-compare", &[]));
+        done.push(translate("step-compare", &[]));
     }
     // A list is no name: of several, the first and that there are more.
     match &done[..] {
         [] => String::new(),
         [one] => one.clone(),
-        [first, rest @ ..] => say("step-more", &[("what", first.clone()), ("count", rest.len().to_string())]),
+        [first, rest @ ..] => {
+            translate("step-more", &[("what", first.clone()), ("count", rest.len().to_string())])
+        }
     }
 }
 
@@ -161,7 +163,7 @@ fn lines(document: &Scenario) -> Vec<(usize, Scenario)> {
     for branch in &document.branches {
         let of = document.branches.iter().position(|other| Some(&other.name) == branch.of.as_ref());
         let of = of.map_or(0, |at| at + 1).min(all.len() - 1);
-        let own = apply(&all[of].1, branch);
+        let own = apply_branch(&all[of].1, branch);
         all.push((of, own));
     }
     all
@@ -185,23 +187,23 @@ fn say_branches(before: &Scenario, after: &Scenario, out: &mut Vec<String>) {
                 let said = out.len();
                 say_time_line(&new[*of].1, own, by, out);
                 if out.len() == said {
-                    out.push(say("step-in", &[("what", branch.name.clone())]));
+                    out.push(translate("step-in", &[("what", branch.name.clone())]));
                 }
             }
         }
     }
     for (at, branch) in before.branches.iter().enumerate() {
         if place(&after.branches, at, &branch.name).is_none() {
-            out.push(say("step-out", &[("what", branch.name.clone())]));
+            out.push(translate("step-out", &[("what", branch.name.clone())]));
         }
     }
     if out.is_empty() {
-        out.push(say("step-branch", &[]));
+        out.push(translate("step-branch", &[]));
     }
 }
 
 /// The scenario of a branch.
-pub(crate) fn apply(parent: &Scenario, branch: &Branch) -> Scenario {
+pub(crate) fn apply_branch(parent: &Scenario, branch: &Branch) -> Scenario {
     fn joined<E: Entry>(parent: &[E], branch: &Branch, own: &[E]) -> Vec<E> {
         let kept = parent.iter().filter(|entry| branch.keep || entry.at() < branch.from.0);
         kept.chain(own).cloned().collect()
@@ -217,7 +219,7 @@ pub(crate) fn apply(parent: &Scenario, branch: &Branch) -> Scenario {
 
 /// The branch of a document, without its name, that makes the one run of the other. It leaves at `from`, or earlier
 /// where the difference concerns something that had begun before.
-pub(crate) fn branch(parent: &Scenario, own: &Scenario, from: u64) -> Branch {
+pub(crate) fn to_branch(parent: &Scenario, own: &Scenario, from: u64) -> Branch {
     fn rest<E: Entry>(parent: &[E], own: &[E], from: u64, keep: bool) -> Vec<E> {
         let skip = if keep { parent.len() } else { parent.iter().filter(|entry| entry.at() < from).count() };
         own.iter().skip(skip).filter(|entry| entry.at() >= from).cloned().collect()
@@ -231,7 +233,7 @@ pub(crate) fn branch(parent: &Scenario, own: &Scenario, from: u64) -> Branch {
         ..Branch::default()
     };
     let right = |branch: &Branch| {
-        let made = apply(parent, branch);
+        let made = apply_branch(parent, branch);
         made.faults == own.faults && made.actions == own.actions && made.operations == own.operations
     };
     let ats = |s: &Scenario| -> Vec<u64> {
@@ -250,6 +252,7 @@ pub(crate) fn branch(parent: &Scenario, own: &Scenario, from: u64) -> Branch {
 #[cfg(test)]
 mod tests {
     use super::*;
+
     use netsplit_scenario::Target;
 
     fn fault(at: u64, kind: &str, node: &str, lasts: Option<u64>) -> Fault {
@@ -280,19 +283,22 @@ mod tests {
         ];
         let second = 1_000_000_000;
         for (parent, own) in lists.iter().flat_map(|p| lists.iter().map(move |o| (with(p), with(o)))) {
-            let from = first(&parent, &own).unwrap_or(5 * second);
-            assert!(parent != own || first(&parent, &own).is_none());
-            let branch = branch(&parent, &own, from);
+            let from = first_difference(&parent, &own).unwrap_or(5 * second);
+            assert!(parent != own || first_difference(&parent, &own).is_none());
+            let branch = to_branch(&parent, &own, from);
             assert!(branch.faults.iter().all(|fault| fault.at >= branch.from) && branch.from.0 <= from);
-            assert_eq!(apply(&parent, &branch).faults, own.faults);
+            assert_eq!(apply_branch(&parent, &branch).faults, own.faults);
         }
         // A crash that ends sooner differs from then on; a fault that is added says so from its beginning on.
-        assert_eq!(first(&with(&lists[1]), &with(&[fault(2, "crash", "n1", Some(3))])), Some(5 * second));
-        assert_eq!(first(&with(&lists[1]), &with(&lists[2])), Some(4 * second));
-        let kept = branch(&with(&lists[1]), &with(&lists[2]), 4 * second);
+        assert_eq!(
+            first_difference(&with(&lists[1]), &with(&[fault(2, "crash", "n1", Some(3))])),
+            Some(5 * second)
+        );
+        assert_eq!(first_difference(&with(&lists[1]), &with(&lists[2])), Some(4 * second));
+        let kept = to_branch(&with(&lists[1]), &with(&lists[2]), 4 * second);
         assert!(kept.keep && kept.faults == [b]);
         assert_eq!(
-            words(&with(&lists[1]), &with(&[c])),
+            describe_difference(&with(&lists[1]), &with(&[c])),
             "without crash n1 (2.000 s), with slow n3 (6.000 s)"
         );
     }
@@ -307,7 +313,7 @@ mod tests {
             for (name, of, faults) in all {
                 let (own, known) = (with(faults), lines(&document));
                 let place = document.branches.iter().position(|other| Some(other.name.as_str()) == *of);
-                let made = branch(&known[place.map_or(0, |at| at + 1)].1, &own, 0);
+                let made = to_branch(&known[place.map_or(0, |at| at + 1)].1, &own, 0);
                 document.branches.push(Branch { name: (*name).into(), of: of.map(Into::into), ..made });
             }
             document
@@ -315,39 +321,42 @@ mod tests {
         let both = [a.clone(), b.clone()];
         let fork = branched(&[("fork", None, std::slice::from_ref(&a))]);
         let paused = branched(&[("fork", None, &both)]);
-        assert_eq!(step(&main, &fork), "fork");
-        assert_eq!(step(&main, &paused), "pause n2 (4.000 s)");
-        assert_eq!(step(&fork, &paused), "pause n2 (4.000 s)");
-        assert_eq!(step(&paused, &main), "fork taken out");
+        assert_eq!(describe_edit(&main, &fork), "fork");
+        assert_eq!(describe_edit(&main, &paused), "pause n2 (4.000 s)");
+        assert_eq!(describe_edit(&fork, &paused), "pause n2 (4.000 s)");
+        assert_eq!(describe_edit(&paused, &main), "fork taken out");
         // What is shaped may give its branch another name.
         let shaped = branched(&[("shaped", None, &[a.clone(), fault(4, "pause", "n2", Some(1))])]);
-        assert_eq!(step(&paused, &shaped), "pause n2 (4.000 s) changed");
-        assert_eq!(step(&paused, &branched(&[("mine", None, &both)])), "another name of a branch");
+        assert_eq!(describe_edit(&paused, &shaped), "pause n2 (4.000 s) changed");
+        assert_eq!(describe_edit(&paused, &branched(&[("mine", None, &both)])), "another name of a branch");
         // A branch of a branch differs by what it has of its own.
         let two = branched(&[("fork", None, &both), ("second", Some("fork"), std::slice::from_ref(&b))]);
-        assert_eq!(step(&paused, &two), "crash n1 (2.000 s) taken out");
+        assert_eq!(describe_edit(&paused, &two), "crash n1 (2.000 s) taken out");
         // Whoever left a branch that is gone leaves its parent now, and is what it was.
         let left = branched(&[("second", None, std::slice::from_ref(&b))]);
-        assert_eq!(step(&two, &left), "fork taken out");
+        assert_eq!(describe_edit(&two, &left), "fork taken out");
     }
 
     #[test]
     fn a_step_is_named_by_what_was_done() {
         let (a, b) = (fault(2, "crash", "n1", Some(5)), fault(4, "pause", "n2", None));
         let (none, one, two) = (with(&[]), with(std::slice::from_ref(&a)), with(&[a, b]));
-        assert_eq!(step(&none, &one), "crash n1 (2.000 s)");
-        assert_eq!(step(&one, &none), "crash n1 (2.000 s) taken out");
-        assert_eq!(step(&one, &with(&[fault(2, "crash", "n1", None)])), "crash n1 (2.000 s) changed");
-        assert_eq!(step(&none, &two), "crash n1 (2.000 s), and 1 more");
-        assert_eq!(step(&one, &one), "");
+        assert_eq!(describe_edit(&none, &one), "crash n1 (2.000 s)");
+        assert_eq!(describe_edit(&one, &none), "crash n1 (2.000 s) taken out");
+        assert_eq!(
+            describe_edit(&one, &with(&[fault(2, "crash", "n1", None)])),
+            "crash n1 (2.000 s) changed"
+        );
+        assert_eq!(describe_edit(&none, &two), "crash n1 (2.000 s), and 1 more");
+        assert_eq!(describe_edit(&one, &one), "");
         let seed = Scenario { seed: netsplit_scenario::Seed::Number(9), ..one.clone() };
-        assert_eq!(step(&one, &seed), "another seed");
+        assert_eq!(describe_edit(&one, &seed), "another seed");
         let mut setup = seed.clone();
         setup.system.nodes = Some(7);
-        assert_eq!(step(&one, &setup), "a change of the set-up");
+        assert_eq!(describe_edit(&one, &setup), "a change of the set-up");
         setup.system.algorithm = "paxos".to_owned();
-        assert_eq!(step(&one, &setup), "another algorithm");
+        assert_eq!(describe_edit(&one, &setup), "another algorithm");
         let compared = Scenario { compare: Some(netsplit_scenario::Compare::default()), ..one.clone() };
-        assert_eq!(step(&one, &compared), "what is compared");
+        assert_eq!(describe_edit(&one, &compared), "what is compared");
     }
 }

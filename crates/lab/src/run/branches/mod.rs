@@ -2,19 +2,23 @@
 //! one; they travel in the document's `branches`.
 //!
 //! Each line has the whole document of its own run; what the document says of a branch is how it differs from its
-//! parent's ([`differs`]). Lines share copies of the world and log up to where they left each other. Lines that are not
+//! parent's ([`diff`]). Lines share copies of the world and log up to where they left each other. Lines that are not
 //! shown keep their history as long as it fits into the budget; otherwise it is made again from a relative's.
 
+pub mod diff;
+
+use netsplit_protocols::registry;
 use netsplit_scenario::document::View;
 use netsplit_scenario::{Branch, Compare, Problem, Problems, Scenario, limits};
 
-use crate::experiment::Experiment;
-use crate::snapshots::BUDGET;
-use crate::text::{instant, say};
-use crate::{compare, differs};
+use crate::catalog::declarations::message_labels;
+use crate::i18n::numbers::format_time;
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+use crate::run::time_travel::snapshots::MEMORY_BUDGET;
 
 /// What lines that are not shown may keep (bytes).
-const PARKED: usize = BUDGET / 2;
+const PARKED: usize = MEMORY_BUDGET / 2;
 
 /// A line, as a face shows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -78,12 +82,12 @@ impl Branches {
         if shown.is_some() {
             main.view = View::default();
         }
-        let mut all = Self::of(Experiment::open(&main)?);
+        let mut all = Self::from_experiment(Experiment::open(&main)?);
         all.compare = compare;
         for branch in &branches {
             let of = branch.of.as_ref().and_then(|of| all.lines.iter().position(|line| line.name == *of));
             let parent = &all.lines[of.unwrap_or(0)];
-            let mut own = differs::apply(parent.document(), branch);
+            let mut own = diff::apply_branch(parent.document(), branch);
             own.view = View::default();
             if shown.as_ref() == Some(&branch.name) {
                 own.view = View { branch: None, ..scenario.view.clone() };
@@ -99,7 +103,7 @@ impl Branches {
 
     /// A main line without branches.
     #[must_use]
-    pub fn of(experiment: Experiment) -> Self {
+    pub fn from_experiment(experiment: Experiment) -> Self {
         let mut all = Self { lines: Vec::new(), current: 0, next: 0, turn: 0, compare: None };
         all.add(String::new(), None, 0, experiment.document().clone(), Some(experiment));
         all
@@ -121,14 +125,14 @@ impl Branches {
         self.lines[self.current].experiment.as_ref().unwrap_or_else(|| unreachable!())
     }
 
-    /// The line that is shown, to move it. What changes its course of events goes through [`Branches::act`].
+    /// The line that is shown, to move it. What changes its course of events goes through [`Branches::edit`].
     pub fn current_mut(&mut self) -> &mut Experiment {
         self.lines[self.current].experiment.as_mut().unwrap_or_else(|| unreachable!())
     }
 
     /// The number of the line that is shown.
     #[must_use]
-    pub fn shown(&self) -> u32 {
+    pub fn current_id(&self) -> u32 {
         self.lines[self.current].id
     }
 
@@ -143,8 +147,8 @@ impl Branches {
             reached: line.experiment.as_ref().map_or(line.left.1, Experiment::frontier),
             current: at == self.current,
             differs: self.parent(line).map_or_else(String::new, |parent| {
-                let words = differs::words(parent.document(), line.document());
-                if words.is_empty() { say("branch-same", &[]) } else { words }
+                let words = diff::describe_difference(parent.document(), line.document());
+                if words.is_empty() { translate("branch-same", &[]) } else { words }
             }),
         };
         self.lines.iter().enumerate().map(frame).collect()
@@ -159,24 +163,24 @@ impl Branches {
     ///
     /// # Errors
     /// What the change says; then nothing changes.
-    pub fn act<R>(
+    pub fn edit<R>(
         &mut self,
         change: impl FnOnce(&mut Experiment) -> Result<R, Problems>,
     ) -> Result<(R, Option<u32>), Problems> {
         let old = self.current();
         let mut changed = old.fork();
         let answer = change(&mut changed)?;
-        let from = differs::first(old.document(), changed.document());
+        let from = diff::first_difference(old.document(), changed.document());
         let Some(from) = from.filter(|from| *from <= old.frontier()) else {
             *self.current_mut() = changed;
             return Ok((answer, None));
         };
-        let words = differs::words(old.document(), changed.document());
+        let words = diff::describe_difference(old.document(), changed.document());
         Ok((answer, Some(self.leave(&words, from, changed)?)))
     }
 
     /// Changes the line that is shown in place: what a hand is still shaping makes no line for each of its steps.
-    /// A line that others left is not changed so: then it is as with [`Branches::act`].
+    /// A line that others left is not changed so: then it is as with [`Branches::edit`].
     ///
     /// # Errors
     /// What the change says; then nothing changes.
@@ -187,13 +191,13 @@ impl Branches {
         let line = &self.lines[self.current];
         let has_children = self.lines.iter().any(|other| other.parent == Some(line.id));
         let Some(parent) = self.parent(line).filter(|_| !has_children) else {
-            return Ok(self.act(change)?.0);
+            return Ok(self.edit(change)?.0);
         };
         let mut changed = self.current().fork();
         let answer = change(&mut changed)?;
-        let before = short(&differs::words(parent.document(), self.current().document()));
-        let words = differs::words(parent.document(), changed.document());
-        let from = differs::first(parent.document(), changed.document()).unwrap_or(line.from);
+        let before = short(&diff::describe_difference(parent.document(), self.current().document()));
+        let words = diff::describe_difference(parent.document(), changed.document());
+        let from = diff::first_difference(parent.document(), changed.document()).unwrap_or(line.from);
         let name = (line.name == before).then(|| self.free_name(&words));
         let line = &mut self.lines[self.current];
         line.from = from;
@@ -205,8 +209,8 @@ impl Branches {
     }
 
     /// Gives up what was simulated beyond the cursor: nobody has seen it, so that it is not worth a line of its own.
-    pub fn forget_the_future(&mut self) {
-        self.current_mut().forget_the_future();
+    pub fn discard_future(&mut self) {
+        self.current_mut().discard_future();
     }
 
     /// Another line that leaves this one at the cursor and does not differ yet; it is shown from now on.
@@ -216,8 +220,8 @@ impl Branches {
     pub fn fork(&mut self) -> Result<u32, Problems> {
         let old = self.current();
         let (from, mut fork) = (old.now() + 1, old.fork());
-        fork.forget_the_future();
-        self.leave(&say("branch-fork", &[("at", instant(from - 1))]), from, fork)
+        fork.discard_future();
+        self.leave(&translate("branch-fork", &[("at", format_time(from - 1))]), from, fork)
     }
 
     /// Adds a line that left the current one, and shows it.
@@ -232,7 +236,7 @@ impl Branches {
         self.add(name, Some(parent), from, x.document().clone(), Some(x));
         self.current = self.lines.len() - 1;
         self.fit();
-        Ok(self.shown())
+        Ok(self.current_id())
     }
 
     fn park(&mut self) {
@@ -263,10 +267,11 @@ impl Branches {
             let line = &self.lines[at];
             // The relative that it shares most with.
             let alive = self.lines.iter().filter_map(|other| other.experiment.as_ref());
-            let common = |x: &Experiment| differs::first(x.document(), &line.scenario).unwrap_or(u64::MAX);
+            let common =
+                |x: &Experiment| diff::first_difference(x.document(), &line.scenario).unwrap_or(u64::MAX);
             let shares = |x: &Experiment| common(x).min(x.frontier());
             let near = alive.max_by_key(|x| shares(x)).unwrap_or_else(|| unreachable!());
-            let x = near.with(&line.scenario, common(near))?;
+            let x = near.fork_with_scenario(&line.scenario, common(near))?;
             self.lines[at].experiment = Some(x);
         }
         self.current = at;
@@ -331,7 +336,7 @@ impl Branches {
 
     /// The same without the cursor of this moment, as [`Experiment::document`].
     #[must_use]
-    pub fn timeless(&self) -> Scenario {
+    pub fn document(&self) -> Scenario {
         self.seen_as(self.current().document())
     }
 
@@ -350,7 +355,7 @@ impl Branches {
             .skip(1)
             .filter_map(|line| {
                 let parent = self.parent(line)?;
-                let mut branch = differs::branch(parent.document(), line.document(), line.from);
+                let mut branch = diff::to_branch(parent.document(), line.document(), line.from);
                 (branch.name, branch.of) = (line.name.clone(), name(parent));
                 Some(branch)
             })
@@ -360,14 +365,14 @@ impl Branches {
 
     /// About how many bytes all lines keep.
     #[must_use]
-    pub fn memory(&self) -> usize {
+    pub fn memory_bytes(&self) -> usize {
         (0..self.lines.len()).map(|at| self.own(at)).sum()
     }
 
     /// What a line keeps that those before it do not share.
     fn own(&self, at: usize) -> usize {
         let others = self.lines[..at].iter().filter_map(|line| line.experiment.as_ref());
-        self.lines[at].experiment.as_ref().map_or(0, |x| x.own_memory(others))
+        self.lines[at].experiment.as_ref().map_or(0, |x| x.unshared_memory_bytes(others))
     }
 
     /// Gives up what does not fit: copies of the world of the lines that are not shown, then the history of those that
@@ -378,7 +383,7 @@ impl Branches {
             let hidden = |at: &usize| *at != self.current;
             let parked: usize = (0..self.lines.len()).filter(hidden).map(|at| self.own(at)).sum();
             if parked <= PARKED {
-                return self.current_mut().set_budget(BUDGET.saturating_sub(parked));
+                return self.current_mut().set_memory_budget(MEMORY_BUDGET.saturating_sub(parked));
             }
             let current = self.current;
             let lines = self
@@ -395,7 +400,10 @@ impl Branches {
             } else {
                 thinned = true;
                 let each = PARKED / lines.len().max(1);
-                lines.iter_mut().filter_map(|line| line.experiment.as_mut()).for_each(|x| x.set_budget(each));
+                lines
+                    .iter_mut()
+                    .filter_map(|line| line.experiment.as_mut())
+                    .for_each(|x| x.set_memory_budget(each));
             }
         }
     }
@@ -405,7 +413,7 @@ impl Branches {
     ///
     /// # Errors
     /// Where it compares nothing, or something impossible.
-    pub fn other(&self, near: Option<&Experiment>) -> Result<Experiment, Problems> {
+    pub fn compared_experiment(&self, near: Option<&Experiment>) -> Result<Experiment, Problems> {
         let mut own = self.current().document().clone();
         own.compare.clone_from(&self.compare);
         let branch = self.compare.as_ref().and_then(|compare| compare.branch.as_ref());
@@ -419,10 +427,13 @@ impl Branches {
             _ => own,
         };
         other.view = View::default();
-        let mut other = compare::other(&other)?;
+        let mut other = compared_scenario(&other)?;
         other.semantics = None;
-        match near.filter(|near| differs::in_time_only(near.document(), &other)) {
-            Some(near) => near.with(&other, differs::first(near.document(), &other).unwrap_or(u64::MAX)),
+        match near.filter(|near| diff::same_setup(near.document(), &other)) {
+            Some(near) => near.fork_with_scenario(
+                &other,
+                diff::first_difference(near.document(), &other).unwrap_or(u64::MAX),
+            ),
             None => Experiment::open(&other),
         }
     }
@@ -454,7 +465,7 @@ fn short(wish: &str) -> String {
 
 /// A branch of a document as a scenario of its own; nothing where there is none of this name.
 #[must_use]
-pub fn branch_of(scenario: &Scenario, name: &str) -> Option<Scenario> {
+pub fn branch_scenario(scenario: &Scenario, name: &str) -> Option<Scenario> {
     let branch = |name: &str| scenario.branches.iter().find(|branch| branch.name == name);
     // From the branch down to the main line.
     let mut chain: Vec<&Branch> = vec![branch(name)?];
@@ -463,25 +474,65 @@ pub fn branch_of(scenario: &Scenario, name: &str) -> Option<Scenario> {
     }
     let mut own = scenario.clone();
     own.branches.clear();
-    Some(chain.iter().rev().fold(own, |parent, branch| differs::apply(&parent, branch)))
+    Some(chain.iter().rev().fold(own, |parent, branch| diff::apply_branch(&parent, branch)))
+}
+
+/// The second run of a document: what its `compare` says.
+///
+/// # Errors
+/// Where it says nothing, or something impossible.
+pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
+    let problem = |path: &str, message: &'static str, accepted: &str| {
+        Problems::one(Problem::new("missing", path, message, accepted))
+    };
+    let Some(said) = &scenario.compare else {
+        return Err(problem("compare", "problem-no-compare", "an object with what differs"));
+    };
+    let mut other = match &said.branch {
+        Some(name) => branch_scenario(scenario, name)
+            .ok_or_else(|| problem("compare.branch", "problem-no-branch", "the name of a branch"))?,
+        None => scenario.clone(),
+    };
+    other.branches.clear();
+    other.compare = None;
+    let system = &mut other.system;
+    let first = registry::find(&system.pattern, &system.algorithm);
+    if let Some(algorithm) = &said.algorithm {
+        system.algorithm.clone_from(algorithm);
+    }
+    let second = registry::find(&system.pattern, &system.algorithm);
+    // What is not said is the same, also where it is not said because it is the default: another algorithm has its own.
+    let same = system.nodes.or(first.map(|found| found.nodes.2));
+    let fits = |nodes: u32| second.map_or(nodes, |found| nodes.clamp(found.nodes.0, found.nodes.1));
+    system.nodes = said.nodes.or(same.map(fits));
+    // What the other algorithm does not know of, it does without.
+    let declared = second.map_or(&[][..], |found| found.params);
+    let known = |id: &String| declared.iter().any(|param| param.id == *id);
+    system.params.retain(|id, _| known(id));
+    system.overrides.values_mut().for_each(|own| own.retain(|id, _| known(id)));
+    system.params.extend(said.params.clone());
+    other.keep_messages(&second.map(message_labels).unwrap_or_default());
+    Ok(other)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::catalog::declarations::catalog;
+    use crate::catalog::defaults::default_scenario;
     use netsplit_scenario::{Duration, Fault, Target};
 
     #[test]
     fn a_line_whose_history_was_given_up_is_made_again() {
-        let mut scenario = crate::default_scenario("leader_election", "raft");
+        let mut scenario = default_scenario("leader_election", "raft");
         scenario.duration = Duration::from_secs(10);
-        let mut all = Branches::of(Experiment::open(&scenario).expect("valid"));
+        let mut all = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
         all.current_mut().seek(8_000_000_000);
         let main = all.current().trace_hash();
         all.current_mut().seek(4_000_000_000);
         let mut crash = Fault::new(Duration::default(), "crash");
         crash.target = Target::Role("server".to_owned());
-        let (_, id) = all.act(|x| x.inject(crash)).expect("valid");
+        let (_, id) = all.edit(|x| x.inject(crash)).expect("valid");
         assert!(id.is_some());
         all.current_mut().seek(8_000_000_000);
         let branch = all.current().trace_hash();
@@ -503,8 +554,8 @@ mod tests {
 
     #[test]
     fn what_is_compared_follows_a_branch_to_its_name_and_goes_with_it() {
-        let scenario = crate::default_scenario("leader_election", "raft");
-        let mut all = Branches::of(Experiment::open(&scenario).expect("valid"));
+        let scenario = default_scenario("leader_election", "raft");
+        let mut all = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
         all.current_mut().seek(1_000_000_000);
         let id = all.fork().expect("there is room");
         let name = all.list()[1].name.clone();
@@ -520,14 +571,13 @@ mod tests {
 
     #[test]
     fn a_fork_at_the_very_end_can_be_opened_again() {
-        let mut scenario = crate::default_scenario("leader_election", "raft");
+        let mut scenario = default_scenario("leader_election", "raft");
         scenario.duration = Duration::from_secs(2);
-        let mut all = Branches::of(Experiment::open(&scenario).expect("valid"));
+        let mut all = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
         all.current_mut().seek(2_000_000_000);
         all.fork().expect("there is room");
         let document = all.scenario();
-        let read =
-            netsplit_scenario::validate(netsplit_scenario::to_value(&document), crate::declared::shared());
+        let read = netsplit_scenario::validate(netsplit_scenario::to_value(&document), catalog());
         assert!(read.is_ok(), "{read:?}");
         let again = Branches::open(&read.unwrap_or(document)).expect("it opens");
         assert_eq!(again.list().len(), 2);
@@ -535,18 +585,18 @@ mod tests {
 
     #[test]
     fn lines_share_their_past_and_keep_to_the_budget() {
-        let mut scenario = crate::default_scenario("load_balancing", "two_choices");
+        let mut scenario = default_scenario("load_balancing", "two_choices");
         scenario.duration = Duration::from_secs(600);
         (scenario.workload.mode, scenario.workload.rate) = (netsplit_scenario::Mode::Open, 300.0);
-        let mut all = Branches::of(Experiment::open(&scenario).expect("valid"));
+        let mut all = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
         all.current_mut().run_to_event(400_000);
-        let alone = all.memory();
+        let alone = all.memory_bytes();
         let end = all.current().now();
         all.current_mut().seek(end / 2);
         all.fork().expect("there is room");
         // Most copies of the world that it can go back to are those of its parent.
         let (parent, fork) = (all.own(0), all.own(1));
-        assert!(fork < all.current().memory() / 3 * 2, "{fork} of {}", all.current().memory());
+        assert!(fork < all.current().memory_bytes() / 3 * 2, "{fork} of {}", all.current().memory_bytes());
         assert!(parent <= PARKED && parent <= alone, "{parent} and {fork}, was {alone}");
         for _ in 0..12 {
             all.current_mut().run_to_event(400_000);
@@ -554,6 +604,6 @@ mod tests {
             all.fork().expect("there is room");
         }
         assert_eq!(all.lines.len(), 14);
-        assert!(all.memory() <= BUDGET, "{}", all.memory());
+        assert!(all.memory_bytes() <= MEMORY_BUDGET, "{}", all.memory_bytes());
     }
 }

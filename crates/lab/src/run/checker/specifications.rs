@@ -10,7 +10,7 @@ use netsplit_checker::{Asked, Call, Event, History, Outcome};
 use netsplit_protocols::operations::Model;
 use netsplit_sim::history::Function;
 
-use super::{Kept, Why, words};
+use crate::run::checker::objects::{Counterexample, ObjectChecker, function_of};
 
 /// Steps for each of the checks that a witness takes.
 const STEPS: u64 = 100_000;
@@ -38,7 +38,7 @@ impl Numbers {
 /// How an operation looks to a specification, with its answer if that is known.
 type Action<S> = fn(&mut Numbers, &Asked, u64, Option<Answer<'_>>) -> <S as Specification>::Action;
 
-struct Form<S: Specification> {
+struct SpecificationChecker<S: Specification> {
     live: Live<S>,
     action: Action<S>,
     numbers: Numbers,
@@ -47,31 +47,38 @@ struct Form<S: Specification> {
 }
 
 /// Whether this program can judge such objects. The page has to be fetched, and so has only what some system offers.
-pub(super) const fn has(model: Model) -> bool {
+pub(super) const fn is_compiled_in(model: Model) -> bool {
     !cfg!(target_arch = "wasm32") || netsplit_protocols::operations::is_offered(model)
 }
 
 /// What is kept of the objects of this model.
-pub(super) fn kept(model: Model) -> Option<Box<dyn Kept>> {
+pub(super) fn checker_for(model: Model) -> Option<Box<dyn ObjectChecker>> {
     Some(match model {
-        Model::Queue if const { has(Model::Queue) } => form(queue::Queue { ordered: true }, queue_action),
-        Model::Log if const { has(Model::Log) } => form(log::Log, log_action),
-        Model::Set if const { has(Model::Set) } => form(set::Set, set_action),
-        Model::Counter if const { has(Model::Counter) } => form(counter::Counter, counter_action),
-        Model::Lock if const { has(Model::Lock) } => form(mutex::Mutex, mutex_action),
-        Model::Accounts(each) if const { has(Model::Accounts(0)) } => {
+        Model::Queue if const { is_compiled_in(Model::Queue) } => {
+            form(queue::Queue { ordered: true }, queue_action)
+        }
+        Model::Log if const { is_compiled_in(Model::Log) } => form(log::Log, log_action),
+        Model::Set if const { is_compiled_in(Model::Set) } => form(set::Set, set_action),
+        Model::Counter if const { is_compiled_in(Model::Counter) } => form(counter::Counter, counter_action),
+        Model::Lock if const { is_compiled_in(Model::Lock) } => form(mutex::Mutex, mutex_action),
+        Model::Accounts(each) if const { is_compiled_in(Model::Accounts(0)) } => {
             form(accounts::Accounts { each }, accounts_action)
         }
         _ => return None,
     })
 }
 
-fn form<S: Specification + Clone + 'static>(spec: S, action: Action<S>) -> Box<dyn Kept> {
-    Box::new(Form { live: Live::new(spec), action, numbers: Numbers::default(), open: BTreeMap::new() })
+fn form<S: Specification + Clone + 'static>(spec: S, action: Action<S>) -> Box<dyn ObjectChecker> {
+    Box::new(SpecificationChecker {
+        live: Live::new(spec),
+        action,
+        numbers: Numbers::default(),
+        open: BTreeMap::new(),
+    })
 }
 
 fn queue_action(numbers: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> queue::Action {
-    match (words::function(asked), answer) {
+    match (function_of(asked), answer) {
         (Function::Enqueue, _) => queue::Action::Enqueue(numbers.of(asked.value)),
         (_, None) => queue::Action::Take,
         (_, Some((None, _))) => queue::Action::Empty,
@@ -80,14 +87,14 @@ fn queue_action(numbers: &mut Numbers, asked: &Asked, _: u64, answer: Option<Ans
 }
 
 fn log_action(numbers: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> log::Action {
-    match words::function(asked) {
+    match function_of(asked) {
         Function::Append => log::Action::Append(numbers.of(asked.value)),
         _ => log::Action::Poll(numbers.all(answer.unwrap_or_default().1).into()),
     }
 }
 
 fn set_action(numbers: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> set::Action {
-    match words::function(asked) {
+    match function_of(asked) {
         Function::Add => return set::Action::Add(numbers.of(asked.value)),
         Function::Remove => return set::Action::Remove(numbers.of(asked.value)),
         _ => {}
@@ -98,7 +105,7 @@ fn set_action(numbers: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answe
 }
 
 fn counter_action(_: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> counter::Action {
-    match words::function(asked) {
+    match function_of(asked) {
         Function::Add => counter::Action::Add(asked.value as i64),
         _ => counter::Action::Read(answer.and_then(|(sum, _)| sum).unwrap_or(0) as i64),
     }
@@ -106,14 +113,14 @@ fn counter_action(_: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<
 
 /// The owner of a lock is the process: the recorder sees to it that who releases is who acquired.
 fn mutex_action(_: &mut Numbers, asked: &Asked, process: u64, _: Option<Answer<'_>>) -> mutex::Action {
-    match words::function(asked) {
+    match function_of(asked) {
         Function::Release => mutex::Action::Release(process),
         _ => mutex::Action::Acquire(process),
     }
 }
 
 fn accounts_action(_: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> accounts::Action {
-    if words::function(asked) == Function::Transfer {
+    if function_of(asked) == Function::Transfer {
         let done = answer.map(|(done, _)| done == Some(1));
         let amount = i64::try_from(asked.value).unwrap_or(i64::MAX);
         return accounts::Action::Transfer { from: asked.key, to: asked.other, amount, done };
@@ -128,7 +135,7 @@ fn at(record: usize) -> u32 {
     record as u32 + 1
 }
 
-impl<S: Specification> Form<S> {
+impl<S: Specification> SpecificationChecker<S> {
     fn asked(history: &History, record: usize) -> Option<&Asked> {
         match &history.records().get(record)?.what {
             Event::Invoke(Call::Other(asked)) => Some(asked),
@@ -141,17 +148,14 @@ impl<S: Specification> Form<S> {
     }
 }
 
-impl<S: Specification + Clone + 'static> Kept for Form<S> {
+impl<S: Specification + Clone + 'static> ObjectChecker for SpecificationChecker<S> {
     fn begin(&mut self, history: &History, record: usize) {
         let Some(asked) = Self::asked(history, record) else { return };
         let process = history.records()[record].process;
         let action = (self.action)(&mut self.numbers, asked, process, None);
         // Accounts are one object, whichever of them somebody names.
-        let key = if matches!(words::function(asked), Function::Transfer | Function::Balances) {
-            0
-        } else {
-            asked.key
-        };
+        let key =
+            if matches!(function_of(asked), Function::Transfer | Function::Balances) { 0 } else { asked.key };
         self.open.insert(record, self.live.begin(key, process, at(record), action));
     }
 
@@ -174,16 +178,16 @@ impl<S: Specification + Clone + 'static> Kept for Form<S> {
         self.live.work(steps)
     }
 
-    fn found(&self) -> Vec<usize> {
+    fn violations(&self) -> Vec<usize> {
         self.live.found().iter().map(|found| found.at as usize - 1).collect()
     }
 
-    fn undecided(&self, record: usize) -> bool {
+    fn is_undecided(&self, record: usize) -> bool {
         self.live.undecided(at(record))
     }
 
-    fn why(&self, _: &History, record: usize) -> Why {
-        let Some(violation) = self.violation(record) else { return Why::default() };
+    fn counterexample(&self, _: &History, record: usize) -> Counterexample {
+        let Some(violation) = self.violation(record) else { return Counterexample::default() };
         let calls = self.live.calls(violation);
         let begin = |call: usize| calls[call].begin as usize - 1;
         let own = calls.iter().filter(|call| call.end.at().is_some_and(|end| end <= violation.at)).count();
@@ -193,10 +197,15 @@ impl<S: Specification + Clone + 'static> Kept for Form<S> {
             || (vec![begin(violation.call)], 0),
             |found| (found.calls.iter().map(|call| begin(*call)).collect(), found.last),
         );
-        Why { shown, odd, own, ..Why::default() }
+        Counterexample {
+            operations: shown,
+            culprit: odd,
+            object_operations: own,
+            ..Counterexample::default()
+        }
     }
 
-    fn copy(&self) -> Box<dyn Kept> {
+    fn boxed_clone(&self) -> Box<dyn ObjectChecker> {
         Box::new(Self {
             live: self.live.clone(),
             action: self.action,

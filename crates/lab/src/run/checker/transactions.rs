@@ -10,11 +10,14 @@ use netsplit_checker::{Asked, Call, Event, History, Outcome, Record};
 use netsplit_protocols::parts::words;
 use netsplit_sim::history::{Function, Step};
 
-use super::words::{function, list};
-use super::{Kept, Said, Why};
-use crate::experiment::Experiment;
-use crate::text::say;
-use crate::why::Link;
+use crate::catalog::ids::StringId;
+use crate::i18n::labels::value_list;
+use crate::i18n::text::translate;
+use crate::run::checker::finding::Dependency;
+use crate::run::checker::finding::DependencyKind;
+use crate::run::checker::finding::FindingKind;
+use crate::run::checker::objects::{Counterexample, IsolationResult, ObjectChecker, function_of};
+use crate::run::experiment::Experiment;
 
 /// Steps of the searches for the shortest cycles.
 const STEPS: u64 = 1_000_000;
@@ -38,7 +41,7 @@ impl Numbers {
 
 /// The history of the transactions as the checker has it.
 #[derive(Clone)]
-struct Told {
+struct TransactionHistory {
     live: Live,
     keys: Numbers,
     elements: Numbers,
@@ -48,7 +51,7 @@ struct Told {
     spoilt: bool,
 }
 
-impl Told {
+impl TransactionHistory {
     fn new() -> Self {
         Self {
             live: Live::new(Object::List, Keys::Unknown, STEPS),
@@ -75,26 +78,32 @@ impl Told {
     }
 
     /// Why one transaction came before another; `shown` has the records that begin those that are told.
-    fn link(&self, link: &Before, shown: &[usize]) -> Option<Link> {
+    fn link(&self, link: &Before, shown: &[usize]) -> Option<Dependency> {
         let place =
             |transaction: u32| shown.iter().position(|begin| self.places.get(begin) == Some(&transaction));
         let (from, to) = (place(link.from)?, place(link.to)?);
         let key = |key: u32| ("key", words::key(self.keys.word(key)));
         let value = |name, value: u32| (name, words::value(self.elements.word(value)));
         let (kind, mut args) = match &link.why {
-            Because::Read { key: of, value: read } => ("wr", vec![key(*of), value("value", *read)]),
-            Because::Over { key: of, before, after } => {
-                ("ww", vec![key(*of), value("before", *before), value("after", *after)])
+            Because::Read { key: of, value: read } => {
+                (DependencyKind::WriteRead.id(), vec![key(*of), value("value", *read)])
             }
+            Because::Over { key: of, before, after } => (
+                DependencyKind::WriteWrite.id(),
+                vec![key(*of), value("before", *before), value("after", *after)],
+            ),
             Because::Missed { key: of, saw, after } => {
                 let saw: Vec<u64> = saw.iter().map(|element| self.elements.word(*element)).collect();
-                ("rw", vec![key(*of), ("saw", list(&saw)), value("after", *after)])
+                (
+                    DependencyKind::ReadWrite.id(),
+                    vec![key(*of), ("saw", value_list(&saw)), value("after", *after)],
+                )
             }
-            Because::Session => ("process", Vec::new()),
-            Because::RealTime => ("realtime", Vec::new()),
+            Because::Session => (DependencyKind::Process.id(), Vec::new()),
+            Because::RealTime => (DependencyKind::RealTime.id(), Vec::new()),
         };
         args.extend([("from", (from + 1).to_string()), ("to", (to + 1).to_string())]);
-        Some(Link { from, to, kind, sentence: say(&format!("before-{kind}"), &args) })
+        Some(Dependency { from, to, kind, sentence: translate(&format!("before-{kind}"), &args) })
     }
 
     fn take(&mut self, history: &History, record: usize) {
@@ -130,7 +139,7 @@ fn end(history: &History, begin: usize) -> Option<usize> {
     records.into_iter().find(|(_, record)| ends(record)).map(|(at, _)| at)
 }
 
-impl Told {
+impl TransactionHistory {
     fn begin(&self, transaction: u32) -> Option<usize> {
         self.places.iter().find(|(_, place)| **place == transaction).map(|(record, _)| *record)
     }
@@ -174,12 +183,12 @@ const WEAKER: [Level; 6] = [
 ];
 
 /// What the transactions up to the cursor say about each of them.
-pub(super) fn weaker(x: &Experiment) -> Vec<Said> {
-    let history = x.history();
-    let mut told = Told::new();
+pub(super) fn check_weaker_levels(x: &Experiment) -> Vec<IsolationResult> {
+    let history = x.instance().history();
+    let mut told = TransactionHistory::new();
     for (at, record) in history.prefix(x.events()).iter().enumerate() {
         let Some(Call::Other(asked)) = history.call(record) else { continue };
-        if function(asked) == Function::Transact {
+        if function_of(asked) == Function::Transact {
             told.take(history, at);
         }
     }
@@ -190,12 +199,12 @@ pub(super) fn weaker(x: &Experiment) -> Vec<Said> {
         let transactions =
             all.iter().find_map(|(_, cases)| cases.witnesses.first()).map(Witness::transactions);
         let shown: Vec<usize> = transactions.iter().flatten().filter_map(|one| told.begin(*one)).collect();
-        Said {
+        IsolationResult {
             model: level.id(),
             count: all.iter().map(|(_, cases)| cases.count).sum(),
-            names: all.iter().map(|(anomaly, _)| anomaly.id()).collect::<Vec<_>>().join(", "),
+            anomaly_names: all.iter().map(|(anomaly, _)| anomaly.id()).collect::<Vec<_>>().join(", "),
             last: shown.iter().filter_map(|begin| end(history, *begin)).max(),
-            shown,
+            witness: shown,
             undecided: spoilt || found.spent && found.ruled.allows(level),
         }
     };
@@ -204,9 +213,9 @@ pub(super) fn weaker(x: &Experiment) -> Vec<Said> {
 
 /// All transactions of a run.
 #[derive(Clone)]
-pub(super) struct Transactions {
+pub(super) struct TransactionChecker {
     level: Level,
-    told: Told,
+    told: TransactionHistory,
     /// The records that it was told of.
     records: Vec<usize>,
     stale: bool,
@@ -219,13 +228,13 @@ fn is_one(call: Option<&Call>) -> bool {
     matches!(call, Some(Call::Other(Asked { .. })))
 }
 
-impl Transactions {
+impl TransactionChecker {
     /// What is promised of them is the model of this name.
     pub(super) fn new(promise: &str) -> Self {
         let level = Level::all().find(|level| level.id().replace('-', "_") == promise);
         Self {
             level: level.unwrap_or(Level::StrictSerializable),
-            told: Told::new(),
+            told: TransactionHistory::new(),
             records: Vec::new(),
             stale: false,
             saved: 0,
@@ -234,8 +243,8 @@ impl Transactions {
     }
 
     /// What is wrong with the first so many records.
-    fn judged(&self, history: &History, records: usize) -> (Told, Found) {
-        let mut told = Told::new();
+    fn judged(&self, history: &History, records: usize) -> (TransactionHistory, Found) {
+        let mut told = TransactionHistory::new();
         self.records[..records].iter().for_each(|record| told.take(history, *record));
         let found = told.live.found().clone();
         (told, found)
@@ -253,7 +262,7 @@ impl Transactions {
     }
 }
 
-impl Kept for Transactions {
+impl ObjectChecker for TransactionChecker {
     fn begin(&mut self, history: &History, record: usize) {
         assert!(is_one(history.call(&history.records()[record])));
         self.told.take(history, record);
@@ -280,21 +289,21 @@ impl Kept for Transactions {
         true
     }
 
-    fn found(&self) -> Vec<usize> {
+    fn violations(&self) -> Vec<usize> {
         self.violated.into_iter().collect()
     }
 
-    fn undecided(&self, _: usize) -> bool {
+    fn is_undecided(&self, _: usize) -> bool {
         self.told.spoilt
     }
 
-    fn why(&self, history: &History, record: usize) -> Why {
+    fn counterexample(&self, history: &History, record: usize) -> Counterexample {
         let count = self.records.partition_point(|other| *other <= record);
         let (told, found) = self.judged(history, count);
         let mut all = found.anomalies.iter();
         let against = all.find(|(anomaly, _)| !Ruled::by(anomaly.rules_out()).allows(self.level));
         let witness = against.and_then(|(anomaly, cases)| Some((*anomaly, cases.witnesses.first()?)));
-        let Some((anomaly, witness)) = witness else { return Why::default() };
+        let Some((anomaly, witness)) = witness else { return Counterexample::default() };
         let with_later = match witness {
             Witness::Cycle(links) => told.with_later(links, history).map(Witness::Cycle),
             _ => None,
@@ -325,18 +334,18 @@ impl Kept for Transactions {
             Witness::Orders { .. } => "orders",
             Witness::Lost { .. } => "lost",
         };
-        Why {
-            odd: odd.unwrap_or(shown.len() - 1),
-            shown,
-            own: told.live.history().len(),
-            kind: "anomaly",
-            because: say(&format!("anomaly-{id}"), &[("name", anomaly.id())]),
-            links,
-            beside,
+        Counterexample {
+            culprit: odd.unwrap_or(shown.len() - 1),
+            operations: shown,
+            object_operations: told.live.history().len(),
+            kind: FindingKind::Anomaly.id(),
+            reason: translate(&format!("anomaly-{id}"), &[("name", anomaly.id())]),
+            dependencies: links,
+            redundant: beside,
         }
     }
 
-    fn copy(&self) -> Box<dyn Kept> {
+    fn boxed_clone(&self) -> Box<dyn ObjectChecker> {
         Box::new(self.clone())
     }
 }

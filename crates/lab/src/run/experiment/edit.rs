@@ -2,9 +2,9 @@
 
 use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
 
-use super::{Experiment, Moment};
-use crate::declared;
-use crate::timeline::{self, Item, Resolver};
+use crate::catalog::declarations::{ADD_NODE, catalog};
+use crate::run::experiment::Experiment;
+use crate::run::timeline::resolve::Resolver;
 
 impl Experiment {
     /// Injects a fault at the cursor's time + 1 ns, whatever its `at` says; what was simulated beyond the
@@ -25,14 +25,14 @@ impl Experiment {
     ///
     /// # Errors
     /// What is wrong with it, by path within the action.
-    pub fn act(&mut self, action: Action) -> Result<usize, Problems> {
+    pub fn inject_action(&mut self, action: Action) -> Result<usize, Problems> {
         let at = self.next_instant()?;
         let index = self.scenario.actions.len();
         let mut changed = self.scenario.clone();
         let mut action = Action { at: Duration(at), ..action };
-        if action.kind == declared::ADD_NODE && action.node.is_none() {
+        if action.kind == ADD_NODE && action.node.is_none() {
             let taken = |name: &String| changed.actions.iter().any(|a| a.node.as_ref() == Some(name));
-            let core = self.world.core();
+            let core = self.simulation.core();
             let spare = core.meta.iter().zip(&core.nodes).find(|(m, n)| n.absent && !taken(&m.name));
             action.node = spare.map(|(meta, _)| meta.name.clone());
         }
@@ -45,7 +45,7 @@ impl Experiment {
     ///
     /// # Errors
     /// What is wrong with it, by path within the operation.
-    pub fn operate(&mut self, operation: Operation) -> Result<usize, Problems> {
+    pub fn inject_operation(&mut self, operation: Operation) -> Result<usize, Problems> {
         let at = self.next_instant()?.max(operation.at.0);
         let index = self.scenario.operations.len();
         let mut changed = self.scenario.clone();
@@ -84,7 +84,7 @@ impl Experiment {
         let chaos = fault.chaos().is_some() || place.chaos().is_some();
         let from = if chaos { 0 } else { place.at.0.min(fault.at.0) };
         *place = fault;
-        let changed = check(&changed).map_err(|problems| within(problems, &path))?;
+        let changed = validate(&changed).map_err(|problems| within(problems, &path))?;
         self.remake(changed, from);
         Ok(())
     }
@@ -108,7 +108,7 @@ impl Experiment {
 
     fn next_instant(&self) -> Result<u64, Problems> {
         let at = self.now() + 1;
-        if at > self.duration() || self.limit.is_some() {
+        if at > self.duration() || self.time_travel.limit.is_some() {
             let accepted = "a moment before the end of the run";
             return Err(Problems::one(Problem::new("conflict", "at", "problem-over", accepted)));
         }
@@ -117,41 +117,41 @@ impl Experiment {
 
     /// A change that takes effect after the cursor only.
     fn change(&mut self, changed: Scenario, path: &str) -> Result<(), Problems> {
-        let changed = check(&changed).map_err(|problems| within(problems, path))?;
-        self.forget_the_future();
+        let changed = validate(&changed).map_err(|problems| within(problems, path))?;
+        self.discard_future();
         self.scenario = changed;
-        self.timeline = self.resolve();
-        assert!(self.timeline[..self.pushed].iter().all(|item| item.at <= self.now()));
+        self.rebuild_timeline();
+        assert!(self.timeline.entries[..self.timeline.scheduled].iter().all(|item| item.at <= self.now()));
         Ok(())
     }
 
     /// A change that takes effect from an instant on that may lie before the cursor.
     fn remake(&mut self, changed: Scenario, from: u64) {
-        let here = Moment { events: self.events(), now: self.now() };
-        self.waits_from(from.saturating_sub(1));
+        let here = self.cursor();
+        self.stop_conditions.rewind_goal(from.saturating_sub(1));
         if from > here.now {
-            self.forget_the_future();
+            self.discard_future();
         } else {
-            self.cut_back(|snapshot| snapshot.now < from);
+            self.truncate_to_snapshot(|snapshot| snapshot.now < from);
             // The whole instant, which is the same with the change and without.
             if self.now() < from {
                 self.seek_forward(self.now());
             }
         }
         self.scenario = changed;
-        self.timeline = self.resolve();
+        self.rebuild_timeline();
         self.seek_forward(here.now);
     }
 
     /// Makes the cursor the frontier.
-    pub(crate) fn forget_the_future(&mut self) {
-        let here = Moment { events: self.events(), now: self.now() };
-        self.waits_from(here.now);
-        if here == self.frontier {
+    pub(crate) fn discard_future(&mut self) {
+        let here = self.cursor();
+        self.stop_conditions.rewind_goal(here.now);
+        if here == self.time_travel.frontier {
             return;
         }
         // The cursor may stand in the midst of an instant: back before it, and forward again to record it anew.
-        self.cut_back(|snapshot| snapshot.now < here.now);
+        self.truncate_to_snapshot(|snapshot| snapshot.now < here.now);
         if here.now > 0 {
             self.seek_forward(here.now - 1);
         }
@@ -162,39 +162,33 @@ impl Experiment {
     }
 
     /// The time line of the scenario as it is now, in which nothing before the cursor may have changed.
-    pub(crate) fn retime(&mut self) {
-        self.timeline = self.resolve();
+    pub(crate) fn rebuild_timeline(&mut self) {
+        let algorithm = self.instance().algorithm();
+        self.timeline.rebuild(&Resolver {
+            simulation: self.simulation.as_ref(),
+            algorithm,
+            scenario: &self.scenario,
+        });
     }
 
     /// Another run that shares what lies before `from`, the first instant at which it may differ, and has this scenario.
     /// Its cursor stands before that.
-    pub(crate) fn with(&self, scenario: &Scenario, from: u64) -> Result<Self, Problems> {
-        let scenario = check(scenario)?;
+    pub(crate) fn fork_with_scenario(&self, scenario: &Scenario, from: u64) -> Result<Self, Problems> {
+        let scenario = validate(scenario)?;
         let mut other = self.fork();
-        other.waits_from(from.saturating_sub(1));
-        if from <= other.frontier.now {
-            other.cut_back(|snapshot| snapshot.now < from);
+        other.stop_conditions.rewind_goal(from.saturating_sub(1));
+        if from <= other.time_travel.frontier.now {
+            other.truncate_to_snapshot(|snapshot| snapshot.now < from);
         }
         other.scenario = scenario;
-        other.timeline = other.resolve();
+        other.rebuild_timeline();
         Ok(other)
-    }
-
-    /// What is waited for is known up to an instant (ns) only.
-    fn waits_from(&mut self, known: u64) {
-        self.awaited.iter_mut().for_each(|awaited| awaited.back(known));
-    }
-
-    fn resolve(&self) -> Vec<Item> {
-        let resolver =
-            Resolver { simulation: self.world.as_ref(), algorithm: self.algorithm, scenario: &self.scenario };
-        timeline::items(&resolver, &self.servers)
     }
 }
 
 /// Checks a scenario as its JSON would be checked.
-pub(super) fn check(scenario: &Scenario) -> Result<Scenario, Problems> {
-    netsplit_scenario::validate(netsplit_scenario::to_value(scenario), declared::shared())
+pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
+    netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())
 }
 
 /// Paths within a part of the document.

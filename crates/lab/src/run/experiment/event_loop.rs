@@ -1,228 +1,200 @@
-//! How the world is moved: forward through the time line, back by snapshots.
+//! The loop that drives the simulation and records its observations, and the restoring of snapshots.
 
 use netsplit_sim::cluster::Stop;
+use netsplit_sim::history::Observation;
 
-use super::{Advance, Experiment, MAX_EVENTS, Moment};
-use crate::breakpoints;
-use crate::replay::Replay;
-use crate::snapshots::{Snapshot, Snapshots};
+use crate::run::experiment::Experiment;
+use crate::run::experiment::stepping::MAX_EVENTS;
+use crate::run::time_travel::replay::Replay;
+use crate::run::time_travel::snapshots::Snapshot;
 
-/// Most events between two times that the recorder takes what was observed: until then it is kept whole.
-const HEARD: u64 = 1 << 12;
+/// The most events to run before their observations are recorded. This bounds the size of the simulation's buffer.
+const MAX_EVENTS_PER_BATCH: u64 = 1 << 12;
 
+/// The reason why [`Experiment::run_until`] returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Pumped {
-    /// Everything due has run.
+pub(super) enum RunOutcome {
+    /// Every event that was due has run.
     Done,
-    /// The budget of events is used up.
-    Budget,
+    /// The event budget is used up.
+    OutOfBudget,
 }
 
 impl Experiment {
-    /// Puts the world to the latest snapshot that satisfies a condition that earlier ones satisfy as well, and makes
-    /// that moment the frontier: what follows is recorded anew.
-    pub(super) fn cut_back(&mut self, condition: impl Fn(&Snapshot) -> bool) {
-        let snapshot = self.restore(condition);
-        self.recorder.rewind(&snapshot.mark);
-        self.leader_hits.retain(|(entry, _)| *entry < snapshot.pushed);
-        self.losses.iter_mut().for_each(|losses| losses.rewind(snapshot.events));
-        self.unreached.iter_mut().for_each(|unreached| unreached.rewind(snapshot.events));
-        self.judge.truncate(self.recorder.history.records().len());
-        self.findings.borrow_mut().clear();
-        self.snapshots.truncate(&snapshot);
-        self.frontier = Moment { events: snapshot.events, now: snapshot.now };
-        self.limit = None;
+    /// Like [`Self::restore_snapshot`], but also makes the snapshot the frontier and discards everything recorded after it.
+    pub(super) fn truncate_to_snapshot(&mut self, condition: impl Fn(&Snapshot) -> bool) {
+        let snapshot = self.restore_snapshot(condition);
+        self.recorder.rewind(&snapshot.checkpoint);
+        self.instances[0].rewind(snapshot.checkpoint.history_len, snapshot.events);
+        self.timeline.forget_unscheduled_hits();
+        self.caches.clear_findings();
+        self.time_travel.truncate(&snapshot);
     }
 
-    /// Puts the world to the latest snapshot that satisfies a condition that earlier ones satisfy as well.
-    pub(super) fn restore(&mut self, condition: impl Fn(&Snapshot) -> bool) -> Snapshot {
-        let snapshot = self.snapshots.latest(condition).clone();
-        self.world = snapshot.restore();
-        self.pushed = snapshot.pushed;
-        self.scratch.clear();
-        self.world.drain(&mut self.scratch);
-        self.scratch.clear();
+    /// Moves the cursor to the latest snapshot that satisfies `condition`, which must hold for all earlier snapshots too.
+    pub(super) fn restore_snapshot(&mut self, condition: impl Fn(&Snapshot) -> bool) -> Snapshot {
+        let snapshot = self.time_travel.snapshots.latest(condition).clone();
+        self.simulation = snapshot.restore();
+        self.timeline.scheduled = snapshot.scheduled;
+        self.simulation.drain(&mut self.observation_buffer);
+        self.observation_buffer.clear();
         snapshot
     }
 
-    /// Leaves to the copies of the world what the rest of the history does not take.
-    pub(super) fn share(&mut self) {
-        let rest = self.recorder.bytes([].into_iter()) + self.world.core().trace.most();
-        self.snapshots.share(self.budget.saturating_sub(rest));
+    pub(super) fn is_at_frontier(&self) -> bool {
+        let frontier = self.time_travel.frontier;
+        self.events() >= frontier.events && self.now() >= frontier.now
     }
 
-    /// The ways back.
-    pub(crate) fn snapshots(&self) -> &Snapshots {
-        &self.snapshots
-    }
-
-    pub(super) fn live(&self) -> bool {
-        self.events() >= self.frontier.events && self.now() >= self.frontier.now
-    }
-
-    /// Runs everything due up to `until`, but at most so many events.
-    pub(super) fn pump(&mut self, until: u64, budget: u64) -> Pumped {
-        let mut left = budget;
-        // Everything due at the cursor's instant has run.
+    /// Runs the events that are due up to time `until`, but at most `budget` of them.
+    pub(super) fn run_until(&mut self, until: u64, budget: u64) -> RunOutcome {
+        let mut remaining = budget;
+        // Whether every event at the cursor's time has run.
         let mut settled = false;
         loop {
-            while self.timeline.get(self.pushed).is_some_and(|item| item.at <= self.now()) {
-                self.push_next();
+            self.schedule_entries_up_to(self.now());
+            if remaining == 0 {
+                return RunOutcome::OutOfBudget;
             }
-            if left == 0 {
-                return Pumped::Budget;
+            if self.time_travel.limit.is_some() && self.is_at_frontier() {
+                return RunOutcome::Done;
             }
-            if self.limit.is_some() && self.live() {
-                return Pumped::Done;
+            // An entry is scheduled at the last possible moment, when everything before its time has run. Until then, the user
+            // can still inject something ahead of it.
+            if settled && self.now() < until {
+                self.schedule_entries_up_to(self.now() + 1);
             }
-            // An entry is handed to the engine when everything before its instant has run and the run is about to
-            // enter it: not before, for a hand may still put something in front of it.
-            let mut entry = self.timeline.get(self.pushed).map(|item| item.at).filter(|at| *at <= until);
-            if let Some(at) = entry.filter(|at| settled && *at == self.now() + 1) {
-                while self.timeline.get(self.pushed).is_some_and(|item| item.at == at) {
-                    self.push_next();
-                }
-                entry = self.timeline.get(self.pushed).map(|item| item.at).filter(|at| *at <= until);
+            let next_entry = self.timeline.next_time().filter(|at| *at <= until);
+            let is_recording = self.is_at_frontier();
+            let wants_notes = is_recording && self.options.record_details;
+            self.simulation.listen(wants_notes || self.stop_conditions.is_collecting);
+            self.simulation.watch(self.options.watch_invariants);
+
+            let (time_limit, event_limit) =
+                if is_recording { self.recording_limits() } else { self.replay_limits() };
+            let target = next_entry.map_or(until, |at| at - 1).min(time_limit);
+            let events_before = self.events();
+            let stop = self.simulation.run(target, remaining.min(event_limit));
+            remaining -= (self.events() - events_before).min(remaining);
+            self.drain_observations();
+            if is_recording {
+                self.record_batch(stop);
             }
-            let live = self.live();
-            self.world.listen((live && !self.lean) || self.watching);
-            self.world.watch(self.watched);
-            let (mut target, mut most) = (until, left);
-            if let Some(at) = entry {
-                target = target.min(at - 1);
-            }
-            if live {
-                most = most.min(HEARD);
-                if !self.lean {
-                    target = target.min(self.recorder.next_sample());
-                }
-                if self.returns {
-                    most = most.min(self.snapshots.next().saturating_sub(self.events()).max(1));
-                }
-                most = most.min(MAX_EVENTS.saturating_sub(self.events()).max(1));
-            } else {
-                // Singly through the frontier's instant, in whose midst it may lie: one fault can make several
-                // events at once.
-                let before = self.frontier.now.saturating_sub(1);
-                if self.now() < before {
-                    target = target.min(before);
-                } else {
-                    target = target.min(self.frontier.now);
-                    most = 1;
-                }
-            }
-            let before = self.events();
-            let stop = self.world.run(target, most);
-            left -= (self.events() - before).min(left);
-            self.take(live, stop);
+            self.observation_buffer.clear();
+
             settled = stop != Stop::Events && self.now() >= target;
-            if settled && target >= until && entry.is_none() {
-                return Pumped::Done;
+            if settled && target >= until && next_entry.is_none() {
+                return RunOutcome::Done;
             }
         }
     }
 
-    /// Runs on event by event, and stops at the first breakpoint that is hit, and where what is waited for comes true.
-    pub(super) fn advance_to_break(&mut self, until: u64, budget: u64) -> Advance {
-        let mut breaks = std::mem::take(&mut self.breaks);
-        let mut awaited = self.awaited.take();
-        let mut done = until <= self.now();
-        // Numbers are looked at now and then: one that has come true since the last look is still to be met.
-        if self.armed != Some((self.events(), self.now())) {
-            breakpoints::arm(self, &mut breaks);
-            done |= awaited.as_mut().is_some_and(|awaited| awaited.open() && awaited.begin(self));
+    /// The (time, event count) limits of a batch at the frontier. It ends when the next sample or snapshot is due.
+    fn recording_limits(&self) -> (u64, u64) {
+        let events_until = |event: u64| event.saturating_sub(self.events()).max(1);
+        let mut event_limit = MAX_EVENTS_PER_BATCH.min(events_until(MAX_EVENTS));
+        if self.options.take_snapshots {
+            event_limit = event_limit.min(events_until(self.time_travel.snapshots.next_due_event()));
         }
-        self.watching = true;
-        let last = self.events().saturating_add(budget);
-        while !done && self.events() < last {
-            let before = (self.events(), self.now());
-            let next = awaited.as_ref().filter(|awaited| awaited.open()).map_or(u64::MAX, |a| a.next(self));
-            let target = until.min(breakpoints::next(self, &breaks)).min(next);
-            let pumped = self.pump(target, 1);
-            // What was observed is kept until the next event.
-            let heard = std::mem::take(&mut self.heard);
-            self.stopped = breakpoints::hit(self, &mut breaks, before, &heard);
-            let came = awaited.as_mut().is_some_and(|a| a.open() && a.look(self, before, &heard));
-            self.heard = heard;
-            self.heard.clear();
-            done = came
-                || self.stopped.is_some()
-                || (pumped == Pumped::Done && target >= until)
-                || self.finished();
-        }
-        (self.breaks, self.awaited, self.watching) = (breaks, awaited, false);
-        self.armed = Some((self.events(), self.now()));
-        Advance { reached_ns: self.now(), done }
+        let time_limit =
+            if self.options.record_details { self.recorder.next_sample_time() } else { u64::MAX };
+        (time_limit, event_limit)
     }
 
-    fn push_next(&mut self) {
-        let prepared = self.timeline[self.pushed].prepare(self, self.world.as_ref());
-        if let (Some(leader), None) = (prepared.leader, self.leader_hit(self.pushed)) {
-            self.leader_hits.push((self.pushed, leader));
-        }
-        prepared.schedule(self.world.as_mut());
-        self.pushed += 1;
+    /// The (time, event count) limits of a batch behind the frontier.
+    ///
+    /// The frontier can lie between two events with the same time, and one fault can produce several events at once. The events
+    /// at the frontier's time therefore run one by one, so that recording resumes at exactly the right place.
+    fn replay_limits(&self) -> (u64, u64) {
+        let frontier = self.time_travel.frontier.now;
+        let just_before = frontier.saturating_sub(1);
+        if self.now() < just_before { (just_before, u64::MAX) } else { (frontier, 1) }
     }
 
-    /// Takes what was observed; at the frontier it is recorded, before it is known already.
-    fn take(&mut self, live: bool, stop: Stop) {
-        let mut seen = std::mem::take(&mut self.scratch);
-        self.world.drain(&mut seen);
-        if self.watching {
-            self.heard.extend(seen.iter().cloned());
+    /// Hands the simulation every timeline entry up to and including `time`.
+    fn schedule_entries_up_to(&mut self, time: u64) {
+        while self.timeline.next_time().is_some_and(|at| at <= time) {
+            let prepared =
+                self.timeline.entries[self.timeline.scheduled].prepare(self, self.simulation.as_ref());
+            self.timeline.mark_scheduled(prepared.leader);
+            prepared.schedule(self.simulation.as_mut());
         }
-        if live {
-            let lists = &self.world.core().lists;
-            seen.drain(..).for_each(|observation| self.recorder.observe(observation, lists));
-            self.frontier = Moment { events: self.events(), now: self.now() };
-            if stop == Stop::Limit {
-                self.limit = self.world.core().limit_reached();
-            } else if self.events() >= MAX_EVENTS {
-                self.limit = Some("more than 200,000,000 events");
-            }
-            if !self.lean && stop != Stop::Events && self.now() >= self.recorder.next_sample() {
-                let lost_writes = self.lose();
-                self.reach();
-                self.recorder.sample(self.world.as_ref(), lost_writes);
-            }
-            if self.returns {
-                self.snapshots.prepare(self.world.events());
-                if self.events() >= self.snapshots.next() {
-                    self.share();
-                    self.snapshots.keep(self.world.as_ref(), self.pushed, self.recorder.mark());
-                }
-            }
+    }
+
+    /// Moves the last batch's observations into the buffer, and shows them to the stop conditions.
+    fn drain_observations(&mut self) {
+        self.simulation.drain(&mut self.observation_buffer);
+        self.stop_conditions.collect(&self.observation_buffer);
+    }
+
+    /// Records the buffered observations, moves the frontier to the cursor, and takes a sample or a snapshot if one is due.
+    fn record_batch(&mut self, stop: Stop) {
+        let lists = &self.simulation.core().lists;
+        let history = &mut self.instances[0].history;
+        for observation in self.observation_buffer.drain(..) {
+            self.recorder.observe(observation, lists, history);
         }
-        seen.clear();
-        self.scratch = seen;
+        self.time_travel.frontier = self.cursor();
+        if stop == Stop::Limit {
+            self.time_travel.limit = self.simulation.core().limit_reached();
+        } else if self.events() >= MAX_EVENTS {
+            self.time_travel.limit = Some("more than 200,000,000 events");
+        }
+        if self.options.record_details
+            && stop != Stop::Events
+            && self.now() >= self.recorder.next_sample_time()
+        {
+            let lost_writes = self.poll_lost_writes();
+            self.poll_unreachable_keys();
+            self.recorder.sample(self.simulation.as_ref(), lost_writes);
+        }
+        if self.options.take_snapshots {
+            self.take_snapshot_if_due();
+        }
+    }
+
+    fn take_snapshot_if_due(&mut self) {
+        self.time_travel.snapshots.preallocate(self.simulation.events());
+        if self.events() >= self.time_travel.snapshots.next_due_event() {
+            self.rebalance_memory();
+            let checkpoint = self.recorder.checkpoint(self.instance().history());
+            self.time_travel.snapshots.capture(self.simulation.as_ref(), self.timeline.scheduled, checkpoint);
+        }
     }
 
     /// Looks for acknowledged writes that have vanished since the last sample, and returns the number lost so far.
-    fn lose(&mut self) -> Option<u64> {
-        let mut losses = self.losses.take()?;
-        let since = self.recorder.next_sample() - self.recorder.tick;
-        let (count, found) = losses.look(self.world.as_ref(), &self.recorder, since);
-        found.into_iter().for_each(|found| self.recorder.observe(found, &self.world.core().lists));
-        self.losses = Some(losses);
+    fn poll_lost_writes(&mut self) -> Option<u64> {
+        let instance = &mut self.instances[0];
+        let monitor = instance.lost_writes.as_mut()?;
+        let since = self.recorder.next_sample_time() - self.recorder.sample_interval;
+        let (count, violation) =
+            monitor.poll(self.simulation.as_ref(), &self.recorder, &instance.history, since);
+        self.record_violation(violation);
         count
     }
 
-    /// Looks for a key that nobody reaches.
-    fn reach(&mut self) {
-        let Some(mut unreached) = self.unreached.take() else { return };
-        let found = unreached.look(self);
-        found.into_iter().for_each(|found| self.recorder.observe(found, &self.world.core().lists));
-        self.unreached = Some(unreached);
+    fn poll_unreachable_keys(&mut self) {
+        // The monitor reads the whole experiment, so it has to be moved out while it runs.
+        let Some(mut monitor) = self.instances[0].unreachable_keys.take() else { return };
+        let violation = monitor.poll(self);
+        self.instances[0].unreachable_keys = Some(monitor);
+        self.record_violation(violation);
     }
 
-    /// How many events of the cursor's instant have run.
-    pub(super) fn events_at_this_instant(&self) -> u64 {
+    fn record_violation(&mut self, violation: Option<Observation>) {
+        if let Some(violation) = violation {
+            self.recorder.observe(violation, &self.simulation.core().lists, &mut self.instances[0].history);
+        }
+    }
+
+    /// The number of events that have run at the cursor's time.
+    pub(super) fn events_at_current_time(&self) -> u64 {
         let now = self.now();
         if now == 0 {
             return self.events();
         }
-        let mut replay = Replay::before(self, now);
+        let mut replay = Replay::before_time(self, now);
         replay.run(self, now - 1, u64::MAX);
-        self.events() - replay.world.events()
+        self.events() - replay.simulation.events()
     }
 }

@@ -1,5 +1,5 @@
 //! Keys that no request reaches: looked for while the run goes on, once no fault has been felt for a while. What is found is a breach
-//! like any other, of the invariant [`REACHED`].
+//! like any other, of the invariant [`EVERY_KEY_REACHED`].
 
 use netsplit_checker::{Cause, Event, History, Outcome};
 use netsplit_protocols::parts::words;
@@ -10,11 +10,11 @@ use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
 use netsplit_sim::watch::Breach;
 
-use crate::experiment::Experiment;
-use crate::verdict;
+use crate::run::experiment::Experiment;
+use crate::run::timeline::recovery::recovery_time;
 
 /// What a key breaks that nobody reaches though nothing is broken.
-pub const REACHED: &str = "every_key_reached";
+pub(crate) const EVERY_KEY_REACHED: &str = "every_key_reached";
 
 /// Requests of so long count (ns).
 const SPAN: u64 = 10_000_000_000;
@@ -28,7 +28,7 @@ const NOW_AND_THEN: usize = 10;
 
 /// The keys that were told, with the events that showed it.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Unreached(Map<u64, u64>);
+pub(crate) struct UnreachableKeyMonitor(Map<u64, u64>);
 
 /// Whether a request has reached nobody who answers for its key. Who says that he cannot, or has too much to do, was reached.
 fn lost(outcome: Outcome) -> bool {
@@ -61,35 +61,35 @@ fn failing(history: &History, since: u64) -> Vec<(u64, u64)> {
 
 /// Since when nothing is felt of any fault, nor of what an operator did; nothing where something is broken now.
 fn calm(x: &Experiment) -> Option<u64> {
-    let core = x.world.core();
+    let core = x.simulation.core();
     let works = core.nodes.iter().all(|node| node.absent || node.up && node.queued <= WAITING);
-    let promises = (x.algorithm.promises)(&x.settings);
+    let promises = x.instance().promises();
     let live = promises.iter().find(|promise| promise.aspect == Aspect::Liveness);
-    let felt = verdict::recent(x, live.map_or(&[][..], |live| live.assuming));
+    let felt = recovery_time(x, live.map_or(&[][..], |live| live.assuming));
     let faults = x.faults().into_iter().filter(|fault| fault.from <= core.now && !fault.no_effect);
     let actions = x.scenario.actions.iter().map(|action| action.at.0).filter(|at| *at <= core.now);
     let last = faults.map(|fault| fault.to).chain(actions).max().unwrap_or(0);
     (works && last + felt <= core.now).then_some(last + felt)
 }
 
-impl Unreached {
+impl UnreachableKeyMonitor {
     /// Forgets what later events showed.
     pub(crate) fn rewind(&mut self, event: u64) {
         self.0.retain(|_, shown| *shown <= event);
     }
 
     /// The first key that nobody has reached for a while, and that was not told yet.
-    pub(crate) fn look(&mut self, x: &Experiment) -> Option<Observation> {
+    pub(crate) fn poll(&mut self, x: &Experiment) -> Option<Observation> {
         let (now, events) = (x.now(), x.events());
         if !x.recorder.samples.len().is_multiple_of(NOW_AND_THEN) || now < SPAN {
             return None;
         }
         let since = calm(x)?.max(now - SPAN);
-        let found = failing(&x.recorder.history, since);
+        let found = failing(x.instance().history(), since);
         let (key, tries) = found.into_iter().find(|(key, _)| !self.0.contains_key(key))?;
         self.0.insert(key, events);
         let text = Text::new("unreached").with("key", words::key(key)).with("count", tries);
-        let what = What::Breach(Breach { invariant: REACHED, nodes: Vec::new(), text });
+        let what = What::Breach(Breach { invariant: EVERY_KEY_REACHED, nodes: Vec::new(), text });
         Some(Observation { event: events, time: now, node: NodeId::default(), what })
     }
 }

@@ -9,7 +9,7 @@ const CHUNK: usize = 128;
 
 /// A list that grows and is cut back at its end, and forgets at its beginning.
 #[derive(Clone, Debug)]
-pub(crate) struct Shared<T> {
+pub(crate) struct ChunkedList<T> {
     /// All but the last are full.
     chunks: VecDeque<Rc<Vec<T>>>,
     /// Items of the first chunk that are forgotten.
@@ -17,7 +17,7 @@ pub(crate) struct Shared<T> {
     len: usize,
 }
 
-impl<T: Clone> Shared<T> {
+impl<T: Clone> ChunkedList<T> {
     pub(crate) fn new() -> Self {
         Self { chunks: VecDeque::new(), gone: 0, len: 0 }
     }
@@ -87,7 +87,7 @@ impl<T: Clone> Shared<T> {
     }
 
     /// How many items are in chunks that `others` do not have as well.
-    pub(crate) fn own<'a>(&'a self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
+    pub(crate) fn unshared_len<'a>(&'a self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
         let shared = |own: &Rc<Vec<T>>| {
             others.clone().any(|other| other.chunks.iter().any(|chunk| Rc::ptr_eq(own, chunk)))
         };
@@ -101,7 +101,7 @@ mod tests {
 
     #[test]
     fn it_behaves_like_the_standard_librarys() {
-        let (mut ours, mut theirs) = (Shared::new(), VecDeque::new());
+        let (mut ours, mut theirs) = (ChunkedList::new(), VecDeque::new());
         let (mut word, mut kept) = (1u64, Vec::new());
         for turn in 0..20_000u64 {
             word = netsplit_sim::draw::mix(word);
@@ -132,11 +132,11 @@ mod tests {
 
     #[test]
     fn copies_share_what_they_have_in_common() {
-        let mut one = Shared::new();
+        let mut one = ChunkedList::new();
         (0..10_000).for_each(|at| one.push(at));
         let mut other = one.clone();
         other.truncate(5_000);
         (0..1_000).for_each(|at| other.push(at));
-        assert_eq!(other.own([&one].into_iter()), 6_000 - 5_000 / CHUNK * CHUNK);
+        assert_eq!(other.unshared_len([&one].into_iter()), 6_000 - 5_000 / CHUNK * CHUNK);
     }
 }

@@ -13,8 +13,8 @@ use netsplit_checker::Cause;
 use netsplit_sim::history::Outcome;
 use serde::Serialize;
 
-use crate::outage::WriteGaps;
-use crate::recorder::{End, Op, cause};
+use crate::run::recording::records::{Completion, OpenOperation, to_checker_cause};
+use crate::run::recording::write_outage::WriteGaps;
 
 const MICROSECOND: u64 = 1_000;
 const MILLISECOND: u64 = 1_000_000;
@@ -180,8 +180,8 @@ impl Bucket {
 
 /// Everything counted so far.
 #[derive(Clone, Debug)]
-pub(crate) struct Metrics {
-    pub bucket: u64,
+pub(crate) struct OperationMetrics {
+    pub bucket_width: u64,
     /// By time; copies share all but the newest. The warm-up is in them: charts mark it.
     pub buckets: Vec<Rc<Bucket>>,
     /// How long a client waits for an answer (ns).
@@ -202,10 +202,10 @@ pub(crate) struct Metrics {
     answered: Option<Box<Spans>>,
 }
 
-impl Metrics {
+impl OperationMetrics {
     pub(crate) fn new(bucket: u64, timeout: u64, warm_up: u64) -> Self {
         Self {
-            bucket,
+            bucket_width: bucket,
             buckets: Vec::new(),
             timeout,
             warm_up,
@@ -231,7 +231,7 @@ impl Metrics {
     }
 
     /// About how many bytes all of it takes.
-    pub(crate) fn all_bytes(&self) -> usize {
+    pub(crate) fn total_bytes(&self) -> usize {
         self.buckets.iter().map(|bucket| bucket.latency.bytes()).sum::<usize>() + self.bytes()
     }
 
@@ -241,15 +241,15 @@ impl Metrics {
     }
 
     /// Counts an operation that ended.
-    pub(crate) fn add(&mut self, op: &Op, end: &End) {
-        let at = (end.time / self.bucket) as usize;
+    pub(crate) fn add(&mut self, op: &OpenOperation, end: &Completion) {
+        let at = (end.time / self.bucket_width) as usize;
         while self.buckets.len() <= at {
             self.buckets.push(Rc::new(Bucket::new()));
         }
         let bucket = Rc::make_mut(&mut self.buckets[at]);
         let why = match end.outcome {
             Outcome::Ok(_) => None,
-            Outcome::Fail(why) | Outcome::Unknown(why) => Some(cause(why)),
+            Outcome::Fail(why) | Outcome::Unknown(why) => Some(to_checker_cause(why)),
         };
         let counts = op.invoked >= self.warm_up;
         let one = u64::from(counts);
@@ -312,7 +312,7 @@ impl Metrics {
 
     /// The share of all operations that were answered within so long (ns); `open` of those that have not ended have waited for
     /// longer than usual. Nothing where none has ended.
-    pub(crate) fn within(&self, span: u64, open: usize) -> Option<f64> {
+    pub(crate) fn share_within(&self, span: u64, open: usize) -> Option<f64> {
         let answered = self.answered.as_deref().unwrap_or(&self.latency);
         let all = self.latency.histogram.len() + open as u64;
         let soon = answered.histogram.count_between(0, (span / MICROSECOND).max(1));
@@ -321,7 +321,7 @@ impl Metrics {
 
     /// The share of all operations that were answered within so many milliseconds, for a chart. It ends below 1 where some
     /// were not; `open` of those that have not ended have waited for longer than usual.
-    pub(crate) fn curve(&self, open: usize) -> Vec<(f64, f64)> {
+    pub(crate) fn latency_curve(&self, open: usize) -> Vec<(f64, f64)> {
         if self.ok == 0 {
             return Vec::new();
         }

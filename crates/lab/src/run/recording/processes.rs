@@ -18,7 +18,7 @@ pub(crate) struct Processes {
 }
 
 /// An operation as a history has it.
-pub(crate) fn call(operation: &Operation, objects: &'static [Object]) -> Call {
+pub(crate) fn to_call(operation: &Operation, objects: &'static [Object]) -> Call {
     let Operation { number, function, key, value, expected } = *operation;
     let model = operations::of(objects, function).map_or(Model::Registers, |object| object.model);
     match function {
@@ -65,7 +65,7 @@ impl Processes {
 
     /// A client is gone: its locks may come back at any later time, and it will not say when.
     #[inline(never)]
-    pub(crate) fn gone(&mut self, client: u32, history: &mut History, time: u64, event: u64) {
+    pub(crate) fn client_crashed(&mut self, client: u32, history: &mut History, time: u64, event: u64) {
         let (mut own, mut others) = (Map::new(), Map::new());
         for (lock, process) in std::mem::take(&mut self.locks) {
             (if lock.0 == client { &mut own } else { &mut others }).insert(lock, process);

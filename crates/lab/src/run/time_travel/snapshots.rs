@@ -13,12 +13,12 @@ use std::rc::Rc;
 
 use netsplit_sim::Simulation;
 
-use crate::recorder::Mark;
+use crate::run::recording::recorder::Checkpoint;
 
 /// All that a page keeps of the past, of all branches together, in bytes.
-pub const BUDGET: usize = 64 << 20;
+pub(crate) const MEMORY_BUDGET: usize = 64 << 20;
 /// Copies may always take so much of it.
-const FLOOR: usize = BUDGET / 8;
+const FLOOR: usize = MEMORY_BUDGET / 8;
 /// Most copies.
 const MOST: usize = 64;
 /// So many are kept however large they are: the first and a few more.
@@ -34,9 +34,9 @@ pub(crate) struct Snapshot {
     pub events: u64,
     pub now: u64,
     /// Entries of the time line that the engine had been given.
-    pub pushed: usize,
+    pub scheduled: usize,
     /// What had been recorded.
-    pub mark: Rc<Mark>,
+    pub checkpoint: Rc<Checkpoint>,
     /// A branch shares the copies of its parent.
     world: Rc<dyn Simulation>,
     /// About how many bytes it takes.
@@ -68,17 +68,18 @@ impl Clone for Bed {
 
 impl Snapshots {
     /// Begins with the world at time 0.
-    pub(crate) fn new(world: &dyn Simulation, mark: Mark) -> Self {
+    pub(crate) fn new(world: &dyn Simulation, mark: Checkpoint) -> Self {
         let nodes = world.core().nodes.len();
         let spacing =
             FIRST_SPACING.iter().find(|(most, _)| nodes <= *most).map_or(2_048, |(_, spacing)| *spacing);
-        let mut snapshots = Self { list: Vec::new(), bytes: 0, spacing, share: BUDGET, bed: Bed::default() };
-        snapshots.keep(world, 0, mark);
+        let mut snapshots =
+            Self { list: Vec::new(), bytes: 0, spacing, share: MEMORY_BUDGET, bed: Bed::default() };
+        snapshots.capture(world, 0, mark);
         snapshots
     }
 
     /// Gives them so many bytes from now on.
-    pub(crate) fn share(&mut self, bytes: usize) {
+    pub(crate) fn set_budget(&mut self, bytes: usize) {
         self.share = bytes.max(FLOOR);
         self.fit();
     }
@@ -95,7 +96,7 @@ impl Snapshots {
     }
 
     /// Number of the event at which the next copy is due.
-    pub(crate) fn next(&self) -> u64 {
+    pub(crate) fn next_due_event(&self) -> u64 {
         let Some(last) = self.list.last() else { return 0 };
         // As many as there is room for lie evenly over the run so far.
         let room = (self.share / last.bytes.max(1)).clamp(LEAST, MOST) as u64;
@@ -103,23 +104,23 @@ impl Snapshots {
     }
 
     /// Keeps a copy.
-    pub(crate) fn keep(&mut self, world: &dyn Simulation, pushed: usize, mark: Mark) {
+    pub(crate) fn capture(&mut self, world: &dyn Simulation, pushed: usize, mark: Checkpoint) {
         let (events, now) = (world.events(), world.now());
         let bytes = world.footprint() + mark.bytes();
         self.bed = Bed::default();
         let world = world.fork().into();
         self.bytes += bytes;
-        self.list.push(Snapshot { events, now, pushed, mark: mark.into(), world, bytes });
+        self.list.push(Snapshot { events, now, scheduled: pushed, checkpoint: mark.into(), world, bytes });
         self.fit();
     }
 
     /// Makes memory ready for the next copy, the more of it the nearer that is: memory that is touched for the first time
     /// takes twice as long as what is copied into it, and would take it from one picture.
-    pub(crate) fn prepare(&mut self, events: u64) {
+    pub(crate) fn preallocate(&mut self, events: u64) {
         let Some(last) = self.list.last().filter(|last| LARGE.contains(&last.bytes)) else { return };
         let whole = last.bytes + last.bytes / 4;
         let (come, all) =
-            (events.saturating_sub(last.events), self.next().saturating_sub(last.events).max(1));
+            (events.saturating_sub(last.events), self.next_due_event().saturating_sub(last.events).max(1));
         let ready = (whole as u64 * come.min(all) / all) as usize;
         let Bed(bed) = &mut self.bed;
         if bed.capacity() == 0 {
@@ -152,7 +153,7 @@ impl Snapshots {
     }
 
     /// The bytes of the copies that `others` do not have as well.
-    pub(crate) fn own_bytes<'a>(&self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
+    pub(crate) fn unshared_bytes<'a>(&self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
         // A copy that is shared is the same one.
         let shared = |own: &&Snapshot| {
             others.clone().any(|other| {
@@ -171,40 +172,41 @@ impl Snapshot {
     }
 
     fn same(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.mark, &other.mark)
+        Rc::ptr_eq(&self.checkpoint, &other.checkpoint)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Experiment;
+    use crate::catalog::defaults::default_scenario;
+    use crate::run::experiment::Experiment;
 
     #[test]
     fn copies_lie_evenly_within_their_share() {
-        let mut scenario = crate::default_scenario("load_balancing", "two_choices");
+        let mut scenario = default_scenario("load_balancing", "two_choices");
         scenario.duration = netsplit_scenario::Duration::from_secs(3600);
         scenario.workload.mode = netsplit_scenario::Mode::Open;
         scenario.workload.rate = 400.0;
         let mut x = Experiment::open(&scenario).expect("valid");
         x.run_to_event(1_000_000);
-        let list = &x.snapshots().list;
+        let list = &x.time_travel.snapshots.list;
         assert!(list.len() > MOST / 2 && list.len() <= MOST, "{}", list.len());
         let widest = list.windows(2).map(|pair| pair[1].events - pair[0].events).max().unwrap_or(0);
         // Twice the mean distance is what thinning makes of it; the ends are as they come.
         assert!(widest <= 4 * 1_000_000 / list.len() as u64, "{widest}");
-        assert_eq!(x.snapshots().bytes, list.iter().map(|s| s.bytes).sum::<usize>());
+        assert_eq!(x.time_travel.snapshots.bytes, list.iter().map(|s| s.bytes).sum::<usize>());
     }
 
     #[test]
     fn what_a_copy_takes_is_known() {
         let each = netsplit_protocols::registry::PATTERNS.iter().flat_map(|pattern| {
             netsplit_protocols::registry::algorithms_of(pattern)
-                .map(|algorithm| crate::default_scenario(pattern.id, algorithm.id))
+                .map(|algorithm| default_scenario(pattern.id, algorithm.id))
         });
         // A crowd: backends by the hundred, and thousands of requests on the way.
         let crowds = ["two_choices", "maglev", "least_connections"].map(|algorithm| {
-            let mut scenario = crate::default_scenario("load_balancing", algorithm);
+            let mut scenario = default_scenario("load_balancing", algorithm);
             (scenario.system.nodes, scenario.workload.mode) = (Some(1_000), netsplit_scenario::Mode::Open);
             scenario.workload.rate = 40_000.0;
             scenario
@@ -213,9 +215,9 @@ mod tests {
         for scenario in each.chain(crowds) {
             let mut x = Experiment::open(&scenario).expect("valid");
             x.run_to_event(150_000);
-            let said = x.world.footprint() + x.recorder.mark().bytes();
+            let said = x.simulation.footprint() + x.recorder.checkpoint(x.instance().history()).bytes();
             let info = allocation_counter::measure(|| {
-                let copy = (x.world.fork(), x.recorder.mark());
+                let copy = (x.simulation.fork(), x.recorder.checkpoint(x.instance().history()));
                 std::hint::black_box(&copy);
             });
             let taken = info.bytes_max as usize;
@@ -229,9 +231,10 @@ mod tests {
 
     #[test]
     fn large_copies_are_few() {
-        let scenario = crate::default_scenario("load_balancing", "random");
+        let scenario = default_scenario("load_balancing", "random");
         let x = Experiment::open(&scenario).expect("valid");
-        let mut snapshots = Snapshots::new(x.world.as_ref(), x.recorder.mark());
+        let mut snapshots =
+            Snapshots::new(x.simulation.as_ref(), x.recorder.checkpoint(x.instance().history()));
         let large = 5 << 20;
         for events in 1..200 {
             let first = snapshots.list[0].clone();
@@ -239,7 +242,7 @@ mod tests {
             snapshots.list.push(Snapshot { events: events * 10_000, bytes: large, ..first });
             snapshots.fit();
         }
-        assert!(snapshots.bytes <= BUDGET && snapshots.list.len() >= LEAST, "{}", snapshots.bytes);
+        assert!(snapshots.bytes <= MEMORY_BUDGET && snapshots.list.len() >= LEAST, "{}", snapshots.bytes);
         assert_eq!((snapshots.list[0].events, snapshots.list.last().map(|s| s.events)), (0, Some(1_990_000)));
     }
 }

@@ -9,8 +9,9 @@ use netsplit_sim::fault::{self, FaultKind};
 use netsplit_sim::view::{Detail, Mark};
 use netsplit_sim::{NodeId, Simulation};
 
-use crate::experiment::Experiment;
-use crate::timeline::{Item, Origin, Resolver, What};
+use crate::run::experiment::Experiment;
+use crate::run::timeline::entry::{Entry, EntryKind, Origin};
+use crate::run::timeline::resolve::Resolver;
 
 /// The key whose leader counts in a system that has one for each partition. It is the workload's first and most popular key.
 const KEY: &str = "k0";
@@ -42,7 +43,7 @@ fn current(world: &dyn Simulation, algorithm: &Algorithm) -> Option<NodeId> {
 }
 
 /// The node that a fault beginning at `at` hits.
-pub(crate) fn at_start_of(at: u64, world: &dyn Simulation, algorithm: &Algorithm) -> Option<NodeId> {
+pub(crate) fn leader_at(at: u64, world: &dyn Simulation, algorithm: &Algorithm) -> Option<NodeId> {
     if at > 0 {
         return current(world, algorithm);
     }
@@ -54,21 +55,25 @@ pub(crate) fn at_start_of(at: u64, world: &dyn Simulation, algorithm: &Algorithm
 
 /// The document's fault with this node in the leader's place; `None` if that leaves nothing to hit.
 fn aimed(x: &Experiment, fault: &Fault, leader: NodeId) -> Option<Fault> {
-    Some(Fault { target: fault.target.with_leader(&x.name(leader.0))?, ..fault.clone() })
+    Some(Fault { target: fault.target.with_leader(&x.node_name(leader.0))?, ..fault.clone() })
 }
 
 /// The engine's fault for a fault on the leader. Without a leader it selects no node, so the engine reports it as having no
 /// effect.
 pub(crate) fn engine_fault(
     x: &Experiment,
-    item: &Item,
+    item: &Entry,
     fault: &Fault,
     leader: Option<NodeId>,
 ) -> fault::Fault {
-    let resolver = Resolver { simulation: x.world.as_ref(), algorithm: x.algorithm, scenario: &x.scenario };
+    let resolver = Resolver {
+        simulation: x.simulation.as_ref(),
+        algorithm: x.instance().algorithm(),
+        scenario: &x.scenario,
+    };
     let resolved = leader.and_then(|leader| resolver.fault(&aimed(x, fault, leader)?, item.origin));
-    match resolved.map(|item| item.what) {
-        Some(What::Fault(fault)) => fault,
+    match resolved.map(|item| item.kind) {
+        Some(EntryKind::Fault(fault)) => fault,
         _ => fault::Fault {
             at: item.at,
             duration: None,
@@ -85,27 +90,25 @@ impl Experiment {
     /// The node that a fault on `"leader"` would hit if it began now.
     #[must_use]
     pub fn leader(&self) -> Option<String> {
-        current(self.world.as_ref(), self.algorithm).map(|node| self.name(node.0))
-    }
-
-    /// The leader that this entry of the timeline hit, once the run has reached it.
-    pub(crate) fn leader_hit(&self, entry: usize) -> Option<NodeId> {
-        self.leader_hits.iter().find(|(hit, _)| *hit == entry).map(|(_, node)| *node)
+        current(self.simulation.as_ref(), self.instance().algorithm()).map(|node| self.node_name(node.0))
     }
 
     /// A fault of the document, with the node that it hit in the leader's place once that is known.
-    pub(crate) fn as_hit(&self, fault: &Fault, origin: Origin) -> Fault {
-        let is_this = |(entry, _): &&(usize, NodeId)| self.origin(*entry as u32) == Some(origin);
-        let hit = self.leader_hits.iter().find(is_this).and_then(|(_, node)| aimed(self, fault, *node));
+    pub(crate) fn with_leader_resolved(&self, fault: &Fault, origin: Origin) -> Fault {
+        let is_this = |(entry, _): &&(usize, NodeId)| self.timeline.origin(*entry as u32) == Some(origin);
+        let hit =
+            self.timeline.leader_hits.iter().find(is_this).and_then(|(_, node)| aimed(self, fault, *node));
         hit.unwrap_or_else(|| fault.clone())
     }
 
     /// The timeline's faults as the engine gets them. A fault on the leader selects no node until the run has reached it.
     pub(crate) fn engine_faults(&self) -> impl Iterator<Item = fault::Fault> {
-        self.timeline.iter().enumerate().filter_map(|(entry, item)| match &item.what {
-            What::Fault(fault) => Some(fault.clone()),
-            What::OnLeader(fault) => Some(engine_fault(self, item, fault, self.leader_hit(entry))),
-            What::Action(_) => None,
+        self.timeline.entries.iter().enumerate().filter_map(|(entry, item)| match &item.kind {
+            EntryKind::Fault(fault) => Some(fault.clone()),
+            EntryKind::OnLeader(fault) => {
+                Some(engine_fault(self, item, fault, self.timeline.leader_hit(entry)))
+            }
+            EntryKind::Action(_) => None,
         })
     }
 }

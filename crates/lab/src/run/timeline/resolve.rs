@@ -1,8 +1,4 @@
-//! The time line of a run: faults, actions and operations of the document, resolved by name.
-//!
-//! Entries reach the engine only when the run is about to pass their instant, in the order of (instant, kind,
-//! place in the document). A fault injected live at the cursor + 1 ns therefore gets the same place among its
-//! neighbours as the same fault in a document, and a recorded run replays exactly.
+//! Resolves the names in a scenario's faults, actions and operations to the simulator's node indices.
 
 use netsplit_protocols::parts::client::OWN;
 use netsplit_protocols::parts::words;
@@ -12,76 +8,16 @@ use netsplit_sim::declare::Settings;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::fault::{self, FAULTS, FaultKind, MessageName, Selector};
 use netsplit_sim::history::Function;
-use netsplit_sim::node::NodeId;
-use netsplit_sim::small;
-use netsplit_sim::{Simulation, node};
+use netsplit_sim::node::{self, NodeId};
+use netsplit_sim::{Simulation, small};
 use serde_json::Value;
 
-use crate::experiment::Experiment;
-use crate::{called, declared, leader, text};
+use crate::catalog::declarations::catalog;
+use crate::catalog::params::resolve_settings;
+use crate::run::setup::node_index;
+use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 
 const CHAOS: Purpose = Purpose::named("lab.chaos");
-
-/// Where an entry comes from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Origin {
-    /// The fault at this index of the document.
-    Fault(usize),
-    /// One of those that the document's chaos entries made.
-    Chaos(usize),
-    /// The action at this index.
-    Action(usize),
-    /// The operation at this index.
-    Operation(usize),
-}
-
-/// What happens.
-#[derive(Clone, Debug)]
-pub(crate) enum What {
-    Fault(fault::Fault),
-    /// A fault on the leader, whose names are resolved when it begins.
-    OnLeader(Box<Fault>),
-    Action(node::Action),
-}
-
-/// An entry of the time line.
-#[derive(Clone, Debug)]
-pub(crate) struct Item {
-    pub at: u64,
-    pub origin: Origin,
-    pub what: What,
-}
-
-/// An entry as the engine takes it.
-pub(crate) struct Prepared {
-    entry: fault::Entry,
-    /// The leader that it hits, if it targets the leader and there is one.
-    pub leader: Option<NodeId>,
-}
-
-impl Item {
-    /// Resolves the entry for a world that has run everything before the entry's instant.
-    pub(crate) fn prepare(&self, x: &Experiment, world: &dyn Simulation) -> Prepared {
-        let (entry, leader) = match &self.what {
-            What::Fault(fault) => (fault::Entry::Fault(fault.clone()), None),
-            What::Action(action) => (fault::Entry::Action(self.at, action.clone()), None),
-            What::OnLeader(fault) => {
-                let node = leader::at_start_of(self.at, world, x.algorithm);
-                (fault::Entry::Fault(leader::engine_fault(x, self, fault, node)), node)
-            }
-        };
-        Prepared { entry, leader }
-    }
-}
-
-impl Prepared {
-    pub(crate) fn schedule(self, world: &mut dyn Simulation) {
-        match self.entry {
-            fault::Entry::Fault(fault) => world.schedule_fault(fault),
-            fault::Entry::Action(at, action) => world.schedule_action(at, action),
-        };
-    }
-}
 
 /// Names as numbers.
 pub(crate) struct Resolver<'a> {
@@ -91,7 +27,7 @@ pub(crate) struct Resolver<'a> {
 }
 
 /// The scenario's faults with chaos made into ordinary ones; those that chaos made are apart.
-pub(crate) fn chaos(scenario: &Scenario, algorithm: &Algorithm, servers: &[String]) -> Vec<Fault> {
+pub(crate) fn expand_chaos(scenario: &Scenario, algorithm: &Algorithm, servers: &[String]) -> Vec<Fault> {
     let entries: Vec<Fault> = scenario.faults.iter().filter(|f| f.chaos().is_some()).cloned().collect();
     if entries.is_empty() { Vec::new() } else { expanded(scenario, algorithm, servers, &entries) }
 }
@@ -99,13 +35,9 @@ pub(crate) fn chaos(scenario: &Scenario, algorithm: &Algorithm, servers: &[Strin
 fn expanded(scenario: &Scenario, algorithm: &Algorithm, servers: &[String], entries: &[Fault]) -> Vec<Fault> {
     let members = |target: &Target| members(scenario, algorithm, servers, target);
     let key = draw::mix(scenario.seed.value() ^ CHAOS.0);
-    netsplit_scenario::expand::expand(
-        entries,
-        declared::shared(),
-        scenario.duration,
-        &members,
-        &|entry, occasion| draw::word(draw::join(key, entry), occasion),
-    )
+    netsplit_scenario::expand::expand(entries, catalog(), scenario.duration, &members, &|entry, occasion| {
+        draw::word(draw::join(key, entry), occasion)
+    })
 }
 
 fn members(scenario: &Scenario, algorithm: &Algorithm, servers: &[String], target: &Target) -> Vec<String> {
@@ -127,15 +59,15 @@ fn members(scenario: &Scenario, algorithm: &Algorithm, servers: &[String], targe
 }
 
 /// The whole time line of a scenario, in order.
-pub(crate) fn items(resolver: &Resolver<'_>, servers: &[String]) -> Vec<Item> {
+pub(crate) fn resolve_entries(resolver: &Resolver<'_>, servers: &[String]) -> Vec<Entry> {
     let scenario = resolver.scenario;
-    let mut items: Vec<Item> = Vec::new();
+    let mut items: Vec<Entry> = Vec::new();
     for (index, fault) in scenario.faults.iter().enumerate() {
         if fault.chaos().is_none() {
             items.extend(resolver.fault(fault, Origin::Fault(index)));
         }
     }
-    for (index, fault) in chaos(scenario, resolver.algorithm, servers).iter().enumerate() {
+    for (index, fault) in expand_chaos(scenario, resolver.algorithm, servers).iter().enumerate() {
         items.extend(resolver.fault(fault, Origin::Chaos(index)));
     }
     for (index, action) in scenario.actions.iter().enumerate() {
@@ -158,7 +90,7 @@ impl Resolver<'_> {
     }
 
     fn node(&self, name: &str) -> Option<NodeId> {
-        crate::setup::number(self.simulation, name).map(NodeId)
+        node_index(self.simulation, name).map(NodeId)
     }
 
     fn selectors(&self, target: &Target) -> Vec<Selector> {
@@ -180,12 +112,12 @@ impl Resolver<'_> {
     }
 
     /// A fault for the engine; nothing where its kind is unknown.
-    pub(crate) fn fault(&self, said: &Fault, origin: Origin) -> Option<Item> {
+    pub(crate) fn fault(&self, said: &Fault, origin: Origin) -> Option<Entry> {
         let table = FAULTS.iter().find(|declared| declared.id == said.kind)?;
         if said.target.names_leader() {
-            return Some(Item { at: said.at.0, origin, what: What::OnLeader(Box::new(said.clone())) });
+            return Some(Entry { at: said.at.0, origin, kind: EntryKind::OnLeader(Box::new(said.clone())) });
         }
-        let settings = declared::settings(table.params, &[&said.params]);
+        let settings = resolve_settings(table.params, &[&said.params]);
         let mut kind = kind(table.id, &settings)?;
         let (mut from, mut to, mut message) = (self.selectors(&said.target), Vec::new(), None);
         let mut directed = false;
@@ -224,17 +156,17 @@ impl Resolver<'_> {
         }
         let duration = said.lasts.map(|lasts| lasts.0).filter(|_| table.lasts);
         let fault = fault::Fault { at: said.at.0, duration, kind, from, to, message, directed };
-        Some(Item { at: said.at.0, origin, what: What::Fault(fault) })
+        Some(Entry { at: said.at.0, origin, kind: EntryKind::Fault(fault) })
     }
 
-    pub(crate) fn action(&self, said: &Action, origin: Origin) -> Item {
+    pub(crate) fn action(&self, said: &Action, origin: Origin) -> Entry {
         let node = said.node.as_deref().and_then(|name| self.node(name));
         let action = node::Action { id: said.kind.clone(), node, args: Vec::new() };
-        Item { at: said.at.0, origin, what: What::Action(action) }
+        Entry { at: said.at.0, origin, kind: EntryKind::Action(action) }
     }
 
     /// An operation by hand, for `Client::act`.
-    fn operation(&self, said: &Operation, origin: Origin) -> Option<Item> {
+    fn operation(&self, said: &Operation, origin: Origin) -> Option<Entry> {
         let node = Some(self.node(&said.client)?);
         let named = |text: &str| words::name(text).unwrap_or_else(|| draw::hash_bytes(text.as_bytes()) >> 12);
         let number = |value: Option<&Value>| match value {
@@ -276,7 +208,7 @@ impl Resolver<'_> {
             ]);
         }
         let action = node::Action { id: "operation".to_owned(), node, args };
-        Some(Item { at: said.at.0, origin, what: What::Action(action) })
+        Some(Entry { at: said.at.0, origin, kind: EntryKind::Action(action) })
     }
 }
 
@@ -314,28 +246,6 @@ fn kind(id: &str, settings: &Settings) -> Option<FaultKind> {
         "duplicate_message" => FaultKind::DuplicateMessage(settings.duration("after")),
         _ => return None,
     })
-}
-
-/// Whether a fault is a crash of the whole machine.
-pub(crate) fn cuts_power(fault: &Fault) -> bool {
-    fault.kind == "crash" && fault.params.get("host").is_some_and(|host| *host == true)
-}
-
-/// A fault in few words: "crash n5", "partition n1 n2 | n3 n4 n5".
-pub(crate) fn label(fault: &Fault) -> String {
-    let target = match &fault.target {
-        Target::None => String::new(),
-        Target::Node(node) => node.clone(),
-        Target::Nodes(nodes) => nodes.join(" "),
-        Target::Link(link) => link.to_string(),
-        Target::Message(name) => name.to_string(),
-        Target::Groups(groups) => groups.iter().map(|group| group.join(" ")).collect::<Vec<_>>().join(" | "),
-        Target::Zone(name) | Target::Role(name) => name.clone(),
-        Target::All => "all".to_owned(),
-    };
-    let name =
-        if cuts_power(fault) { text::say("fault-crash-host", &[]) } else { called::fault(&fault.kind) };
-    if target.is_empty() { name } else { format!("{name} {target}") }
 }
 
 #[cfg(test)]

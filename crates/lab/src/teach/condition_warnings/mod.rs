@@ -1,48 +1,57 @@
 //! Warnings about conditions that ask for a metric, message, fact or value that the system does not have.
 
+mod vocabulary;
+
 use netsplit_scenario::validate::nearest;
 use netsplit_scenario::{BreakpointSpec, Scenario};
 
-use super::vocabulary::Vocabulary;
-use crate::breakpoints::{self, NUMBERS};
-use crate::experiment::Experiment;
-use crate::{declared, lesson, text};
+use crate::catalog::declarations::message_labels;
+use crate::check::warnings::Diagnostics;
+use crate::i18n::text;
+use crate::run::breakpoints::COMMON_METRICS;
+use crate::run::breakpoints::spec::from_specs;
+use crate::run::experiment::Experiment;
+use crate::teach::lesson;
+use crate::teach::lesson::{opening_scenario, opening_step};
+use vocabulary::Vocabulary;
 
 /// The most events to simulate when confirming that a suspect condition never holds.
 const CONFIRMATION_EVENTS: u64 = 1_000_000;
 
-impl Experiment {
+impl Diagnostics<'_> {
     /// The warnings about the conditions of moments, breakpoints and lesson goals. A suspect condition is simulated before it is
     /// reported, so this can take as long as a run.
     #[must_use]
     pub fn condition_warnings(&self) -> Vec<String> {
-        let scenario = &self.scenario;
+        let scenario = &self.experiment.scenario;
         let moments = scenario.moments.iter().enumerate();
         let moments = moments
             .filter_map(|(index, moment)| Some((format!("moments[{index}].when"), moment.when.as_ref()?)));
         let stops = scenario.view.breakpoints.iter().enumerate();
         let stops = stops.map(|(index, condition)| (format!("view.breakpoints[{index}]"), condition));
-        let mut warnings: Vec<String> =
-            moments.chain(stops).filter_map(|(path, condition)| warning(self, &path, condition)).collect();
+        let mut warnings: Vec<String> = moments
+            .chain(stops)
+            .filter_map(|(path, condition)| warning(self.experiment, &path, condition))
+            .collect();
         warnings.extend(goal_warnings(scenario));
         warnings
     }
 }
 
 fn goal_warnings(file: &Scenario) -> Vec<String> {
-    let Some(lesson) = lesson::of(file) else { return Vec::new() };
+    let Some(lesson) = lesson::from_scenario(file) else { return Vec::new() };
     let mut warnings = Vec::new();
     for (step, goal) in
         lesson.steps.iter().enumerate().filter_map(|(index, step)| Some((index, step.goal.as_ref()?)))
     {
-        let opened = lesson::begins(&lesson, step);
-        let Some(mut run) = lesson::opens(file, &lesson, opened) else { continue };
+        let opened = opening_step(&lesson, step);
+        let Some(mut run) = opening_scenario(file, &lesson, opened) else { continue };
         // A solution may switch to another system, and later steps continue with that one.
         let solutions = lesson.steps[opened..=step].iter().filter_map(|step| step.goal.as_ref());
         if let Some(system) = solutions.filter_map(|goal| goal.solution.system.as_ref()).next_back() {
             run.system = system.clone();
         }
-        let Ok(x) = Experiment::open_lean(&run) else { continue };
+        let Ok(x) = Experiment::open_lightweight(&run) else { continue };
         for (index, condition) in goal.when.iter().enumerate() {
             warnings.extend(warning(&x, &format!("lesson.steps[{step}].goal.when[{index}]"), condition));
         }
@@ -66,16 +75,16 @@ fn warning(x: &Experiment, path: &str, condition: &BreakpointSpec) -> Option<Str
     }
     let args = [
         ("path", path.to_owned()),
-        ("system", x.algorithm.id.to_owned()),
+        ("system", x.instance().algorithm().id.to_owned()),
         ("name", name.to_owned()),
         ("fact", condition.fact.clone().unwrap_or_default()),
     ];
-    let warning = text::say(message, &args);
+    let warning = text::translate(message, &args);
     let hint = match nearest(name, &known.iter().map(String::as_str).collect::<Vec<_>>()) {
-        Some(near) => text::say("warning-near", &[("near", near)]),
+        Some(near) => text::translate("warning-near", &[("near", near)]),
         // The candidates for a fact include other labels, so they are not listed.
         None if known.is_empty() || message == "warning-fact" => return Some(warning),
-        None => text::say("warning-known", &[("known", known.join(", "))]),
+        None => text::translate("warning-known", &[("known", known.join(", "))]),
     };
     Some(format!("{warning} {hint}"))
 }
@@ -88,12 +97,12 @@ fn suspect<'a>(x: &Experiment, condition: &'a BreakpointSpec) -> Option<Suspect<
         return unless_known("warning-metric", metric, metrics(x));
     }
     if let Some(name) = &condition.message {
-        let known = declared::kinds(x.algorithm).into_iter().map(str::to_owned).collect();
-        let unknown = breakpoints::of_specs(x, std::slice::from_ref(condition)).is_empty();
+        let known = message_labels(x.instance().algorithm()).into_iter().map(str::to_owned).collect();
+        let unknown = from_specs(x, std::slice::from_ref(condition)).is_empty();
         return unknown.then_some(Suspect { message: "warning-message", name, known });
     }
     let (fact, value) = (condition.fact.as_ref()?, condition.becomes.as_ref()?);
-    let vocabulary = Vocabulary::of(x.algorithm);
+    let vocabulary = Vocabulary::new(x.instance().algorithm());
     if fact == "state" {
         unless_known("warning-value", value, vocabulary.states)
     } else if !vocabulary.facts.contains(fact) {
@@ -109,9 +118,10 @@ fn suspect<'a>(x: &Experiment, condition: &'a BreakpointSpec) -> Option<Suspect<
 
 /// The metrics that every system has, the system's series, and the other numbers that it reports now.
 fn metrics(x: &Experiment) -> Vec<String> {
-    let series = x.algorithm.series.iter().map(|series| series.id);
-    let reported = x.world.overview().values.into_iter().map(|(id, _)| id);
-    let mut all: Vec<String> = NUMBERS.into_iter().chain(series).chain(reported).map(str::to_owned).collect();
+    let series = x.instance().algorithm().series.iter().map(|series| series.id);
+    let reported = x.simulation.overview().values.into_iter().map(|(id, _)| id);
+    let mut all: Vec<String> =
+        COMMON_METRICS.into_iter().chain(series).chain(reported).map(str::to_owned).collect();
     all.sort_unstable();
     all.dedup();
     all
@@ -119,10 +129,19 @@ fn metrics(x: &Experiment) -> Vec<String> {
 
 /// Whether the run shows that the name exists after all, as a value that a client wrote does.
 fn occurs_in_run(scenario: &Scenario, condition: &BreakpointSpec) -> bool {
-    let Ok(mut x) = Experiment::open_lean(scenario) else { return false };
-    if x.wait_for(std::slice::from_ref(condition)).is_none() {
+    let Ok(mut x) = Experiment::open_lightweight(scenario) else { return false };
+    if x.set_goal(std::slice::from_ref(condition)).is_none() {
         return false;
     }
     x.advance(x.duration(), CONFIRMATION_EVENTS);
-    x.came().is_some() || condition.metric.as_ref().is_some_and(|metric| metrics(&x).contains(metric))
+    x.stop_conditions().goal_met_at().is_some()
+        || condition.metric.as_ref().is_some_and(|metric| metrics(&x).contains(metric))
+}
+
+impl Diagnostics<'_> {
+    /// [`Self::document_warnings`] followed by [`Self::condition_warnings`].
+    #[must_use]
+    pub fn all_warnings(&self) -> Vec<String> {
+        [self.document_warnings(), self.condition_warnings()].concat()
+    }
 }

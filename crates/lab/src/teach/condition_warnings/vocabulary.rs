@@ -2,7 +2,7 @@
 
 use netsplit_protocols::registry::{self, Algorithm};
 
-use crate::text;
+use crate::i18n::text;
 
 /// The output of `netsplit_words::literals`.
 const LITERALS: &str = include_str!(concat!(env!("OUT_DIR"), "/literals.txt"));
@@ -18,18 +18,18 @@ pub(super) struct Vocabulary {
 }
 
 impl Vocabulary {
-    pub(super) fn of(algorithm: &Algorithm) -> Self {
+    pub(super) fn new(algorithm: &Algorithm) -> Self {
         let folder = registry::folder(algorithm.pattern.id, algorithm.id);
         let line = LITERALS.lines().find(|line| line.split('\t').next() == folder).unwrap_or_default();
         let literals = || line.split('\t').skip(1);
         let english = |fixed: &[&str], ids: &mut dyn Iterator<Item = &str>| {
             let mut all: Vec<String> = fixed.iter().map(|text| (*text).to_owned()).collect();
-            all.extend(ids.map(text::in_english));
+            all.extend(ids.map(text::english_label));
             all.sort_unstable();
             all.dedup();
             all
         };
-        let is_message = |id: &&str| !id.starts_with("role-") && text::has(id);
+        let is_message = |id: &&str| !id.starts_with("role-") && text::has_message(id);
         let mut labels =
             literals().filter_map(|id| id.strip_prefix('!')).chain(literals().filter(is_message));
         Self {

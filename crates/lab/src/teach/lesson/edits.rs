@@ -1,14 +1,14 @@
 //! What hands did to a run, and whether that counts. It is read from two documents: the run as the step found it, and as it is.
 
+use netsplit_scenario::lesson::Goal;
 use netsplit_scenario::{Fault, Scenario};
 
-use super::Goal;
-use crate::declared::shared;
-use crate::text::say;
+use crate::catalog::declarations::catalog;
+use crate::i18n::text::translate;
 
 /// What hands did since a step began.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Deeds {
+pub struct LearnerEdits {
     /// Kinds of fault and action that they made.
     pub made: Vec<String>,
     /// Something that was broken was ended.
@@ -26,8 +26,8 @@ const REPAIRS: [&str; 1] = ["restart"];
 
 /// What hands did between two documents.
 #[must_use]
-pub fn deeds(begun: &Scenario, now: &Scenario) -> Deeds {
-    let mut deeds = Deeds::default();
+pub fn learner_edits(begun: &Scenario, now: &Scenario) -> LearnerEdits {
+    let mut deeds = LearnerEdits::default();
     let mut left: Vec<&Fault> = now.faults.iter().collect();
     for fault in &begun.faults {
         // One that was ended is the same, and shorter.
@@ -55,11 +55,11 @@ pub fn deeds(begun: &Scenario, now: &Scenario) -> Deeds {
     deeds
 }
 
-impl Deeds {
+impl LearnerEdits {
     /// How many faults hands made.
     #[must_use]
-    pub fn faults(&self) -> usize {
-        let known = &shared().faults;
+    pub fn fault_count(&self) -> usize {
+        let known = &catalog().faults;
         let fault = |kind: &&String| {
             !REPAIRS.contains(&kind.as_str()) && known.iter().any(|fault| fault.kind == **kind)
         };
@@ -68,24 +68,24 @@ impl Deeds {
 
     /// Why what was done does not count, with these tools and for this goal; nothing where it does.
     #[must_use]
-    pub fn objection(&self, tools: &[&str], goal: &Goal) -> Option<String> {
+    pub fn rule_violation(&self, tools: &[&str], goal: &Goal) -> Option<String> {
         let may = |tool: &str| tools.contains(&tool);
         if self.removed {
-            return Some(say("lesson-removed", &[]));
+            return Some(translate("lesson-removed", &[]));
         }
         if self.scenery || self.system && !may("settings") {
-            return Some(say(if self.scenery { "lesson-scenery" } else { "lesson-system" }, &[]));
+            return Some(translate(if self.scenery { "lesson-scenery" } else { "lesson-system" }, &[]));
         }
         if self.healed && !may("heal") {
-            return Some(say("lesson-healed", &[]));
+            return Some(translate("lesson-healed", &[]));
         }
         if let Some(kind) = self.made.iter().find(|kind| !may(kind)) {
-            let fault = shared().fault(kind).map(|fault| fault.label.clone());
+            let fault = catalog().fault(kind).map(|fault| fault.label.clone());
             let name = fault.unwrap_or_else(|| kind.replace('_', " "));
-            return Some(say("lesson-tool", &[("tool", name)]));
+            return Some(translate("lesson-tool", &[("tool", name)]));
         }
-        let (made, most) = (self.faults(), goal.faults? as usize);
+        let (made, most) = (self.fault_count(), goal.faults? as usize);
         let args = [("count", made.to_string()), ("most", most.to_string())];
-        (made > most).then(|| say("lesson-too-many", &args))
+        (made > most).then(|| translate("lesson-too-many", &args))
     }
 }

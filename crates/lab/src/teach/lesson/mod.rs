@@ -1,26 +1,28 @@
-//! Lessons and challenges as they are played. A lesson is a scenario whose `lesson` has steps
-//! ([`netsplit_scenario::lesson`] says what each field means).
+//! Plays lessons and challenges. A lesson is a scenario whose `lesson` has steps; [`netsplit_scenario::lesson`] describes its fields.
 //!
-//! - [`opens`]: the run that a step opens; [`tools`]: what hands may do in it;
-//! - [`deeds`]: what hands did, and whether that counts;
-//! - [`solve`]: a goal's solution, done as a hand would; [`arrives`]: the run as a step finds it that goes on with another one's;
-//! - [`check`]: what whoever writes a lesson wants to know of it.
+//! - [`opening_scenario`] and [`tools`]: the run that a step opens, and what the learner may do in it.
+//! - [`learner_edits`]: what the learner has changed, and whether the rules allow it.
+//! - [`solve()`] and [`scenario_at_step`]: apply the solutions of goals as a learner would.
+//! - [`validate_lesson`]: checks for the author of a lesson.
 
-mod check;
-pub mod deeds;
+mod edits;
 mod solve;
+mod validate;
 
 use netsplit_scenario::document::{Cursor, View};
 use netsplit_scenario::{Params, Scenario, from_value, lesson, to_value};
 use serde_json::{Map, Value};
 
-pub use check::{Checked, check};
-pub use netsplit_scenario::lesson::{Answer, Goal, Lesson, Question, Solution, Step, lesson as of};
-pub use solve::{arrives, solve};
+pub use edits::{LearnerEdits, learner_edits};
+pub use netsplit_scenario::lesson::{
+    Answer, Goal, Lesson, Question, Solution, Step, lesson as from_scenario,
+};
+pub use solve::{scenario_at_step, solve};
+pub use validate::{StepReport, validate_lesson};
 
 /// The run that a step opens; nothing where it goes on with the run of the step before. `file` is the lesson's document.
 #[must_use]
-pub fn opens(file: &Scenario, lesson: &Lesson, step: usize) -> Option<Scenario> {
+pub fn opening_scenario(file: &Scenario, lesson: &Lesson, step: usize) -> Option<Scenario> {
     let here = lesson.steps.get(step)?;
     if step > 0 && here.at.is_none() && here.run.is_empty() {
         return None;
@@ -40,7 +42,7 @@ fn last_run(lesson: &Lesson, step: usize) -> Option<&Params> {
 
 /// The step that opened the run of this one.
 #[must_use]
-pub fn begins(lesson: &Lesson, step: usize) -> usize {
+pub fn opening_step(lesson: &Lesson, step: usize) -> usize {
     let opens = |step: &Step| step.at.is_some() || !step.run.is_empty();
     let before = lesson.steps.iter().take(step + 1).collect::<Vec<_>>();
     before.into_iter().rposition(opens).unwrap_or(0)

@@ -1,11 +1,12 @@
 //! A goal's solution, done as a hand would.
 
 use netsplit_scenario::document::View;
+use netsplit_scenario::lesson::{Goal, Lesson, Solution};
 use netsplit_scenario::{Action, Fault, Problem, Problems, Scenario};
 use netsplit_sim::small;
 
-use super::{Goal, Lesson, Solution, begins, opens};
-use crate::experiment::Experiment;
+use crate::run::experiment::Experiment;
+use crate::teach::lesson::{opening_scenario, opening_step};
 
 /// What a hand does.
 enum Deed<'a> {
@@ -30,7 +31,7 @@ pub fn solve(
         x = Experiment::open(&Scenario { system: system.clone(), view: View::default(), ..document })?;
         x.seek(from);
     }
-    if x.wait_for(&goal.when).is_none() {
+    if x.set_goal(&goal.when).is_none() {
         let accepted = "a number, a state, a kind of message of this system";
         return Err(Problems::one(Problem::new("unknown_name", "goal.when", "problem-not-there", accepted)));
     }
@@ -41,12 +42,12 @@ pub fn solve(
     small::sort_by_key(&mut deeds, |deed| deed.0);
     for (after, deed) in deeds {
         go(&mut x, from.saturating_add(after));
-        if x.came().is_some() {
+        if x.stop_conditions().goal_met_at().is_some() {
             break;
         }
         match deed {
             Deed::Break(fault) => drop(x.inject(fault.clone())?),
-            Deed::Act(action) => drop(x.act(action.clone())?),
+            Deed::Act(action) => drop(x.inject_action(action.clone())?),
             Deed::Heal => {
                 let now = x.now();
                 let faults = x.document().faults.iter().enumerate();
@@ -59,7 +60,7 @@ pub fn solve(
     }
     let end = x.duration();
     go(&mut x, end);
-    let came = x.came();
+    let came = x.stop_conditions().goal_met_at();
     Ok((x, came))
 }
 
@@ -70,14 +71,14 @@ fn go(x: &mut Experiment, until: u64) {
 /// The run as a step finds it: its own, or the one that the steps before it have left, done as their solutions say. Nothing where
 /// these do not lead there.
 #[must_use]
-pub fn arrives(file: &Scenario, lesson: &Lesson, step: usize) -> Option<Scenario> {
-    let from = begins(lesson, step);
-    let opened = opens(file, lesson, from)?;
+pub fn scenario_at_step(file: &Scenario, lesson: &Lesson, step: usize) -> Option<Scenario> {
+    let from = opening_step(lesson, step);
+    let opened = opening_scenario(file, lesson, from)?;
     if from == step {
         return Some(opened);
     }
     let mut x = Experiment::open(&opened).ok()?;
-    x.begin();
+    x.seek_to_opening();
     for goal in lesson.steps.get(from..step)?.iter().filter_map(|step| step.goal.as_ref()) {
         let (next, came) = solve(x, goal, &goal.solution).ok()?;
         came?;

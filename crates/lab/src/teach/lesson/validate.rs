@@ -1,18 +1,21 @@
 //! What whoever writes a lesson wants to know: whether each step can be done, and only by doing something.
 
+use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Problems, Scenario};
 
-use super::deeds::deeds;
-use super::{Lesson, Solution, arrives, solve, tools};
-use crate::experiment::Experiment;
-use crate::text::{instant, say};
+use crate::i18n::numbers::format_time;
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+use crate::teach::lesson::edits::learner_edits;
+use crate::teach::lesson::solve::{scenario_at_step, solve};
+use crate::teach::lesson::tools;
 
 /// Most words of a step's text.
 const WORDS: usize = 90;
 
 /// What is known of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Checked {
+pub struct StepReport {
     /// Where the run stands when the step begins (ns).
     pub opens: u64,
     /// When its solution reaches the goal (ns).
@@ -23,20 +26,20 @@ pub struct Checked {
 
 /// Does every step of a lesson as its solutions say.
 #[must_use]
-pub fn check(file: &Scenario, lesson: &Lesson) -> Vec<Checked> {
+pub fn validate_lesson(file: &Scenario, lesson: &Lesson) -> Vec<StepReport> {
     (0..lesson.steps.len()).map(|step| checked(file, lesson, step)).collect()
 }
 
-fn checked(file: &Scenario, lesson: &Lesson, at: usize) -> Checked {
-    let mut checked = Checked::default();
+fn checked(file: &Scenario, lesson: &Lesson, at: usize) -> StepReport {
+    let mut checked = StepReport::default();
     let step = &lesson.steps[at];
     let words = step.text.split_whitespace().count();
     if words > WORDS {
         let args = [("count", words.to_string()), ("most", WORDS.to_string())];
-        checked.troubles.push(say("lesson-check-long", &args));
+        checked.troubles.push(translate("lesson-check-long", &args));
     }
-    let Some(opened) = arrives(file, lesson, at) else {
-        checked.troubles.push(say("lesson-check-before", &[]));
+    let Some(opened) = scenario_at_step(file, lesson, at) else {
+        checked.troubles.push(translate("lesson-check-before", &[]));
         return checked;
     };
     if let Err(problems) = play(&mut checked, &opened, lesson, at) {
@@ -45,10 +48,10 @@ fn checked(file: &Scenario, lesson: &Lesson, at: usize) -> Checked {
     checked
 }
 
-fn play(checked: &mut Checked, opened: &Scenario, lesson: &Lesson, at: usize) -> Result<(), Problems> {
+fn play(checked: &mut StepReport, opened: &Scenario, lesson: &Lesson, at: usize) -> Result<(), Problems> {
     let open = || {
         let mut x = Experiment::open(opened)?;
-        x.begin();
+        x.seek_to_opening();
         Ok::<_, Problems>(x)
     };
     let x = open()?;
@@ -58,18 +61,18 @@ fn play(checked: &mut Checked, opened: &Scenario, lesson: &Lesson, at: usize) ->
     let (x, reached) = solve(x, goal, &goal.solution)?;
     checked.reached = reached;
     if reached.is_none() {
-        checked.troubles.push(say("lesson-check-never", &[]));
+        checked.troubles.push(translate("lesson-check-never", &[]));
     }
-    let done = deeds(&begun, x.document());
-    checked.troubles.extend(done.objection(&tools(lesson, at).0, goal));
+    let done = learner_edits(&begun, x.document());
+    checked.troubles.extend(done.rule_violation(&tools(lesson, at).0, goal));
     if goal.solution != Solution::default() {
         // What comes true without a hand teaches nobody to use one.
         let (_, alone) = solve(open()?, goal, &Solution::default())?;
         if let Some(alone) = alone {
-            checked.troubles.push(say("lesson-check-alone", &[("time", instant(alone))]));
+            checked.troubles.push(translate("lesson-check-alone", &[("time", format_time(alone))]));
         }
     } else if reached == Some(checked.opens) {
-        checked.troubles.push(say("lesson-check-already", &[]));
+        checked.troubles.push(translate("lesson-check-already", &[]));
     }
     Ok(())
 }

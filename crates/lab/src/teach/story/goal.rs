@@ -2,10 +2,10 @@
 
 use netsplit_scenario::BreakpointSpec;
 
-use crate::experiment::Experiment;
+use crate::run::experiment::Experiment;
 
 /// What somebody waits for.
-pub(super) struct Awaited {
+pub(super) struct GoalWatch {
     /// Since when (ns).
     pub from: u64,
     all: Vec<BreakpointSpec>,
@@ -13,22 +13,22 @@ pub(super) struct Awaited {
     watched: bool,
 }
 
-impl Awaited {
+impl GoalWatch {
     pub(super) fn new(from: u64, all: &[BreakpointSpec]) -> Self {
         Self { from, all: all.to_vec(), watched: false }
     }
 
     /// Up to where the run may go on at once (ns): it is watched from the instant on from which somebody waits.
-    pub(super) fn until(&mut self, x: &mut Experiment) -> u64 {
+    pub(super) fn advance_limit(&mut self, x: &mut Experiment) -> u64 {
         if !self.watched && x.now() >= self.from {
             self.watched = true;
-            x.wait_for(&self.all);
+            x.set_goal(&self.all);
         }
         if self.watched { x.duration() } else { self.from }
     }
 
     /// When all of it was so for the first time (ns), as far as that is known.
-    pub(super) fn came(&self, x: &Experiment) -> Option<u64> {
-        x.came().filter(|_| self.watched)
+    pub(super) fn met_at(&self, x: &Experiment) -> Option<u64> {
+        x.stop_conditions().goal_met_at().filter(|_| self.watched)
     }
 }

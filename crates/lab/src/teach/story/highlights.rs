@@ -1,10 +1,10 @@
 //! Where something is decided in a run, with the reason in a few words.
 
-use crate::experiment::Experiment;
-use crate::log;
-use crate::recorder::{Line, LineKind};
-use crate::text::{self, say};
-use crate::timeline::Origin;
+use crate::i18n::text::{self, translate};
+use crate::present::event_log::sentences::to_entry;
+use crate::run::experiment::Experiment;
+use crate::run::recording::records::{LogEvent, LogRecord};
+use crate::run::timeline::entry::Origin;
 
 /// Requests that fail within this time of each other are one spot (ns).
 const SPELL: u64 = 1_000_000_000;
@@ -13,64 +13,64 @@ const MOST: usize = 20_000;
 
 /// Something is decided here.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Spot {
+pub(super) struct Highlight {
     /// When (ns).
     pub at: u64,
     /// What it is.
-    pub why: String,
+    pub reason: String,
     /// The document, or a hand, has done it: what follows is looked at as if for the first time.
-    pub fresh: bool,
+    pub is_scripted: bool,
 }
 
 /// The spots of a run so far.
 #[derive(Default)]
-pub(super) struct Spots {
-    pub list: Vec<Spot>,
+pub(super) struct HighlightCollector {
+    pub highlights: Vec<Highlight>,
     /// Lines of the event log that were read.
     read: u64,
     failed: Option<u64>,
 }
 
-impl Spots {
+impl HighlightCollector {
     /// Takes what the run has said since the last time.
-    pub(super) fn take(&mut self, x: &Experiment) {
-        let (lines, written) = (&x.recorder.lines, x.recorder.written());
+    pub(super) fn collect(&mut self, x: &Experiment) {
+        let (lines, written) = (&x.recorder.log, x.recorder.log_records_written());
         let new = lines.len().min((written - self.read) as usize);
         self.read = written;
         for line in lines.range(lines.len() - new, lines.len()) {
-            if self.list.len() < MOST {
+            if self.highlights.len() < MOST {
                 let spot = self.spot(x, line);
-                self.list.extend(spot);
+                self.highlights.extend(spot);
             }
         }
     }
 
-    fn spot(&mut self, x: &Experiment, line: &Line) -> Option<Spot> {
+    fn spot(&mut self, x: &Experiment, line: &LogRecord) -> Option<Highlight> {
         let mut fresh = false;
-        let why = match &line.what {
-            LineKind::Note(said, notable) => {
+        let why = match &line.kind {
+            LogEvent::Note(said, notable) => {
                 let own = format!("pace-{}", said.id);
-                match text::has(&own) {
-                    true => say(&own, &[]),
-                    false if *notable => say("pace-decision", &[]),
+                match text::has_message(&own) {
+                    true => translate(&own, &[]),
+                    false if *notable => translate("pace-decision", &[]),
                     false => return None,
                 }
             }
-            LineKind::Breach(_) => say("pace-violation", &[]),
-            LineKind::Fault(index, _) => {
-                fresh = !matches!(x.origin(*index), Some(Origin::Chaos(_)) | None);
-                if fresh { log::entry(x, line).sentence } else { say("pace-fault", &[]) }
+            LogEvent::InvariantViolation(_) => translate("pace-violation", &[]),
+            LogEvent::Fault(index, _) => {
+                fresh = !matches!(x.timeline.origin(*index), Some(Origin::Chaos(_)) | None);
+                if fresh { to_entry(x, line).sentence } else { translate("pace-fault", &[]) }
             }
-            LineKind::Answered(..) => say("pace-answer", &[]),
-            LineKind::Failed(..) => {
+            LogEvent::Answered(..) => translate("pace-answer", &[]),
+            LogEvent::Failed(..) => {
                 let last = self.failed.replace(line.time);
                 if last.is_some_and(|last| line.time - last <= SPELL) {
                     return None;
                 }
-                say("pace-failed", &[])
+                translate("pace-failed", &[])
             }
-            LineKind::NoEffect(_) | LineKind::Lost(..) => return None,
+            LogEvent::NoOp(_) | LogEvent::Lost(..) => return None,
         };
-        Some(Spot { at: line.time, why, fresh })
+        Some(Highlight { at: line.time, reason: why, is_scripted: fresh })
     }
 }

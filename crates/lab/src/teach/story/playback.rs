@@ -19,7 +19,7 @@ const STILLS: u64 = 5;
 
 /// A part of a run that is played at one speed, but for the way to it and from it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub struct Stretch {
+pub struct Segment {
     /// From (ns).
     pub from: u64,
     /// To (ns).
@@ -34,8 +34,8 @@ pub struct Stretch {
 
 /// How a run is played.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Plan {
-    stretches: Vec<Stretch>,
+pub struct PlaybackPlan {
+    stretches: Vec<Segment>,
     /// Instants (ns) and the speeds there; between them it changes steadily.
     knots: Vec<(u64, f64)>,
 }
@@ -50,9 +50,9 @@ fn watch(length: f64, from: f64, to: f64) -> f64 {
     if change.abs() < 1e-6 { length / from } else { length * math::ln(to / from) / (to - from) }
 }
 
-impl Plan {
+impl PlaybackPlan {
     /// Of stretches that follow one another without a gap.
-    pub(super) fn new(mut stretches: Vec<Stretch>) -> Self {
+    pub(super) fn new(mut stretches: Vec<Segment>) -> Self {
         stretches.retain(|stretch| stretch.to > stretch.from);
         // The speeds where two of them meet: as far as the slower one can be left, or reached, from each side.
         let mut meet: Vec<f64> = stretches.iter().map(|stretch| stretch.speed).collect();
@@ -60,7 +60,7 @@ impl Plan {
         for at in 1..stretches.len() {
             meet[at] = stretches[at].speed.min(stretches[at - 1].speed);
         }
-        let reach = |stretch: &Stretch| seconds(stretch.to - stretch.from) / EASE;
+        let reach = |stretch: &Segment| seconds(stretch.to - stretch.from) / EASE;
         for (at, stretch) in stretches.iter().enumerate() {
             meet[at + 1] = meet[at + 1].min(meet[at] + reach(stretch));
         }
@@ -85,12 +85,12 @@ impl Plan {
 
     /// The same with fewer stretches: what has no reason, or is over before anybody has read it, belongs to the one before it,
     /// and equal ones are one.
-    pub(super) fn joined(mut self) -> Self {
-        let mut joined: Vec<Stretch> = Vec::new();
+    pub(super) fn merge_segments(mut self) -> Self {
+        let mut joined: Vec<Segment> = Vec::new();
         for stretch in std::mem::take(&mut self.stretches) {
-            let brief =
-                stretch.why.is_empty() || !stretch.slow && self.watched(stretch.from, stretch.to) < BRIEF;
-            let same = |last: &&mut Stretch| brief || (last.slow, &last.why) == (stretch.slow, &stretch.why);
+            let brief = stretch.why.is_empty()
+                || !stretch.slow && self.viewing_seconds(stretch.from, stretch.to) < BRIEF;
+            let same = |last: &&mut Segment| brief || (last.slow, &last.why) == (stretch.slow, &stretch.why);
             match joined.last_mut().filter(same) {
                 Some(last) => {
                     last.to = stretch.to;
@@ -104,19 +104,19 @@ impl Plan {
     }
 
     /// The stretches, to be split or given other reasons. The speeds of the plan do not depend on them any more.
-    pub(super) fn stretches_mut(&mut self) -> &mut Vec<Stretch> {
+    pub(super) fn segments_mut(&mut self) -> &mut Vec<Segment> {
         &mut self.stretches
     }
 
     /// The stretches, one after the other.
     #[must_use]
-    pub fn stretches(&self) -> &[Stretch] {
+    pub fn segments(&self) -> &[Segment] {
         &self.stretches
     }
 
     /// The stretch in which an instant lies (ns).
     #[must_use]
-    pub fn at(&self, now: u64) -> Option<&Stretch> {
+    pub fn segment_at(&self, now: u64) -> Option<&Segment> {
         let at = self.stretches.partition_point(|stretch| stretch.to <= now);
         self.stretches.get(at).or(self.stretches.last())
     }
@@ -137,7 +137,7 @@ impl Plan {
 
     /// How long it takes to watch from one instant to another (s).
     #[must_use]
-    pub fn watched(&self, from: u64, to: u64) -> f64 {
+    pub fn viewing_seconds(&self, from: u64, to: u64) -> f64 {
         let (mut now, mut sum) = (from, 0.0);
         while let Some((here, end)) = self.line(now).filter(|_| now < to) {
             let (stop, speed) = if end.0 <= to {
@@ -154,20 +154,20 @@ impl Plan {
 
     /// From where somebody watches for so long (s) until an instant (ns); from the start at most.
     #[must_use]
-    pub fn before(&self, to: u64, seconds_more: f64) -> u64 {
+    pub fn time_before(&self, to: u64, seconds_more: f64) -> u64 {
         let (mut early, mut late) = (0, to);
         while late - early > 1_000 {
             let middle = u64::midpoint(early, late);
-            *(if self.watched(middle, to) > seconds_more { &mut early } else { &mut late }) = middle;
+            *(if self.viewing_seconds(middle, to) > seconds_more { &mut early } else { &mut late }) = middle;
         }
-        if early == 0 && self.watched(0, to) <= seconds_more { 0 } else { late }
+        if early == 0 && self.viewing_seconds(0, to) <= seconds_more { 0 } else { late }
     }
 
     /// The next instant that is worth a still picture (ns), for who wants nothing to move: on through what is slow in
-    /// [`STILLS`] pictures, and over the rest.
+    /// `STILLS` pictures, and over the rest.
     #[must_use]
-    pub fn step(&self, now: u64) -> u64 {
-        match self.at(now) {
+    pub fn next_still(&self, now: u64) -> u64 {
+        match self.segment_at(now) {
             Some(stretch) if stretch.slow => {
                 (now + ((stretch.to - stretch.from) / STILLS).max(1)).min(stretch.to.max(now + 1))
             }
@@ -178,7 +178,7 @@ impl Plan {
 
     /// Where somebody is who has watched for so long (s) from an instant on (ns); at the end of the plan at most.
     #[must_use]
-    pub fn after(&self, from: u64, seconds_more: f64) -> u64 {
+    pub fn time_after(&self, from: u64, seconds_more: f64) -> u64 {
         let (mut now, mut left) = (from, seconds_more);
         while let Some((here, end)) = self.line(now) {
             let length = seconds(end.0 - now);
@@ -203,36 +203,36 @@ impl Plan {
 mod tests {
     use super::*;
 
-    fn plan(parts: &[(f64, f64)]) -> Plan {
+    fn plan(parts: &[(f64, f64)]) -> PlaybackPlan {
         let mut from = 0;
         let stretch = |(length, speed): &(f64, f64)| {
             let to = from + (length * 1e9) as u64;
-            let stretch = Stretch { from, to, speed: *speed, ..Stretch::default() };
+            let stretch = Segment { from, to, speed: *speed, ..Segment::default() };
             from = to;
             stretch
         };
-        Plan::new(parts.iter().map(stretch).collect())
+        PlaybackPlan::new(parts.iter().map(stretch).collect())
     }
 
     #[test]
     fn speeds_change_by_no_more_than_the_eye_can_follow() {
         let plan = plan(&[(2.0, 20.0), (0.03, 0.01), (0.1, 5.0), (0.05, 0.02), (60.0, 100.0), (0.01, 0.5)]);
-        let end = plan.stretches().last().map_or(0, |last| last.to);
+        let end = plan.segments().last().map_or(0, |last| last.to);
         let (mut now, mut frames, mut before) = (0, 0, plan.speed(0).expect("planned"));
         while now < end {
-            now = plan.after(now, 1.0 / 60.0);
+            now = plan.time_after(now, 1.0 / 60.0);
             frames += 1;
             let speed = plan.speed(now).unwrap_or(before);
             let most = math::exp(1.0 / 60.0 / EASE) * 1.001;
             assert!(speed / before <= most && before / speed <= most, "{before} {speed} at {now}");
-            let wanted = plan.at(now).map_or(0.0, |stretch| stretch.speed);
+            let wanted = plan.segment_at(now).map_or(0.0, |stretch| stretch.speed);
             assert!(speed <= wanted * 1.000_001, "{speed} {wanted}");
             before = speed;
         }
-        let whole = plan.watched(0, end);
+        let whole = plan.viewing_seconds(0, end);
         assert!((whole - f64::from(frames) / 60.0).abs() < 0.05, "{whole} {frames}");
         // The slow ones are as slow as they were meant to be, and the time for them is there.
-        assert!(plan.watched(2_000_000_000, 2_030_000_000) >= 2.0);
+        assert!(plan.viewing_seconds(2_000_000_000, 2_030_000_000) >= 2.0);
     }
 
     #[test]
@@ -241,7 +241,7 @@ mod tests {
         plan.stretches[1].slow = true;
         let (mut now, mut seen) = (0, vec![]);
         while now < 10_050_000_000 {
-            now = plan.step(now);
+            now = plan.next_still(now);
             seen.push(now / 1_000_000);
         }
         assert_eq!(seen, [2000, 2010, 2020, 2030, 2040, 2050, 10050]);
@@ -250,11 +250,11 @@ mod tests {
     #[test]
     fn one_speed_is_that_speed() {
         let plan = plan(&[(10.0, 2.0)]);
-        assert!((plan.watched(0, 10_000_000_000) - 5.0).abs() < 1e-9);
-        assert_eq!(plan.after(1_000_000_000, 1.5), 4_000_000_000);
-        assert_eq!(plan.after(9_000_000_000, 1.5), 10_000_000_000);
-        assert_eq!((plan.speed(10_000_000_000), Plan::default().speed(3)), (None, None));
-        assert!(plan.before(6_000_000_000, 1.0).abs_diff(4_000_000_000) < 10_000);
-        assert_eq!(plan.before(6_000_000_000, 9.0), 0);
+        assert!((plan.viewing_seconds(0, 10_000_000_000) - 5.0).abs() < 1e-9);
+        assert_eq!(plan.time_after(1_000_000_000, 1.5), 4_000_000_000);
+        assert_eq!(plan.time_after(9_000_000_000, 1.5), 10_000_000_000);
+        assert_eq!((plan.speed(10_000_000_000), PlaybackPlan::default().speed(3)), (None, None));
+        assert!(plan.time_before(6_000_000_000, 1.0).abs_diff(4_000_000_000) < 10_000);
+        assert_eq!(plan.time_before(6_000_000_000, 9.0), 0);
     }
 }

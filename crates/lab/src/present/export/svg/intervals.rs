@@ -1,15 +1,15 @@
 //! What nodes have for a time, on their lines in a space-time diagram.
 
-use super::{FAINT, INK, LANE, LEFT, Picture, RIGHT, WIDTH, at};
-use crate::lasting::place::{Ground, Words, place};
-use crate::spacetime::SpaceTime;
+use crate::present::export::svg::{self, FAINT, INK, LANE, LEFT, RIGHT, SvgWriter, WIDTH};
+use crate::present::spacetime::SpaceTime;
+use crate::present::spacetime::interval_layout::{Label, Viewport, lay_out};
 
 /// Hue classes on white: none, and those that go round.
 const HUES: [&str; 6] = [FAINT, "#8a6a1f", "#2a6fb8", "#a0367e", "#167a5b", "#6a4fc0"];
 
-impl Picture {
+impl SvgWriter {
     fn bar(&mut self, (left, right): (f64, f64), top: f64, tall: f64, more: &str) {
-        let [x, y, width, height] = [left, top, right - left, tall].map(at);
+        let [x, y, width, height] = [left, top, right - left, tall].map(svg::coordinate);
         self.0
             .push_str(&format!("<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" {more}/>\n"));
     }
@@ -17,14 +17,14 @@ impl Picture {
 
 /// Draws bars and what clocks said. Gives the words, which belong over everything else.
 pub(super) fn draw(
-    out: &mut Picture,
+    out: &mut SvgWriter,
     diagram: &SpaceTime,
     x: &dyn Fn(u64) -> f64,
     y: &dyn Fn(u32) -> f64,
-) -> Vec<Words> {
+) -> Vec<Label> {
     let wide = |text: &str| 6.0 * text.chars().count() as f64;
-    let ground = Ground { x, y, lane: LANE, left: LEFT, right: WIDTH - RIGHT, wide: &wide };
-    let placed = place(&diagram.lanes, &ground);
+    let ground = Viewport { x, y, lane: LANE, left: LEFT, right: WIDTH - RIGHT, wide: &wide };
+    let placed = lay_out(&diagram.lanes, &ground);
     for bar in &placed.bars {
         let hue = HUES[if bar.hue == 0 { 0 } else { (bar.hue as usize - 1) % 5 + 1 }];
         let over = bar.over.unwrap_or(bar.x.1);
@@ -56,9 +56,9 @@ pub(super) fn draw(
 }
 
 /// The words.
-pub(super) fn words(out: &mut Picture, words: &[Words]) {
-    for Words { x, y, text, .. } in words {
-        out.words(
+pub(super) fn draw_labels(out: &mut SvgWriter, words: &[Label]) {
+    for Label { x, y, text, .. } in words {
+        out.text(
             (*x, *y),
             text,
             INK,

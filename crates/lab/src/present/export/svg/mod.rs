@@ -1,13 +1,17 @@
 //! Pictures as SVG, made of plain data. They carry their colours and sizes, need no style sheet and no script, and say in
 //! words what they show.
 
-mod lasting;
+mod intervals;
 
 use std::collections::BTreeMap;
 
-use crate::frame::{Frame, Legend, LinkFrame, MessageFrame, NodeFrame, PartitionFrame};
-use crate::spacetime::{SpaceTime, row};
-use crate::text::{instant, say};
+use crate::catalog::ids::Layout;
+use crate::i18n::numbers::format_time;
+use crate::i18n::text::translate;
+use crate::present::frame::kinds::NodeStatus;
+use crate::present::frame::{Frame, LegendEntry, LinkFrame, MessageFrame, NodeFrame, PartitionFrame};
+use crate::present::spacetime::{SpaceTime, lane_index};
+use intervals::draw_labels;
 
 const WIDTH: f64 = 1_200.0;
 const LANE: f64 = 46.0;
@@ -48,7 +52,7 @@ fn text(plain: &str) -> String {
 }
 
 /// A coordinate: tenths of a pixel are fine enough.
-pub(super) fn at(value: f64) -> String {
+pub(super) fn coordinate(value: f64) -> String {
     let tenths = (value * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
     let tenths = tenths.unsigned_abs();
@@ -59,11 +63,11 @@ pub(super) fn at(value: f64) -> String {
     }
 }
 
-struct Picture(String);
+struct SvgWriter(String);
 
-impl Picture {
+impl SvgWriter {
     fn new(width: f64, height: f64, title: &str, description: &str) -> Self {
-        let (width, height) = (at(width), at(height));
+        let (width, height) = (coordinate(width), coordinate(height));
         Self(format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" \
              role=\"img\" aria-labelledby=\"title desc\" font-family=\"system-ui, sans-serif\" font-size=\"12\">\n\
@@ -76,69 +80,69 @@ impl Picture {
         ))
     }
     fn line(&mut self, from: (f64, f64), to: (f64, f64), stroke: &str, more: &str) {
-        let [x1, y1, x2, y2] = [from.0, from.1, to.0, to.1].map(at);
+        let [x1, y1, x2, y2] = [from.0, from.1, to.0, to.1].map(coordinate);
         self.0.push_str(&format!(
             "<line x1=\"{x1}\" y1=\"{y1}\" x2=\"{x2}\" y2=\"{y2}\" stroke=\"{stroke}\"{more}/>\n"
         ));
     }
-    fn words(&mut self, place: (f64, f64), words: &str, fill: &str, more: &str) {
-        let (x, y) = (at(place.0), at(place.1));
+    fn text(&mut self, place: (f64, f64), words: &str, fill: &str, more: &str) {
+        let (x, y) = (coordinate(place.0), coordinate(place.1));
         self.0.push_str(&format!("<text x=\"{x}\" y=\"{y}\" fill=\"{fill}\"{more}>{}</text>\n", text(words)));
     }
     fn cross(&mut self, (x, y): (f64, f64)) {
-        let [left, right, top, bottom] = [x - 3.0, x + 3.0, y - 3.0, y + 3.0].map(at);
+        let [left, right, top, bottom] = [x - 3.0, x + 3.0, y - 3.0, y + 3.0].map(coordinate);
         self.0.push_str(&format!(
             "<path d=\"M{left} {top} {right} {bottom}M{right} {top} {left} {bottom}\" stroke=\"{FAULT}\" stroke-width=\"1.5\"/>\n"
         ));
     }
-    fn frame(&mut self, place: (f64, f64), size: (f64, f64), stroke: &str, more: &str) {
-        let [x, y, width, height] = [place.0, place.1, size.0, size.1].map(at);
+    fn rounded_rect(&mut self, place: (f64, f64), size: (f64, f64), stroke: &str, more: &str) {
+        let [x, y, width, height] = [place.0, place.1, size.0, size.1].map(coordinate);
         self.0.push_str(&format!(
             "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"8\" fill=\"none\" stroke=\"{stroke}\"{more}/>\n"
         ));
     }
     fn circle(&mut self, (x, y): (f64, f64), radius: f64, fill: &str, stroke: &str, more: &str) {
-        let (x, y, radius) = (at(x), at(y), at(radius));
+        let (x, y, radius) = (coordinate(x), coordinate(y), coordinate(radius));
         self.0.push_str(&format!(
             "<circle cx=\"{x}\" cy=\"{y}\" r=\"{radius}\" fill=\"{fill}\" stroke=\"{stroke}\"{more}/>\n"
         ));
     }
-    fn done(mut self) -> String {
+    fn finish(mut self) -> String {
         self.0.push_str("</svg>\n");
         self.0
     }
 }
 
-fn colour(legend: &[Legend], kind: u8) -> &'static str {
+fn colour(legend: &[LegendEntry], kind: u8) -> &'static str {
     let role = legend.get(usize::from(kind)).map_or("", |kind| kind.role.as_str());
     ROLES.iter().find(|(known, _)| *known == role).map_or(FAINT, |(_, colour)| colour)
 }
 
 /// A space-time diagram; `past` are events to be stressed, all others fade then.
 #[must_use]
-pub fn space_time(diagram: &SpaceTime, legend: &[Legend], title: &str, past: &[u64]) -> String {
+pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past: &[u64]) -> String {
     let height = TOP + LANE * diagram.lanes.len() as f64 + 8.0;
     let span = (diagram.to - diagram.from).max(1) as f64;
     let x = |time: u64| LEFT + (time as f64 - diagram.from as f64) / span * (WIDTH - LEFT - RIGHT);
-    let y = |node: u32| TOP + LANE * (row(&diagram.lanes, node) as f64 + 0.5);
+    let y = |node: u32| TOP + LANE * (lane_index(&diagram.lanes, node) as f64 + 0.5);
     let lost = diagram.arrows.iter().filter(|arrow| arrow.lost).count();
     let args = [
-        ("from", instant(diagram.from)),
-        ("to", instant(diagram.to)),
+        ("from", format_time(diagram.from)),
+        ("to", format_time(diagram.to)),
         ("nodes", diagram.lanes.len().to_string()),
         ("events", diagram.events.len().to_string()),
         ("messages", diagram.arrows.len().to_string()),
         ("lost", lost.to_string()),
     ];
-    let mut out = Picture::new(WIDTH, height, title, &say("svg-space-time", &args));
+    let mut out = SvgWriter::new(WIDTH, height, title, &translate("svg-space-time", &args));
     for tick in 0..=TICKS {
         let time = diagram.from + (span * tick as f64 / TICKS as f64) as u64;
         out.line((x(time), TOP - 8.0), (x(time), height - 8.0), LINE, "");
-        out.words((x(time), TOP - 14.0), &instant(time), FAINT, " text-anchor=\"middle\"");
+        out.text((x(time), TOP - 14.0), &format_time(time), FAINT, " text-anchor=\"middle\"");
     }
     for lane in &diagram.lanes {
         let y = y(lane.node);
-        out.words((LEFT - 12.0, y + 4.0), &lane.name, INK, " text-anchor=\"end\" font-weight=\"600\"");
+        out.text((LEFT - 12.0, y + 4.0), &lane.name, INK, " text-anchor=\"end\" font-weight=\"600\"");
         if let Some(born) = lane.born.filter(|born| *born < diagram.to) {
             out.line((x(born).max(LEFT), y), (WIDTH - RIGHT, y), FAINT, "");
         }
@@ -151,7 +155,7 @@ pub fn space_time(diagram: &SpaceTime, legend: &[Legend], title: &str, past: &[u
             out.line((x(*from), y), (x(*to), y), FAULT, " stroke-width=\"5\" stroke-opacity=\"0.35\"");
         }
     }
-    let words = lasting::draw(&mut out, diagram, &x, &y);
+    let words = intervals::draw(&mut out, diagram, &x, &y);
     let known = |event: u64| past.binary_search(&event).is_ok();
     for arrow in &diagram.arrows {
         let (from, to) = ((x(arrow.sent), y(arrow.from)), (x(arrow.at), y(arrow.to)));
@@ -164,7 +168,7 @@ pub fn space_time(diagram: &SpaceTime, legend: &[Legend], title: &str, past: &[u
         let opacity = if faded { " opacity=\"0.2\"" } else { "" };
         if arrow.held.is_some() {
             // To the cut, a rest there, and on once it is sent again.
-            let (points, arrives) = arrow.way(x, y);
+            let (points, arrives) = arrow.path(x, y);
             let within = |(at, y): (f64, f64)| (at.clamp(LEFT, WIDTH - RIGHT), y);
             let points: Vec<(f64, f64)> = points.into_iter().map(within).collect();
             let ink = if arrow.lost { FAINT } else { colour(legend, arrow.kind) };
@@ -196,21 +200,21 @@ pub fn space_time(diagram: &SpaceTime, legend: &[Legend], title: &str, past: &[u
     for dot in diagram.events.iter().filter(|dot| dot.node == u32::MAX) {
         out.line((x(dot.time), TOP - 8.0), (x(dot.time), height - 8.0), FAULT, " stroke-dasharray=\"5 3\"");
     }
-    lasting::words(&mut out, &words);
-    out.done()
+    draw_labels(&mut out, &words);
+    out.finish()
 }
 
 /// The stage at one instant: nodes where their layout puts them, messages on their way.
 #[must_use]
-pub fn stage(frame: &Frame, legend: &[Legend], title: &str) -> String {
+pub fn stage(frame: &Frame, legend: &[LegendEntry], title: &str) -> String {
     let (width, height) = (900.0, 600.0);
     let names: Vec<&str> = there(frame).map(|node| node.name_in_words.as_str()).collect();
     let args = [
-        ("at", instant(frame.time)),
+        ("at", format_time(frame.time)),
         ("messages", frame.messages.len().to_string()),
         ("nodes", names.join("; ")),
     ];
-    let mut out = Picture::new(width, height, title, &say("svg-stage", &args));
+    let mut out = SvgWriter::new(width, height, title, &translate("svg-stage", &args));
     let places = places(frame, width, height);
     let place = |id: u32| places.get(&id).map_or((0.0, 0.0), |place| place.at);
     let mut links: Vec<(u32, u32)> = Vec::new();
@@ -223,9 +227,8 @@ pub fn stage(frame: &Frame, legend: &[Legend], title: &str) -> String {
             out.line(place(link.0), place(link.1), LINE, "");
         }
     }
-    let cut = |link: &&LinkFrame| {
-        link.state == "cut" && [link.from, link.to].iter().all(|id| places.contains_key(id))
-    };
+    let cut =
+        |link: &&LinkFrame| link.is_cut() && [link.from, link.to].iter().all(|id| places.contains_key(id));
     for link in frame.links.iter().filter(cut) {
         out.line(place(link.from), place(link.to), FAULT, " stroke-dasharray=\"2 5\"");
     }
@@ -251,36 +254,37 @@ pub fn stage(frame: &Frame, legend: &[Legend], title: &str) -> String {
             out.circle(here, 5.0, colour(legend, message.kind), "#ffffff", "");
         }
     }
-    for group in frame.groups.iter().filter(|group| frame.layout == "tiers" && group.nodes.len() > 1) {
+    for group in frame.groups.iter().filter(|group| frame.layout() == Layout::Tiers && group.nodes.len() > 1)
+    {
         let mut within = group.nodes.iter().filter_map(|id| places.get(id));
         let Some(Place { at: first, room }) = within.next() else { continue };
         let last = within.next_back().map_or(first.1, |place| place.at.1);
         let more = if group.awaited { " stroke-dasharray=\"5 4\" stroke-width=\"2\"" } else { "" };
         let (around, tall) = ((first.0 - 34.0, first.1 - room * 0.45), last - first.1 + room * 0.9);
-        out.frame(around, (68.0, tall), if group.awaited { INK } else { LINE }, more);
+        out.rounded_rect(around, (68.0, tall), if group.awaited { INK } else { LINE }, more);
         let beside = (around.0 - 8.0, (first.1 + last) / 2.0 + 4.0);
-        out.words(beside, &group.label, INK, " text-anchor=\"end\"");
+        out.text(beside, &group.label, INK, " text-anchor=\"end\"");
     }
     for node in there(frame) {
         let Some(Place { at: here, room }) = places.get(&node.id).copied() else { continue };
         // In a crowd nodes are smaller, and lose their words.
         let radius = (room * 0.42).min(24.0);
-        let down = node.status == "crashed";
+        let down = node.status() == NodeStatus::Crashed;
         let more = if down { " stroke-dasharray=\"4 4\"" } else { " stroke-width=\"1.5\"" };
         out.circle(here, radius, "#ffffff", if down { FAINT } else { INK }, more);
         if node.mark.starts_with("leader") {
             out.circle(here, radius + 4.0, "none", INK, more);
         }
         if radius > 9.0 {
-            out.words((here.0, here.1 + 4.0), &node.name, INK, " text-anchor=\"middle\" font-weight=\"600\"");
+            out.text((here.0, here.1 + 4.0), &node.name, INK, " text-anchor=\"middle\" font-weight=\"600\"");
         }
         if room > 76.0 {
-            let below = if node.status == "up" { &node.state } else { &node.status };
-            out.words((here.0, here.1 + 44.0), below, FAINT, " text-anchor=\"middle\"");
-            out.words((here.0, here.1 + 58.0), &node.caption, FAINT, " text-anchor=\"middle\"");
+            let below = if node.status() == NodeStatus::Up { &node.state } else { &node.status };
+            out.text((here.0, here.1 + 44.0), below, FAINT, " text-anchor=\"middle\"");
+            out.text((here.0, here.1 + 58.0), &node.caption, FAINT, " text-anchor=\"middle\"");
         }
     }
-    out.done()
+    out.finish()
 }
 
 /// With more servers than this the cuts of a partition would hide them.
@@ -288,7 +292,7 @@ const FEW: usize = 12;
 
 /// The nodes that are there: spare ones have not joined, or have left.
 fn there(frame: &Frame) -> impl Iterator<Item = &NodeFrame> {
-    frame.nodes.iter().filter(|node| node.status != "absent")
+    frame.nodes.iter().filter(|node| node.is_present())
 }
 
 /// Where a node stands, and how far it is to the next.
@@ -300,7 +304,7 @@ struct Place {
 
 /// Where nodes stand: in columns by tier, or servers on a circle and clients at the left.
 fn places(frame: &Frame, width: f64, height: f64) -> BTreeMap<u32, Place> {
-    let tiers = frame.layout == "tiers";
+    let tiers = frame.layout() == Layout::Tiers;
     let column = |tier: u8| there(frame).filter(move |node| node.tier == tier).count().max(1) as f64;
     let most = f64::from(there(frame).map(|node| node.tier).max().unwrap_or(0).max(1));
     let servers = there(frame).filter(|node| !node.client).count().max(1) as f64;

@@ -1,0 +1,14 @@
+//! What a scenario can be built from, and what can be said about a scenario without running it.
+//!
+//! [`declarations`] lists the systems, parameters and faults, [`params`] and [`defaults`] supply their values, and [`gallery`]
+//! holds ready-made scenarios. [`advice`] and [`no_op_faults`] point out settings and faults that are unlikely to do what the
+//! user wants. [`ids`] maps the string ids in frames and reports to enums.
+
+pub mod advice;
+pub mod declarations;
+pub mod defaults;
+pub mod gallery;
+pub mod ids;
+pub mod no_op_faults;
+pub mod params;
+mod promises;

@@ -1,0 +1,17 @@
+//! Turns a run into data that frontends display, and into files for other programs.
+//!
+//! [`frame`] is the cluster at one moment. [`charts`], [`event_log`] and [`spacetime`] show it over time, [`causality`] and
+//! [`node_diff`] explain single events, and [`report`] and [`export`] produce output for other programs.
+
+pub mod breakpoint_choices;
+pub mod causality;
+pub mod charts;
+pub mod event_log;
+pub mod export;
+pub mod frame;
+pub mod node_diff;
+pub mod report;
+pub mod share;
+pub mod spacetime;
+mod thumbnail;
+pub(crate) mod trace_window;

@@ -1,0 +1,44 @@
+//! Estimates an experiment's memory use and keeps it within a budget.
+
+use crate::run::experiment::Experiment;
+
+impl Experiment {
+    /// The approximate size of everything kept about the run: snapshots, trace, samples, event log and history.
+    #[must_use]
+    pub fn memory_bytes(&self) -> usize {
+        self.time_travel.snapshots.bytes() + self.recording_bytes([].into_iter())
+    }
+
+    /// The approximate size of a snapshot taken at the cursor.
+    #[must_use]
+    pub fn snapshot_bytes(&self) -> usize {
+        self.simulation.footprint()
+    }
+
+    /// The part of [`Self::memory_bytes`] that is not shared with any of `others`.
+    pub(crate) fn unshared_memory_bytes<'a>(
+        &'a self,
+        others: impl Iterator<Item = &'a Self> + Clone,
+    ) -> usize {
+        let other_snapshots = others.clone().map(|other| &other.time_travel.snapshots);
+        self.time_travel.snapshots.unshared_bytes(other_snapshots) + self.recording_bytes(others)
+    }
+
+    /// Sets the limit for [`Self::memory_bytes`], and drops snapshots to meet it.
+    pub(crate) fn set_memory_budget(&mut self, bytes: usize) {
+        self.time_travel.budget = bytes;
+        self.rebalance_memory();
+    }
+
+    /// Shrinks the snapshots' share of the budget as the recording grows.
+    pub(super) fn rebalance_memory(&mut self) {
+        self.time_travel.rebalance(self.recording_bytes([].into_iter()));
+    }
+
+    /// The size of everything except the snapshots, without the parts of the event log that are shared with `others`.
+    fn recording_bytes<'a>(&'a self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
+        self.recorder.bytes(others.map(|other| &other.recorder))
+            + size_of_val(self.instance().history().records())
+            + self.simulation.core().trace.most()
+    }
+}

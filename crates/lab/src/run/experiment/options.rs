@@ -1,0 +1,22 @@
+//! The features of an experiment that can be turned off for speed.
+
+/// Selects what an experiment records and watches. No option changes the course of a run.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Options {
+    /// Keep the event log and take samples.
+    pub record_details: bool,
+    /// Take snapshots. Without them, seeking backward replays the run from its start.
+    pub take_snapshots: bool,
+    /// Evaluate the system's invariants after each event.
+    pub watch_invariants: bool,
+}
+
+impl Options {
+    /// For interactive use.
+    pub(super) const FULL: Self = Self { record_details: true, take_snapshots: true, watch_invariants: true };
+    /// For measurements.
+    pub(super) const LIGHTWEIGHT: Self =
+        Self { record_details: false, take_snapshots: false, watch_invariants: false };
+    /// For runs that are graded and then discarded.
+    pub(super) const SWEEP: Self = Self { watch_invariants: true, ..Self::LIGHTWEIGHT };
+}

@@ -1,0 +1,110 @@
+//! [`Instance`]: one system within an experiment.
+
+use std::ops::Range;
+
+use netsplit_checker::History;
+use netsplit_protocols::registry::Algorithm;
+use netsplit_sim::declare::{Promise, Settings};
+
+use crate::run::checker::OnlineChecker;
+use crate::run::experiment::options::Options;
+use crate::run::monitors::lost_writes::LostWriteMonitor;
+use crate::run::monitors::unreachable_keys::UnreachableKeyMonitor;
+
+/// One system within an experiment: its configuration, its nodes, and what its clients have seen.
+///
+/// An experiment currently has exactly one instance.
+#[derive(Clone)]
+pub struct Instance {
+    name: String,
+    algorithm: &'static Algorithm,
+    settings: Settings,
+    nodes: Range<u32>,
+    pub(super) history: History,
+    checker: OnlineChecker,
+    /// `None` if monitors are off, or if the system declares no promise about durability.
+    pub(super) lost_writes: Option<LostWriteMonitor>,
+    /// `None` if monitors are off.
+    pub(super) unreachable_keys: Option<UnreachableKeyMonitor>,
+}
+
+impl Instance {
+    pub(super) fn new(
+        algorithm: &'static Algorithm,
+        settings: Settings,
+        nodes: Range<u32>,
+        options: Options,
+    ) -> Self {
+        // Monitors are polled when a sample is taken, so they need samples.
+        let is_monitored = options.watch_invariants && options.record_details;
+        let declares_durability =
+            (algorithm.promises)(&settings).iter().any(|promise| promise.id == "durable");
+        Self {
+            name: algorithm.id.to_owned(),
+            algorithm,
+            settings,
+            nodes,
+            history: History::new(),
+            checker: OnlineChecker::new(algorithm),
+            lost_writes: (is_monitored && declares_durability).then(LostWriteMonitor::default),
+            unreachable_keys: is_monitored.then(UnreachableKeyMonitor::default),
+        }
+    }
+
+    /// The name of the instance. A scenario's only system is named after its algorithm's id.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// The algorithm that the instance runs.
+    #[must_use]
+    pub fn algorithm(&self) -> &'static Algorithm {
+        self.algorithm
+    }
+
+    /// The values of the algorithm's parameters, without the overrides for single nodes.
+    #[must_use]
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// The indices of the instance's nodes in the simulation, including its clients and spare nodes.
+    #[must_use]
+    pub fn nodes(&self) -> Range<u32> {
+        self.nodes.clone()
+    }
+
+    /// The promises that the algorithm declares under these settings.
+    #[must_use]
+    pub fn promises(&self) -> Vec<Promise> {
+        (self.algorithm.promises)(&self.settings)
+    }
+
+    /// The operations of the instance's clients, up to the frontier.
+    #[must_use]
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+
+    pub(crate) fn checker(&self) -> &OnlineChecker {
+        &self.checker
+    }
+
+    /// Checks new history records for about `steps` steps. Returns whether the checker has caught up.
+    pub(super) fn run_checker(&mut self, steps: u64) -> bool {
+        self.checker.feed(&self.history, steps)
+    }
+
+    /// Cuts the history back to `history_len` records, and forgets whatever was found after event number `event`.
+    pub(super) fn rewind(&mut self, history_len: usize, event: u64) {
+        self.history.truncate(history_len);
+        self.checker.truncate(self.history.records().len());
+        if let Some(monitor) = &mut self.lost_writes {
+            monitor.rewind(event);
+        }
+        if let Some(monitor) = &mut self.unreachable_keys {
+            monitor.rewind(event);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+//! Everything that is recorded while a run advances: the event log, periodic samples, and metrics of client operations.
+
+mod chunked_list;
+pub(crate) mod metrics;
+mod processes;
+pub(crate) mod recorder;
+pub(crate) mod records;
+pub(crate) mod write_outage;
+
+pub use metrics::{Latency, Operations, bucket_width};
+pub use write_outage::WriteOutage;

@@ -1,0 +1,57 @@
+//! The state that lets an experiment revisit its past.
+//!
+//! Because runs are deterministic, any earlier moment can be reproduced by restoring one of the [`snapshots`] and simulating
+//! forward. A [`replay`] does so on a separate copy, which leaves the experiment's cursor in place.
+
+pub(crate) mod replay;
+pub(crate) mod snapshots;
+
+use netsplit_sim::Simulation;
+
+use crate::run::recording::recorder::Checkpoint;
+use snapshots::{MEMORY_BUDGET, Snapshot, Snapshots};
+
+/// A position in a run. Time alone is not enough, because several events can happen at the same time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Position {
+    /// The number of events processed.
+    pub events: u64,
+    /// The simulated time (ns).
+    pub now: u64,
+}
+
+/// How far a run has been simulated, and the snapshots that lead back from there.
+#[derive(Clone)]
+pub(crate) struct TimeTravel {
+    pub snapshots: Snapshots,
+    /// The furthest position that has been simulated and recorded.
+    pub frontier: Position,
+    /// The resource limit that ended the run at the frontier, if any.
+    pub limit: Option<&'static str>,
+    /// The memory that the snapshots and the recording may use together (bytes).
+    pub budget: usize,
+}
+
+impl TimeTravel {
+    /// Starts with a snapshot of the simulation at time 0.
+    pub(super) fn new(simulation: &dyn Simulation, checkpoint: Checkpoint) -> Self {
+        Self {
+            snapshots: Snapshots::new(simulation, checkpoint),
+            frontier: Position { events: 0, now: 0 },
+            limit: None,
+            budget: MEMORY_BUDGET,
+        }
+    }
+
+    /// Moves the frontier back to `snapshot`, and drops all later snapshots.
+    pub(super) fn truncate(&mut self, snapshot: &Snapshot) {
+        self.snapshots.truncate(snapshot);
+        self.frontier = Position { events: snapshot.events, now: snapshot.now };
+        self.limit = None;
+    }
+
+    /// Gives the snapshots the part of the budget that the recording leaves free.
+    pub(super) fn rebalance(&mut self, recording_bytes: usize) {
+        self.snapshots.set_budget(self.budget.saturating_sub(recording_bytes));
+    }
+}

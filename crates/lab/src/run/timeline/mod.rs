@@ -1,0 +1,69 @@
+//! The timeline of a run: the scenario's faults, actions and operations, in the order in which they happen.
+//!
+//! An entry is handed to the simulator only when the run is about to reach its time. Entries are ordered by time, then by
+//! kind, then by their position in the document. A fault that is injected 1 ns after the cursor therefore takes the same place
+//! as it would in a document, and a recorded session replays exactly.
+
+pub(crate) mod entry;
+pub(crate) mod faults;
+pub(crate) mod leader;
+pub(crate) mod recovery;
+pub(crate) mod resolve;
+
+use netsplit_sim::NodeId;
+
+use entry::{Entry, Origin};
+pub use faults::FaultBlock;
+use resolve::{Resolver, resolve_entries};
+
+/// The scheduled inputs of a run, and how many of them the simulator has received.
+#[derive(Clone)]
+pub(crate) struct Timeline {
+    pub entries: Vec<Entry>,
+    /// The number of entries that have been handed to the simulation at the cursor.
+    pub scheduled: usize,
+    /// The node that each fault on the leader has hit up to the frontier, as (entry index, node).
+    pub leader_hits: Vec<(usize, NodeId)>,
+    /// The names of the servers that exist from the start. Chaos entries pick their targets among them.
+    servers: Vec<String>,
+}
+
+impl Timeline {
+    pub(super) fn new(resolver: &Resolver<'_>) -> Self {
+        let servers = resolver.servers();
+        Self { entries: resolve_entries(resolver, &servers), scheduled: 0, leader_hits: Vec::new(), servers }
+    }
+
+    /// Resolves the entries again after a change to the scenario. The entries already scheduled must be unchanged.
+    pub(super) fn rebuild(&mut self, resolver: &Resolver<'_>) {
+        self.entries = resolve_entries(resolver, &self.servers);
+    }
+
+    /// The time of the first entry that has not been scheduled yet (ns).
+    pub(super) fn next_time(&self) -> Option<u64> {
+        self.entries.get(self.scheduled).map(|entry| entry.at)
+    }
+
+    /// Counts the next entry as scheduled. `leader` is the node that it hit, if it targets the leader.
+    pub(super) fn mark_scheduled(&mut self, leader: Option<NodeId>) {
+        if let (Some(leader), None) = (leader, self.leader_hit(self.scheduled)) {
+            self.leader_hits.push((self.scheduled, leader));
+        }
+        self.scheduled += 1;
+    }
+
+    /// Forgets the leaders hit by entries that are no longer scheduled, because a changed run may elect others.
+    pub(super) fn forget_unscheduled_hits(&mut self) {
+        self.leader_hits.retain(|(entry, _)| *entry < self.scheduled);
+    }
+
+    /// The leader that the entry with this index hit, once the run has reached it.
+    fn leader_hit(&self, entry: usize) -> Option<NodeId> {
+        self.leader_hits.iter().find(|(hit, _)| *hit == entry).map(|(_, node)| *node)
+    }
+
+    /// The part of the scenario that the entry with this index came from.
+    pub(crate) fn origin(&self, entry: u32) -> Option<Origin> {
+        self.entries.get(entry as usize).map(|entry| entry.origin)
+    }
+}
