@@ -28,12 +28,12 @@ impl Default for Camera {
 
 impl Camera {
     /// Where a point of the layout appears.
-    pub fn to_screen(&self, (x, y): (f64, f64)) -> (f64, f64) {
+    pub fn to_screen(self, (x, y): (f64, f64)) -> (f64, f64) {
         (x * self.zoom + self.x, y * self.zoom + self.y)
     }
 
     /// Which point of the layout appears there.
-    pub fn to_layout(&self, (x, y): (f64, f64)) -> (f64, f64) {
+    pub fn to_layout(self, (x, y): (f64, f64)) -> (f64, f64) {
         ((x - self.x) / self.zoom, (y - self.y) / self.zoom)
     }
 
