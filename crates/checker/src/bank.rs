@@ -1,30 +1,34 @@
-//! Money that is only moved between accounts: every read of all of them sees the same sum, and none below zero.
+//! The bank invariant: transfers only move money, so every read of all accounts must see the same total and
+//! no negative balance.
 //!
-//! Amounts are whole numbers of whatever unit the caller has. The history is judged as it comes in, in constant memory.
+//! Amounts are integers in a unit of the caller's choice. Reads are checked one at a time, so memory use does
+//! not grow with the history.
 
-/// What is expected.
+pub use crate::compat::bank::*;
+
+/// The invariants to check.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Rules {
-    /// The sum; that of the first read if it is not known.
+    /// The expected sum of all balances. If `None`, the first read determines it.
     pub total: Option<i128>,
-    /// Whether an account may fall below zero.
+    /// Whether negative balances are allowed.
     pub negative: bool,
 }
 
-/// What is wrong with a read.
+/// The way in which a read violates the [`Rules`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Wrong {
-    /// There are accounts that the first read did not have.
+pub enum Violation {
+    /// The read returned these accounts, which the first read did not have.
     Accounts(Vec<u32>),
-    /// There are accounts without a balance.
+    /// The read returned no balance for these accounts.
     Missing(Vec<u32>),
-    /// The sum is this.
+    /// The balances add up to this unexpected total.
     Total(i128),
-    /// There are accounts below zero.
+    /// These accounts have a negative balance.
     Negative(Vec<u32>),
 }
 
-/// A bank whose reads are judged one after the other.
+/// Checks a sequence of reads against the [`Rules`].
 #[derive(Clone, Debug, Default)]
 pub struct Bank {
     rules: Rules,
@@ -33,44 +37,45 @@ pub struct Bank {
 }
 
 impl Bank {
-    /// One of which nothing was read yet.
+    /// Creates a checker that has seen no reads.
     #[must_use]
     pub fn new(rules: Rules) -> Self {
         Self { rules, accounts: None, total: rules.total }
     }
 
-    /// The sum that all reads must see, once it is known.
+    /// The total that every read must see, once it is known.
     #[must_use]
     pub fn total(&self) -> Option<i128> {
         self.total
     }
 
-    /// Takes in a read of all accounts, each with its balance if it had one; what is wrong with it. Sums that do not fit
-    /// into an `i128` are held at its ends.
-    pub fn read(&mut self, balances: &[(u32, Option<i128>)]) -> Option<Wrong> {
-        let those = |wanted: &dyn Fn(&(u32, Option<i128>)) -> bool| -> Vec<u32> {
-            balances.iter().filter(|balance| wanted(balance)).map(|(account, _)| *account).collect()
+    /// Checks one read of all accounts, given as `(account, balance)` pairs. The sum saturates at the limits
+    /// of `i128`.
+    pub fn read(&mut self, balances: &[(u32, Option<i128>)]) -> Option<Violation> {
+        let accounts_where = |predicate: &dyn Fn(&(u32, Option<i128>)) -> bool| -> Vec<u32> {
+            balances.iter().filter(|balance| predicate(balance)).map(|(account, _)| *account).collect()
         };
         let accounts = self.accounts.get_or_insert_with(|| {
-            let mut all = those(&|_| true);
+            let mut all = accounts_where(&|_| true);
             all.sort_unstable();
             all
         });
         let sum = balances.iter().filter_map(|(_, balance)| *balance).fold(0_i128, i128::saturating_add);
-        let unknown = those(&|(account, _)| accounts.binary_search(account).is_err());
+        let unknown = accounts_where(&|(account, _)| accounts.binary_search(account).is_err());
         if !unknown.is_empty() {
-            return Some(Wrong::Accounts(unknown));
+            return Some(Violation::Accounts(unknown));
         }
-        let missing = those(&|(_, balance)| balance.is_none());
+        let missing = accounts_where(&|(_, balance)| balance.is_none());
         if !missing.is_empty() {
-            return Some(Wrong::Missing(missing));
+            return Some(Violation::Missing(missing));
         }
         if *self.total.get_or_insert(sum) != sum {
-            return Some(Wrong::Total(sum));
+            return Some(Violation::Total(sum));
         }
-        let negative =
-            those(&|(_, balance)| !self.rules.negative && balance.is_some_and(|balance| balance < 0));
-        (!negative.is_empty()).then_some(Wrong::Negative(negative))
+        let negative = accounts_where(&|(_, balance)| {
+            !self.rules.negative && balance.is_some_and(|balance| balance < 0)
+        });
+        (!negative.is_empty()).then_some(Violation::Negative(negative))
     }
 }
 
@@ -78,29 +83,29 @@ impl Bank {
 mod tests {
     use super::*;
 
-    fn read(bank: &mut Bank, balances: &[i128]) -> Option<Wrong> {
+    fn read(bank: &mut Bank, balances: &[i128]) -> Option<Violation> {
         let balances: Vec<(u32, Option<i128>)> = (0..).zip(balances.iter().copied().map(Some)).collect();
         bank.read(&balances)
     }
 
     #[test]
-    fn the_first_read_says_what_there_is() {
+    fn the_first_read_sets_the_accounts_and_the_total() {
         let mut bank = Bank::new(Rules::default());
         assert_eq!(bank.total(), None);
         assert_eq!(read(&mut bank, &[10, 90]), None);
         assert_eq!(read(&mut bank, &[15, 85]), None);
-        assert_eq!(read(&mut bank, &[15, 90]), Some(Wrong::Total(105)));
-        assert_eq!(read(&mut bank, &[-1, 101]), Some(Wrong::Negative(vec![0])));
-        assert_eq!(read(&mut bank, &[50, 50, 0]), Some(Wrong::Accounts(vec![2])));
-        assert_eq!(bank.read(&[(0, Some(100)), (1, None)]), Some(Wrong::Missing(vec![1])));
-        // An account that is left out is missed by its money.
-        assert_eq!(read(&mut bank, &[50]), Some(Wrong::Total(50)));
+        assert_eq!(read(&mut bank, &[15, 90]), Some(Violation::Total(105)));
+        assert_eq!(read(&mut bank, &[-1, 101]), Some(Violation::Negative(vec![0])));
+        assert_eq!(read(&mut bank, &[50, 50, 0]), Some(Violation::Accounts(vec![2])));
+        assert_eq!(bank.read(&[(0, Some(100)), (1, None)]), Some(Violation::Missing(vec![1])));
+        // An omitted account shows up as a wrong total.
+        assert_eq!(read(&mut bank, &[50]), Some(Violation::Total(50)));
     }
 
     #[test]
-    fn a_total_that_is_said_holds_for_the_first_read_too() {
+    fn a_configured_total_applies_to_the_first_read() {
         let mut bank = Bank::new(Rules { total: Some(100), negative: true });
-        assert_eq!(read(&mut bank, &[10, 80]), Some(Wrong::Total(90)));
+        assert_eq!(read(&mut bank, &[10, 80]), Some(Violation::Total(90)));
         assert_eq!(read(&mut bank, &[-10, 110]), None);
     }
 }

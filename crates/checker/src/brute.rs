@@ -1,74 +1,77 @@
-//! The definition of linearizability, tried out: every order, and every subset of the operations whose outcome is
-//! unknown. Slow, and simple enough to be believed; everything faster is compared with it.
+//! A brute-force linearizability checker that follows the definition directly.
+//!
+//! It tries every order of the operations and every subset of those with an unknown outcome. That takes
+//! exponential time, but the code is easy to trust, so it serves as the oracle for the faster checkers.
 
 use crate::linear::{End, Op, Ops};
 use crate::model::{Action, Model};
 
-/// A state in full.
+/// The complete state of a key. Unlike the fast checker, this one never merges states.
 #[derive(Clone, PartialEq, Eq)]
 enum State {
     Value(u32),
     Text(String),
 }
 
-/// Whether some order explains the operations on one key.
+/// Returns whether the operations on one key are linearizable.
 #[must_use]
 pub fn linearizable(ops: &Ops, model: Model) -> bool {
-    // What failed did not happen; what only observes and was not answered says nothing.
+    // Failed operations had no effect, and a read without a response constrains nothing.
     let ops: Vec<&Op> =
-        ops.list().iter().filter(|op| op.counts() && !matches!(op.end, End::Failed(_))).collect();
+        ops.list().iter().filter(|op| op.is_relevant() && !matches!(op.end, End::Failed(_))).collect();
     let state = match model {
         Model::Register => State::Value(0),
         Model::Kv(_) => State::Text(String::new()),
     };
-    place(&ops, model, &state)
+    can_linearize(&ops, model, &state)
 }
 
-/// The first operation whose end makes what is known by then inexplicable.
+/// Returns the operation whose completion ends the shortest non-linearizable prefix.
 #[must_use]
 pub fn first_violation(ops: &Ops, model: Model) -> Option<usize> {
-    let ends = ops.order().iter().filter(|entry| *entry % 2 == 1).map(|entry| (entry / 2) as usize);
+    let ends =
+        ops.endpoints().iter().filter(|endpoint| endpoint.is_completion()).map(|endpoint| endpoint.op());
     ends.filter_map(|op| match ops.list()[op].end {
-        End::Done(at) | End::Failed(at) => Some((op, at)),
+        End::Done(position) | End::Failed(position) => Some((op, position)),
         End::Unknown => None,
     })
-    .find(|(_, at)| !linearizable(&ops.prefix(*at), model))
+    .find(|(_, position)| !linearizable(&ops.prefix(*position), model))
     .map(|(op, _)| op)
 }
 
-/// Whether the rest can follow this state.
-fn place(rest: &[&Op], model: Model, state: &State) -> bool {
-    let done = |op: &&Op| match op.end {
-        End::Done(at) => Some(at),
+/// Returns whether the `remaining` operations can be linearized starting from `state`.
+fn can_linearize(remaining: &[&Op], model: Model, state: &State) -> bool {
+    let completion = |op: &&Op| match op.end {
+        End::Done(position) => Some(position),
         _ => None,
     };
-    // Nothing comes after something that it ended before.
-    let Some(first_end) = rest.iter().filter_map(done).min() else { return true };
-    (0..rest.len()).filter(|next| rest[*next].begin < first_end).any(|next| {
-        let mut others = rest.to_vec();
+    // Only an operation that was invoked before the earliest remaining completion can go next.
+    let Some(first_end) = remaining.iter().filter_map(completion).min() else { return true };
+    (0..remaining.len()).filter(|next| remaining[*next].begin < first_end).any(|next| {
+        let mut others = remaining.to_vec();
         let op = others.remove(next);
-        apply(op.action, model, state).is_some_and(|state| place(&others, model, &state))
+        apply(op.action, model, state).is_some_and(|state| can_linearize(&others, model, &state))
     })
 }
 
 fn apply(action: Action, model: Model, state: &State) -> Option<State> {
     let holds = |value: u32| match (state, model) {
-        (State::Text(text), Model::Kv(names)) => text == names.text(value),
-        (State::Value(held), _) => *held == value,
+        (State::Text(text), Model::Kv(interner)) => text == interner.text(value),
+        (State::Value(current), _) => *current == value,
         (State::Text(_), Model::Register) => false,
     };
-    let put = |value: u32| match model {
-        Model::Kv(names) => State::Text(names.text(value).to_owned()),
+    let state_of = |value: u32| match model {
+        Model::Kv(interner) => State::Text(interner.text(value).to_owned()),
         Model::Register => State::Value(value),
     };
     match action {
         Action::Read(value) => holds(value).then(|| state.clone()),
         Action::Differs(value) => (!holds(value)).then(|| state.clone()),
-        Action::Write(value) => Some(put(value)),
-        Action::Cas(old, new) => holds(old).then(|| put(new)),
-        Action::Append(piece) => match (state, model) {
-            (State::Text(text), Model::Kv(names)) => {
-                Some(State::Text(format!("{text}{}", names.text(piece))))
+        Action::Write(value) => Some(state_of(value)),
+        Action::Cas(old, new) => holds(old).then(|| state_of(new)),
+        Action::Append(suffix) => match (state, model) {
+            (State::Text(text), Model::Kv(interner)) => {
+                Some(State::Text(format!("{text}{}", interner.text(suffix))))
             }
             _ => None,
         },

@@ -1,59 +1,63 @@
-//! Operation histories, in the convention that Jepsen and Maelstrom share: invocations and completions in the
-//! order of real time; a failure did not happen, an unknown outcome (or no completion) may take effect at any
-//! later time.
+//! Operation histories: invocations and completions in real-time order.
+//!
+//! Outcomes follow the convention of Jepsen and Maelstrom. A failed operation had no effect. An operation
+//! with an unknown outcome, or without a completion, is *pending*: it may take effect at any later time, or
+//! never.
 
 use std::sync::Arc;
 
-/// What a process asks of something else than a key with a value.
+pub use crate::compat::history::*;
+
+/// A call on an object that is not a register, such as a queue or a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Asked {
-    /// Which function; the caller gives them numbers.
+pub struct ObjectCall {
+    /// The function that is called, in the caller's own numbering.
     pub function: u8,
-    /// Which object.
+    /// The key of the object.
     pub key: u64,
-    /// What goes in.
+    /// The argument.
     pub value: u64,
-    /// Another object that it touches.
+    /// The key of a second object that the call touches.
     pub other: u64,
-    /// It belongs to no load: how long it waits says nothing of a server.
+    /// Whether the call is outside the regular workload, so that its latency says nothing about the server.
     pub aside: bool,
 }
 
-/// What a process asks.
+/// The request that a process makes when it invokes an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Call {
-    /// Reads a key.
+    /// Reads a register.
     Read {
-        /// Key.
+        /// The key to read.
         key: u64,
     },
-    /// Writes a value.
+    /// Writes a register.
     Write {
-        /// Key.
+        /// The key to write.
         key: u64,
-        /// Value; [`Call::NOTHING`] deletes the key.
+        /// The new value. [`Call::NOTHING`] deletes the key.
         value: u64,
     },
-    /// Writes `new` if the key holds `old` (`None`: nothing).
+    /// Compare-and-set (CAS): writes `new` if the register holds `old`.
     Cas {
-        /// Key.
+        /// The key to update.
         key: u64,
-        /// Expected.
+        /// The expected value. `None` expects the key to be absent.
         old: Option<u64>,
-        /// Written if so.
+        /// The value to write if the comparison succeeds.
         new: u64,
     },
-    /// Work without data: it counts for availability only.
+    /// A request that carries no data and only counts toward availability.
     Work,
-    /// Of another object: the models of keys with values do not see it, [`crate::spec`] has its own.
-    Other(Asked),
+    /// A call on another kind of object. The register checkers ignore it; see [`crate::spec`].
+    Other(ObjectCall),
 }
 
 impl Call {
-    /// What a deletion writes: afterwards nothing is there to be read.
+    /// The value that a deletion writes. Later reads find the key absent.
     pub const NOTHING: u64 = u64::MAX;
 
-    /// The key, if it touches one.
+    /// The key of the register that the call accesses, if any.
     #[must_use]
     pub fn key(&self) -> Option<u64> {
         match self {
@@ -63,16 +67,16 @@ impl Call {
     }
 }
 
-/// Why an operation did not succeed, in words.
+/// The reason why an operation did not succeed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
-    /// No answer in time.
+    /// No response arrived in time.
     Timeout,
-    /// Connection refused or reset.
+    /// The connection was refused or reset.
     Refused,
-    /// The server answered with an error.
+    /// The server responded with an error.
     Error,
-    /// No quorum, no leader, no authority.
+    /// The server had no quorum, no leader or no authority to serve the request.
     Unavailable,
     /// A queue was full.
     Overload,
@@ -81,11 +85,11 @@ pub enum Cause {
 }
 
 impl Cause {
-    /// All of them.
+    /// Every cause, in declaration order.
     pub const ALL: [Self; 6] =
         [Self::Timeout, Self::Refused, Self::Error, Self::Unavailable, Self::Overload, Self::ClientCrash];
 
-    /// Its name in reports.
+    /// The identifier used in reports.
     #[must_use]
     pub fn id(self) -> &'static str {
         match self {
@@ -99,48 +103,49 @@ impl Cause {
     }
 }
 
-/// How an operation ended.
+/// The result of an operation, as its client saw it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// Done; a read carries its value (`None`: nothing there), a cas 1 or 0.
+    /// The operation succeeded. A read carries its value (`None` if the key is absent). A CAS carries 1 if it
+    /// swapped and 0 if the comparison failed.
     Ok(Option<u64>),
-    /// Did not happen.
+    /// The operation definitely had no effect.
     Fail(Cause),
-    /// May have happened, or may yet.
+    /// The operation may have taken effect, or may still do so.
     Unknown(Cause),
 }
 
-/// A line of a history.
+/// The start or the end of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// An operation begins.
+    /// A process invokes an operation.
     Invoke(Call),
-    /// The operation whose invocation is the record at `invoke` ends.
+    /// An operation completes.
     Complete {
         /// Index of the invocation in [`History::records`].
         invoke: usize,
-        /// How.
+        /// The result that the client saw.
         outcome: Outcome,
     },
 }
 
-/// A record: who, when, what.
+/// One entry of a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
-    /// The process. One whose operation has an unknown outcome never acts again under this number.
+    /// The client process. After an unknown outcome, a client must continue under a new process number.
     pub process: u64,
-    /// When (ns); informative, the order of records is what counts.
+    /// The time in nanoseconds. Real-time order is defined by the order of the records, not by this field.
     pub time: u64,
-    /// Number of the run's event that caused it, for prefixes.
+    /// The number of the simulation event that produced the record. See [`History::prefix`].
     pub event: u64,
-    /// What.
+    /// The invocation or completion.
     pub what: Event,
 }
 
 impl Record {
-    /// Whether the operation that ends here was answered; nothing where one begins.
+    /// For a completion, returns whether the operation succeeded. Returns `None` for an invocation.
     #[must_use]
-    pub fn ended(&self) -> Option<bool> {
+    pub fn succeeded(&self) -> Option<bool> {
         match &self.what {
             Event::Invoke(_) => None,
             Event::Complete { outcome, .. } => Some(matches!(outcome, Outcome::Ok(_))),
@@ -148,71 +153,71 @@ impl Record {
     }
 }
 
-/// A history.
+/// The invocations and completions of all clients, in real-time order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
     records: Vec<Record>,
-    /// What was asked or answered that takes more than a word, by record.
+    /// List-valued arguments and results with the index of their record, sorted by that index.
     lists: Vec<(usize, Arc<[u64]>)>,
 }
 
 impl History {
-    /// An empty one.
+    /// Creates an empty history.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// All records, in the order of real time.
+    /// All records, in real-time order.
     #[must_use]
     pub fn records(&self) -> &[Record] {
         &self.records
     }
 
-    /// The records up to this event of the run.
+    /// The records up to and including the given simulation event.
     #[must_use]
     pub fn prefix(&self, event: u64) -> &[Record] {
         &self.records[..self.records.partition_point(|record| record.event <= event)]
     }
 
-    /// Records that an operation begins; the answer names it for [`History::complete`].
+    /// Records an invocation and returns its index, to be passed to [`History::complete`].
     pub fn invoke(&mut self, process: u64, call: Call, time: u64, event: u64) -> usize {
         self.records.push(Record { process, time, event, what: Event::Invoke(call) });
         self.records.len() - 1
     }
 
-    /// Records that the operation invoked at `invoke` ended.
+    /// Records the completion of the operation that was invoked at index `invoke`.
     pub fn complete(&mut self, invoke: usize, outcome: Outcome, time: u64, event: u64) {
         let process = self.records[invoke].process;
         self.records.push(Record { process, time, event, what: Event::Complete { invoke, outcome } });
     }
 
-    /// The last record asks or answers this list.
+    /// Attaches a list-valued argument or result to the most recent record.
     pub fn add_list(&mut self, list: Arc<[u64]>) {
         self.lists.push((self.records.len() - 1, list));
     }
 
-    /// The list that a record asks or answers; empty where there is none.
+    /// The list attached to the record at this index, or an empty slice.
     #[must_use]
     pub fn list(&self, record: usize) -> &[u64] {
-        self.lists.binary_search_by_key(&record, |list| list.0).map_or(&[], |at| &self.lists[at].1)
+        self.lists.binary_search_by_key(&record, |list| list.0).map_or(&[], |index| &self.lists[index].1)
     }
 
-    /// Forgets all but the first so many records.
-    pub fn truncate(&mut self, records: usize) {
-        self.records.truncate(records);
-        self.lists.truncate(self.lists.partition_point(|list| list.0 < records));
+    /// Keeps only the first `len` records.
+    pub fn truncate(&mut self, len: usize) {
+        self.records.truncate(len);
+        self.lists.truncate(self.lists.partition_point(|list| list.0 < len));
     }
 
-    /// Whether a record belongs to the load, and not to what somebody does for himself.
+    /// Returns whether a record belongs to the regular workload. See [`ObjectCall::aside`].
     #[must_use]
-    pub fn is_load(&self, record: &Record) -> bool {
-        !matches!(self.call(record), Some(Call::Other(Asked { aside: true, .. })))
+    pub fn is_workload(&self, record: &Record) -> bool {
+        !matches!(self.call(record), Some(Call::Other(ObjectCall { aside: true, .. })))
     }
 
-    /// The call that a record is about.
+    /// The call that a record invokes or completes.
     #[must_use]
-    pub fn call<'a>(&'a self, record: &'a Record) -> Option<&'a Call> {
+    pub fn call<'write>(&'write self, record: &'write Record) -> Option<&'write Call> {
         match &record.what {
             Event::Invoke(call) => Some(call),
             Event::Complete { invoke, .. } => match &self.records.get(*invoke)?.what {
@@ -230,10 +235,10 @@ mod tests {
     #[test]
     fn prefixes_and_truncation_go_by_event() {
         let mut history = History::new();
-        let a = history.invoke(0, Call::Write { key: 1, value: 7 }, 10, 3);
-        let b = history.invoke(1, Call::Read { key: 1 }, 12, 4);
-        history.complete(a, Outcome::Ok(None), 20, 9);
-        history.complete(b, Outcome::Unknown(Cause::Timeout), 30, 12);
+        let write = history.invoke(0, Call::Write { key: 1, value: 7 }, 10, 3);
+        let read = history.invoke(1, Call::Read { key: 1 }, 12, 4);
+        history.complete(write, Outcome::Ok(None), 20, 9);
+        history.complete(read, Outcome::Unknown(Cause::Timeout), 30, 12);
         assert_eq!(history.prefix(4).len(), 2);
         assert_eq!(history.prefix(11).len(), 3);
         assert_eq!(history.call(&history.records()[3]), Some(&Call::Read { key: 1 }));

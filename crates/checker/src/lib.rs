@@ -1,22 +1,57 @@
-//! Operation histories in, verdicts out. It knows no simulator.
+//! Consistency checkers for operation histories.
 //!
-//! - [`history`]: what clients did, in the order of real time;
-//! - [`model`]: the objects they talked to, as if only one client existed;
-//! - [`linear`]: whether there is an order that explains the answers, key by key;
-//! - [`live`]: the same for a history that grows, some steps at a time;
-//! - [`stream`]: one key of a history of any length, which forgets what is explained for good;
-//! - [`witness`]: why there is none, with as few operations as will do;
-//! - [`brute`]: the same, tried out in every order;
-//! - [`sequential`]: one order over all keys that keeps the order of each process;
-//! - [`session`]: what a session may rely on, over all keys;
-//! - [`transactions`]: cycles of dependencies among transactions, and what they rule out;
-//! - [`bank`]: whether money that is only moved stays the same;
-//! - [`spec`]: linearizability of other objects, by what each of them does: queue, log, set, counter, lock;
-//! - [`staleness`]: how old what was read is, lost updates, and whether replicas agree;
-//! - [`versions`]: the order of a key's versions, where somebody knows it.
+//! A *history* records the operations that clients invoked and the responses that they received. A checker
+//! decides whether a consistency model allows that history. If not, most checkers can produce a *witness*: a
+//! small set of operations that shows the violation. The crate does not depend on the simulator, so it also
+//! checks histories of real systems.
+//!
+//! Several of these problems are NP-complete. Searches therefore take a *budget* and report "undecided" when
+//! it runs out. Budgets count steps, not time, so a verdict is the same on every machine.
+//!
+//! # Example
+//!
+//! A read that starts after a write has completed must not return the initial value:
+//!
+//! ```
+//! use netsplit_checker::linear::{self, Verdict};
+//! use netsplit_checker::model::Model;
+//! use netsplit_checker::{Call, History, Outcome};
+//!
+//! // The last two arguments are the time in nanoseconds and the number of the simulation event.
+//! let mut history = History::new();
+//! let write = history.invoke(0, Call::Write { key: 1, value: 7 }, 10, 0);
+//! history.complete(write, Outcome::Ok(None), 20, 1);
+//! let read = history.invoke(1, Call::Read { key: 1 }, 30, 2);
+//! history.complete(read, Outcome::Ok(None), 40, 3);
+//!
+//! let (_key, ops) = &linear::registers(history.records())[0];
+//! let verdict = linear::check(ops, Model::Register, linear::BUDGET);
+//! assert_eq!(verdict, Verdict::Violated { op: 1 });
+//! ```
+//!
+//! # Entry points
+//!
+//! Linearizability of registers and strings:
+//!
+//! - [`linear::check`] checks the operations on one key, and [`witness::witness`] explains a violation.
+//! - [`live::LiveChecker`] checks a growing history in bounded slices of work.
+//! - [`stream::Stream`] checks one key of a history that is too long to keep in memory.
+//! - [`brute`] is the slow reference implementation.
+//!
+//! Other objects and models:
+//!
+//! - [`spec::check`]: linearizability of queues, logs, sets, counters, locks and your own objects.
+//! - [`sequential::check`]: sequential consistency across all keys.
+//! - [`session::check`]: the four session guarantees, such as read your writes.
+//! - [`transactions::check`]: isolation levels and their anomalies.
+//! - [`bank::Bank`]: the invariant that transfers preserve the total balance.
+//! - [`staleness`]: stale reads, lost updates and replica convergence.
+//!
+//! Their inputs are defined in [`history`], [`model`] and [`versions`].
 
 pub mod bank;
 pub mod brute;
+mod compat;
 mod components;
 pub mod history;
 pub mod linear;
@@ -36,4 +71,5 @@ pub mod transactions;
 pub mod versions;
 pub mod witness;
 
-pub use history::{Asked, Call, Cause, Event, History, Outcome, Record};
+pub use compat::root::*;
+pub use history::{Call, Cause, Event, History, ObjectCall, Outcome, Record};

@@ -1,184 +1,192 @@
-//! The verdict while a run is made: fed with the records of a history as they are added, some at a time.
+//! Incremental linearizability checking of registers while a history grows.
 //!
-//! Keys are registers. As long as a key's writes all have values of their own and nobody compares-and-sets or deletes, each
-//! record costs constant time. From the first record that is not so, the key is searched anew whenever there are
-//! new records of it, from its beginning.
+//! As long as all writes to a key have distinct values and there is no CAS or deletion, the key is checked
+//! with zones, at amortized constant cost per record. Otherwise it falls back to a search, which restarts
+//! from the key's first operation whenever new operations complete. See [`crate::linear`] for both
+//! algorithms.
 //!
-//! An operation whose end makes the history inexplicable is a violation, and is set aside: from there on it is
-//! as if its outcome were unknown (a read is left out, a write may have happened), so that later violations are
-//! found as well. A key whose search spends its budget is undecided from the last record on, until it is fed more.
+//! An operation whose completion makes the history non-linearizable is reported as a violation. Its
+//! completion is then ignored, as if the outcome were unknown, so that later violations can be found too. A
+//! key whose search exhausts its budget is undecided from the latest record until the next search.
 
 use crate::history::{Call, Event, History, Outcome, Record};
 use crate::linear::search::Search;
 use crate::linear::zones::Zones;
-use crate::linear::{BUDGET, Ops, Verdict, register};
+use crate::linear::{BUDGET, Ops, Verdict, register_ops};
 use crate::model::Model;
-use crate::table::Table;
+use crate::table::IntTable;
 
-/// An operation that nothing explains.
+pub use crate::compat::live::*;
+
+/// An operation whose completion makes the history non-linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// Its key.
+    /// The key that the operation accessed.
     pub key: u64,
-    /// Index of the record that ends it.
+    /// The index of its completion record.
     pub record: usize,
-    /// The run's event that caused this record.
+    /// The simulation event that produced that record.
     pub event: u64,
-    /// When (ns).
+    /// The time of that record in nanoseconds.
     pub time: u64,
 }
 
-/// What is known of the history up to an event.
+/// The checker's results for the history up to some event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Prefix {
-    /// Operations on keys that were answered.
+pub struct PrefixSummary {
+    /// The number of register operations that succeeded.
     pub operations: usize,
-    /// Operations on keys that ended without anyone knowing how.
+    /// The number of register operations that completed with an unknown outcome.
     pub unknown: usize,
-    /// The first violation.
+    /// The earliest violation.
     pub first: Option<Violation>,
-    /// Violations.
+    /// The number of violations.
     pub violations: usize,
-    /// Keys on which the budget was spent.
+    /// The number of keys whose search exhausted its budget.
     pub undecided: usize,
 }
 
-/// One key.
 #[derive(Clone, Debug)]
-struct Key {
+struct KeyState {
     key: u64,
     zones: Zones,
-    /// Its records.
+    /// The indexes of this key's records.
     records: Vec<u32>,
-    /// Whether it is searched.
-    searched: bool,
-    /// Whether there are records that no search has seen.
-    stale: bool,
-    /// Event of the last record when the budget was spent.
-    undecided: Option<u64>,
-    /// Records whose operations are set aside.
-    aside: Vec<u32>,
+    /// Whether the key has had an operation that zones cannot handle.
+    needs_search: bool,
+    /// Whether operations have completed since the last search started.
+    dirty: bool,
+    /// The event of the latest record at the time the budget ran out.
+    undecided_since: Option<u64>,
+    /// The sorted indexes of the completion records that were reported as violations.
+    ignored_completions: Vec<u32>,
 }
 
-/// A search between two calls.
+/// A search that is suspended between calls to [`LiveChecker::feed`].
 #[derive(Clone, Debug)]
-struct Job {
+struct SearchJob {
     key: usize,
     ops: Ops,
     search: Search,
 }
 
-/// An incremental checker of one history.
+/// An incremental linearizability checker for one history.
 #[derive(Clone, Debug, Default)]
-pub struct Live {
-    fed: usize,
-    table: Table,
-    keys: Vec<Key>,
-    /// Keys that wait for a search.
-    stale: Vec<u32>,
-    job: Option<Job>,
+pub struct LiveChecker {
+    records_fed: usize,
+    key_indexes: IntTable,
+    keys: Vec<KeyState>,
+    /// Indexes into `keys` of the keys that are waiting for a search.
+    dirty_keys: Vec<u32>,
+    job: Option<SearchJob>,
     violations: Vec<Violation>,
-    /// Events at which operations were answered, and at which they ended unknown.
-    answered: Vec<u64>,
-    unknown: Vec<u64>,
+    /// The events at which operations succeeded.
+    ok_events: Vec<u64>,
+    /// The events at which operations completed with an unknown outcome.
+    unknown_events: Vec<u64>,
 }
 
-impl Live {
-    /// One that was fed nothing.
+impl LiveChecker {
+    /// Creates a checker that has seen no records.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Takes in what was recorded since, in about so many steps; whether it has caught up. The verdict does not
-    /// depend on how the steps are sliced (where the budget was spent, the event from which on it is undecided
-    /// may).
+    /// Processes new records for roughly `steps` steps, and returns whether the checker has caught up.
+    ///
+    /// The verdict does not depend on how the work is split across calls. Only the event from which a key
+    /// counts as undecided can differ.
     pub fn feed(&mut self, history: &History, steps: u64) -> bool {
         let records = history.records();
-        let mut left = steps.max(1);
-        while left > 0 {
-            if let Some(record) = records.get(self.fed) {
-                self.take(records, record);
-                self.fed += 1;
-                left -= 1;
+        let mut steps_left = steps.max(1);
+        while steps_left > 0 {
+            if let Some(record) = records.get(self.records_fed) {
+                self.add_record(records, record);
+                self.records_fed += 1;
+                steps_left -= 1;
             } else if let Some(job) = self.job.take() {
-                left = self.work(job, records, left);
-            } else if let Some(key) = self.stale.pop() {
+                steps_left = self.continue_search(job, records, steps_left);
+            } else if let Some(key) = self.dirty_keys.pop() {
                 let key = key as usize;
-                self.keys[key].stale = false;
-                self.start(key, records);
-                left = left.saturating_sub(self.keys[key].records.len() as u64 / 4 + 1);
+                self.keys[key].dirty = false;
+                self.start_search(key, records);
+                steps_left = steps_left.saturating_sub(self.keys[key].records.len() as u64 / 4 + 1);
             } else {
                 break;
             }
         }
-        self.fed >= records.len() && self.job.is_none() && self.stale.is_empty()
+        self.records_fed >= records.len() && self.job.is_none() && self.dirty_keys.is_empty()
     }
 
-    /// The history was cut to so many records. Everything is taken in anew, by [`Live::feed`].
+    /// Notifies the checker that the history was truncated to `records` records. If it had read further, it
+    /// resets, and [`LiveChecker::feed`] starts over.
     pub fn truncate(&mut self, records: usize) {
-        if records < self.fed {
+        if records < self.records_fed {
             *self = Self::default();
         }
     }
 
-    /// How many records were taken in.
+    /// The number of records processed so far.
     #[must_use]
-    pub fn fed(&self) -> usize {
-        self.fed
+    pub fn records_fed(&self) -> usize {
+        self.records_fed
     }
 
-    /// All violations found, by record.
+    /// All violations found so far, in record order.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {
         &self.violations
     }
 
-    /// The operations on the key of a violation up to it; positions are indices of records. Earlier violations of
-    /// the key are set aside, as they were when this one was found.
+    /// Returns the operations on the violation's key, up to the violation, with record indexes as positions.
+    /// The completions of earlier violations are ignored, as they were when this one was found.
     #[must_use]
-    pub fn operations(&self, records: &[Record], found: &Violation) -> Ops {
-        let Some(key) = self.table.get(found.key).and_then(|place| self.keys.get(place as usize)) else {
+    pub fn operations(&self, records: &[Record], violation: &Violation) -> Ops {
+        let Some(key) = self.key_indexes.get(violation.key).and_then(|index| self.keys.get(index as usize))
+        else {
             return Ops::new();
         };
-        let own = key.records.partition_point(|at| *at as usize <= found.record);
-        let aside = key.aside.partition_point(|at| (*at as usize) < found.record);
-        register(records, &key.records[..own], &key.aside[..aside])
+        let record_count =
+            key.records.partition_point(|record_index| *record_index as usize <= violation.record);
+        let ignored_count =
+            key.ignored_completions.partition_point(|index| (*index as usize) < violation.record);
+        register_ops(records, &key.records[..record_count], &key.ignored_completions[..ignored_count])
     }
 
-    /// What is known of the history up to this event of the run.
+    /// Summarizes the history up to and including the given simulation event.
     #[must_use]
-    pub fn as_of(&self, event: u64) -> Prefix {
+    pub fn as_of(&self, event: u64) -> PrefixSummary {
         let violations = self.violations.partition_point(|violation| violation.event <= event);
-        let undecided = |key: &&Key| key.undecided.is_some_and(|from| from <= event);
-        Prefix {
-            operations: self.answered.partition_point(|at| *at <= event),
-            unknown: self.unknown.partition_point(|at| *at <= event),
+        let undecided = |key: &&KeyState| key.undecided_since.is_some_and(|from| from <= event);
+        PrefixSummary {
+            operations: self.ok_events.partition_point(|other| *other <= event),
+            unknown: self.unknown_events.partition_point(|other| *other <= event),
             first: self.violations[..violations].first().copied(),
             violations,
             undecided: self.keys.iter().filter(undecided).count(),
         }
     }
 
-    /// Takes in a record.
-    fn take(&mut self, records: &[Record], record: &Record) {
-        let at = self.fed as u32;
-        // Zones keep position 0 for the initial value.
-        let place = at + 1;
+    /// Checks the next record with zones, or marks its key for a search.
+    fn add_record(&mut self, records: &[Record], record: &Record) {
+        let record_index = self.records_fed as u32;
+        // Zones reserve position 0 for the initial value.
+        let position = record_index + 1;
         match &record.what {
             Event::Invoke(call) => {
                 let Some(key) = call.key() else { return };
-                let key = self.key(key);
-                self.keys[key].records.push(at);
+                let key = self.key_index(key);
+                self.keys[key].records.push(record_index);
                 let zones = &mut self.keys[key].zones;
-                let fine = match call {
+                let zones_apply = match call {
                     Call::Write { value: Call::NOTHING, .. } => false,
-                    Call::Write { value, .. } => zones.write_begins(*value, place),
+                    Call::Write { value, .. } => zones.write_begins(*value, position),
                     Call::Cas { .. } => false,
                     Call::Read { .. } | Call::Work | Call::Other(_) => true,
                 };
-                if !fine {
-                    self.keys[key].searched = true;
+                if !zones_apply {
+                    self.keys[key].needs_search = true;
                 }
             }
             Event::Complete { invoke, outcome } => {
@@ -186,91 +194,92 @@ impl Live {
                     return;
                 };
                 let Some(key) = call.key() else { return };
-                let key = self.key(key);
-                self.keys[key].records.push(at);
+                let key = self.key_index(key);
+                self.keys[key].records.push(record_index);
                 match outcome {
-                    Outcome::Ok(_) => self.answered.push(record.event),
-                    Outcome::Unknown(_) => return self.unknown.push(record.event),
+                    Outcome::Ok(_) => self.ok_events.push(record.event),
+                    Outcome::Unknown(_) => return self.unknown_events.push(record.event),
                     Outcome::Fail(_) => {}
                 }
-                if self.keys[key].searched {
-                    if !core::mem::replace(&mut self.keys[key].stale, true) {
-                        self.stale.push(key as u32);
+                if self.keys[key].needs_search {
+                    if !core::mem::replace(&mut self.keys[key].dirty, true) {
+                        self.dirty_keys.push(key as u32);
                     }
                     return;
                 }
                 let zones = &mut self.keys[key].zones;
-                let fine = match (call, outcome) {
+                let consistent = match (call, outcome) {
                     (Call::Write { value, .. }, Outcome::Ok(_)) => {
-                        zones.write_ends(*value, place);
+                        zones.write_ends(*value, position);
                         true
                     }
                     (Call::Write { value, .. }, Outcome::Fail(_)) => zones.write_fails(*value),
-                    (Call::Read { .. }, Outcome::Ok(value)) => zones.read(*value, *invoke as u32 + 1, place),
+                    (Call::Read { .. }, Outcome::Ok(value)) => {
+                        zones.read(*value, *invoke as u32 + 1, position)
+                    }
                     _ => true,
                 };
-                if !fine {
-                    self.violated(key, at, record);
+                if !consistent {
+                    self.report_violation(key, record_index, record);
                 }
             }
         }
     }
 
-    /// The place of a key.
-    fn key(&mut self, key: u64) -> usize {
-        let place = self.table.get_or_insert(key, self.keys.len() as u32) as usize;
-        if place == self.keys.len() {
-            let zones = Zones::default();
-            let (records, aside) = (Vec::new(), Vec::new());
-            self.keys.push(Key {
+    fn key_index(&mut self, key: u64) -> usize {
+        let index = self.key_indexes.get_or_insert(key, self.keys.len() as u32) as usize;
+        if index == self.keys.len() {
+            self.keys.push(KeyState {
                 key,
-                zones,
-                records,
-                searched: false,
-                stale: false,
-                undecided: None,
-                aside,
+                zones: Zones::default(),
+                records: Vec::new(),
+                needs_search: false,
+                dirty: false,
+                undecided_since: None,
+                ignored_completions: Vec::new(),
             });
         }
-        place
+        index
     }
 
-    /// Begins a search of this key.
-    fn start(&mut self, key: usize, records: &[Record]) {
+    fn start_search(&mut self, key: usize, records: &[Record]) {
         let entry = &mut self.keys[key];
-        entry.undecided = None;
-        let ops = register(records, &entry.records, &entry.aside);
+        entry.undecided_since = None;
+        let ops = register_ops(records, &entry.records, &entry.ignored_completions);
         let search = Search::new(&ops, Model::Register);
-        self.job = Some(Job { key, ops, search });
+        self.job = Some(SearchJob { key, ops, search });
     }
 
-    /// Goes on with a search; answers how many steps are left.
-    fn work(&mut self, mut job: Job, records: &[Record], left: u64) -> u64 {
+    /// Runs a search for up to `steps_left` steps and returns the number of unused steps.
+    fn continue_search(&mut self, mut job: SearchJob, records: &[Record], steps_left: u64) -> u64 {
         let spent = job.search.spent();
-        let verdict = job.search.run((spent + left).min(BUDGET));
-        let left = left.saturating_sub(job.search.spent() - spent + 1);
+        let verdict = job.search.run((spent + steps_left).min(BUDGET));
+        let steps_left = steps_left.saturating_sub(job.search.spent() - spent + 1);
         match verdict {
             Some(Verdict::Violated { op }) => {
-                if let Some(at) = job.ops.list()[op].end.at() {
-                    self.violated(job.key, at, &records[at as usize]);
-                    self.start(job.key, records);
+                if let Some(record_index) = job.ops.list()[op].end.position() {
+                    self.report_violation(job.key, record_index, &records[record_index as usize]);
+                    self.start_search(job.key, records);
                 }
             }
             None if job.search.spent() >= BUDGET => {
-                self.keys[job.key].undecided = self.fed.checked_sub(1).map(|last| records[last].event);
+                self.keys[job.key].undecided_since =
+                    self.records_fed.checked_sub(1).map(|last| records[last].event);
             }
             None => self.job = Some(job),
             Some(_) => {}
         }
-        left
+        steps_left
     }
 
-    /// A violation, which is set aside.
-    fn violated(&mut self, key: usize, at: u32, record: &Record) {
-        let Key { key, aside, .. } = &mut self.keys[key];
-        aside.insert(aside.partition_point(|other| *other < at), at);
-        let found = Violation { key: *key, record: at as usize, event: record.event, time: record.time };
-        let place = self.violations.partition_point(|other| other.record < found.record);
-        self.violations.insert(place, found);
+    /// Records a violation and ignores its completion from now on.
+    fn report_violation(&mut self, key: usize, record_index: u32, record: &Record) {
+        let KeyState { key, ignored_completions, .. } = &mut self.keys[key];
+        ignored_completions
+            .insert(ignored_completions.partition_point(|other| *other < record_index), record_index);
+        let violation =
+            Violation { key: *key, record: record_index as usize, event: record.event, time: record.time };
+        let index = self.violations.partition_point(|other| other.record < violation.record);
+        self.violations.insert(index, violation);
     }
 }

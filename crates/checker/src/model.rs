@@ -1,88 +1,90 @@
-//! The objects that clients talk to, as if only one client existed: what each operation does to a state.
+//! Sequential specifications of the two built-in objects: what each operation does when there is no
+//! concurrency.
 //!
-//! Two objects: a [`Model::Register`] per key, initially null, and a [`Model::Kv`] string per key, initially
-//! empty. Values are numbers that the caller gives out ([`Interner`], or any other way): 0 is what a key holds
-//! initially, and `u32::MAX` is not for values.
+//! A [`Model::Register`] is initially null, and a [`Model::Kv`] string is initially empty. Values are
+//! represented by IDs that the caller assigns, for example with an [`Interner`]. ID 0 is the initial value,
+//! and `u32::MAX` is reserved.
 
-use crate::table::{By, Table, mix};
+use crate::table::{IntMap, IntTable, mix};
 
-/// What an operation does, with its answer if it has one.
+/// An operation on one key, together with its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// Saw this value.
+    /// A read that returned this value.
     Read(u32),
-    /// Puts this value there, whatever was there.
+    /// An unconditional write of this value.
     Write(u32),
-    /// Finds the first value and puts the second one there.
+    /// A successful compare-and-set: `Cas(expected, new)`.
     Cas(u32, u32),
-    /// A comparison that did not hold: saw anything but this value.
+    /// A compare-and-set whose comparison failed: the key held anything but this value.
     Differs(u32),
-    /// Puts this text behind what is there (strings only).
+    /// An append of this string. Only valid for [`Model::Kv`].
     Append(u32),
 }
 
 impl Action {
-    /// Whether it only looks: left out where its answer is not known, and harmless to put anywhere it fits.
+    /// Returns whether the action is read-only. Such an action can be dropped if its result is unknown, and
+    /// can be linearized at any point where its result matches the state.
     #[must_use]
     pub fn observes(self) -> bool {
         matches!(self, Self::Read(_) | Self::Differs(_))
     }
 }
 
-/// The kind of object behind a key.
+/// The kind of object stored under a key.
 #[derive(Clone, Copy, Debug)]
 pub enum Model<'a> {
-    /// Any value; read, write, compare-and-set.
+    /// A register with read, write and compare-and-set.
     Register,
-    /// A string; get, put, append. The numbers in actions are of this interner.
+    /// A string with get, put and append. The interner resolves the IDs in the actions.
     Kv(&'a Interner),
 }
 
-/// Numbers for texts, in the order of their first appearance.
+/// Assigns IDs to strings in order of first appearance.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Interner {
     texts: Vec<String>,
-    /// Numbers by the digests of their texts; where two texts have the same one, the second has that after it.
-    ids: Table,
+    /// Maps a string's digest to its ID. On a collision, the later string takes the next free digest.
+    ids: IntTable,
 }
 
 impl Default for Interner {
     fn default() -> Self {
-        Self { texts: vec![String::new()], ids: Table::default() }
+        Self { texts: vec![String::new()], ids: IntTable::default() }
     }
 }
 
 impl Interner {
-    /// One that knows nothing yet.
+    /// Creates an interner that holds only ID 0.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// The number of a register's value: never 0, which is null. The empty text is a value like any other.
+    /// Interns a register value. The ID is never 0, which means null; the empty string is an ordinary value.
     pub fn value(&mut self, text: &str) -> u32 {
-        let (digest, known) = self.look(text);
-        known.unwrap_or_else(|| {
+        let (digest, id) = self.lookup(text);
+        id.unwrap_or_else(|| {
             self.texts.push(text.to_owned());
             self.ids.get_or_insert(digest, self.texts.len() as u32 - 1)
         })
     }
 
-    /// The number of a string: 0 for the empty one, which every key holds initially.
+    /// Interns a [`Model::Kv`] string. The empty string is the initial value and has ID 0.
     pub fn string(&mut self, text: &str) -> u32 {
         if text.is_empty() { 0 } else { self.value(text) }
     }
 
-    /// The number of a string, if it has one.
+    /// Returns the ID of a [`Model::Kv`] string without interning it.
     #[must_use]
     pub fn find(&self, text: &str) -> Option<u32> {
-        if text.is_empty() { Some(0) } else { self.look(text).1 }
+        if text.is_empty() { Some(0) } else { self.lookup(text).1 }
     }
 
-    /// The digest under which a text is or would be kept, and its number.
-    fn look(&self, text: &str) -> (u64, Option<u32>) {
-        let word = |part: &[u8]| part.iter().fold(1, |word, byte| word << 8 | u64::from(*byte));
-        let mut digest = text.as_bytes().chunks(7).fold(0, |digest, part| mix(digest ^ word(part)));
+    /// Returns the digest under which `text` is or would be stored, and its ID if it has one.
+    fn lookup(&self, text: &str) -> (u64, Option<u32>) {
+        let pack = |chunk: &[u8]| chunk.iter().fold(1, |packed, byte| packed << 8 | u64::from(*byte));
+        let mut digest = text.as_bytes().chunks(7).fold(0, |digest, chunk| mix(digest ^ pack(chunk)));
         loop {
             match self.ids.get(digest) {
                 Some(id) if self.texts[id as usize] != text => digest = digest.wrapping_add(1),
@@ -91,155 +93,174 @@ impl Interner {
         }
     }
 
-    /// The text of a number; 0 has the empty one.
+    /// Returns the string with this ID. ID 0 and unassigned IDs give the empty string.
     #[must_use]
     pub fn text(&self, id: u32) -> &str {
         self.texts.get(id as usize).map_or("", String::as_str)
     }
 }
 
-/// The values of a register that somebody asks for, among operations (and whether each need not have happened). What need
-/// not have happened and compares asks only if somebody asks for what it writes.
-pub(crate) fn asked(ops: impl Iterator<Item = (Action, bool)>) -> Table {
-    let mut asked = Table::default();
-    let mut fresh = Vec::new();
-    let mut waiting: By<Vec<u32>> = By::default();
-    let mut picky = false;
+/// Returns the set of register values that some operation reads or compares against.
+///
+/// Each item is an action and whether it is optional, meaning that it need not have taken effect. An optional
+/// CAS observes its expected value only if the value that it writes is observed in turn.
+pub(crate) fn observed_values(ops: impl Iterator<Item = (Action, bool)>) -> IntTable {
+    let mut observed = IntTable::default();
+    let mut worklist = Vec::new();
+    let mut optional_cas_by_new: IntMap<Vec<u32>> = IntMap::default();
+    let mut has_failed_cas = false;
     for (action, optional) in ops {
         match action {
-            Action::Cas(old, new) if optional => waiting.slot(u64::from(new), Vec::new()).push(old),
-            Action::Read(value) | Action::Cas(value, _) => fresh.push(value),
+            Action::Cas(old, new) if optional => {
+                optional_cas_by_new.get_or_insert(u64::from(new), Vec::new()).push(old)
+            }
+            Action::Read(value) | Action::Cas(value, _) => worklist.push(value),
             Action::Differs(value) => {
-                fresh.push(value);
-                picky = true;
+                worklist.push(value);
+                has_failed_cas = true;
             }
             Action::Write(_) | Action::Append(_) => {}
         }
     }
-    if picky {
-        // Any other value will do for a comparison that did not hold.
-        fresh.extend(waiting.values_mut().flat_map(core::mem::take));
+    if has_failed_cas {
+        // Any other value can explain a failed comparison, so every optional CAS may matter.
+        worklist.extend(optional_cas_by_new.values_mut().flat_map(core::mem::take));
     }
-    while let Some(value) = fresh.pop() {
-        asked.get_or_insert(u64::from(value), 0);
-        fresh.extend(core::mem::take(waiting.slot(u64::from(value), Vec::new())));
+    while let Some(value) = worklist.pop() {
+        observed.get_or_insert(u64::from(value), 0);
+        worklist.extend(core::mem::take(optional_cas_by_new.get_or_insert(u64::from(value), Vec::new())));
     }
-    asked
+    observed
 }
 
-/// The value of a state that no operation of the history can tell from others like it, because none asks for it.
-pub(crate) const JUNK: u32 = u32::MAX;
+/// The single state that represents all values that no operation observes.
+pub(crate) const UNOBSERVED: u32 = u32::MAX;
 
-/// What is left of all values once those that nobody ever asks for are one: [`JUNK`]. Nothing that can be
-/// observed changes, in any prefix of the history, and far fewer states are left.
+/// The state machine that the search runs.
+///
+/// All unobserved values are merged into [`UNOBSERVED`]. This shrinks the state space without changing the
+/// verdict for any prefix of the history.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Steps {
-    /// Actions upon states.
+pub(crate) struct Transitions {
+    /// The action of each operation, with values replaced by states.
     pub actions: Vec<Action>,
-    /// Where the states are strings.
-    texts: Option<Prefixes>,
+    /// The states of a string. `None` for a register.
+    trie: Option<PrefixTrie>,
 }
 
-impl Steps {
-    /// Registers: a state is a value. `optional` tells which operations need not have happened.
+impl Transitions {
+    /// For a register, a state is a value ID. `optional` selects the operations that need not have taken
+    /// effect.
     pub fn register(mut actions: Vec<Action>, optional: impl Fn(usize) -> bool) -> Self {
-        let asked = asked(actions.iter().enumerate().map(|(op, action)| (*action, optional(op))));
+        let observed =
+            observed_values(actions.iter().enumerate().map(|(op, action)| (*action, optional(op))));
         for action in &mut actions {
-            if let Action::Write(v) | Action::Cas(_, v) = action
-                && asked.get(u64::from(*v)).is_none()
+            if let Action::Write(value) | Action::Cas(_, value) = action
+                && observed.get(u64::from(*value)).is_none()
             {
-                *v = JUNK;
+                *value = UNOBSERVED;
             }
         }
-        Self { actions, texts: None }
+        Self { actions, trie: None }
     }
 
-    /// Strings: a state is a beginning of a string that was read.
-    pub fn kv(mut actions: Vec<Action>, names: &Interner) -> Self {
-        let mut texts = Prefixes::default();
+    /// For a string, a state is a node in the trie of all strings that were read.
+    pub fn kv(mut actions: Vec<Action>, interner: &Interner) -> Self {
+        let mut trie = PrefixTrie::default();
         for action in &mut actions {
-            if let Action::Read(v) | Action::Differs(v) = action {
-                *v = texts.learn(names.text(*v).as_bytes());
+            if let Action::Read(value) | Action::Differs(value) = action {
+                *value = trie.insert(interner.text(*value).as_bytes());
             }
         }
         for action in &mut actions {
             match action {
-                Action::Write(v) => *v = texts.follow(0, names.text(*v).as_bytes()),
-                Action::Append(v) => {
-                    texts.pieces.push(names.text(*v).as_bytes().to_vec());
-                    *v = texts.pieces.len() as u32 - 1;
+                Action::Write(value) => *value = trie.follow(0, interner.text(*value).as_bytes()),
+                Action::Append(value) => {
+                    trie.suffixes.push(interner.text(*value).as_bytes().to_vec());
+                    *value = trie.suffixes.len() as u32 - 1;
                 }
                 _ => {}
             }
         }
-        Self { actions, texts: Some(texts) }
+        Self { actions, trie: Some(trie) }
     }
 
-    /// For this kind of object.
-    pub fn of(actions: Vec<Action>, model: Model, optional: impl Fn(usize) -> bool) -> Self {
+    pub fn new(actions: Vec<Action>, model: Model, optional: impl Fn(usize) -> bool) -> Self {
         match model {
             Model::Register => Self::register(actions, optional),
-            Model::Kv(names) => Self::kv(actions, names),
+            Model::Kv(interner) => Self::kv(actions, interner),
         }
     }
 
-    /// The state after this operation, if it can happen in this state with the answer that it had.
+    /// Returns the state after `op`, or `None` if the operation's result is impossible in `state`.
     pub fn apply(&self, op: u32, state: u32) -> Option<u32> {
         match self.actions[op as usize] {
-            Action::Read(v) => (state == v).then_some(state),
-            Action::Differs(v) => (state != v).then_some(state),
-            Action::Write(v) => Some(v),
+            Action::Read(value) => (state == value).then_some(state),
+            Action::Differs(value) => (state != value).then_some(state),
+            Action::Write(value) => Some(value),
             Action::Cas(old, new) => (state == old).then_some(new),
-            Action::Append(piece) => Some(
-                self.texts.as_ref().map_or(JUNK, |texts| texts.follow(state, &texts.pieces[piece as usize])),
+            Action::Append(suffix) => Some(
+                self.trie
+                    .as_ref()
+                    .map_or(UNOBSERVED, |trie| trie.follow(state, &trie.suffixes[suffix as usize])),
             ),
         }
     }
 }
 
-/// All beginnings of the strings that were read, as a tree; the root, 0, is the empty one.
+/// A trie of the strings that were read. Node 0 is the root and represents the empty string.
 #[derive(Clone, Debug)]
-struct Prefixes {
-    /// First child, next sibling, byte.
-    nodes: Vec<(u32, u32, u8)>,
-    pieces: Vec<Vec<u8>>,
+struct PrefixTrie {
+    nodes: Vec<TrieNode>,
+    /// The arguments of the appends.
+    suffixes: Vec<Vec<u8>>,
 }
 
-impl Default for Prefixes {
+/// A link of 0 means "none", because the root is never a child or a sibling.
+#[derive(Clone, Copy, Debug, Default)]
+struct TrieNode {
+    first_child: u32,
+    next_sibling: u32,
+    byte: u8,
+}
+
+impl Default for PrefixTrie {
     fn default() -> Self {
-        Self { nodes: vec![(0, 0, 0)], pieces: Vec::new() }
+        Self { nodes: vec![TrieNode::default()], suffixes: Vec::new() }
     }
 }
 
-impl Prefixes {
+impl PrefixTrie {
     fn child(&self, node: u32, byte: u8) -> Option<u32> {
-        let mut child = self.nodes[node as usize].0;
+        let mut child = self.nodes[node as usize].first_child;
         while child != 0 {
-            let (_, sibling, label) = self.nodes[child as usize];
-            if label == byte {
+            let candidate = self.nodes[child as usize];
+            if candidate.byte == byte {
                 return Some(child);
             }
-            child = sibling;
+            child = candidate.next_sibling;
         }
         None
     }
 
-    fn learn(&mut self, text: &[u8]) -> u32 {
+    fn insert(&mut self, text: &[u8]) -> u32 {
         text.iter().fold(0, |node, byte| {
             self.child(node, *byte).unwrap_or_else(|| {
                 let child = self.nodes.len() as u32;
-                self.nodes.push((0, self.nodes[node as usize].0, *byte));
-                self.nodes[node as usize].0 = child;
+                let next_sibling = self.nodes[node as usize].first_child;
+                self.nodes.push(TrieNode { first_child: 0, next_sibling, byte: *byte });
+                self.nodes[node as usize].first_child = child;
                 child
             })
         })
     }
 
+    /// Returns the state after appending `text`, or [`UNOBSERVED`] if no read starts with the result.
     fn follow(&self, node: u32, text: &[u8]) -> u32 {
-        if node == JUNK {
-            return JUNK;
+        if node == UNOBSERVED {
+            return UNOBSERVED;
         }
-        text.iter().try_fold(node, |node, byte| self.child(node, *byte)).unwrap_or(JUNK)
+        text.iter().try_fold(node, |node, byte| self.child(node, *byte)).unwrap_or(UNOBSERVED)
     }
 }
 
@@ -248,38 +269,46 @@ mod tests {
     use super::*;
 
     #[test]
-    fn null_and_the_empty_text_differ_in_a_register_only() {
-        let mut names = Interner::new();
-        assert_eq!(names.string(""), 0);
-        let empty = names.value("");
+    fn null_and_the_empty_string_differ_only_in_registers() {
+        let mut interner = Interner::new();
+        assert_eq!(interner.string(""), 0);
+        let empty = interner.value("");
         assert_ne!(empty, 0);
-        assert_eq!((names.value(""), names.text(empty), names.text(0)), (empty, "", ""));
-        assert_eq!(names.value("a"), names.string("a"));
+        assert_eq!((interner.value(""), interner.text(empty), interner.text(0)), (empty, "", ""));
+        assert_eq!(interner.value("a"), interner.string("a"));
     }
 
     #[test]
-    fn what_nobody_asks_for_is_one_state() {
-        let steps = Steps::register(
+    fn unobserved_values_share_one_state() {
+        let transitions = Transitions::register(
             vec![Action::Write(1), Action::Write(2), Action::Read(2), Action::Write(9)],
             |_| false,
         );
-        assert_eq!((steps.apply(0, 0), steps.apply(3, 0)), (Some(JUNK), Some(JUNK)));
-        assert_eq!((steps.apply(1, JUNK), steps.apply(2, 2), steps.apply(2, JUNK)), (Some(2), Some(2), None));
+        assert_eq!((transitions.apply(0, 0), transitions.apply(3, 0)), (Some(UNOBSERVED), Some(UNOBSERVED)));
+        assert_eq!(
+            (transitions.apply(1, UNOBSERVED), transitions.apply(2, 2), transitions.apply(2, UNOBSERVED)),
+            (Some(2), Some(2), None)
+        );
     }
 
     #[test]
-    fn strings_grow_along_what_was_read() {
-        let mut names = Interner::new();
-        let [ab, b, abc] = ["ab", "b", "abc"].map(|text| names.string(text));
-        let steps = Steps::kv(
-            vec![Action::Write(ab), Action::Append(b), Action::Read(abc), Action::Append(names.string("c"))],
-            &names,
+    fn string_states_are_prefixes_of_reads() {
+        let mut interner = Interner::new();
+        let [ab, b, abc] = ["ab", "b", "abc"].map(|text| interner.string(text));
+        let transitions = Transitions::kv(
+            vec![
+                Action::Write(ab),
+                Action::Append(b),
+                Action::Read(abc),
+                Action::Append(interner.string("c")),
+            ],
+            &interner,
         );
-        let state = steps.apply(0, 0).expect("a write always happens");
-        assert_ne!(state, JUNK);
-        assert_eq!(steps.apply(1, state), Some(JUNK));
-        let state = steps.apply(3, state).expect("an append always happens");
-        assert_eq!(steps.apply(2, state), Some(state));
-        assert_eq!(steps.apply(1, JUNK), Some(JUNK));
+        let state = transitions.apply(0, 0).expect("a write always happens");
+        assert_ne!(state, UNOBSERVED);
+        assert_eq!(transitions.apply(1, state), Some(UNOBSERVED));
+        let state = transitions.apply(3, state).expect("an append always happens");
+        assert_eq!(transitions.apply(2, state), Some(state));
+        assert_eq!(transitions.apply(1, UNOBSERVED), Some(UNOBSERVED));
     }
 }

@@ -1,32 +1,31 @@
-//! From records to whole operations over all keys, for the checks that look at sessions.
+//! Pairs invocations with completions across all keys, for the sequential, session and staleness checkers.
 
 use crate::history::{Call, Event, Outcome, Record};
-use crate::table::By;
+use crate::table::IntMap;
 
-/// What an operation did, as far as its answer tells. Nothing is the initial value of every key.
+/// The effect of an operation, according to its response. `None` is the initial value of every key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Deed {
-    /// Saw this value.
+pub(crate) enum Effect {
+    /// Read this value.
     Read(Option<u64>),
     /// Wrote this value.
     Write(u64),
-    /// Saw the first value and wrote the second.
+    /// A successful or pending compare-and-set: `Cas(expected, new)`.
     Cas(Option<u64>, u64),
-    /// A comparison that was answered and did not hold: saw any value but this one.
+    /// A compare-and-set whose comparison failed: the key held anything but this value.
     Differs(Option<u64>),
 }
 
-impl Deed {
-    /// The value that it saw.
-    pub fn saw(self) -> Option<Option<u64>> {
+impl Effect {
+    /// The value that the operation read, or `None` if it read no particular value.
+    pub fn value_read(self) -> Option<Option<u64>> {
         match self {
             Self::Read(value) | Self::Cas(value, _) => Some(value),
             Self::Write(_) | Self::Differs(_) => None,
         }
     }
 
-    /// The value that it wrote.
-    pub fn wrote(self) -> Option<u64> {
+    pub fn value_written(self) -> Option<u64> {
         match self {
             Self::Write(value) | Self::Cas(_, value) => Some(value),
             Self::Read(_) | Self::Differs(_) => None,
@@ -34,92 +33,101 @@ impl Deed {
     }
 }
 
-/// An operation that happened, or may have.
+/// An operation that succeeded or is pending.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Operation {
-    /// Index of its invocation in the records.
+    /// The index of the invocation record.
     pub invoke: usize,
-    /// Index of its answer; none if its outcome is unknown.
-    pub answer: Option<usize>,
+    /// The index of the completion record, or `None` if the operation is pending.
+    pub completion: Option<usize>,
     pub process: u64,
     pub key: u64,
-    pub deed: Deed,
-    /// When it was invoked and answered (ns).
-    pub began: u64,
-    pub ended: u64,
+    pub effect: Effect,
+    /// In nanoseconds.
+    pub invoke_time: u64,
+    /// In nanoseconds, or `u64::MAX` if the operation is pending.
+    pub completion_time: u64,
 }
 
-/// The operations of a history.
+/// The register operations of a history.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Operations {
-    /// By their invocations. Without those that failed, and without reads of unknown outcome.
+    /// In invocation order. Omits failed operations, pending reads, and keys that are ever deleted.
     pub list: Vec<Operation>,
-    /// Some process began an operation while an earlier one of its own was open or of unknown outcome: then its
-    /// operations have no order.
-    pub overlap: bool,
+    /// Whether some process invoked an operation while its previous one was pending. Such a process has no
+    /// program order.
+    pub has_overlapping_process: bool,
 }
 
 impl Operations {
-    /// Gathers them.
-    pub fn of(records: &[Record]) -> Self {
-        let mut answers: Vec<Option<(usize, u64, Outcome)>> = vec![None; records.len()];
-        let (mut busy, mut overlap) = (By::default(), false);
-        for (at, record) in records.iter().enumerate() {
+    pub fn from_records(records: &[Record]) -> Self {
+        let mut completions: Vec<Option<(usize, Outcome)>> = vec![None; records.len()];
+        let mut busy = IntMap::default();
+        let mut has_overlapping_process = false;
+        for (index, record) in records.iter().enumerate() {
             match &record.what {
                 Event::Invoke(_) => {
-                    overlap |= core::mem::replace(busy.slot(record.process, false), true);
+                    has_overlapping_process |=
+                        core::mem::replace(busy.get_or_insert(record.process, false), true);
                 }
                 Event::Complete { invoke, outcome } => {
-                    if let Some(answer) = answers.get_mut(*invoke)
-                        && answer.is_none()
+                    if let Some(completion) = completions.get_mut(*invoke)
+                        && completion.is_none()
                     {
-                        *answer = Some((at, record.time, *outcome));
+                        *completion = Some((index, *outcome));
                         if !matches!(outcome, Outcome::Unknown(_)) {
-                            *busy.slot(record.process, false) = false;
+                            *busy.get_or_insert(record.process, false) = false;
                         }
                     }
                 }
             }
         }
-        // A read that finds nothing does not say which deletion it saw, so these keys have no order of versions.
-        let deletes = |record: &Record| match &record.what {
+        // A read of an absent key does not reveal which deletion it saw, so such keys have no version order.
+        let deleted_key = |record: &Record| match &record.what {
             Event::Invoke(Call::Write { key, value: Call::NOTHING }) => Some(*key),
             _ => None,
         };
-        let deleted: Vec<u64> = records.iter().filter_map(deletes).collect();
+        let deleted_keys: Vec<u64> = records.iter().filter_map(deleted_key).collect();
         let mut list = Vec::new();
         for (invoke, record) in records.iter().enumerate() {
             let Event::Invoke(call) = &record.what else { continue };
-            let answer = answers[invoke];
-            let value = match answer {
-                Some((_, _, Outcome::Ok(value))) => Some(value),
-                Some((_, _, Outcome::Fail(_))) => continue,
-                Some((_, _, Outcome::Unknown(_))) | None => None,
+            let completion = completions[invoke];
+            let value = match completion {
+                Some((_, Outcome::Ok(value))) => Some(value),
+                Some((_, Outcome::Fail(_))) => continue,
+                Some((_, Outcome::Unknown(_))) | None => None,
             };
-            let (key, deed) = match (call, value) {
-                (Call::Read { key }, Some(value)) => (*key, Deed::Read(value)),
-                (Call::Write { key, value }, _) => (*key, Deed::Write(*value)),
-                (Call::Cas { key, old, .. }, Some(Some(0))) => (*key, Deed::Differs(*old)),
-                (Call::Cas { key, old, new }, _) => (*key, Deed::Cas(*old, *new)),
+            let (key, effect) = match (call, value) {
+                (Call::Read { key }, Some(value)) => (*key, Effect::Read(value)),
+                (Call::Write { key, value }, _) => (*key, Effect::Write(*value)),
+                (Call::Cas { key, old, .. }, Some(Some(0))) => (*key, Effect::Differs(*old)),
+                (Call::Cas { key, old, new }, _) => (*key, Effect::Cas(*old, *new)),
                 (Call::Read { .. }, None) | (Call::Work | Call::Other(_), _) => continue,
             };
-            if deleted.contains(&key) {
+            if deleted_keys.contains(&key) {
                 continue;
             }
-            let (answer, ended) = match (value, answer) {
-                (Some(_), Some((at, time, _))) => (Some(at), time),
+            let (completion, completion_time) = match (value, completion) {
+                (Some(_), Some((index, _))) => (Some(index), records[index].time),
                 _ => (None, u64::MAX),
             };
-            let (process, began) = (record.process, record.time);
-            list.push(Operation { invoke, answer, process, key, deed, began, ended });
+            list.push(Operation {
+                invoke,
+                completion,
+                process: record.process,
+                key,
+                effect,
+                invoke_time: record.time,
+                completion_time,
+            });
         }
-        Self { list, overlap }
+        Self { list, has_overlapping_process }
     }
 }
 
-/// Who wrote each value of each key, as places in the list.
+/// Maps a key and a value to the index of the operation that wrote it.
 #[derive(Debug, Default)]
-pub(crate) struct Writers(By<By<usize>>);
+pub(crate) struct Writers(IntMap<IntMap<usize>>);
 
 impl Writers {
     pub fn get(&self, key: u64, value: u64) -> Option<usize> {
@@ -127,12 +135,12 @@ impl Writers {
     }
 }
 
-/// Who wrote a value; [`None`] where two operations wrote the same value to the same key.
-pub(crate) fn writers(list: &[Operation]) -> Option<Writers> {
+/// Finds the writer of every value. Returns `None` if two operations wrote the same value to the same key.
+pub(crate) fn unique_writers(list: &[Operation]) -> Option<Writers> {
     let mut writers = Writers::default();
-    for (at, operation) in list.iter().enumerate() {
-        if let Some(value) = operation.deed.wrote()
-            && *writers.0.slot(operation.key, By::default()).slot(value, at) != at
+    for (index, operation) in list.iter().enumerate() {
+        if let Some(value) = operation.effect.value_written()
+            && *writers.0.get_or_insert(operation.key, IntMap::default()).get_or_insert(value, index) != index
         {
             return None;
         }

@@ -1,49 +1,49 @@
-//! Two small hash tables with open addressing: the standard library's are large in WebAssembly, and their order
-//! is forbidden here. Nothing walks through these.
+//! Small hash tables with open addressing and linear probing.
+//!
+//! The standard `HashMap` adds a lot of WebAssembly code, and the workspace bans it because its iteration
+//! order is not deterministic. None of these tables can be iterated in hash order.
 
-/// Spreads every bit of a number over all of it (splitmix64's finaliser).
-pub(crate) fn mix(mut word: u64) -> u64 {
-    word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    word = (word ^ (word >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    word ^ (word >> 31)
+/// The SplitMix64 finalizer: every input bit affects every output bit.
+pub(crate) fn mix(mut bits: u64) -> u64 {
+    bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    bits ^ (bits >> 31)
 }
 
-/// From numbers to numbers below 2^32 - 1.
+/// A map from `u64` keys to values below `u32::MAX`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Table {
-    /// Keys, and values plus one; 0 is a free place.
+pub(crate) struct IntTable {
+    /// Pairs of a key and its value plus one. A stored value of 0 marks an empty slot.
     slots: Vec<(u64, u32)>,
     len: usize,
 }
 
-impl Table {
-    /// What this key has.
+impl IntTable {
     pub fn get(&self, key: u64) -> Option<u32> {
         if self.slots.is_empty() {
             return None;
         }
-        self.slots[self.place(key)].1.checked_sub(1)
+        self.slots[self.probe(key)].1.checked_sub(1)
     }
 
-    /// How many keys there are.
     pub fn len(&self) -> u32 {
         self.len as u32
     }
 
-    /// What this key has; if nothing, it gets this.
+    /// Returns the value of `key`, first inserting `value` if the key is absent.
     pub fn get_or_insert(&mut self, key: u64, value: u32) -> u32 {
         if self.len * 2 >= self.slots.len() {
-            let more = (self.slots.len() * 2).max(8);
-            let old = core::mem::replace(&mut self.slots, vec![(0, 0); more]);
+            let capacity = (self.slots.len() * 2).max(8);
+            let old = core::mem::replace(&mut self.slots, vec![(0, 0); capacity]);
             for slot in old {
                 if slot.1 != 0 {
-                    let place = self.place(slot.0);
-                    self.slots[place] = slot;
+                    let index = self.probe(slot.0);
+                    self.slots[index] = slot;
                 }
             }
         }
-        let place = self.place(key);
-        let slot = &mut self.slots[place];
+        let index = self.probe(key);
+        let slot = &mut self.slots[index];
         if slot.1 == 0 {
             *slot = (key, value + 1);
             self.len += 1;
@@ -51,86 +51,85 @@ impl Table {
         slot.1 - 1
     }
 
-    /// Where the key is or would be.
-    fn place(&self, key: u64) -> usize {
+    /// Returns the slot that holds `key`, or the empty slot where it belongs.
+    fn probe(&self, key: u64) -> usize {
         let mask = self.slots.len() - 1;
-        let mut place = mix(key) as usize & mask;
-        while self.slots[place].1 != 0 && self.slots[place].0 != key {
-            place = (place + 1) & mask;
+        let mut index = mix(key) as usize & mask;
+        while self.slots[index].1 != 0 && self.slots[index].0 != key {
+            index = (index + 1) & mask;
         }
-        place
+        index
     }
 }
 
-/// Values by number: a map that nothing walks through in order.
+/// A map from `u64` keys to values of any type.
 #[derive(Clone, Debug)]
-pub(crate) struct By<V> {
-    places: Table,
-    list: Vec<V>,
+pub(crate) struct IntMap<V> {
+    indexes: IntTable,
+    values: Vec<V>,
 }
 
-impl<V> Default for By<V> {
+impl<V> Default for IntMap<V> {
     fn default() -> Self {
-        Self { places: Table::default(), list: Vec::new() }
+        Self { indexes: IntTable::default(), values: Vec::new() }
     }
 }
 
-impl<V> By<V> {
-    /// What this key has.
+impl<V> IntMap<V> {
     pub fn get(&self, key: u64) -> Option<&V> {
-        self.list.get(self.places.get(key)? as usize)
+        self.values.get(self.indexes.get(key)? as usize)
     }
 
-    /// What this key has; if nothing, it gets this.
-    pub fn slot(&mut self, key: u64, otherwise: V) -> &mut V {
-        let place = self.places.get_or_insert(key, self.list.len() as u32) as usize;
-        if place == self.list.len() {
-            self.list.push(otherwise);
+    /// Returns the value of `key`, first inserting `default` if the key is absent.
+    pub fn get_or_insert(&mut self, key: u64, default: V) -> &mut V {
+        let index = self.indexes.get_or_insert(key, self.values.len() as u32) as usize;
+        if index == self.values.len() {
+            self.values.push(default);
         }
-        &mut self.list[place]
+        &mut self.values[index]
     }
 
-    /// All values, by the first appearance of their keys.
+    /// All values, in insertion order.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
-        self.list.iter_mut()
+        self.values.iter_mut()
     }
 }
 
-/// A set of pairs that are random already; the pair of zeros is not for it.
+/// A set of 128-bit fingerprints, which must already be well mixed. `(0, 0)` is reserved for empty slots.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Seen {
+pub(crate) struct FingerprintSet {
     slots: Vec<(u64, u64)>,
     len: usize,
 }
 
-impl Seen {
-    /// Adds a pair; whether it was new.
-    pub fn insert(&mut self, pair: (u64, u64)) -> bool {
+impl FingerprintSet {
+    /// Inserts a fingerprint and returns whether it was new.
+    pub fn insert(&mut self, fingerprint: (u64, u64)) -> bool {
         if self.len * 2 >= self.slots.len() {
-            let more = (self.slots.len() * 2).max(16);
-            let old = core::mem::replace(&mut self.slots, vec![(0, 0); more]);
+            let capacity = (self.slots.len() * 2).max(16);
+            let old = core::mem::replace(&mut self.slots, vec![(0, 0); capacity]);
             for slot in old {
                 if slot != (0, 0) {
                     self.put(slot);
                 }
             }
         }
-        let new = self.put(pair);
-        self.len += usize::from(new);
-        new
+        let is_new = self.put(fingerprint);
+        self.len += usize::from(is_new);
+        is_new
     }
 
-    fn put(&mut self, pair: (u64, u64)) -> bool {
+    fn put(&mut self, fingerprint: (u64, u64)) -> bool {
         let mask = self.slots.len() - 1;
-        let mut place = pair.0 as usize & mask;
+        let mut index = fingerprint.0 as usize & mask;
         loop {
-            match self.slots[place] {
+            match self.slots[index] {
                 (0, 0) => {
-                    self.slots[place] = pair;
+                    self.slots[index] = fingerprint;
                     return true;
                 }
-                other if other == pair => return false,
-                _ => place = (place + 1) & mask,
+                other if other == fingerprint => return false,
+                _ => index = (index + 1) & mask,
             }
         }
     }
@@ -141,9 +140,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tables_keep_what_they_were_given() {
-        let mut table = Table::default();
-        let mut seen = Seen::default();
+    fn tables_return_the_inserted_entries() {
+        let mut table = IntTable::default();
+        let mut seen = FingerprintSet::default();
         assert_eq!(table.get(0), None);
         for n in 0..1_000_u64 {
             assert_eq!(table.get_or_insert(n * 7, n as u32), n as u32);

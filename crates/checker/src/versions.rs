@@ -1,33 +1,34 @@
-//! The order of a key's versions, where somebody knows it.
+//! The version order of each key, for histories that come with one.
 
-use crate::table::{By, Table};
+use crate::table::{IntMap, IntTable};
 
-/// Per key the values in the order of their versions, oldest first; what a key holds initially comes before all.
+/// The values of each key from oldest to newest. The initial value implicitly comes first.
 ///
-/// A simulator knows it: the order in the log, of timestamps, of tags. Nobody can tell it from answers alone.
+/// Responses alone do not reveal this order, but a simulator can read it from a log, timestamps or tags.
 #[derive(Clone, Debug, Default)]
 pub struct Order {
-    keys: By<(Vec<u64>, Table)>,
+    /// For each key, its values in order and a map from value to rank.
+    keys: IntMap<(Vec<u64>, IntTable)>,
 }
 
 impl Order {
-    /// From lists of values; none if a value is twice in the list of a key, so that it does not name a version.
+    /// Builds an order from `(key, values)` pairs. Returns `None` if a key appears twice or repeats a value.
     #[must_use]
     pub fn new(keys: impl IntoIterator<Item = (u64, Vec<u64>)>) -> Option<Self> {
-        let mut it = Self::default();
+        let mut order = Self::default();
         for (key, values) in keys {
-            let mut ranks = Table::default();
+            let mut ranks = IntTable::default();
             for (value, rank) in values.iter().zip(1..) {
                 if ranks.get_or_insert(*value, rank) != rank {
                     return None;
                 }
             }
-            if it.keys.get(key).is_some() {
+            if order.keys.get(key).is_some() {
                 return None;
             }
-            it.keys.slot(key, (values, ranks));
+            order.keys.get_or_insert(key, (values, ranks));
         }
-        Some(it)
+        Some(order)
     }
 
     /// The values of a key, oldest first.
@@ -36,7 +37,8 @@ impl Order {
         self.keys.get(key).map_or(&[], |(values, _)| values)
     }
 
-    /// The place of a version: 0 is the initial one; none if the value is no version of the key.
+    /// The position of a version in its key's order, where the initial value (`None`) has rank 0. Returns
+    /// `None` if the value is not a version of the key.
     #[must_use]
     pub fn rank(&self, key: u64, value: Option<u64>) -> Option<u32> {
         match value {

@@ -1,88 +1,97 @@
-//! Why a history cannot be explained, with as few operations as will do.
+//! Shrinks a linearizability violation to a small *witness*.
 //!
-//! From the shortest inexplicable prefix, operations are removed one by one while it stays inexplicable. Only
-//! those may go whose absence cannot itself make a history inexplicable: what only observes, and writes that
-//! no kept operation can have seen. What is left is minimal in that sense, and is tried in every order once more
-//! where it is small enough.
+//! Shrinking starts from the shortest non-linearizable prefix and removes operations, first in chunks and
+//! then one at a time, as long as the rest stays non-linearizable. It only removes operations whose absence
+//! cannot create a new violation: read-only operations, and writes that no remaining operation can have
+//! observed. The result is minimal in that sense. A small result is confirmed by brute force.
 
 use crate::brute;
 use crate::linear::search::Search;
 use crate::linear::{End, Op, Ops, Verdict, check};
-use crate::model::{Action, Model, asked};
+use crate::model::{Action, Model, observed_values};
 use crate::sort;
 
-/// An operation of the explained part, at its turn.
+pub use crate::compat::witness::*;
+
+/// One step of a linearization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Turn {
-    /// Index in [`Witness::ops`].
+pub struct LinearizedOp {
+    /// An index into [`Witness::ops`].
     pub op: usize,
-    /// What it left behind: for a register its value, for a string the number of its text if it has one.
+    /// The ID of the key's value after the operation. `None` for a string that was never interned.
     pub state: Option<u32>,
 }
 
-/// Operations that no order explains, and how far an order can be found.
+/// A small non-linearizable set of operations, with a linearization of all but the last.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Witness {
-    /// The operations, by their beginnings, with process, action and times.
+    /// The operations, in invocation order.
     pub ops: Ops,
-    /// Index of each in the history that was asked about.
+    /// The index of each operation in the original history.
     pub sources: Vec<usize>,
-    /// The operation (index in `ops`) with whose end nothing explains them any more.
+    /// The index in `ops` of the operation whose completion causes the violation.
     pub last: usize,
-    /// An order that explains all others, and `last` too if it changes something that others saw. Operations of
-    /// unknown outcome that are not in it need not have happened.
-    pub explained: Vec<Turn>,
-    /// What the key may have held at some instant of `last` in some explanation of all others before its end, also of
-    /// those that are not needed here: of the values that occur, as far as the budget does. What a read saw is not
-    /// among them; of a comparison that did not hold, it alone is; what a comparison that held found may be, and then
-    /// others contradict what it wrote. Empty if `last` saw nothing, or if
-    /// there are too many operations and values.
+    /// A linearization of the other operations. It includes `last` only if others observed its effect, and it
+    /// may omit pending operations.
+    pub explained: Vec<LinearizedOp>,
+    /// The values that a read in place of `last` could have returned, given the whole prefix and not only
+    /// `ops`. Only values that occur in the history are tried, and only as far as the budget allows.
+    ///
+    /// If `last` is a read, its result is not in this list. If it is a failed comparison, the list holds only
+    /// the expected value. If it is a successful CAS, the expected value may be listed, in which case other
+    /// operations contradict the value that it wrote. The list is empty if `last` is a write or an append, or
+    /// if there are too many operations and values.
     pub possible: Vec<u32>,
-    /// Whether every order was tried.
+    /// Whether brute force confirmed the violation.
     pub certain: bool,
 }
 
-/// Histories of at most so many operations are tried in every order.
-const SMALL: usize = 10;
-/// Operations times values for which it is asked what the key may have held.
-const LARGE: usize = 10_000_000;
+/// The largest witness that is confirmed by brute force.
+const MAX_BRUTE_FORCE_OPS: usize = 10;
+/// The limit on operations times candidate values for computing [`Witness::possible`].
+const MAX_POSSIBLE_VALUES_WORK: usize = 10_000_000;
 
-/// The witness for operations of which [`check`] said that they are inexplicable from the end of `violated` on.
-/// Nothing if they are not, or if the budget, which is for each check of many, does not do.
+/// Builds a witness for the operation that [`check`] reported as `violated`.
+///
+/// `budget` applies to each of the many checks that shrinking runs. Returns `None` if it is too small or if
+/// there is no such violation.
 #[must_use]
 pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<Witness> {
-    let at = ops.list().get(violated)?.end.at()?;
-    // What failed until then did not happen; what says nothing is not needed.
-    let prefix = ops.prefix(at);
-    let counts = |op: &Op| op.counts() && !matches!(op.end, End::Failed(_));
-    let mut sources: Vec<usize> = (0..prefix.list().len()).filter(|op| counts(&prefix.list()[*op])).collect();
-    let all = (keep(&prefix, &sources), sources.clone());
-    let inexplicable = |ops: &Ops| matches!(check(ops, model, budget), Verdict::Violated { .. });
-    if !inexplicable(&all.0) {
+    let position = ops.list().get(violated)?.end.position()?;
+    // Failed operations had no effect, and pending reads constrain nothing.
+    let prefix = ops.prefix(position);
+    let is_candidate = |op: &Op| op.is_relevant() && !matches!(op.end, End::Failed(_));
+    let mut sources: Vec<usize> =
+        (0..prefix.list().len()).filter(|op| is_candidate(&prefix.list()[*op])).collect();
+    let all_ops = select(&prefix, &sources);
+    let all_sources = sources.clone();
+    let violates = |ops: &Ops| matches!(check(ops, model, budget), Verdict::Violated { .. });
+    if !violates(&all_ops) {
         return None;
     }
-    needed(&mut sources, &prefix, model);
-    halve(&mut sources, &prefix, model, &inexplicable);
+    drop_unobserved_pending(&mut sources, &prefix, model);
+    remove_in_chunks(&mut sources, &prefix, model, &violates);
     let mut kept;
     loop {
         let before = sources.len();
-        needed(&mut sources, &prefix, model);
-        kept = keep(&prefix, &sources);
-        // The latest operations tell most about the last one: the earliest go first, observers before writes.
-        for observers in [true, false] {
-            let mut place = 0;
-            while place < sources.len() {
-                let op = kept.list()[place];
-                if op.action.observes() == observers && may_go(&kept, place, model) {
-                    let mut fewer = sources.clone();
-                    fewer.remove(place);
-                    let smaller = keep(&prefix, &fewer);
-                    if inexplicable(&smaller) {
-                        (sources, kept) = (fewer, smaller);
+        drop_unobserved_pending(&mut sources, &prefix, model);
+        kept = select(&prefix, &sources);
+        // Recent operations explain the violation best, so remove the earliest first, and reads before
+        // writes.
+        for read_only in [true, false] {
+            let mut index = 0;
+            while index < sources.len() {
+                let op = kept.list()[index];
+                if op.action.observes() == read_only && is_removable(&kept, index, model) {
+                    let mut candidate = sources.clone();
+                    candidate.remove(index);
+                    let smaller = select(&prefix, &candidate);
+                    if violates(&smaller) {
+                        (sources, kept) = (candidate, smaller);
                         continue;
                     }
                 }
-                place += 1;
+                index += 1;
             }
         }
         if sources.len() == before {
@@ -90,32 +99,33 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
         }
     }
     let Verdict::Violated { op: last } = check(&kept, model, budget) else { return None };
-    let certain = sources.len() <= SMALL;
+    let certain = sources.len() <= MAX_BRUTE_FORCE_OPS;
     if certain && brute::linearizable(&kept, model) {
         return None;
     }
-    // Others may have seen what it did.
-    let explained = order(&kept, model, last, budget)?;
-    let place = all.1.binary_search(&sources[last]).ok()?;
-    let possible = possible(&all.0, place, model, budget);
+    let explained = linearize_without(&kept, model, last, budget)?;
+    let last_in_all = all_sources.binary_search(&sources[last]).ok()?;
+    let possible = possible_values(&all_ops, last_in_all, model, budget);
     Some(Witness { ops: kept, sources, last, explained, possible, certain })
 }
 
-/// An order that explains all operations but one, which is in it only if others saw what it changed; nothing if the
-/// budget does not do.
+/// Linearizes `ops` with the operation `without` treated as pending, so that it appears only if others
+/// observed its effect. Returns `None` if no linearization is found within the budget.
 #[must_use]
-pub fn order(ops: &Ops, model: Model, without: usize, budget: u64) -> Option<Vec<Turn>> {
-    let open = |op, it: &Op| Some(if op == without { Op { end: End::Unknown, ..*it } } else { *it });
-    explain(&ops.only(open), model, budget)
+pub fn linearize_without(ops: &Ops, model: Model, without: usize, budget: u64) -> Option<Vec<LinearizedOp>> {
+    let make_pending = |op, original: &Op| {
+        Some(if op == without { Op { end: End::Unknown, ..*original } } else { *original })
+    };
+    linearize(&ops.filter_map(make_pending), model, budget)
 }
 
-/// Whether this operation may be removed: its absence explains nothing away.
+/// Returns whether `op` can be removed without creating a violation that the full history does not have.
 #[must_use]
-pub fn may_go(ops: &Ops, op: usize, model: Model) -> bool {
+pub fn is_removable(ops: &Ops, op: usize, model: Model) -> bool {
     let rest =
         || ops.list().iter().enumerate().filter(|(other, _)| *other != op).map(|(_, other)| other.action);
     let text = |value: u32| match model {
-        Model::Kv(names) => names.text(value),
+        Model::Kv(interner) => interner.text(value),
         Model::Register => "",
     };
     match (ops.list()[op].action, model) {
@@ -123,16 +133,19 @@ pub fn may_go(ops: &Ops, op: usize, model: Model) -> bool {
         (Action::Write(value) | Action::Cas(_, value), Model::Register) => {
             is_irrelevant(ops.list(), op, value)
         }
-        // A string shows what was put or appended in part of it.
+        // A read may have observed any put or append that is a substring of its result.
         (Action::Write(value) | Action::Append(value), Model::Kv(_)) => {
-            !rest().any(|other| matches!(other, Action::Read(v) if text(v).contains(text(value))))
+            !rest().any(|other| matches!(other, Action::Read(read) if text(read).contains(text(value))))
         }
         (Action::Cas(..) | Action::Append(_), _) => false,
     }
 }
 
-/// Whether a register's write of `value` can be left out of a witness. It stays if an answered operation can have seen it. It
-/// also stays if it is the nearest source of a value that was seen, so that a stale read does not look like an invented value.
+/// Returns whether a register's write of `value` can be left out of a witness.
+///
+/// The write stays if a completed operation can have observed it. It also stays if it is the nearest source
+/// of a value that was read, so that a stale read does not look like a read of a value that was never
+/// written.
 fn is_irrelevant(ops: &[Op], index: usize, value: u32) -> bool {
     let write = ops[index];
     if (write.action, write.end) == (Action::Cas(value, value), End::Unknown) {
@@ -143,7 +156,7 @@ fn is_irrelevant(ops: &[Op], index: usize, value: u32) -> bool {
         (Action::Write(value) | Action::Cas(_, value), End::Done(end)) => Some((value, end)),
         _ => None,
     };
-    // A compare-and-set of unknown outcome may have turned the value into another.
+    // Pending CAS operations may have turned the value into other values.
     let mut derived = vec![value];
     while let Some(next) = others().find_map(|op| match (op.action, op.end) {
         (Action::Cas(old, new), End::Unknown) if derived.contains(&old) && !derived.contains(&new) => {
@@ -153,7 +166,7 @@ fn is_irrelevant(ops: &[Op], index: usize, value: u32) -> bool {
     }) {
         derived.push(next);
     }
-    let later = others().filter(|op| write.end.at().is_some_and(|end| op.begin > end));
+    let later = others().filter(|op| write.end.position().is_some_and(|end| op.begin > end));
     let overwritten_by = later.filter_map(written).map(|(_, end)| end).min().unwrap_or(u32::MAX);
     let repeats =
         || others().filter(|op| written(op).is_some_and(|(other, _)| other == value)).map(|op| op.begin);
@@ -166,54 +179,61 @@ fn is_irrelevant(ops: &[Op], index: usize, value: u32) -> bool {
             Action::Differs(expected) => derived.iter().any(|value| *value != expected),
             Action::Write(_) | Action::Append(_) => false,
         };
-        matches && if end < write.begin { is_first } else { op.begin < overwritten_by || end < repeated_at }
+        let depends_on_write =
+            if end < write.begin { is_first } else { op.begin < overwritten_by || end < repeated_at };
+        matches && depends_on_write
     })
 }
 
-fn keep(ops: &Ops, sources: &[usize]) -> Ops {
-    ops.only(|op, it| sources.binary_search(&op).is_ok().then_some(*it))
+fn select(ops: &Ops, sources: &[usize]) -> Ops {
+    ops.filter_map(|op, original| sources.binary_search(&op).is_ok().then_some(*original))
 }
 
-/// Leaves out what need not have happened and wrote to a register what nobody asks for: such comparisons may ask for each
-/// other's values, so that none could go alone.
-fn needed(sources: &mut Vec<usize>, ops: &Ops, model: Model) {
+/// Drops all pending register writes whose value is never observed. This must happen in one pass, because
+/// pending CAS operations can expect each other's values, so that none is removable on its own.
+fn drop_unobserved_pending(sources: &mut Vec<usize>, ops: &Ops, model: Model) {
     let list = ops.list();
     let unknown = |op: &usize| list[*op].end == End::Unknown;
-    let picky = sources.iter().any(|op| matches!(list[*op].action, Action::Differs(_)));
-    if matches!(model, Model::Kv(_)) || picky {
+    let has_failed_cas = sources.iter().any(|op| matches!(list[*op].action, Action::Differs(_)));
+    if matches!(model, Model::Kv(_)) || has_failed_cas {
         return;
     }
-    let asked = asked(sources.iter().map(|op| (list[*op].action, unknown(op))));
+    let observed = observed_values(sources.iter().map(|op| (list[*op].action, unknown(op))));
     sources.retain(|op| match list[*op].action {
-        Action::Write(value) | Action::Cas(_, value) => !unknown(op) || asked.get(u64::from(value)).is_some(),
+        Action::Write(value) | Action::Cas(_, value) => {
+            !unknown(op) || observed.get(u64::from(value)).is_some()
+        }
         _ => true,
     });
 }
 
-/// Removes large parts at once, as far as that goes: one by one would be long for thousands of operations.
-fn halve(sources: &mut Vec<usize>, ops: &Ops, model: Model, inexplicable: &impl Fn(&Ops) -> bool) {
+/// Removes chunks of operations, halving the chunk size in each round. Removing thousands of operations one
+/// at a time would be too slow.
+fn remove_in_chunks(sources: &mut Vec<usize>, ops: &Ops, model: Model, violates: &impl Fn(&Ops) -> bool) {
     let mut size = sources.len() / 2;
     while size > 1 {
         let mut from = 0;
         while from < sources.len() {
-            let kept = keep(ops, sources);
+            let kept = select(ops, sources);
             let to = (from + size).min(sources.len());
-            // First what observes within this part, then the writes that nobody saw any more.
-            let mut fewer = sources.clone();
-            let mut place = 0;
-            fewer.retain(|_| {
-                place += 1;
-                !((from..to).contains(&(place - 1)) && kept.list()[place - 1].action.observes())
-            });
-            let without = keep(ops, &fewer);
-            let part = sources[from..to].to_vec();
-            let unseen: Vec<usize> = (0..fewer.len())
-                .filter(|op| part.binary_search(&fewer[*op]).is_ok() && may_go(&without, *op, model))
-                .map(|op| fewer[op])
+            // Remove the chunk's read-only operations first, and then the writes that this leaves unobserved.
+            let is_read_in_chunk =
+                |index: usize| (from..to).contains(&index) && kept.list()[index].action.observes();
+            let mut candidate: Vec<usize> = (0..sources.len())
+                .filter(|index| !is_read_in_chunk(*index))
+                .map(|index| sources[index])
                 .collect();
-            fewer.retain(|source| unseen.binary_search(source).is_err());
-            if fewer.len() < sources.len() && inexplicable(&keep(ops, &fewer)) {
-                *sources = fewer;
+            let without = select(ops, &candidate);
+            let chunk = sources[from..to].to_vec();
+            let removable: Vec<usize> = (0..candidate.len())
+                .filter(|op| {
+                    chunk.binary_search(&candidate[*op]).is_ok() && is_removable(&without, *op, model)
+                })
+                .map(|op| candidate[op])
+                .collect();
+            candidate.retain(|source| removable.binary_search(source).is_err());
+            if candidate.len() < sources.len() && violates(&select(ops, &candidate)) {
+                *sources = candidate;
             } else {
                 from = to;
             }
@@ -222,14 +242,15 @@ fn halve(sources: &mut Vec<usize>, ops: &Ops, model: Model, inexplicable: &impl 
     }
 }
 
-/// An order that explains these, with what each left behind.
-fn explain(ops: &Ops, model: Model, budget: u64) -> Option<Vec<Turn>> {
+/// Finds a linearization and the state after each of its steps.
+fn linearize(ops: &Ops, model: Model, budget: u64) -> Option<Vec<LinearizedOp>> {
     let mut search = Search::new(ops, model);
     if search.run(budget) != Some(Verdict::Linearizable) {
         return None;
     }
-    let (mut value, mut text) = (0, String::new());
-    let turns = search.order().into_iter().map(|op| {
+    let mut value = 0;
+    let mut text = String::new();
+    let steps = search.linearization().into_iter().map(|op| {
         let action = ops.list()[op].action;
         let state = match model {
             Model::Register => {
@@ -238,48 +259,49 @@ fn explain(ops: &Ops, model: Model, budget: u64) -> Option<Vec<Turn>> {
                 }
                 Some(value)
             }
-            Model::Kv(names) => {
+            Model::Kv(interner) => {
                 match action {
-                    Action::Write(new) => names.text(new).clone_into(&mut text),
-                    Action::Append(piece) => text.push_str(names.text(piece)),
+                    Action::Write(new) => interner.text(new).clone_into(&mut text),
+                    Action::Append(suffix) => text.push_str(interner.text(suffix)),
                     _ => {}
                 }
-                names.find(&text)
+                interner.find(&text)
             }
         };
-        Turn { op, state }
+        LinearizedOp { op, state }
     });
-    Some(turns.collect())
+    Some(steps.collect())
 }
 
-/// The values for which a read in the place of `last` would be explicable.
-fn possible(ops: &Ops, last: usize, model: Model, budget: u64) -> Vec<u32> {
+/// Computes [`Witness::possible`].
+fn possible_values(ops: &Ops, last: usize, model: Model, budget: u64) -> Vec<u32> {
     let Op { begin, action, .. } = ops.list()[last];
     if matches!(action, Action::Write(_) | Action::Append(_)) {
         return Vec::new();
     }
-    // What was written before something else was, and that was answered before `last` began, is gone from a register.
+    // A register cannot hold a value that was definitely overwritten before `last` was invoked.
     let written =
         |op: &Op| matches!((model, op.action), (Model::Register, Action::Write(_) | Action::Cas(..)));
-    let before = |op: &&Op| written(op) && op.end.at().is_some_and(|end| end < begin);
+    let before = |op: &&Op| written(op) && op.end.position().is_some_and(|end| end < begin);
     let newest = ops.list().iter().filter(before).map(|op| op.begin).max().unwrap_or(0);
     let mut values = if newest == 0 { vec![0] } else { Vec::new() };
-    for op in ops.list().iter().filter(|op| op.end.at().is_none_or(|end| end > newest)) {
+    for op in ops.list().iter().filter(|op| op.end.position().is_none_or(|end| end > newest)) {
         match op.action {
-            Action::Read(v) | Action::Write(v) | Action::Cas(_, v) => values.push(v),
+            Action::Read(value) | Action::Write(value) | Action::Cas(_, value) => values.push(value),
             Action::Differs(_) | Action::Append(_) => {}
         }
     }
     sort::by_key(&mut values, |value| u64::from(*value));
     values.dedup();
-    if values.len().saturating_mul(ops.list().len()) > LARGE {
+    if values.len().saturating_mul(ops.list().len()) > MAX_POSSIBLE_VALUES_WORK {
         return Vec::new();
     }
-    let each = budget / values.len().max(1) as u64;
+    let budget_per_value = budget / values.len().max(1) as u64;
     values.retain(|value| {
-        let asked = ops
-            .only(|op, it| Some(if op == last { Op { action: Action::Read(*value), ..*it } } else { *it }));
-        check(&asked, model, each) == Verdict::Linearizable
+        let with_read = ops.filter_map(|op, original| {
+            Some(if op == last { Op { action: Action::Read(*value), ..*original } } else { *original })
+        });
+        check(&with_read, model, budget_per_value) == Verdict::Linearizable
     });
     values
 }

@@ -1,91 +1,100 @@
-//! The fast checker says what trying all orders says: verdict and shortest prefix, on many small histories.
+//! Compares the linearizability checker with brute force on many small histories. Both the verdict and the
+//! shortest violating prefix must match.
 
 mod common;
 
-use common::{Draws, Kind, Shape, history, show};
+use common::{Kind, Params, Rng, format_history, history};
 use netsplit_checker::brute;
 use netsplit_checker::linear::{self, Verdict};
 use netsplit_checker::model::{Interner, Model};
 
-fn agree(kind: Kind, seed: u64) {
+fn assert_agreement(kind: Kind, seed: u64) {
     const HISTORIES: u32 = 100_000;
-    let mut draws = Draws(seed);
-    let (mut broken, mut at_once) = (0, 0);
-    for number in 0..HISTORIES {
-        let shape = Shape {
+    let mut rng = Rng(seed);
+    let (mut violated, mut found_without_search) = (0, 0);
+    for round in 0..HISTORIES {
+        let params = Params {
             kind,
-            ops: 2 + draws.below(6),
-            clients: 2 + draws.below(3),
-            values: 1 + draws.below(3),
-            unknown: [0, 4, 8, 16][draws.below(4) as usize],
-            lies: 2 + draws.below(3),
+            ops: 2 + rng.below(6),
+            clients: 2 + rng.below(3),
+            values: 1 + rng.below(3),
+            unknown_one_in: [0, 4, 8, 16][rng.below(4) as usize],
+            corrupt_one_in: 2 + rng.below(3),
         };
-        let mut names = Interner::new();
-        let ops = history(&mut draws, shape, &mut names);
-        let model = if kind == Kind::Kv { Model::Kv(&names) } else { Model::Register };
+        let mut interner = Interner::new();
+        let ops = history(&mut rng, params, &mut interner);
+        let model = if kind == Kind::Kv { Model::Kv(&interner) } else { Model::Register };
         let expected = brute::first_violation(&ops, model);
         let verdict = linear::check(&ops, model, linear::BUDGET);
         match (expected, verdict) {
             (None, Verdict::Linearizable) => {}
             (Some(first), Verdict::Violated { op }) => {
-                assert_eq!(op, first, "{kind:?} {number}: {}", show(&ops));
-                broken += 1;
+                assert_eq!(op, first, "{kind:?} {round}: {}", format_history(&ops));
+                violated += 1;
             }
-            _ => panic!("{kind:?} {number}: {expected:?}, but {verdict:?}: {}", show(&ops)),
+            _ => panic!("{kind:?} {round}: {expected:?}, but {verdict:?}: {}", format_history(&ops)),
         }
-        // Without a search there may be none, or a later operation; but never a wrong one.
+        // With almost no budget, the checker may be undecided or report a later operation, but it is never
+        // wrong.
         match linear::check(&ops, model, 1) {
             Verdict::Undecided => {}
             Verdict::Linearizable => assert_eq!(expected, None),
             Verdict::Violated { op } => {
-                let end = ops.list()[op].end.at().expect("it ended");
-                assert!(!brute::linearizable(&ops.prefix(end), model), "{number} {op}: {}", show(&ops));
-                at_once += 1;
+                let end = ops.list()[op].end.position().expect("a violating operation has completed");
+                assert!(
+                    !brute::linearizable(&ops.prefix(end), model),
+                    "{round} {op}: {}",
+                    format_history(&ops)
+                );
+                found_without_search += 1;
             }
         }
     }
-    assert!(kind == Kind::Kv || at_once * 2 > broken, "{kind:?}: {at_once} of {broken}");
-    let share = broken * 100 / HISTORIES;
-    println!("{kind:?}: {share} % of {HISTORIES} broken");
-    assert!((20..=80).contains(&share), "{kind:?}: {share} % of the histories are broken");
+    assert!(
+        kind == Kind::Kv || found_without_search * 2 > violated,
+        "{kind:?}: {found_without_search} of {violated}"
+    );
+    let share = violated * 100 / HISTORIES;
+    println!("{kind:?}: {share} % of {HISTORIES} violated");
+    assert!((20..=80).contains(&share), "{kind:?}: {share} % of the histories are not linearizable");
 }
 
 #[test]
 fn registers() {
-    agree(Kind::Register, 1);
+    assert_agreement(Kind::Register, 1);
 }
 
 #[test]
-fn registers_with_values_of_their_own() {
-    agree(Kind::Distinct, 2);
+fn registers_with_distinct_values() {
+    assert_agreement(Kind::Distinct, 2);
 }
 
 #[test]
-fn registers_with_comparisons() {
-    agree(Kind::Cas, 3);
+fn registers_with_cas() {
+    assert_agreement(Kind::Cas, 3);
 }
 
 #[test]
 fn strings() {
-    agree(Kind::Kv, 4);
+    assert_agreement(Kind::Kv, 4);
 }
 
 #[test]
 fn linearizable_by_construction() {
-    let mut draws = Draws(5);
-    for number in 0..4_000 {
-        let kind = [Kind::Register, Kind::Distinct, Kind::Cas, Kind::Kv][number % 4];
-        let shape = Shape {
+    let mut rng = Rng(5);
+    for round in 0..4_000 {
+        let kind = [Kind::Register, Kind::Distinct, Kind::Cas, Kind::Kv][round % 4];
+        let params = Params {
             kind,
-            ops: 20 + draws.below(100),
-            clients: 2 + draws.below(5),
-            values: 1 + draws.below(8),
-            unknown: [0, 10, 30][draws.below(3) as usize],
-            lies: 0,
+            ops: 20 + rng.below(100),
+            clients: 2 + rng.below(5),
+            values: 1 + rng.below(8),
+            unknown_one_in: [0, 10, 30][rng.below(3) as usize],
+            corrupt_one_in: 0,
         };
-        let mut names = Interner::new();
-        let ops = history(&mut draws, shape, &mut names);
-        let model = if kind == Kind::Kv { Model::Kv(&names) } else { Model::Register };
-        assert_eq!(linear::check(&ops, model, linear::BUDGET), Verdict::Linearizable, "{number} {shape:?}");
+        let mut interner = Interner::new();
+        let ops = history(&mut rng, params, &mut interner);
+        let model = if kind == Kind::Kv { Model::Kv(&interner) } else { Model::Register };
+        assert_eq!(linear::check(&ops, model, linear::BUDGET), Verdict::Linearizable, "{round} {params:?}");
     }
 }

@@ -1,171 +1,184 @@
-//! What is told piece by piece and forgotten where it is explained has the verdict of the whole; and it is forgotten.
+//! Checks that a stream discards operations and still gives the same verdict as a check of the whole history.
 
 mod common;
 
-use common::{Draws, Kind, Shape, history, show};
+use common::{Kind, Params, Rng, format_history, history};
 use netsplit_checker::brute;
 use netsplit_checker::linear::{self, End, Op, Ops, Verdict};
 use netsplit_checker::model::{Action, Interner, Model};
-use netsplit_checker::stream::{self, Ask, Ended, Finding, Limits, Stream, Why};
+use netsplit_checker::stream::{self, Finding, Limits, Request, Response, Stream, UndecidedReason};
 
-/// Tells the operations to a stream.
-fn tell(ops: &Ops, kind: Kind, names: &Interner, limits: Limits) -> Stream {
+/// Replays `ops` into a new stream.
+fn feed(ops: &Ops, kind: Kind, interner: &Interner, limits: Limits) -> Stream {
     let text = |value: u32| match (kind, value) {
-        (Kind::Kv, value) => Some(names.text(value).to_owned()),
+        (Kind::Kv, value) => Some(interner.text(value).to_owned()),
         (_, 0) => None,
         (_, value) => Some(value.to_string()),
     };
     let mut events: Vec<(u32, bool, usize)> = Vec::new();
-    for (at, op) in ops.list().iter().enumerate() {
-        events.push((op.begin, false, at));
-        events.extend(op.end.at().map(|end| (end, true, at)));
+    for (index, op) in ops.list().iter().enumerate() {
+        events.push((op.begin, false, index));
+        events.extend(op.end.position().map(|end| (end, true, index)));
         if op.end == End::Unknown {
-            // Told a moment after it began.
-            events.push((op.begin, true, at));
+            // Report the unknown outcome right after the invocation.
+            events.push((op.begin, true, index));
         }
     }
     events.sort_unstable();
     let kind = if kind == Kind::Kv { stream::Kind::Kv } else { stream::Kind::Register };
     let mut stream = Stream::new(kind, limits);
     let mut open = vec![0; ops.list().len()];
-    for (at, ends, op) in events {
+    for (position, is_completion, op) in events {
         let Op { process, action, end, .. } = ops.list()[op];
-        let place = u64::from(at) + 1;
-        if !ends {
+        let line = u64::from(position) + 1;
+        if !is_completion {
             let texts: Vec<Option<String>> = match action {
                 Action::Read(_) => vec![],
-                Action::Write(v) | Action::Append(v) => vec![text(v)],
+                Action::Write(value) | Action::Append(value) => vec![text(value)],
                 Action::Cas(old, new) => vec![text(old), text(new)],
-                // What it would have written is not known any more.
+                // The history does not record the value that this CAS would have written.
                 Action::Differs(old) => vec![text(old), text(1)],
             };
             let texts: Vec<Option<&str>> = texts.iter().map(Option::as_deref).collect();
-            let ask = match action {
-                Action::Read(_) => Ask::Read,
-                Action::Write(_) => Ask::Write(texts[0]),
-                Action::Append(_) => Ask::Append(texts[0].unwrap_or("")),
-                Action::Cas(..) | Action::Differs(_) => Ask::Cas(texts[0], texts[1]),
+            let request = match action {
+                Action::Read(_) => Request::Read,
+                Action::Write(_) => Request::Write(texts[0]),
+                Action::Append(_) => Request::Append(texts[0].unwrap_or("")),
+                Action::Cas(..) | Action::Differs(_) => Request::Cas(texts[0], texts[1]),
             };
-            open[op] = stream.invoke(process, ask, place);
+            open[op] = stream.invoke(process, request, line);
             continue;
         }
         let seen = if let Action::Read(value) = action { text(value) } else { None };
-        let ended = match (end, action) {
-            (End::Unknown, _) => Ended::Unknown,
-            (End::Failed(_), _) => Ended::Failed,
-            (_, Action::Read(_)) => Ended::Saw(seen.as_deref()),
-            (_, Action::Differs(_)) => Ended::Differed,
-            _ => Ended::Done,
+        let response = match (end, action) {
+            (End::Unknown, _) => Response::Unknown,
+            (End::Failed(_), _) => Response::Failed,
+            (_, Action::Read(_)) => Response::Saw(seen.as_deref()),
+            (_, Action::Differs(_)) => Response::Differed,
+            _ => Response::Done,
         };
-        stream.complete(open[op], ended, place);
+        stream.complete(open[op], response, line);
     }
     stream
 }
 
 #[test]
-fn what_is_forgotten_changes_no_verdict() {
-    let mut draws = Draws(21);
+fn discarding_operations_changes_no_verdict() {
+    let mut rng = Rng(21);
     for kind in [Kind::Register, Kind::Distinct, Kind::Cas, Kind::Kv] {
-        let (mut broken, mut forgot) = (0, 0);
-        for number in 0..12_000 {
-            let shape = Shape {
+        let (mut violated, mut compacted) = (0, 0);
+        for round in 0..12_000 {
+            let params = Params {
                 kind,
-                ops: 4 + draws.below(40),
-                clients: 1 + draws.below(3),
-                values: 1 + draws.below(4),
-                unknown: [0, 6, 12, 24][draws.below(4) as usize],
-                lies: [0, 8, 20, 40][draws.below(4) as usize],
+                ops: 4 + rng.below(40),
+                clients: 1 + rng.below(3),
+                values: 1 + rng.below(4),
+                unknown_one_in: [0, 6, 12, 24][rng.below(4) as usize],
+                corrupt_one_in: [0, 8, 20, 40][rng.below(4) as usize],
             };
-            let mut names = Interner::new();
-            let ops = history(&mut draws, shape, &mut names);
-            let model = if kind == Kind::Kv { Model::Kv(&names) } else { Model::Register };
-            let whole = linear::check(&ops, model, linear::BUDGET);
-            let limits = Limits { window: 1 + draws.below(6) as usize, ..Limits::default() };
-            let stream = tell(&ops, kind, &names, limits);
-            forgot += u32::from(stream.forgotten() > 0);
-            match (whole, stream.finish(true)) {
+            let mut interner = Interner::new();
+            let ops = history(&mut rng, params, &mut interner);
+            let model = if kind == Kind::Kv { Model::Kv(&interner) } else { Model::Register };
+            let expected = linear::check(&ops, model, linear::BUDGET);
+            let limits = Limits { window: 1 + rng.below(6) as usize, ..Limits::default() };
+            let stream = feed(&ops, kind, &interner, limits);
+            compacted += u32::from(stream.discarded() > 0);
+            match (expected, stream.finish(true)) {
                 (Verdict::Linearizable, Finding::Linearizable) => {}
-                (Verdict::Violated { op }, Finding::Violated(found)) => {
-                    broken += 1;
+                (Verdict::Violated { op }, Finding::Violated(violation)) => {
+                    violated += 1;
                     if kind != Kind::Cas {
-                        // Where a comparison does not hold, the stream knows more: what it would have written.
-                        let end = ops.list()[op].end.at().map_or(0, |at| u64::from(at) + 1);
-                        assert_eq!(found.told.end, end, "{kind:?} {number}: {}", show(&ops));
+                        // With CAS, the positions can differ, because the stream also knows what a failed CAS
+                        // would have written.
+                        let end = ops.list()[op].end.position().map_or(0, |at| u64::from(at) + 1);
+                        assert_eq!(violation.told.end, end, "{kind:?} {round}: {}", format_history(&ops));
                     }
-                    let kept = found.witness.expect("the budget does");
-                    let model = if kind == Kind::Kv { Model::Kv(&found.names) } else { Model::Register };
-                    assert_eq!(found.sources.len(), kept.ops.list().len());
-                    assert!(kept.ops.list().len() > 10 || !brute::linearizable(&kept.ops, model));
+                    let witness = violation.witness.expect("the budget is large enough");
+                    let model = if kind == Kind::Kv { Model::Kv(&violation.names) } else { Model::Register };
+                    assert_eq!(violation.sources.len(), witness.ops.list().len());
+                    assert!(witness.ops.list().len() > 10 || !brute::linearizable(&witness.ops, model));
                 }
-                (whole, found) => panic!("{kind:?} {number}: {whole:?}, but {found:?}: {}", show(&ops)),
+                (expected, violation) => {
+                    panic!("{kind:?} {round}: {expected:?}, but {violation:?}: {}", format_history(&ops))
+                }
             }
         }
-        println!("{kind:?}: {broken} broken, {forgot} forgot something");
-        assert!(broken > 1_500 && broken < 10_000 && forgot > 4_000, "{kind:?}: {broken} {forgot}");
+        println!("{kind:?}: {violated} violated, {compacted} discarded operations");
+        assert!(
+            violated > 1_500 && violated < 10_000 && compacted > 4_000,
+            "{kind:?}: {violated} {compacted}"
+        );
     }
 }
 
 #[test]
-fn long_streams_are_forgotten() {
-    let mut draws = Draws(22);
+fn long_streams_use_bounded_memory() {
+    let mut rng = Rng(22);
     for kind in [Kind::Register, Kind::Distinct, Kind::Cas] {
-        let shape = Shape { kind, ops: 60_000, clients: 3, values: 6, unknown: 0, lies: 0 };
-        let mut names = Interner::new();
-        let ops = history(&mut draws, shape, &mut names);
-        let stream = tell(&ops, kind, &names, Limits::default());
-        assert!(stream.kept() < 8_000, "{kind:?}: {} kept", stream.kept());
+        let params =
+            Params { kind, ops: 60_000, clients: 3, values: 6, unknown_one_in: 0, corrupt_one_in: 0 };
+        let mut interner = Interner::new();
+        let ops = history(&mut rng, params, &mut interner);
+        let stream = feed(&ops, kind, &interner, Limits::default());
+        assert!(stream.retained() < 8_000, "{kind:?}: {} kept", stream.retained());
         assert_eq!(stream.finish(true), Finding::Linearizable);
     }
 }
 
-/// Registers that are judged as they go on, with values of their own and operations of unknown outcome.
+/// Uses distinct values, some unknown outcomes, and limits that force the switch to online mode.
 #[test]
-fn what_is_judged_as_it_goes_on_has_the_verdict_of_the_whole() {
-    let mut draws = Draws(23);
-    let (mut broken, mut online) = (0, 0);
-    for number in 0..20_000 {
-        let long = number % 400 == 0;
-        let shape = Shape {
+fn online_mode_agrees_with_the_full_check() {
+    let mut rng = Rng(23);
+    let (mut violated, mut online) = (0, 0);
+    for round in 0..20_000 {
+        let long = round % 400 == 0;
+        let params = Params {
             kind: Kind::Distinct,
-            ops: if long { 20_000 } else { 4 + draws.below(60) },
-            clients: 2 + draws.below(8),
+            ops: if long { 20_000 } else { 4 + rng.below(60) },
+            clients: 2 + rng.below(8),
             values: 1,
-            unknown: [0, 6, 12, 24][draws.below(4) as usize],
-            lies: if long { 0 } else { [0, 8, 20, 40][draws.below(4) as usize] },
+            unknown_one_in: [0, 6, 12, 24][rng.below(4) as usize],
+            corrupt_one_in: if long { 0 } else { [0, 8, 20, 40][rng.below(4) as usize] },
         };
-        let mut names = Interner::new();
-        let ops = history(&mut draws, shape, &mut names);
-        // The odd comparison that keeps zones away is not for this.
-        let ops = ops.only(|_, op| (!matches!(op.action, Action::Cas(..))).then_some(*op));
-        let whole = linear::check(&ops, Model::Register, linear::BUDGET);
-        let window = 8 + draws.below(20) as usize;
-        let limits = Limits { patience: 1 + draws.below(6) as usize, window, ..Limits::default() };
-        let stream = tell(&ops, Kind::Distinct, &names, limits);
-        online += u32::from(stream.forgotten() > 0);
-        assert!(!long || shape.unknown > 0 || stream.kept() < 300, "{} values known", stream.kept());
-        match (whole, stream.finish(true)) {
+        let mut interner = Interner::new();
+        let ops = history(&mut rng, params, &mut interner);
+        // Remove the CAS that the generator adds to disable zones.
+        let ops = ops.filter_map(|_, op| (!matches!(op.action, Action::Cas(..))).then_some(*op));
+        let expected = linear::check(&ops, Model::Register, linear::BUDGET);
+        let window = 8 + rng.below(20) as usize;
+        let limits = Limits { patience: 1 + rng.below(6) as usize, window, ..Limits::default() };
+        let stream = feed(&ops, Kind::Distinct, &interner, limits);
+        online += u32::from(stream.discarded() > 0);
+        assert!(
+            !long || params.unknown_one_in > 0 || stream.retained() < 300,
+            "{} values retained",
+            stream.retained()
+        );
+        match (expected, stream.finish(true)) {
             (Verdict::Linearizable, Finding::Linearizable) => {}
-            (Verdict::Violated { op }, Finding::Violated(found)) => {
-                broken += 1;
-                let end = ops.list()[op].end.at().map_or(0, |at| u64::from(at) + 1);
-                assert_eq!(found.told.end, end, "{number}: {}", show(&ops));
+            (Verdict::Violated { op }, Finding::Violated(violation)) => {
+                violated += 1;
+                let end = ops.list()[op].end.position().map_or(0, |at| u64::from(at) + 1);
+                assert_eq!(violation.told.end, end, "{round}: {}", format_history(&ops));
             }
-            (whole, found) => panic!("{number}: {whole:?}, but {found:?}: {}", show(&ops)),
+            (expected, violation) => {
+                panic!("{round}: {expected:?}, but {violation:?}: {}", format_history(&ops))
+            }
         }
     }
-    println!("{broken} broken, {online} judged as they went on");
-    assert!(broken > 3_000 && online > 15_000, "{broken} {online}");
+    println!("{violated} violated, {online} switched to online mode");
+    assert!(violated > 3_000 && online > 15_000, "{violated} {online}");
 }
 
 #[test]
-fn without_a_quiet_moment_it_says_so() {
+fn a_stream_without_quiescent_points_is_undecided() {
     let limits = Limits { window: 8, patience: 1_000, kept: 100, ..Limits::default() };
     let mut stream = Stream::new(stream::Kind::Register, limits);
-    let open = stream.invoke(0, Ask::Write(Some("1")), 1);
+    let open = stream.invoke(0, Request::Write(Some("1")), 1);
     for n in 0..200 {
-        let read = stream.invoke(1, Ask::Read, 2 * n + 2);
-        stream.complete(read, Ended::Saw(None), 2 * n + 3);
+        let read = stream.invoke(1, Request::Read, 2 * n + 2);
+        stream.complete(read, Response::Saw(None), 2 * n + 3);
     }
-    stream.complete(open, Ended::Done, 1_000);
-    assert_eq!(stream.finish(true), Finding::Undecided(Why::NeverQuiet));
+    stream.complete(open, Response::Done, 1_000);
+    assert_eq!(stream.finish(true), Finding::Undecided(UndecidedReason::NeverQuiet));
 }

@@ -1,82 +1,82 @@
-//! Planted violations are found, and told with as few operations as will do.
+//! Checks that planted violations are found and that their witnesses are minimal.
 
 mod common;
 
-use common::{Draws, Kind, Shape, history, show};
+use common::{Kind, Params, Rng, format_history, history};
 use netsplit_checker::brute;
 use netsplit_checker::linear::{self, BUDGET, End, Ops, Verdict};
 use netsplit_checker::model::{Action, Interner, Model};
-use netsplit_checker::witness::{Witness, may_go, witness};
+use netsplit_checker::witness::{Witness, is_removable, witness};
 
 use Action::{Append, Cas, Differs, Read, Write};
 
-/// Operations (process, begin, end, action), in any order; the end 0 is unknown.
-fn ops(list: &[(u64, u32, u32, Action)]) -> Ops {
+/// Builds operations from `(process, begin, end, action)` in any order. An end of 0 means pending.
+fn build_ops(list: &[(u64, u32, u32, Action)]) -> Ops {
     let mut events: Vec<(u32, usize, bool)> = Vec::new();
-    for (place, (_, begin, end, _)) in list.iter().enumerate() {
-        events.push((*begin, place, false));
+    for (index, (_, begin, end, _)) in list.iter().enumerate() {
+        events.push((*begin, index, false));
         if *end != 0 {
-            events.push((*end, place, true));
+            events.push((*end, index, true));
         }
     }
     events.sort_unstable();
     let mut ops = Ops::new();
-    let mut names = vec![0; list.len()];
-    for (at, place, end) in events {
-        let (process, _, _, action) = list[place];
+    let mut op_ids = vec![0; list.len()];
+    for (position, index, end) in events {
+        let (process, _, _, action) = list[index];
         if end {
-            ops.done(names[place], at, action);
+            ops.done(op_ids[index], position, action);
         } else {
-            names[place] = ops.begin(process, at, action);
+            op_ids[index] = ops.begin(process, position, action);
         }
     }
     ops
 }
 
-fn violated(ops: &Ops, model: Model) -> Witness {
+fn witness_for(ops: &Ops, model: Model) -> Witness {
     let Verdict::Violated { op } = linear::check(ops, model, BUDGET) else {
-        panic!("not found:{}", show(ops))
+        panic!("not found:{}", format_history(ops))
     };
     assert_eq!(brute::first_violation(ops, model), Some(op));
-    let found = witness(ops, model, op, BUDGET).expect("a violation has a witness");
-    proper(&found, ops, model);
-    found
+    let witness = witness(ops, model, op, BUDGET).expect("a violation has a witness");
+    assert_valid(&witness, ops, model);
+    witness
 }
 
-/// Inexplicable, minimal, and explained as far as it can be.
-fn proper(found: &Witness, asked: &Ops, model: Model) {
-    let kept = &found.ops;
-    assert!(!brute::linearizable(kept, model), "{}", show(kept));
-    for (op, source) in kept.list().iter().zip(&found.sources) {
-        let asked = asked.list()[*source];
-        assert_eq!((op.process, op.begin, op.action), (asked.process, asked.begin, asked.action));
+/// Asserts that a witness is non-linearizable and minimal, and that its linearization is legal.
+fn assert_valid(witness: &Witness, original: &Ops, model: Model) {
+    let kept = &witness.ops;
+    assert!(!brute::linearizable(kept, model), "{}", format_history(kept));
+    for (op, source) in kept.list().iter().zip(&witness.sources) {
+        let original = original.list()[*source];
+        assert_eq!((op.process, op.begin, op.action), (original.process, original.begin, original.action));
     }
     for op in 0..kept.list().len() {
-        if may_go(kept, op, model) {
-            let fewer = kept.only(|other, it| (other != op).then_some(*it));
-            assert!(brute::linearizable(&fewer, model), "without {op}:{}", show(kept));
+        if is_removable(kept, op, model) {
+            let fewer = kept.filter_map(|other, operation| (other != op).then_some(*operation));
+            assert!(brute::linearizable(&fewer, model), "without {op}:{}", format_history(kept));
         }
     }
-    // The order keeps real time and has all that ended but the last.
-    let turns: Vec<usize> = found.explained.iter().map(|turn| turn.op).collect();
-    for (place, op) in turns.iter().enumerate() {
-        for later in &turns[place + 1..] {
+    // The linearization respects real time and includes every completed operation except the last.
+    let order: Vec<usize> = witness.explained.iter().map(|step| step.op).collect();
+    for (index, op) in order.iter().enumerate() {
+        for later in &order[index + 1..] {
             assert_ne!(op, later);
-            let end = kept.list()[*later].end.at().unwrap_or(u32::MAX);
-            assert!(end > kept.list()[*op].begin, "{later} ended before {op} began:{}", show(kept));
+            let end = kept.list()[*later].end.position().unwrap_or(u32::MAX);
+            assert!(end > kept.list()[*op].begin, "{later} ended before {op} began:{}", format_history(kept));
         }
     }
-    for (op, it) in kept.list().iter().enumerate() {
+    for (op, operation) in kept.list().iter().enumerate() {
         assert!(
-            op == found.last || it.end == End::Unknown || turns.contains(&op),
+            op == witness.last || operation.end == End::Unknown || order.contains(&op),
             "{op} missing:{}",
-            show(kept)
+            format_history(kept)
         );
     }
     if let Model::Register = model {
         let mut value = 0;
-        for turn in &found.explained {
-            match kept.list()[turn.op].action {
+        for step in &witness.explained {
+            match kept.list()[step.op].action {
                 Read(seen) => assert_eq!(seen, value),
                 Differs(other) => assert_ne!(other, value),
                 Cas(old, new) => {
@@ -86,18 +86,18 @@ fn proper(found: &Witness, asked: &Ops, model: Model) {
                 Write(new) => value = new,
                 Append(_) => unreachable!("not on registers"),
             }
-            assert_eq!(turn.state, Some(value));
+            assert_eq!(step.state, Some(value));
         }
-        if let Read(seen) = kept.list()[found.last].action {
-            assert!(!found.possible.contains(&seen) && !found.possible.is_empty(), "{found:?}");
+        if let Read(seen) = kept.list()[witness.last].action {
+            assert!(!witness.possible.contains(&seen) && !witness.possible.is_empty(), "{witness:?}");
         }
     }
 }
 
 #[test]
 fn stale_read() {
-    let found = violated(
-        &ops(&[
+    let witness = witness_for(
+        &build_ops(&[
             (0, 1, 2, Write(1)),
             (1, 3, 4, Read(1)),
             (0, 5, 6, Write(2)),
@@ -106,15 +106,15 @@ fn stale_read() {
         ]),
         Model::Register,
     );
-    assert_eq!(found.sources.last(), Some(&4));
-    assert_eq!((found.last, found.possible.as_slice()), (found.sources.len() - 1, [2].as_slice()));
-    assert!(found.certain);
+    assert_eq!(witness.sources.last(), Some(&4));
+    assert_eq!((witness.last, witness.possible.as_slice()), (witness.sources.len() - 1, [2].as_slice()));
+    assert!(witness.certain);
 }
 
 #[test]
 fn new_then_old() {
-    let found = violated(
-        &ops(&[
+    let witness = witness_for(
+        &build_ops(&[
             (0, 1, 2, Write(1)),
             (0, 3, 20, Write(2)),
             (1, 4, 5, Read(2)),
@@ -123,114 +123,115 @@ fn new_then_old() {
         ]),
         Model::Register,
     );
-    assert_eq!(found.sources, [0, 1, 2, 3]);
-    assert_eq!(found.possible, [2]);
+    assert_eq!(witness.sources, [0, 1, 2, 3]);
+    assert_eq!(witness.possible, [2]);
 }
 
 #[test]
 fn never_written() {
-    let found = violated(&ops(&[(0, 1, 2, Write(1)), (1, 3, 4, Read(7))]), Model::Register);
-    assert_eq!((found.sources, found.possible), (vec![1], vec![1]));
+    let witness = witness_for(&build_ops(&[(0, 1, 2, Write(1)), (1, 3, 4, Read(7))]), Model::Register);
+    assert_eq!((witness.sources, witness.possible), (vec![1], vec![1]));
 }
 
 #[test]
 fn lost_update() {
-    // Both compare-and-sets say that they found 1.
-    let found = violated(
-        &ops(&[(0, 1, 2, Write(1)), (0, 3, 6, Cas(1, 2)), (1, 4, 5, Cas(1, 3)), (2, 7, 8, Read(3))]),
+    // Both CAS operations claim to have found 1.
+    let witness = witness_for(
+        &build_ops(&[(0, 1, 2, Write(1)), (0, 3, 6, Cas(1, 2)), (1, 4, 5, Cas(1, 3)), (2, 7, 8, Read(3))]),
         Model::Register,
     );
-    assert_eq!(found.sources, [0, 1, 2]);
-    assert_eq!(found.last, 1);
-    assert_eq!(found.possible, [1, 3]);
+    assert_eq!(witness.sources, [0, 1, 2]);
+    assert_eq!(witness.last, 1);
+    assert_eq!(witness.possible, [1, 3]);
 }
 
 #[test]
-fn a_comparison_that_should_have_held() {
-    let found = violated(&ops(&[(0, 1, 2, Write(1)), (1, 3, 4, Differs(1))]), Model::Register);
-    assert_eq!((found.sources.len(), found.possible), (2, vec![1]));
+fn a_cas_that_should_have_succeeded() {
+    let witness = witness_for(&build_ops(&[(0, 1, 2, Write(1)), (1, 3, 4, Differs(1))]), Model::Register);
+    assert_eq!((witness.sources.len(), witness.possible), (2, vec![1]));
 }
 
-/// Without the write of 2 the comparison could not have failed: that is no contradiction of the history's.
+/// Without the write of 2, the first comparison could not have failed, and the witness would show a violation
+/// that the history does not have.
 #[test]
-fn what_a_failed_comparison_has_seen_stays() {
-    let history = ops(&[
+fn writes_that_a_failed_cas_may_have_seen_are_kept() {
+    let history = build_ops(&[
         (0, 1, 2, Write(1)),
         (0, 3, 4, Write(2)),
         (1, 5, 6, Differs(1)),
         (2, 7, 8, Write(3)),
         (1, 9, 10, Differs(3)),
     ]);
-    // The writes before stay: a comparison that did not hold may have seen any of them.
-    let found = violated(&history, Model::Register);
-    assert_eq!((found.sources, found.last), (vec![0, 1, 3, 4], 3));
+    // Earlier writes stay, because a failed comparison may have seen any of them.
+    let witness = witness_for(&history, Model::Register);
+    assert_eq!((witness.sources, witness.last), (vec![0, 1, 3, 4], 3));
 }
 
-/// However many comparisons there are that ask for each other's values.
+/// The pending CAS operations are dropped even though they expect each other's values.
 #[test]
-fn a_stale_read_needs_no_comparison_of_unknown_outcome() {
+fn pending_cas_is_dropped_from_a_stale_read() {
     let mut history = Ops::new();
-    let mut at = 0;
+    let mut position = 0;
     let mut done = |history: &mut Ops, action| {
-        at += 2;
-        let op = history.begin(0, at, action);
-        history.done(op, at + 1, action);
+        position += 2;
+        let op = history.begin(0, position, action);
+        history.done(op, position + 1, action);
     };
     done(&mut history, Write(1));
-    for n in 0..49 {
-        history.begin(9 + n, 4, Cas(1 + n as u32 / 7, 1 + n as u32 % 7));
+    for index in 0..49 {
+        history.begin(9 + index, 4, Cas(1 + index as u32 / 7, 1 + index as u32 % 7));
     }
     for action in [Read(4), Read(6), Read(5), Write(50), Write(51), Read(50)] {
         done(&mut history, action);
     }
     let verdict = linear::check(&history, Model::Register, BUDGET);
     assert_eq!(verdict, Verdict::Violated { op: 55 });
-    let found = witness(&history, Model::Register, 55, BUDGET).expect("a violation has a witness");
-    assert_eq!(found.sources, [53, 54, 55]);
+    let witness = witness(&history, Model::Register, 55, BUDGET).expect("a violation has a witness");
+    assert_eq!(witness.sources, [53, 54, 55]);
 }
 
-/// What may not have happened and was not seen is not needed to contradict anything.
 #[test]
-fn comparisons_of_unknown_outcome_go() {
-    let history = ops(&[(0, 1, 0, Cas(4, 2)), (1, 2, 0, Write(4)), (2, 3, 0, Cas(0, 3)), (3, 4, 5, Read(7))]);
-    assert_eq!(violated(&history, Model::Register).sources, [3]);
+fn unobserved_pending_cas_is_dropped() {
+    let history =
+        build_ops(&[(0, 1, 0, Cas(4, 2)), (1, 2, 0, Write(4)), (2, 3, 0, Cas(0, 3)), (3, 4, 5, Read(7))]);
+    assert_eq!(witness_for(&history, Model::Register).sources, [3]);
 }
 
 #[test]
 fn an_append_is_lost() {
-    let mut names = Interner::new();
-    let [a, b] = ["a", "b"].map(|text| names.string(text));
-    let history = ops(&[(0, 1, 2, Append(a)), (1, 3, 4, Append(b)), (0, 5, 6, Read(b))]);
-    let found = violated(&history, Model::Kv(&names));
-    assert_eq!(found.sources, [0, 1, 2]);
+    let mut interner = Interner::new();
+    let [a, b] = ["a", "b"].map(|text| interner.string(text));
+    let history = build_ops(&[(0, 1, 2, Append(a)), (1, 3, 4, Append(b)), (0, 5, 6, Read(b))]);
+    let witness = witness_for(&history, Model::Kv(&interner));
+    assert_eq!(witness.sources, [0, 1, 2]);
 }
 
 #[test]
 fn unknown_writes_take_effect_late_once_or_never() {
-    let late = ops(&[(0, 1, 0, Write(1)), (1, 2, 3, Write(2)), (1, 4, 5, Read(2)), (1, 6, 7, Read(1))]);
+    let late = build_ops(&[(0, 1, 0, Write(1)), (1, 2, 3, Write(2)), (1, 4, 5, Read(2)), (1, 6, 7, Read(1))]);
     assert_eq!(linear::check(&late, Model::Register, BUDGET), Verdict::Linearizable);
-    let twice = ops(&[
+    let twice = build_ops(&[
         (0, 1, 0, Write(1)),
         (1, 2, 3, Read(1)),
         (1, 4, 5, Write(2)),
         (1, 6, 7, Read(2)),
         (1, 8, 9, Read(1)),
     ]);
-    assert_eq!(violated(&twice, Model::Register).possible, [2]);
+    assert_eq!(witness_for(&twice, Model::Register).possible, [2]);
 }
 
 #[test]
 fn many_unknown_writes_cost_little() {
-    // Of one value, of values of their own, and of values that somebody read.
+    // Try one repeated value, all distinct values, and a few values that are read.
     for spread in [1, 1_000, 7] {
         let mut history = Ops::new();
-        for n in 0..300 {
-            history.begin(n, n as u32 * 10, Write(1 + n as u32 % spread));
-            let op = history.begin(1_000, n as u32 * 10 + 1, Write(2_000));
-            history.done(op, n as u32 * 10 + 2, Write(2_000));
-            let seen = if n % 3 == 0 { 2_000 } else { 1 + (n as u32 / 2) % spread };
-            let op = history.begin(1_000, n as u32 * 10 + 3, Read(0));
-            history.done(op, n as u32 * 10 + 4, Read(seen));
+        for index in 0..300 {
+            history.begin(index, index as u32 * 10, Write(1 + index as u32 % spread));
+            let op = history.begin(1_000, index as u32 * 10 + 1, Write(2_000));
+            history.done(op, index as u32 * 10 + 2, Write(2_000));
+            let seen = if index % 3 == 0 { 2_000 } else { 1 + (index as u32 / 2) % spread };
+            let op = history.begin(1_000, index as u32 * 10 + 3, Read(0));
+            history.done(op, index as u32 * 10 + 4, Read(seen));
         }
         let verdict = linear::check(&history, Model::Register, 100_000);
         assert_ne!(verdict, Verdict::Undecided, "{spread}");
@@ -238,53 +239,54 @@ fn many_unknown_writes_cost_little() {
 }
 
 #[test]
-fn a_budget_that_does_not_do_says_so() {
+fn a_small_budget_is_undecided() {
     let mut history = Ops::new();
-    // Thirty writes at once, two of each value; one of them is read, overwritten and read again, twice.
-    let writes: Vec<usize> = (0..30).map(|n| history.begin(n, n as u32, Write(1 + n as u32 % 15))).collect();
-    for (at, value) in [1, 2, 1, 2, 1].into_iter().enumerate() {
-        let op = history.begin(40, 40 + 2 * at as u32, Read(0));
-        history.done(op, 41 + 2 * at as u32, Read(value));
+    // Thirty concurrent writes, two of each value. The reads need three writes of 1.
+    let writes: Vec<usize> =
+        (0..30).map(|index| history.begin(index, index as u32, Write(1 + index as u32 % 15))).collect();
+    for (position, value) in [1, 2, 1, 2, 1].into_iter().enumerate() {
+        let op = history.begin(40, 40 + 2 * position as u32, Read(0));
+        history.done(op, 41 + 2 * position as u32, Read(value));
     }
-    for (n, op) in writes.iter().enumerate() {
-        history.done(*op, 60 + n as u32, Write(1 + n as u32 % 15));
+    for (index, op) in writes.iter().enumerate() {
+        history.done(*op, 60 + index as u32, Write(1 + index as u32 % 15));
     }
     assert_eq!(linear::check(&history, Model::Register, 1), Verdict::Undecided);
     assert_eq!(linear::check(&history, Model::Register, BUDGET), Verdict::Violated { op: 34 });
-    // What nobody wrote needs no search.
+    // A read of a value that was never written needs no search.
     let op = history.begin(40, 100, Read(0));
     history.done(op, 101, Read(40));
     assert_eq!(linear::check(&history, Model::Register, 1), Verdict::Violated { op: 35 });
 }
 
 #[test]
-fn witnesses_of_random_histories_are_proper() {
-    let mut draws = Draws(21);
-    let (mut found, mut large) = (0, 0);
-    for number in 0..8_000 {
-        let kind = [Kind::Register, Kind::Distinct, Kind::Cas, Kind::Kv][number % 4];
-        let shape = Shape {
+fn witnesses_of_random_histories_are_valid() {
+    let mut rng = Rng(21);
+    let (mut validated, mut large) = (0, 0);
+    for round in 0..8_000 {
+        let kind = [Kind::Register, Kind::Distinct, Kind::Cas, Kind::Kv][round % 4];
+        let params = Params {
             kind,
-            ops: 6 + draws.below(if number % 10 == 0 { 30 } else { 6 }),
-            clients: 2 + draws.below(3),
-            values: 2 + draws.below(3),
-            unknown: [0, 8, 16][draws.below(3) as usize],
-            lies: 10,
+            ops: 6 + rng.below(if round % 10 == 0 { 30 } else { 6 }),
+            clients: 2 + rng.below(3),
+            values: 2 + rng.below(3),
+            unknown_one_in: [0, 8, 16][rng.below(3) as usize],
+            corrupt_one_in: 10,
         };
-        let mut names = Interner::new();
-        let ops = history(&mut draws, shape, &mut names);
-        let model = if kind == Kind::Kv { Model::Kv(&names) } else { Model::Register };
+        let mut interner = Interner::new();
+        let ops = history(&mut rng, params, &mut interner);
+        let model = if kind == Kind::Kv { Model::Kv(&interner) } else { Model::Register };
         if let Verdict::Violated { op } = linear::check(&ops, model, BUDGET) {
             let witness = witness(&ops, model, op, BUDGET)
-                .unwrap_or_else(|| panic!("{number} {kind:?} {op}: none for{}", show(&ops)));
+                .unwrap_or_else(|| panic!("{round} {kind:?} {op}: none for{}", format_history(&ops)));
             if witness.ops.list().len() <= 9 {
-                proper(&witness, &ops, model);
-                found += 1;
+                assert_valid(&witness, &ops, model);
+                validated += 1;
             } else {
                 large += 1;
             }
         }
     }
-    println!("{found} witnesses, {large} more too large to try");
-    assert!(found > 2_000 && large * 20 < found, "{found} witnesses, {large} too large");
+    println!("{validated} witnesses, {large} more too large to try");
+    assert!(validated > 2_000 && large * 20 < validated, "{validated} witnesses, {large} too large");
 }

@@ -1,115 +1,117 @@
-//! From a history of many keys to the operations on each.
+//! Splits a history into the operations on each key.
 
 use super::ops::{End, Ops};
 use crate::history::{Call, Event, Outcome, Record};
 use crate::model::Action;
-use crate::table::Table;
+use crate::table::IntTable;
 
-/// The registers of a history, by the first operation on each: key and operations, whose positions are the
-/// records' indices. Values get numbers as they come.
+/// Returns each key with its operations, in order of first use. Positions are record indexes, and values get
+/// IDs in order of appearance.
 ///
-/// A comparison that was answered and did not hold is two operations: one that saw another value, and one that
-/// might have written until then, and failed.
+/// A CAS becomes two operations: an [`Action::Cas`] and an [`Action::Differs`]. If the comparison fails, the
+/// first is marked as failed and the second as done. Otherwise the second stays pending and has no effect.
 #[must_use]
 pub fn registers(records: &[Record]) -> Vec<(u64, Ops)> {
-    let mut keys: Vec<(u64, Gather)> = Vec::new();
-    let mut table = Table::default();
-    // Of each record: its key's place and its operation, for the completion.
-    let mut places = Vec::with_capacity(records.len());
-    for (at, record) in records.iter().enumerate() {
-        let mut place = (0, u32::MAX);
+    let mut keys: Vec<(u64, RegisterBuilder)> = Vec::new();
+    let mut key_indexes = IntTable::default();
+    // For each invocation record, the index of its key and the index of its operation.
+    let mut op_by_record = Vec::with_capacity(records.len());
+    for (position, record) in records.iter().enumerate() {
+        let mut invoked = None;
         match &record.what {
             Event::Invoke(call) => {
                 if let Some(key) = call.key() {
-                    let at_key = table.get_or_insert(key, keys.len() as u32);
-                    if at_key as usize == keys.len() {
-                        keys.push((key, Gather::default()));
+                    let key_index = key_indexes.get_or_insert(key, keys.len() as u32);
+                    if key_index as usize == keys.len() {
+                        keys.push((key, RegisterBuilder::default()));
                     }
-                    place = (at_key, keys[at_key as usize].1.begin(at as u32, record.process, call));
+                    let op = keys[key_index as usize].1.begin(position as u32, record.process, call);
+                    invoked = Some((key_index, op));
                 }
             }
             Event::Complete { invoke, outcome } => {
-                if let Some((key, op)) = places.get(*invoke)
-                    && *op != u32::MAX
-                {
-                    keys[*key as usize].1.end(*op as usize, at as u32, outcome, false);
+                if let Some(Some((key_index, op))) = op_by_record.get(*invoke) {
+                    keys[*key_index as usize].1.end(*op as usize, position as u32, outcome);
                 }
             }
         }
-        places.push(place);
+        op_by_record.push(invoked);
     }
-    keys.into_iter().map(|(key, gather)| (key, gather.ops)).collect()
+    keys.into_iter().map(|(key, builder)| (key, builder.ops)).collect()
 }
 
-/// One register: that of these records (indices in order); operations that end at the records in `aside` (in
-/// order) have an unknown outcome.
-pub(crate) fn register(records: &[Record], those: &[u32], aside: &[u32]) -> Ops {
-    let (mut gather, mut places) = (Gather::default(), Table::default());
-    for at in those {
-        let record = &records[*at as usize];
+/// Builds one register's operations from the records at `indexes`. An operation whose completion is in
+/// `ignored_completions` stays pending. Both lists must be sorted.
+pub(crate) fn register_ops(records: &[Record], indexes: &[u32], ignored_completions: &[u32]) -> Ops {
+    let mut builder = RegisterBuilder::default();
+    let mut op_by_record = IntTable::default();
+    for position in indexes {
+        let record = &records[*position as usize];
         match &record.what {
             Event::Invoke(call) => {
-                let op = gather.begin(*at, record.process, call);
-                places.get_or_insert(u64::from(*at), op);
+                let op = builder.begin(*position, record.process, call);
+                op_by_record.get_or_insert(u64::from(*position), op);
             }
             Event::Complete { invoke, outcome } => {
-                if let Some(op) = places.get(*invoke as u64) {
-                    gather.end(op as usize, *at, outcome, aside.binary_search(at).is_ok());
+                if let Some(op) = op_by_record.get(*invoke as u64)
+                    && ignored_completions.binary_search(position).is_err()
+                {
+                    builder.end(op as usize, *position, outcome);
                 }
             }
         }
     }
-    gather.ops
+    builder.ops
 }
 
-/// The operations on one register as they come.
+/// Converts one register's records to [`Ops`].
 #[derive(Default)]
-struct Gather {
+struct RegisterBuilder {
     ops: Ops,
-    values: Table,
+    values: IntTable,
 }
 
-impl Gather {
-    fn number(&mut self, value: Option<u64>) -> u32 {
+impl RegisterBuilder {
+    fn value_id(&mut self, value: Option<u64>) -> u32 {
         value.map_or(0, |value| {
-            let fresh = self.values.len();
-            self.values.get_or_insert(value, fresh) + 1
+            let next_id = self.values.len();
+            self.values.get_or_insert(value, next_id) + 1
         })
     }
 
-    fn begin(&mut self, at: u32, process: u64, call: &Call) -> u32 {
+    fn begin(&mut self, position: u32, process: u64, call: &Call) -> u32 {
         let action = match call {
             Call::Write { value, .. } => {
-                Action::Write(self.number(Some(*value).filter(|value| *value != Call::NOTHING)))
+                Action::Write(self.value_id(Some(*value).filter(|value| *value != Call::NOTHING)))
             }
-            Call::Cas { old, new, .. } => Action::Cas(self.number(*old), self.number(Some(*new))),
+            Call::Cas { old, new, .. } => Action::Cas(self.value_id(*old), self.value_id(Some(*new))),
             Call::Read { .. } | Call::Work | Call::Other(_) => Action::Read(0),
         };
-        let op = self.ops.begin(process, at, action);
+        let op = self.ops.begin(process, position, action);
         if let Action::Cas(old, _) = action {
-            self.ops.begin(process, at, Action::Differs(old));
+            self.ops.begin(process, position, Action::Differs(old));
         }
         op as u32
     }
 
-    fn end(&mut self, op: usize, at: u32, outcome: &Outcome, aside: bool) {
-        let was = self.ops.list()[op];
-        if was.end != End::Unknown || aside {
+    fn end(&mut self, op: usize, position: u32, outcome: &Outcome) {
+        let invoked = self.ops.list()[op];
+        if invoked.end != End::Unknown {
             return;
         }
         match outcome {
-            Outcome::Ok(answer) => match was.action {
+            Outcome::Ok(result) => match invoked.action {
                 Action::Read(_) => {
-                    let seen = self.number(*answer);
-                    self.ops.done(op, at, Action::Read(seen));
+                    let seen = self.value_id(*result);
+                    self.ops.done(op, position, Action::Read(seen));
                 }
-                Action::Cas(old, _) if *answer == Some(0) => {
-                    self.ops.failed(op, at);
-                    self.ops.done(op + 1, at, Action::Differs(old));
+                Action::Cas(old, _) if *result == Some(0) => {
+                    self.ops.failed(op, position);
+                    self.ops.done(op + 1, position, Action::Differs(old));
                 }
-                action => self.ops.done(op, at, action),
+                action => self.ops.done(op, position, action),
             },
-            Outcome::Fail(_) => self.ops.failed(op, at),
+            Outcome::Fail(_) => self.ops.failed(op, position),
             Outcome::Unknown(_) => {}
         }
     }

@@ -1,79 +1,83 @@
-//! Linearizability of the operations on one key: is there an order that keeps real time and explains all
-//! answers? It is asked key by key, which is sound for linearizability and for nothing weaker.
+//! Linearizability of the operations on one key.
 //!
-//! - [`ops`]: the operations on one key;
-//! - [`gather`]: from a history of many keys to the operations on each;
-//! - [`zones`]: registers whose values are all different, without a search;
-//! - [`origin`]: values that cannot be there, without a search;
-//! - [`pieces`]: the same for texts;
-//! - [`search`]: everything else, by a search with a memo and a budget.
+//! A history is *linearizable* (Herlihy and Wing) if its operations can be put in a sequence, called a
+//! *linearization*, that is legal for the object and respects real time: an operation that completed before
+//! another was invoked comes first. A *pending* operation, whose outcome is unknown, may be included or left
+//! out. Linearizability is *local*, so each key can be checked separately. That is not true of weaker models
+//! such as sequential consistency.
+//!
+//! [`registers`] splits a history by key, and [`check`] tries up to three algorithms:
+//!
+//! 1. `zones` decides registers whose writes all have distinct values, without a search.
+//! 2. `search` is a memoized backtracking search that handles everything else, within a budget.
+//! 3. If the search does not finish quickly, `register_precheck` or `string_precheck` looks for a read that
+//!    no order can explain, before the search continues.
 
-mod gather;
+mod by_key;
 mod ops;
-mod origin;
-mod pieces;
+mod register_precheck;
 pub(crate) mod search;
+mod string_precheck;
 pub(crate) mod zones;
 
-pub(crate) use gather::register;
-pub use gather::registers;
+pub(crate) use by_key::register_ops;
+pub use by_key::registers;
 pub use ops::{End, Op, Ops};
 
 use crate::model::{Action, Model};
 use search::Search;
 use zones::Zones;
 
-/// Steps that a search may take for one key unless told otherwise: some seconds at most.
+/// The default search budget for one key, in steps. It amounts to a few seconds at most.
 pub const BUDGET: u64 = 5_000_000;
 
-/// Steps after which it is asked whether a search is needed at all.
-const QUICK: u64 = 100_000;
+/// The number of search steps after which the prechecks run.
+const STEPS_BEFORE_PRECHECK: u64 = 100_000;
 
-/// What came of a check.
+/// The result of a linearizability check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// There is such an order.
+    /// A linearization exists.
     Linearizable,
-    /// There is none.
+    /// No linearization exists.
     Violated {
-        /// The operation with whose end the history became inexplicable: all before that is explicable, or a search for
-        /// an earlier one would be long.
+        /// An operation whose completion ends a non-linearizable prefix. This is the shortest such prefix,
+        /// unless finding the shortest would take a long search.
         op: usize,
     },
-    /// The budget was spent.
+    /// The budget ran out.
     Undecided,
 }
 
-/// Checks the operations on one key. The budget is in steps of the search, never in time: the same question has
-/// the same answer on every machine.
+/// Checks whether the operations on one key are linearizable, using at most `budget` search steps.
 #[must_use]
 pub fn check(ops: &Ops, model: Model, budget: u64) -> Verdict {
-    if let (Model::Register, Some(verdict)) = (model, by_zones(ops)) {
+    if let (Model::Register, Some(verdict)) = (model, check_with_zones(ops)) {
         return verdict;
     }
     let mut search = Search::new(ops, model);
-    if let Some(verdict) = search.run(budget.min(QUICK)) {
+    if let Some(verdict) = search.run(budget.min(STEPS_BEFORE_PRECHECK)) {
         return verdict;
     }
-    let impossible = match model {
-        Model::Register => origin::impossible(ops),
-        Model::Kv(names) => pieces::impossible(ops, names),
+    let violation = match model {
+        Model::Register => register_precheck::find_impossible_read(ops),
+        Model::Kv(interner) => string_precheck::find_impossible_read(ops, interner),
     };
-    if let Some(op) = impossible {
+    if let Some(op) = violation {
         return Verdict::Violated { op };
     }
     search.run(budget).unwrap_or(Verdict::Undecided)
 }
 
-/// The verdict if no search is needed for it.
-fn by_zones(ops: &Ops) -> Option<Verdict> {
+/// Returns `None` if the operations are not just reads and writes of distinct values.
+fn check_with_zones(ops: &Ops) -> Option<Verdict> {
     let mut zones = Zones::default();
-    for entry in ops.order() {
-        let op = (entry / 2) as usize;
+    for endpoint in ops.endpoints() {
+        let op = endpoint.op();
         let Op { begin, end, action, .. } = ops.list()[op];
-        // Zones keep position 0 for the initial value.
+        // Zones reserve position 0 for the initial value.
         let begin = begin + 1;
-        let fine = match (action, entry & 1 == 1, end) {
+        let consistent = match (action, endpoint.is_completion(), end) {
             (Action::Write(0), ..) => return None,
             (Action::Write(value), false, _) => {
                 if !zones.write_begins(u64::from(value), begin) {
@@ -92,7 +96,7 @@ fn by_zones(ops: &Ops) -> Option<Verdict> {
             (Action::Read(_), ..) => true,
             _ => return None,
         };
-        if !fine {
+        if !consistent {
             return Some(Verdict::Violated { op });
         }
     }

@@ -1,24 +1,27 @@
-//! The operations on one key, in the order of real time.
+//! The operations on one key.
+//!
+//! Real time is expressed in *positions*: increasing numbers, such as record indexes, that order the
+//! invocations and completions.
 
 use crate::model::Action;
 
-/// How an operation ended, and when.
+/// The outcome of an operation and the position of its completion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// Answered.
+    /// The operation succeeded at this position.
     Done(u32),
-    /// Did not happen, and that is known from here on.
+    /// The operation had no effect, which became known at this position.
     Failed(u32),
-    /// May have happened, or may yet.
+    /// The operation is pending: it may have taken effect, or may still do so.
     Unknown,
 }
 
 impl End {
-    /// When, if it is known how.
+    /// The position of the completion, unless the operation is pending.
     #[must_use]
-    pub fn at(self) -> Option<u32> {
+    pub fn position(self) -> Option<u32> {
         match self {
-            Self::Done(at) | Self::Failed(at) => Some(at),
+            Self::Done(position) | Self::Failed(position) => Some(position),
             Self::Unknown => None,
         }
     }
@@ -27,102 +30,128 @@ impl End {
 /// An operation on one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Op {
-    /// Who.
+    /// The client process.
     pub process: u64,
-    /// When it began: a position such as a record's index, no two the same.
+    /// The position of the invocation.
     pub begin: u32,
-    /// How it ended.
+    /// The outcome and the position of the completion.
     pub end: End,
-    /// What it did. One that observes counts only once it is answered.
+    /// The operation and its result. The result of a read-only action is meaningful only once it has
+    /// succeeded.
     pub action: Action,
 }
 
 impl Op {
-    /// Whether it is to be explained: answered, or it may have changed something.
+    /// Returns whether the operation can affect the verdict: it succeeded, or it is not read-only.
     #[must_use]
-    pub fn counts(&self) -> bool {
+    pub fn is_relevant(&self) -> bool {
         matches!(self.end, End::Done(_)) || !self.action.observes()
     }
 }
 
-/// The operations on one key. Beginnings and ends are told in the order of real time.
+/// The invocation or the completion of an operation, packed as `2 * op + is_completion`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Endpoint(u32);
+
+impl Endpoint {
+    /// A completion that belongs to no operation.
+    pub const SENTINEL: Self = Self(u32::MAX);
+
+    fn invocation(op: usize) -> Self {
+        Self(op as u32 * 2)
+    }
+
+    fn completion(op: usize) -> Self {
+        Self(op as u32 * 2 + 1)
+    }
+
+    pub fn op(self) -> usize {
+        (self.0 / 2) as usize
+    }
+
+    pub fn is_completion(self) -> bool {
+        self.0 & 1 == 1
+    }
+}
+
+/// The operations on one key. Invocations and completions must be added in real-time order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ops {
     list: Vec<Op>,
-    /// Beginnings (operation's index, doubled) and ends (and one) in order.
-    order: Vec<u32>,
+    endpoints: Vec<Endpoint>,
 }
 
 impl Ops {
-    /// None yet.
+    /// Creates an empty list.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// All of them, by their beginnings.
+    /// All operations, in invocation order.
     #[must_use]
     pub fn list(&self) -> &[Op] {
         &self.list
     }
 
-    /// Beginnings (operation's index, doubled) and ends (and one) in order.
-    pub(crate) fn order(&self) -> &[u32] {
-        &self.order
+    /// All invocations and completions, in real-time order.
+    pub(crate) fn endpoints(&self) -> &[Endpoint] {
+        &self.endpoints
     }
 
-    /// An operation begins; the answer names it.
-    pub fn begin(&mut self, process: u64, at: u32, action: Action) -> usize {
-        self.list.push(Op { process, begin: at, end: End::Unknown, action });
+    /// Records an invocation and returns the index of the operation.
+    pub fn begin(&mut self, process: u64, position: u32, action: Action) -> usize {
+        self.list.push(Op { process, begin: position, end: End::Unknown, action });
         let op = self.list.len() - 1;
-        self.order.push(op as u32 * 2);
+        self.endpoints.push(Endpoint::invocation(op));
         op
     }
 
-    /// It is answered; this is what it did, as far as that is known now.
-    pub fn done(&mut self, op: usize, at: u32, action: Action) {
-        self.list[op].end = End::Done(at);
+    /// Records that `op` succeeded. `action` replaces the invoked action and carries the result.
+    pub fn done(&mut self, op: usize, position: u32, action: Action) {
+        self.list[op].end = End::Done(position);
         self.list[op].action = action;
-        self.order.push(op as u32 * 2 + 1);
+        self.endpoints.push(Endpoint::completion(op));
     }
 
-    /// It did not happen.
-    pub fn failed(&mut self, op: usize, at: u32) {
-        self.list[op].end = End::Failed(at);
-        self.order.push(op as u32 * 2 + 1);
+    /// Records that `op` failed without effect.
+    pub fn failed(&mut self, op: usize, position: u32) {
+        self.list[op].end = End::Failed(position);
+        self.endpoints.push(Endpoint::completion(op));
     }
 
-    /// Those that this accepts, each as it answers, in the same order of real time.
+    /// Returns a copy in which each operation is replaced by `keep(index, op)`, or dropped if that is `None`.
+    /// The real-time order is preserved.
     #[must_use]
-    pub fn only(&self, mut keep: impl FnMut(usize, &Op) -> Option<Op>) -> Self {
+    pub fn filter_map(&self, mut keep: impl FnMut(usize, &Op) -> Option<Op>) -> Self {
         let mut kept = Self::new();
-        let mut places = vec![None; self.list.len()];
-        for at in &self.order {
-            let op = (at / 2) as usize;
-            if at & 1 == 0 {
+        let mut new_indexes = vec![None; self.list.len()];
+        for endpoint in &self.endpoints {
+            let op = endpoint.op();
+            if !endpoint.is_completion() {
                 if let Some(new) = keep(op, &self.list[op]) {
-                    places[op] = Some(kept.list.len());
-                    kept.order.push(kept.list.len() as u32 * 2);
+                    new_indexes[op] = Some(kept.list.len());
+                    kept.endpoints.push(Endpoint::invocation(kept.list.len()));
                     kept.list.push(new);
                 }
-            } else if let Some(place) = places[op]
-                && kept.list[place].end != End::Unknown
+            } else if let Some(new_index) = new_indexes[op]
+                && kept.list[new_index].end != End::Unknown
             {
-                kept.order.push(place as u32 * 2 + 1);
+                kept.endpoints.push(Endpoint::completion(new_index));
             }
         }
         kept
     }
 
-    /// What was known just after this position.
+    /// Returns the history up to and including `position`. Operations that complete later become pending.
     #[must_use]
-    pub fn prefix(&self, at: u32) -> Self {
-        self.only(|_, op| {
+    pub fn prefix(&self, position: u32) -> Self {
+        self.filter_map(|_, op| {
             let end = match op.end {
-                End::Done(end) | End::Failed(end) if end > at => End::Unknown,
+                End::Done(end) | End::Failed(end) if end > position => End::Unknown,
                 end => end,
             };
-            (op.begin <= at).then_some(Op { end, ..*op })
+            (op.begin <= position).then_some(Op { end, ..*op })
         })
     }
 }

@@ -1,93 +1,115 @@
-//! Registers: values that cannot be there, because nobody can have written them, or because all who did were over before
-//! something else was there for certain. Whoever finds one makes a history inexplicable, however many operations of unknown
-//! outcome there are for a search to try.
+//! Finds register reads that are impossible in any order, without a search.
+//!
+//! A read is impossible if no operation can have written its value, or if every writer of that value
+//! completed before the register definitely held another one. This catches violations in histories that have
+//! too many pending operations to search. Finding nothing does not prove that the history is linearizable.
 
 use super::ops::{End, Ops};
 use crate::model::Action;
-use crate::table::By;
+use crate::table::IntMap;
 
-/// Where something ends that may still happen.
+/// The completion position of a pending operation.
 const OPEN: u32 = u32::MAX - 1;
 
-/// What was there for certain and when at the earliest, the latest such moment first; then the latest one with another value.
-/// Positions count from 1 here: at 0 there is the initial value.
+/// Evidence that the register held `value` at some point at or after position `since`.
+///
+/// Positions in this module are shifted by one, so that position 0 belongs to the initial value.
 #[derive(Clone, Copy, Default)]
-struct Certain([(u32, u32); 2]);
+struct Sighting {
+    since: u32,
+    value: u32,
+}
 
-impl Certain {
-    /// An operation that began then has left this value there.
-    fn learn(&mut self, began: u32, value: u32) {
-        let [first, second] = self.0;
-        if value == first.1 {
-            self.0[0].0 = first.0.max(began);
-        } else if began > first.0 {
-            self.0 = [(began, value), first];
-        } else if began > second.0 {
-            self.0[1] = (began, value);
+/// The latest sighting, and the latest one with a different value.
+#[derive(Clone, Copy, Default)]
+struct RecentValues {
+    latest: Sighting,
+    runner_up: Sighting,
+}
+
+impl RecentValues {
+    /// Records that an operation invoked at `since` left `value` in the register.
+    fn record(&mut self, since: u32, value: u32) {
+        if value == self.latest.value {
+            self.latest.since = self.latest.since.max(since);
+        } else if since > self.latest.since {
+            self.runner_up = self.latest;
+            self.latest = Sighting { since, value };
+        } else if since > self.runner_up.since {
+            self.runner_up = Sighting { since, value };
         }
     }
 
-    /// Since when at the earliest another value than this was there.
-    fn other(&self, value: u32) -> u32 {
-        self.0.iter().filter(|(_, there)| *there != value).map(|(began, _)| *began).max().unwrap_or(0)
+    /// The position of the latest sighting of any other value, or 0.
+    fn latest_other_than(&self, value: u32) -> u32 {
+        let others = [self.latest, self.runner_up].into_iter().filter(|sighting| sighting.value != value);
+        others.map(|sighting| sighting.since).max().unwrap_or(0)
     }
 }
 
-/// Who can have written which value.
+/// The values that may have been written so far.
 #[derive(Default)]
-struct Origins {
-    /// When the last of a value's writers was over.
-    known: By<u32>,
-    /// What comparisons would write if they found a value that nobody has written yet.
-    waiting: By<Vec<(u32, u32)>>,
+struct Writers {
+    /// For each value, the latest completion among its writers.
+    last_write_end: IntMap<u32>,
+    /// CAS operations whose expected value has no writer yet, as `(new value, completion)` by expected value.
+    blocked_cas: IntMap<Vec<(u32, u32)>>,
 }
 
-impl Origins {
-    /// Somebody may write this value until then.
-    fn learn(&mut self, value: u32, over: u32) {
-        let mut fresh = vec![(value, over)];
-        while let Some((value, over)) = fresh.pop() {
-            let last = self.known.slot(u64::from(value), 0);
-            *last = over.max(*last);
-            fresh.extend(core::mem::take(self.waiting.slot(u64::from(value), Vec::new())));
+impl Writers {
+    /// Adds a writer of `value`, which also unblocks the CAS operations that expect it.
+    fn add(&mut self, value: u32, end_position: u32) {
+        let mut worklist = vec![(value, end_position)];
+        while let Some((value, end_position)) = worklist.pop() {
+            let last = self.last_write_end.get_or_insert(u64::from(value), 0);
+            *last = end_position.max(*last);
+            worklist.extend(core::mem::take(self.blocked_cas.get_or_insert(u64::from(value), Vec::new())));
         }
     }
 }
 
-/// The first operation with whose end it is certain that one before found what cannot have been there.
-pub(crate) fn impossible(ops: &Ops) -> Option<usize> {
-    let mut origins = Origins::default();
-    origins.learn(0, 0);
-    let mut certain = Certain::default();
-    // Of each operation: what was certain when it began.
-    let mut before = Vec::with_capacity(ops.list().len());
-    // Failed operations did not happen, but until their end that is not known.
-    let mut failing: Vec<usize> = Vec::new();
-    for entry in ops.order() {
-        let op = (entry / 2) as usize;
-        let it = ops.list()[op];
-        if entry & 1 == 0 {
-            let over = it.end.at().map_or(OPEN, |end| end + 1);
-            match it.action {
-                _ if matches!(it.end, End::Failed(_)) => failing.push(op),
-                Action::Write(value) => origins.learn(value, over),
-                Action::Cas(old, new) if origins.known.get(u64::from(old)).is_some() => {
-                    origins.learn(new, over)
+/// Finds the first impossible read and returns the operation whose completion proves the violation. That is
+/// the read itself, or the last failure among the operations that were in flight when it completed.
+pub(crate) fn find_impossible_read(ops: &Ops) -> Option<usize> {
+    let mut writers = Writers::default();
+    writers.add(0, 0);
+    let mut recent = RecentValues::default();
+    let mut recent_at_invocation = Vec::with_capacity(ops.list().len());
+    // A failed operation had no effect, but that is not known until it completes.
+    let mut failed_ops: Vec<usize> = Vec::new();
+    for endpoint in ops.endpoints() {
+        let op = endpoint.op();
+        let operation = ops.list()[op];
+        if !endpoint.is_completion() {
+            let end_position = operation.end.position().map_or(OPEN, |end| end + 1);
+            match operation.action {
+                _ if matches!(operation.end, End::Failed(_)) => failed_ops.push(op),
+                Action::Write(value) => writers.add(value, end_position),
+                Action::Cas(old, new) if writers.last_write_end.get(u64::from(old)).is_some() => {
+                    writers.add(new, end_position)
                 }
-                Action::Cas(old, new) => origins.waiting.slot(u64::from(old), Vec::new()).push((new, over)),
+                Action::Cas(old, new) => {
+                    writers.blocked_cas.get_or_insert(u64::from(old), Vec::new()).push((new, end_position))
+                }
                 _ => {}
             }
-            before.push(certain);
-        } else if let End::Done(end) = it.end {
-            if let Action::Read(value) | Action::Cas(value, _) = it.action
-                && origins.known.get(u64::from(value)).is_none_or(|over| *over < before[op].other(value))
+            recent_at_invocation.push(recent);
+        } else if let End::Done(end) = operation.end {
+            if let Action::Read(value) | Action::Cas(value, _) = operation.action
+                && writers.last_write_end.get(u64::from(value)).is_none_or(|end_position| {
+                    *end_position < recent_at_invocation[op].latest_other_than(value)
+                })
             {
-                let later = |op: &usize| ops.list()[*op].end.at().is_some_and(|at| at > end);
-                let last = failing.into_iter().filter(later).max_by_key(|op| ops.list()[*op].end.at());
+                let fails_later =
+                    |op: &usize| ops.list()[*op].end.position().is_some_and(|position| position > end);
+                let last = failed_ops
+                    .into_iter()
+                    .filter(fails_later)
+                    .max_by_key(|op| ops.list()[*op].end.position());
                 return Some(last.unwrap_or(op));
             }
-            if let Action::Read(value) | Action::Write(value) | Action::Cas(_, value) = it.action {
-                certain.learn(it.begin + 1, value);
+            if let Action::Read(value) | Action::Write(value) | Action::Cas(_, value) = operation.action {
+                recent.record(operation.begin + 1, value);
             }
         }
     }
@@ -100,54 +122,60 @@ mod tests {
 
     use Action::{Cas, Read, Write};
 
-    /// Operations one after another: what, and whether it was answered, failed, or is open.
-    fn first(list: &[(Action, char)]) -> Option<usize> {
+    /// Runs the actions one after another. The outcome is `o` for ok, `f` for failed and `?` for pending.
+    fn first_impossible(list: &[(Action, char)]) -> Option<usize> {
         let mut ops = Ops::new();
-        let mut at = 0;
-        for (action, how) in list {
-            let op = ops.begin(0, at + 1, *action);
-            at += 2;
-            match how {
-                'o' => ops.done(op, at, *action),
-                'f' => ops.failed(op, at),
+        let mut position = 0;
+        for (action, outcome) in list {
+            let op = ops.begin(0, position + 1, *action);
+            position += 2;
+            match outcome {
+                'o' => ops.done(op, position, *action),
+                'f' => ops.failed(op, position),
                 _ => {}
             }
         }
-        impossible(&ops)
+        find_impossible_read(&ops)
     }
 
     #[test]
-    fn values_come_from_writes_and_from_comparisons_that_can_hold() {
-        assert_eq!(first(&[(Read(0), 'o'), (Write(1), '?'), (Read(1), 'o')]), None);
-        assert_eq!(first(&[(Write(1), 'o'), (Read(2), 'o'), (Write(2), 'o')]), Some(1));
-        assert_eq!(first(&[(Cas(0, 1), '?'), (Cas(1, 2), '?'), (Read(2), 'o')]), None);
-        // Only once what they compare with is there; also if that comes later.
-        assert_eq!(first(&[(Cas(3, 4), '?'), (Cas(4, 3), '?'), (Read(4), 'o')]), Some(2));
-        assert_eq!(first(&[(Cas(3, 4), '?'), (Write(3), '?'), (Read(4), 'o')]), None);
-        assert_eq!(first(&[(Cas(3, 4), 'o')]), Some(0));
-        assert_eq!(first(&[(Write(1), 'f'), (Read(1), 'o')]), Some(1));
+    fn values_come_from_writes_and_from_cas_that_can_succeed() {
+        assert_eq!(first_impossible(&[(Read(0), 'o'), (Write(1), '?'), (Read(1), 'o')]), None);
+        assert_eq!(first_impossible(&[(Write(1), 'o'), (Read(2), 'o'), (Write(2), 'o')]), Some(1));
+        assert_eq!(first_impossible(&[(Cas(0, 1), '?'), (Cas(1, 2), '?'), (Read(2), 'o')]), None);
+        // A CAS can succeed only if its expected value is written, even by a later invocation.
+        assert_eq!(first_impossible(&[(Cas(3, 4), '?'), (Cas(4, 3), '?'), (Read(4), 'o')]), Some(2));
+        assert_eq!(first_impossible(&[(Cas(3, 4), '?'), (Write(3), '?'), (Read(4), 'o')]), None);
+        assert_eq!(first_impossible(&[(Cas(3, 4), 'o')]), Some(0));
+        assert_eq!(first_impossible(&[(Write(1), 'f'), (Read(1), 'o')]), Some(1));
     }
 
     #[test]
-    fn values_are_gone_once_something_else_was_there_for_certain() {
+    fn overwritten_values_cannot_be_read() {
         let gone = [(Write(1), 'o'), (Cas(0, 5), '?'), (Write(2), 'o'), (Read(1), 'o')];
-        assert_eq!(first(&gone), Some(3));
-        assert_eq!(first(&[(Write(1), 'o'), (Write(2), 'o'), (Read(0), 'o')]), Some(2));
-        assert_eq!(first(&[(Write(1), 'o'), (Cas(0, 2), '?'), (Read(2), 'o'), (Read(1), 'o')]), Some(3));
-        // Not while somebody may still write it, or if what came later may have been before.
-        assert_eq!(first(&[(Write(1), '?'), (Write(2), 'o'), (Read(1), 'o')]), None);
-        assert_eq!(first(&[(Write(1), 'o'), (Write(2), '?'), (Read(1), 'o')]), None);
-        assert_eq!(first(&[(Write(1), 'o'), (Cas(2, 1), '?'), (Write(2), 'o'), (Read(1), 'o')]), None);
+        assert_eq!(first_impossible(&gone), Some(3));
+        assert_eq!(first_impossible(&[(Write(1), 'o'), (Write(2), 'o'), (Read(0), 'o')]), Some(2));
+        assert_eq!(
+            first_impossible(&[(Write(1), 'o'), (Cas(0, 2), '?'), (Read(2), 'o'), (Read(1), 'o')]),
+            Some(3)
+        );
+        // The old value stays possible if a write of it is pending, or if the overwrite is pending.
+        assert_eq!(first_impossible(&[(Write(1), '?'), (Write(2), 'o'), (Read(1), 'o')]), None);
+        assert_eq!(first_impossible(&[(Write(1), 'o'), (Write(2), '?'), (Read(1), 'o')]), None);
+        assert_eq!(
+            first_impossible(&[(Write(1), 'o'), (Cas(2, 1), '?'), (Write(2), 'o'), (Read(1), 'o')]),
+            None
+        );
     }
 
     #[test]
-    fn until_an_operation_fails_it_may_have_happened() {
+    fn a_write_may_take_effect_until_it_fails() {
         let mut ops = Ops::new();
         let write = ops.begin(0, 1, Write(1));
         let read = ops.begin(1, 2, Read(0));
         ops.done(read, 3, Read(1));
-        assert_eq!(impossible(&ops), None);
+        assert_eq!(find_impossible_read(&ops), None);
         ops.failed(write, 4);
-        assert_eq!(impossible(&ops), Some(write));
+        assert_eq!(find_impossible_read(&ops), Some(write));
     }
 }

@@ -1,36 +1,38 @@
-//! Strings: texts that nobody can have put together, whatever the order. It needs no search to see that.
+//! Finds string reads that are impossible in any order, without a search.
 
 use super::ops::{End, Ops};
 use crate::model::{Action, Interner};
 
-/// Comparisons of a text's place with a piece, before nothing is said.
-const LARGE: usize = 20_000_000;
+/// The number of string comparisons after which the precheck gives up.
+const MAX_COMPARISONS: usize = 20_000_000;
 
-/// The first read whose text is no beginning that was put there with pieces that were appended behind it.
-pub(super) fn impossible(ops: &Ops, names: &Interner) -> Option<usize> {
-    let (mut put, mut appended): (Vec<u32>, Vec<u32>) = (vec![0], Vec::new());
-    let mut spent = 0;
-    for entry in ops.order() {
-        let op = (entry / 2) as usize;
-        let it = ops.list()[op];
-        match (it.action, entry & 1 == 1, it.end) {
+/// Returns the first read whose result cannot be split into a value that was put, followed by values that
+/// were appended.
+pub(super) fn find_impossible_read(ops: &Ops, interner: &Interner) -> Option<usize> {
+    let mut put: Vec<u32> = vec![0];
+    let mut appended: Vec<u32> = Vec::new();
+    let mut comparisons = 0;
+    for endpoint in ops.endpoints() {
+        let op = endpoint.op();
+        let operation = ops.list()[op];
+        match (operation.action, endpoint.is_completion(), operation.end) {
             (Action::Write(text), false, _) if !put.contains(&text) => put.push(text),
             (Action::Append(text), false, _) if text != 0 && !appended.contains(&text) => appended.push(text),
             (Action::Read(text), true, End::Done(_)) => {
-                let text = names.text(text).as_bytes();
-                let goes_on = |at: usize, piece: &u32| {
-                    let piece = names.text(*piece).as_bytes();
-                    text[at..].starts_with(piece).then_some(at + piece.len())
+                let text = interner.text(text).as_bytes();
+                let match_at = |offset: usize, piece: &u32| {
+                    let piece = interner.text(*piece).as_bytes();
+                    text[offset..].starts_with(piece).then_some(offset + piece.len())
                 };
-                // Places up to which it can be put together.
+                // `reached[n]` is true if the first `n` bytes can be built from those pieces.
                 let mut reached = vec![false; text.len() + 1];
-                put.iter().filter_map(|piece| goes_on(0, piece)).for_each(|at| reached[at] = true);
-                for at in 0..text.len() {
-                    if reached[at] {
-                        spent += appended.len();
+                put.iter().filter_map(|piece| match_at(0, piece)).for_each(|offset| reached[offset] = true);
+                for offset in 0..text.len() {
+                    if reached[offset] {
+                        comparisons += appended.len();
                         appended
                             .iter()
-                            .filter_map(|piece| goes_on(at, piece))
+                            .filter_map(|piece| match_at(offset, piece))
                             .for_each(|to| reached[to] = true);
                     }
                 }
@@ -40,8 +42,8 @@ pub(super) fn impossible(ops: &Ops, names: &Interner) -> Option<usize> {
             }
             _ => {}
         }
-        spent += put.len() + appended.len();
-        if spent > LARGE {
+        comparisons += put.len() + appended.len();
+        if comparisons > MAX_COMPARISONS {
             return None;
         }
     }
@@ -53,9 +55,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_are_made_of_what_was_put_and_appended() {
-        let mut names = Interner::new();
-        for (read, fine) in [
+    fn reads_must_consist_of_a_put_and_appends() {
+        let mut interner = Interner::new();
+        for (read, possible) in [
             ("", true),
             ("xab", true),
             ("abab", true),
@@ -65,13 +67,13 @@ mod tests {
             ("abx", false),
         ] {
             let mut ops = Ops::new();
-            let texts = ["x", "ab", "b", read].map(|text| names.string(text));
+            let texts = ["x", "ab", "b", read].map(|text| interner.string(text));
             ops.begin(0, 1, Action::Write(texts[0]));
             ops.begin(1, 2, Action::Append(texts[1]));
             ops.begin(2, 3, Action::Append(texts[2]));
             let op = ops.begin(3, 4, Action::Read(0));
             ops.done(op, 5, Action::Read(texts[3]));
-            assert_eq!(impossible(&ops, &names), (!fine).then_some(op), "{read}");
+            assert_eq!(find_impossible_read(&ops, &interner), (!possible).then_some(op), "{read}");
         }
     }
 }

@@ -1,143 +1,151 @@
-//! Registers whose writes all have values of their own, and that nobody compares-and-sets: no search is needed
-//! (Gibbons and Korach, "Testing shared memories", 1997).
+//! Checks read/write registers whose writes all have distinct values, without a search (Gibbons and Korach,
+//! "Testing shared memories", 1997).
 //!
-//! All that happened with one value (its write and the reads that saw it) is a cluster, and a cluster must be in
-//! one piece. Two clusters cannot both be in one piece exactly if something of each ended before something of
-//! the other began. So each cluster needs only its first end and its last beginning, and a read is inexplicable
-//! exactly if it would bring its cluster into such a conflict. A write whose outcome is unknown joins once its
-//! value is seen; if it never is, it costs nothing.
+//! A *cluster* is a write together with the reads that returned its value. In a linearization, the operations
+//! of a cluster must be contiguous. Two clusters conflict exactly if each has an operation that completed
+//! before an operation of the other was invoked. A cluster is therefore summarized by its *zone*: its
+//! earliest completion and its latest invocation. A read violates linearizability exactly if it would bring
+//! its cluster into such a conflict. A pending write constrains nothing until its value is read.
 //!
-//! This goes along with the history: what is told is final, and each operation costs constant time on average.
+//! The check is incremental. Each result is final, and each operation takes amortized constant time.
 
-use crate::table::Table;
+use crate::table::IntTable;
 
-/// No such position.
+/// A position after all others.
 const NEVER: u32 = u32::MAX;
 
 #[derive(Clone, Debug)]
 struct Cluster {
     value: u64,
-    /// Where its write began; [`NEVER`] if that failed.
-    write: u32,
-    /// First end of an answered operation; [`NEVER`] if there is none yet.
+    /// The invocation of the write, or [`NEVER`] if the write failed.
+    write_begin: u32,
+    /// The earliest completion in the cluster, or [`NEVER`] if there is none yet.
     first_end: u32,
-    /// Last beginning of an answered operation, or of the write once it is seen.
+    /// The latest invocation among the completed operations. It includes the write once its value has been
+    /// read.
     last_begin: u32,
-    /// Some cluster that ended here first has something that began after this one's first end: nothing of this
-    /// cluster may begin later.
-    limit: u32,
+    /// The latest position at which an operation of this cluster may be invoked. It is the earliest
+    /// completion of a cluster that must come after this one.
+    max_begin: u32,
 }
 
 /// The clusters of one register.
 #[derive(Clone, Debug)]
 pub(crate) struct Zones {
-    /// Cluster by value; the first cluster is that of the initial value.
-    values: Table,
+    /// Maps a value to its index in `clusters`. Index 0 is the cluster of the initial value.
+    cluster_indexes: IntTable,
     clusters: Vec<Cluster>,
-    /// Those with an end, by their first one.
+    /// The indexes of the clusters that have a completion, sorted by `first_end`.
     active: Vec<u32>,
 }
 
 impl Default for Zones {
     fn default() -> Self {
-        let initial = Cluster { value: 0, write: 0, first_end: 0, last_begin: 0, limit: NEVER };
-        Self { values: Table::default(), clusters: vec![initial], active: vec![0] }
+        let initial = Cluster { value: 0, write_begin: 0, first_end: 0, last_begin: 0, max_begin: NEVER };
+        Self { cluster_indexes: IntTable::default(), clusters: vec![initial], active: vec![0] }
     }
 }
 
 impl Zones {
-    /// A write begins. False if the value is not new: then this is not for zones, from here on.
-    /// Positions are above 0 and no two the same.
-    pub fn write_begins(&mut self, value: u64, at: u32) -> bool {
-        let place = self.values.get_or_insert(value, self.clusters.len() as u32) as usize;
-        let fresh = Cluster { value, write: at, first_end: NEVER, last_begin: 0, limit: NEVER };
-        match self.clusters.get_mut(place) {
-            None => self.clusters.push(fresh),
-            Some(cluster) if cluster.write == NEVER => *cluster = fresh,
+    /// Records the invocation of a write. Returns false if the value was written before, in which case zones
+    /// no longer apply. Positions must be distinct and greater than 0.
+    pub fn write_begins(&mut self, value: u64, position: u32) -> bool {
+        let index = self.cluster_indexes.get_or_insert(value, self.clusters.len() as u32) as usize;
+        let new_cluster =
+            Cluster { value, write_begin: position, first_end: NEVER, last_begin: 0, max_begin: NEVER };
+        match self.clusters.get_mut(index) {
+            None => self.clusters.push(new_cluster),
+            Some(cluster) if cluster.write_begin == NEVER => *cluster = new_cluster,
             Some(_) => return false,
         }
         true
     }
 
-    /// A write is answered.
-    pub fn write_ends(&mut self, value: u64, at: u32) {
-        if let Some(place) = self.values.get(value) {
-            // It began before now and nothing of it was seen before it began: no conflict can come of this.
-            self.add(place, 0, at);
+    /// Records that a write succeeded.
+    pub fn write_ends(&mut self, value: u64, position: u32) {
+        if let Some(index) = self.cluster_indexes.get(value) {
+            // A write's completion cannot cause a conflict, so the result is ignored.
+            self.add(index, 0, position);
         }
     }
 
-    /// A write did not happen. False if somebody saw it.
+    /// Records that a write failed. Returns false if its value has already been read.
     pub fn write_fails(&mut self, value: u64) -> bool {
-        self.values.get(value).is_none_or(|place| {
-            let cluster = &mut self.clusters[place as usize];
-            let unseen = cluster.first_end == NEVER;
-            if unseen {
-                cluster.write = NEVER;
+        self.cluster_indexes.get(value).is_none_or(|index| {
+            let cluster = &mut self.clusters[index as usize];
+            let unread = cluster.first_end == NEVER;
+            if unread {
+                cluster.write_begin = NEVER;
             }
-            unseen
+            unread
         })
     }
 
-    /// A read that began there is answered. False if that is inexplicable; then it is as if it had not been.
-    pub fn read(&mut self, value: Option<u64>, began: u32, at: u32) -> bool {
-        let place = match value {
+    /// Records a read that was invoked at `begin` and completed at `position`. Returns false, and changes
+    /// nothing, if the read violates linearizability.
+    pub fn read(&mut self, value: Option<u64>, begin: u32, position: u32) -> bool {
+        let index = match value {
             None => Some(0),
-            Some(value) => self.values.get(value),
+            Some(value) => self.cluster_indexes.get(value),
         };
-        place.is_some_and(|place| self.clusters[place as usize].write != NEVER && self.add(place, began, at))
+        index.is_some_and(|index| {
+            self.clusters[index as usize].write_begin != NEVER && self.add(index, begin, position)
+        })
     }
 
-    /// Forgets the clusters of which nothing that begins from `open` on can be explained: something newer began after
-    /// their first end, and ended before then. A value that is forgotten is one that was never written.
-    pub fn forget(&mut self, open: u32) {
+    /// Drops the clusters that no operation invoked at or after `oldest_open` can legally read, because a
+    /// newer cluster definitely replaced them by then. A dropped value is treated as never written.
+    pub fn prune(&mut self, oldest_open: u32) {
         let mut newest = 0;
-        let mut dead = vec![false; self.clusters.len()];
-        for place in self.active.iter().rev() {
-            let Cluster { first_end, last_begin, .. } = self.clusters[*place as usize];
-            dead[*place as usize] = newest > first_end;
-            if first_end < open {
+        let mut expired = vec![false; self.clusters.len()];
+        for index in self.active.iter().rev() {
+            let Cluster { first_end, last_begin, .. } = self.clusters[*index as usize];
+            expired[*index as usize] = newest > first_end;
+            if first_end < oldest_open {
                 newest = newest.max(last_begin);
             }
         }
-        let mut next = Self { values: Table::default(), clusters: Vec::new(), active: Vec::new() };
-        let mut places = vec![NEVER; self.clusters.len()];
-        for (place, cluster) in self.clusters.iter().enumerate() {
-            // The initial value keeps its place; that nothing of it may begin any more comes to the same.
-            let gone = dead[place] || (cluster.write == NEVER && place > 0);
-            if place > 0 && gone {
+        let mut pruned =
+            Self { cluster_indexes: IntTable::default(), clusters: Vec::new(), active: Vec::new() };
+        let mut new_indexes = vec![NEVER; self.clusters.len()];
+        for (index, cluster) in self.clusters.iter().enumerate() {
+            // The initial value must keep index 0, so it is closed to further reads instead of being dropped.
+            let removed = expired[index] || (cluster.write_begin == NEVER && index > 0);
+            if index > 0 && removed {
                 continue;
             }
-            places[place] = next.clusters.len() as u32;
-            if place > 0 {
-                next.values.get_or_insert(cluster.value, places[place]);
+            new_indexes[index] = pruned.clusters.len() as u32;
+            if index > 0 {
+                pruned.cluster_indexes.get_or_insert(cluster.value, new_indexes[index]);
             }
-            let limit = if gone { 0 } else { cluster.limit };
-            next.clusters.push(Cluster { limit, ..cluster.clone() });
+            let max_begin = if removed { 0 } else { cluster.max_begin };
+            pruned.clusters.push(Cluster { max_begin, ..cluster.clone() });
         }
-        let kept = self.active.iter().map(|place| places[*place as usize]).filter(|place| *place != NEVER);
-        next.active = kept.collect();
-        *self = next;
+        let kept =
+            self.active.iter().map(|index| new_indexes[*index as usize]).filter(|index| *index != NEVER);
+        pruned.active = kept.collect();
+        *self = pruned;
     }
 
-    /// How many values are known.
+    /// The number of clusters.
     pub fn len(&self) -> usize {
         self.clusters.len()
     }
 
-    /// An operation of a cluster began and ended. False, and nothing happens, if that brings a conflict.
-    fn add(&mut self, place: u32, began: u32, at: u32) -> bool {
-        let Cluster { write, first_end, last_begin, limit, .. } = self.clusters[place as usize];
-        let was = last_begin;
-        let (first_end, last_begin) = (first_end.min(at), last_begin.max(began).max(write));
-        if last_begin > limit {
+    /// Adds a completed operation to a cluster. Returns false, and changes nothing, if that causes a
+    /// conflict.
+    fn add(&mut self, index: u32, begin: u32, position: u32) -> bool {
+        let Cluster { write_begin, first_end, last_begin, max_begin, .. } = self.clusters[index as usize];
+        let previous_last_begin = last_begin;
+        let (first_end, last_begin) = (first_end.min(position), last_begin.max(begin).max(write_begin));
+        if last_begin > max_begin {
             return false;
         }
-        // Clusters whose first end is between this one's first end and last beginning: all must have begun
-        // before this one's first end. The nearer part was looked at before.
+        // A cluster whose first completion lies inside this zone must come before this cluster, so all its
+        // invocations must precede `first_end`. Earlier calls checked the zone up to `previous_last_begin`.
         let from = self.active.partition_point(|other| {
             let end = self.clusters[*other as usize].first_end;
-            end <= first_end.max(was)
+            end <= first_end.max(previous_last_begin)
         });
         let to = self.active.partition_point(|other| self.clusters[*other as usize].first_end < last_begin);
         let between = self.active.get(from..to).unwrap_or_default();
@@ -145,12 +153,12 @@ impl Zones {
             return false;
         }
         for other in between {
-            let limit = &mut self.clusters[*other as usize].limit;
-            *limit = (*limit).min(first_end);
+            let max_begin = &mut self.clusters[*other as usize].max_begin;
+            *max_begin = (*max_begin).min(first_end);
         }
-        let cluster = &mut self.clusters[place as usize];
+        let cluster = &mut self.clusters[index as usize];
         if cluster.first_end == NEVER {
-            self.active.push(place);
+            self.active.push(index);
         }
         (cluster.first_end, cluster.last_begin) = (first_end, last_begin);
         true

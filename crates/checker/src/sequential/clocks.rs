@@ -1,170 +1,191 @@
-//! What must come before what in any order that explains a history, if the writer of each value is known.
+//! Infers the orderings that every legal sequence must contain, given the writer of each value.
+//!
+//! Three rules are applied on top of program order until nothing changes. For a read R that returned the
+//! value of write W, and another write V to the same key:
+//!
+//! - W precedes R.
+//! - If V precedes R, then V precedes W.
+//! - If W precedes V, then R precedes V.
+//!
+//! The resulting partial order is stored as one vector clock per step.
 
-use super::{Need, Problem};
+use super::{Precondition, Problem};
 
-/// More numbers than this are not kept; the search then goes without.
-const MOST: usize = 1 << 24;
+/// The limit on steps times processes. Larger histories are searched without clocks.
+const MAX_CLOCK_ENTRIES: usize = 1 << 24;
 
-/// So many orders that follow from a new one are a step of the budget.
-const STEP: u32 = 8;
+const PROPAGATIONS_PER_BUDGET_STEP: u32 = 8;
 
-/// Something would have to come before itself.
-pub(crate) struct Circle;
+/// The inferred orderings contain a cycle, so no legal sequence exists.
+pub(crate) struct Cycle;
 
-/// For each step and thread, how many steps of that thread must come before it.
-pub(crate) struct Clocks {
-    threads: usize,
+/// For each step and each process, the number of that process's steps that must precede the step.
+pub(crate) struct VectorClocks {
+    processes: usize,
+    /// One row per step, with one column per process.
     before: Vec<u32>,
-    /// Orders that are not those of the threads.
-    after: Vec<Vec<u32>>,
-    /// What was done since the last step of the budget.
-    done: u32,
+    /// The inferred edges from each step. Program order is implicit.
+    successors: Vec<Vec<u32>>,
+    /// The number of clock propagations since the budget was last charged.
+    propagations: u32,
 }
 
-impl Clocks {
-    /// Works them out: none if values were written twice or there are too many steps; as far as the budget goes,
-    /// since less of this is no mistake.
-    pub fn of(problem: &Problem, budget: &mut u64) -> Result<Option<Self>, Circle> {
-        let threads = problem.threads.len();
+impl VectorClocks {
+    /// Infers the clocks. Returns `None` if a value was written twice or the history is too large.
+    ///
+    /// If the budget runs out, the result is incomplete but still sound.
+    pub fn infer(problem: &Problem, budget: &mut u64) -> Result<Option<Self>, Cycle> {
+        let processes = problem.processes.len();
         let Some(writers) = &problem.writers else { return Ok(None) };
-        if problem.steps.len() * threads > MOST {
+        if problem.steps.len() * processes > MAX_CLOCK_ENTRIES {
             return Ok(None);
         }
-        let mut it = Self {
-            threads,
-            before: vec![0; problem.steps.len() * threads],
-            after: vec![Vec::new(); problem.steps.len()],
-            done: 0,
+        let mut clocks = Self {
+            processes,
+            before: vec![0; problem.steps.len() * processes],
+            successors: vec![Vec::new(); problem.steps.len()],
+            propagations: 0,
         };
-        let mut puts: Vec<Vec<Vec<u32>>> = vec![vec![Vec::new(); threads]; problem.initial.len()];
-        let live = || problem.threads.iter().flatten().copied();
-        for at in live() {
-            let step = problem.steps[at as usize];
-            it.before[at as usize * threads + step.thread as usize] = step.place;
-            if step.puts.is_some() {
-                puts[step.key as usize][step.thread as usize].push(at);
+        // The IDs of the writing steps, by key and then by process.
+        let mut writes: Vec<Vec<Vec<u32>>> = vec![vec![Vec::new(); processes]; problem.initial.len()];
+        let all_steps = || problem.processes.iter().flatten().copied();
+        for step_id in all_steps() {
+            let step = problem.steps[step_id as usize];
+            clocks.before[step_id as usize * processes + step.process as usize] = step.program_index;
+            if step.writes.is_some() {
+                writes[step.key as usize][step.process as usize].push(step_id);
             }
         }
-        // What need not be in the order orders nothing.
-        let reads = || live().filter(|at| problem.must(&problem.steps[*at as usize]));
-        for at in reads() {
-            if let Need::Is(value) = problem.steps[at as usize].need
+        // An optional step implies no ordering.
+        let required_steps =
+            || all_steps().filter(|step_id| problem.is_required(&problem.steps[*step_id as usize]));
+        for step_id in required_steps() {
+            if let Precondition::Is(value) = problem.steps[step_id as usize].precondition
                 && let Some(writer) = writers[value as usize]
             {
                 if *budget == 0 {
-                    return Ok(Some(it));
+                    return Ok(Some(clocks));
                 }
-                it.add(problem, writer, at, budget)?;
+                clocks.add_edge(problem, writer, step_id, budget)?;
             }
         }
         loop {
             let mut changed = false;
-            for at in reads() {
-                let step = problem.steps[at as usize];
-                let Need::Is(value) = step.need else { continue };
-                for (thread, puts) in puts[step.key as usize].iter().enumerate() {
-                    if puts.is_empty() {
+            for step_id in required_steps() {
+                let step = problem.steps[step_id as usize];
+                let Precondition::Is(value) = step.precondition else { continue };
+                for (process, writes) in writes[step.key as usize].iter().enumerate() {
+                    if writes.is_empty() {
                         continue;
                     }
                     if *budget == 0 {
-                        return Ok(Some(it));
+                        return Ok(Some(clocks));
                     }
                     *budget -= 1;
                     let writer = writers[value as usize];
-                    // The last other write that comes before this read comes before what it saw.
-                    let seen = it.before[at as usize * threads + thread];
-                    let until = puts.partition_point(|put| problem.steps[*put as usize].place < seen);
-                    if let Some(other) = until.checked_sub(1).map(|last| puts[last])
+                    // This process's last write before the read must precede the write that was read.
+                    let preceding = clocks.before[step_id as usize * processes + process];
+                    let until = writes
+                        .partition_point(|write| problem.steps[*write as usize].program_index < preceding);
+                    if let Some(other) = until.checked_sub(1).map(|last| writes[last])
                         && Some(other) != writer
-                        && other != at
+                        && other != step_id
                     {
-                        changed |= it.add(problem, other, writer.ok_or(Circle)?, budget)?;
+                        changed |= clocks.add_edge(problem, other, writer.ok_or(Cycle)?, budget)?;
                     }
                     if *budget == 0 {
-                        // What was begun is not at its end: nothing may be concluded from it.
-                        return Ok(Some(it));
+                        // The propagation was cut short, so the clocks are not safe to search below.
+                        return Ok(Some(clocks));
                     }
-                    // The first other write that comes after what it saw comes after this read.
+                    // This process's first write after the write that was read must follow the read.
                     let from = writer.map_or(0, |writer| {
-                        puts.partition_point(|put| !it.precedes(problem, writer, *put) || *put == writer)
+                        writes.partition_point(|write| {
+                            !clocks.precedes(problem, writer, *write) || *write == writer
+                        })
                     });
-                    if let Some(other) = puts.get(from)
-                        && *other != at
+                    if let Some(other) = writes.get(from)
+                        && *other != step_id
                     {
-                        changed |= it.add(problem, at, *other, budget)?;
+                        changed |= clocks.add_edge(problem, step_id, *other, budget)?;
                     }
                 }
             }
             if !changed {
-                return Ok(Some(it));
+                return Ok(Some(clocks));
             }
         }
     }
 
-    /// Whether the first of these must come before the second.
+    /// Returns whether `first` is known to precede `second`.
     fn precedes(&self, problem: &Problem, first: u32, second: u32) -> bool {
         let step = problem.steps[first as usize];
-        self.before[second as usize * self.threads + step.thread as usize] > step.place
+        self.before[second as usize * self.processes + step.process as usize] > step.program_index
     }
 
-    /// How many steps of each thread come before this one.
+    /// The vector clock of `step`.
     pub fn before(&self, step: u32) -> &[u32] {
-        &self.before[step as usize * self.threads..(step as usize + 1) * self.threads]
+        &self.before[step as usize * self.processes..(step as usize + 1) * self.processes]
     }
 
-    /// The first comes before the second, and so do all before it; whether that was new. What follows from it is worked
-    /// out as far as the budget goes.
-    fn add(&mut self, problem: &Problem, first: u32, second: u32, budget: &mut u64) -> Result<bool, Circle> {
+    /// Orders `first` before `second` and propagates the change as far as the budget allows. Returns whether
+    /// the ordering was new.
+    fn add_edge(
+        &mut self,
+        problem: &Problem,
+        first: u32,
+        second: u32,
+        budget: &mut u64,
+    ) -> Result<bool, Cycle> {
         if first == second {
-            return Err(Circle);
+            return Err(Cycle);
         }
         if self.precedes(problem, first, second) {
             return Ok(false);
         }
-        self.after[first as usize].push(second);
+        self.successors[first as usize].push(second);
         self.join(problem, first, second);
-        let mut work = vec![second];
-        while let Some(at) = work.pop() {
-            self.done += 1;
-            if self.done == STEP {
-                self.done = 0;
+        let mut worklist = vec![second];
+        while let Some(step_id) = worklist.pop() {
+            self.propagations += 1;
+            if self.propagations == PROPAGATIONS_PER_BUDGET_STEP {
+                self.propagations = 0;
                 *budget = budget.saturating_sub(1);
             }
             if *budget == 0 {
                 break;
             }
-            let step = problem.steps[at as usize];
-            if self.before[at as usize * self.threads + step.thread as usize] > step.place {
-                return Err(Circle);
+            let step = problem.steps[step_id as usize];
+            if self.before[step_id as usize * self.processes + step.process as usize] > step.program_index {
+                return Err(Cycle);
             }
-            let next = problem.threads[step.thread as usize].get(step.place as usize + 1).copied();
-            for after in 0..self.after[at as usize].len() {
-                let after = self.after[at as usize][after];
-                if self.join(problem, at, after) {
-                    work.push(after);
+            let next = problem.processes[step.process as usize].get(step.program_index as usize + 1).copied();
+            for index in 0..self.successors[step_id as usize].len() {
+                let successor = self.successors[step_id as usize][index];
+                if self.join(problem, step_id, successor) {
+                    worklist.push(successor);
                 }
             }
             if let Some(next) = next
-                && self.join(problem, at, next)
+                && self.join(problem, step_id, next)
             {
-                work.push(next);
+                worklist.push(next);
             }
         }
         Ok(true)
     }
 
-    /// All that comes before the first, and itself, comes before the second; whether that was new.
+    /// Merges `first` and its clock into the clock of `second`. Returns whether that clock changed.
     fn join(&mut self, problem: &Problem, first: u32, second: u32) -> bool {
         let step = problem.steps[first as usize];
-        let (from, to) = (first as usize * self.threads, second as usize * self.threads);
+        let (from, to) = (first as usize * self.processes, second as usize * self.processes);
         let mut changed = false;
-        for thread in 0..self.threads {
-            let mut clock = self.before[from + thread];
-            if thread == step.thread as usize {
-                clock = clock.max(step.place + 1);
+        for process in 0..self.processes {
+            let mut clock = self.before[from + process];
+            if process == step.process as usize {
+                clock = clock.max(step.program_index + 1);
             }
-            if clock > self.before[to + thread] {
-                self.before[to + thread] = clock;
+            if clock > self.before[to + process] {
+                self.before[to + process] = clock;
                 changed = true;
             }
         }

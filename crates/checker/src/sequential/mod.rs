@@ -1,293 +1,305 @@
-//! Sequential consistency (Lamport, 1979): is there one order of all operations, over all keys, that keeps the
-//! order of each process and explains every answer? Real time does not count.
+//! Sequential consistency (Lamport, 1979).
 //!
-//! It cannot be asked key by key: P1 writes x and then finds y empty, P2 writes y and then finds x empty. Each
-//! key alone is fine, both together are not.
+//! A history is sequentially consistent if all operations, on all keys, can be put in one legal sequence that
+//! respects each process's *program order*. Unlike linearizability, it ignores real time.
 //!
-//! First comes what follows of necessity, if all values written to a key are different: a read that saw a write
-//! comes after it, and before or after any other write to that key according to where that one is. A circle in
-//! this is a violation; that finds nearly all of them without a search. Then an order is searched for within
-//! what is left, with a memo and a budget. The question is NP-complete, so some answers are "undecided".
+//! The property is not local, so keys cannot be checked separately. Suppose that P1 writes x and then finds y
+//! empty, while P2 writes y and then finds x empty. Each key alone is consistent, but the two together are
+//! not.
+//!
+//! The check has two phases:
+//!
+//! 1. If all values written to a key are distinct, `clocks` infers the orderings that every legal sequence
+//!    must contain. A cycle among them is a violation. This finds nearly all violations without a search.
+//! 2. `search` looks for a legal sequence that respects those orderings. The problem is NP-complete, so the
+//!    search has a budget and may end undecided.
 
-//!
-//! - [`order`]: what must come before what;
-//! - [`search`]: the search.
-
-mod order;
+mod clocks;
 mod search;
 
 use crate::history::Record;
-use crate::operations::{Deed, Operation, Operations};
-use crate::table::{By, Table};
-use order::{Circle, Clocks};
+use crate::operations::{Effect, Operation, Operations};
+use crate::table::{IntMap, IntTable};
+use clocks::{Cycle, VectorClocks};
 use search::Search;
 
-/// Steps that a check may take unless told otherwise: some seconds at most.
+/// The default budget, in steps. It amounts to a few seconds at most.
 pub const BUDGET: u64 = 5_000_000;
 
-/// What came of a check.
+/// The result of a check for sequential consistency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// There is such an order.
+    /// A legal sequence exists.
     Consistent,
-    /// There is none.
+    /// No legal sequence exists.
     Violated,
-    /// The budget was spent, or a process had two operations at once and so has no order.
+    /// The budget ran out, or a process had two operations in flight and so has no program order.
     Undecided,
 }
 
-/// Checks a history. The budget is in steps, never in time: the same question has the same answer everywhere.
+/// Checks whether a history is sequentially consistent, using at most `budget` steps.
 ///
-/// The verdict on a prefix is not final: sequential consistency lets a read see what is written only later.
+/// A violation in a prefix is not final, because sequential consistency allows a read to return a value that
+/// is written later in real time.
 #[must_use]
-pub fn check(records: &[Record], budget: u64) -> Verdict {
-    let operations = Operations::of(records);
-    if operations.overlap {
+pub fn check(records: &[Record], mut budget: u64) -> Verdict {
+    let operations = Operations::from_records(records);
+    if operations.has_overlapping_process {
         return Verdict::Undecided;
     }
-    Problem::new(&operations.list).solve(&mut { budget })
+    Problem::new(&operations.list).solve(&mut budget)
 }
 
-/// A few operations that are inexplicable by themselves, named by the indices of their invocations; none if the
-/// history is consistent or the budget was spent before anything was found.
+/// Shrinks a violation to a small set of operations, and returns the indexes of their invocation records.
+/// Returns `None` if no violation is found within the budget.
 ///
-/// Only reads, and writes whose value nothing kept has seen, are removed; removing any one more of those would
-/// leave something that can be explained (or not be decided within the budget).
+/// Only reads, and writes whose value no remaining operation reads, are removed. If the budget suffices,
+/// removing any further such operation would make the rest consistent.
 #[must_use]
 pub fn witness(records: &[Record], mut budget: u64) -> Option<Vec<usize>> {
-    let operations = Operations::of(records);
-    let violated =
-        |list: &[Operation], budget: &mut u64| Problem::new(list).solve(budget) == Verdict::Violated;
+    let operations = Operations::from_records(records);
+    let is_violated =
+        |ops: &[Operation], budget: &mut u64| Problem::new(ops).solve(budget) == Verdict::Violated;
     let mut kept = operations.list;
-    if operations.overlap || !violated(&kept, &mut budget) {
+    if operations.has_overlapping_process || !is_violated(&kept, &mut budget) {
         return None;
     }
-    let mut chunk = kept.len().next_power_of_two() / 2;
-    while chunk > 0 {
+    let mut chunk_size = kept.len().next_power_of_two() / 2;
+    while chunk_size > 0 {
         let before = kept.len();
         let mut end = before;
         while end > 0 {
             if budget == 0 {
                 return Some(kept.iter().map(|op| op.invoke).collect());
             }
-            let from = end.saturating_sub(chunk);
-            let seen: Vec<(u64, u64)> =
-                kept.iter().filter_map(|op| Some((op.key, op.deed.saw()??))).collect();
-            let free = |op: &Operation| match op.deed {
-                Deed::Read(_) | Deed::Differs(_) => true,
-                Deed::Write(value) | Deed::Cas(_, value) => !seen.contains(&(op.key, value)),
+            let from = end.saturating_sub(chunk_size);
+            let values_read: Vec<(u64, u64)> =
+                kept.iter().filter_map(|op| Some((op.key, op.effect.value_read()??))).collect();
+            let is_removable = |op: &Operation| match op.effect {
+                Effect::Read(_) | Effect::Differs(_) => true,
+                Effect::Write(value) | Effect::Cas(_, value) => !values_read.contains(&(op.key, value)),
             };
-            let fewer: Vec<Operation> = (kept.iter().enumerate())
-                .filter(|(at, op)| !(from..end).contains(at) || !free(op))
+            let candidate: Vec<Operation> = (kept.iter().enumerate())
+                .filter(|(index, op)| !(from..end).contains(index) || !is_removable(op))
                 .map(|(_, op)| *op)
                 .collect();
-            if fewer.len() < kept.len() && violated(&fewer, &mut budget) {
-                kept = fewer;
+            if candidate.len() < kept.len() && is_violated(&candidate, &mut budget) {
+                kept = candidate;
             }
             end = from.min(kept.len());
         }
-        // What was removed may have freed a write that was kept for it.
-        if chunk > 1 || kept.len() == before {
-            chunk /= 2;
+        // Repeat the last round until nothing changes, because removing a read can make a write removable.
+        if chunk_size > 1 || kept.len() == before {
+            chunk_size /= 2;
         }
     }
     Some(kept.iter().map(|op| op.invoke).collect())
 }
 
-/// What an operation needs to find.
+/// The condition that a key must meet for an operation to return its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Need {
-    Nothing,
+pub(crate) enum Precondition {
+    Any,
     Is(u32),
     Not(u32),
 }
 
-/// An operation in small numbers. A value is the number of a pair of key and value.
+/// An operation with dense IDs. A value ID identifies a key and a value together.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Step {
-    pub thread: u32,
-    /// Its place in its thread.
-    pub place: u32,
+    pub process: u32,
+    /// The position in its process's program order.
+    pub program_index: u32,
     pub key: u32,
-    pub need: Need,
-    pub puts: Option<u32>,
-    /// The place of its answer in real time: a hint only.
-    pub hint: usize,
+    pub precondition: Precondition,
+    pub writes: Option<u32>,
+    /// The index of the completion record. The search only uses it to decide what to try first.
+    pub completion: usize,
 }
 
-/// The operations of a history, by process.
+/// A history prepared for checking. A step ID is an index into `steps`.
 #[derive(Debug, Default)]
 pub(crate) struct Problem {
     pub steps: Vec<Step>,
-    /// Steps of each process in its order.
-    pub threads: Vec<Vec<u32>>,
-    /// How many of them must be in the order; the last one need not if its outcome is unknown.
-    pub must: Vec<u32>,
-    /// Initial value of each key.
+    /// The step IDs of each process, in program order.
+    pub processes: Vec<Vec<u32>>,
+    /// For each process, the number of steps that the sequence must include. A final pending step is
+    /// optional.
+    pub required: Vec<u32>,
+    /// The initial value of each key.
     pub initial: Vec<u32>,
-    /// How many steps need each value.
-    pub needed: Vec<u32>,
-    /// The step that wrote each value, if no value was written to a key twice.
+    /// For each value, the number of required steps that read it.
+    pub reader_counts: Vec<u32>,
+    /// The step that wrote each value. `None` if some value was written twice.
     pub writers: Option<Vec<Option<u32>>>,
-    /// Keys upon which a comparison did not hold.
-    differs: Vec<bool>,
-    /// Something was seen that nobody wrote.
-    thin_air: bool,
+    /// For each key, whether a comparison on it failed.
+    has_failed_cas: Vec<bool>,
+    /// Whether a required step read a value that no step wrote.
+    reads_unwritten_value: bool,
 }
 
-/// Numbers of values, key by key; what a key holds initially is one of them.
+/// Assigns an ID to each pair of key and value, including the initial value of each key.
 #[derive(Default)]
-struct Values {
-    initial: By<u32>,
-    written: By<Table>,
+struct ValueIds {
+    initial: IntMap<u32>,
+    written: IntMap<IntTable>,
     count: u32,
 }
 
-impl Values {
+impl ValueIds {
     fn add(&mut self, key: u32, value: Option<u64>) {
-        let number = match value {
-            None => *self.initial.slot(u64::from(key), self.count),
-            Some(value) => {
-                self.written.slot(u64::from(key), Table::default()).get_or_insert(value, self.count)
-            }
+        let id = match value {
+            None => *self.initial.get_or_insert(u64::from(key), self.count),
+            Some(value) => self
+                .written
+                .get_or_insert(u64::from(key), IntTable::default())
+                .get_or_insert(value, self.count),
         };
-        self.count += u32::from(number == self.count);
+        self.count += u32::from(id == self.count);
     }
 
-    /// The number of a value that was added.
-    fn of(&self, key: u32, value: Option<u64>) -> u32 {
+    /// Returns the ID of a value that was added earlier.
+    fn get(&self, key: u32, value: Option<u64>) -> u32 {
         let key = u64::from(key);
-        let number = match value {
+        let id = match value {
             None => self.initial.get(key).copied(),
             Some(value) => self.written.get(key).and_then(|written| written.get(value)),
         };
-        number.unwrap_or(0)
+        id.unwrap_or(0)
     }
 }
 
 impl Problem {
-    pub fn new(list: &[Operation]) -> Self {
-        let mut it = Self::default();
-        let mut keys = Table::default();
-        let mut values = Values::default();
-        for op in list {
+    pub fn new(ops: &[Operation]) -> Self {
+        let mut problem = Self::default();
+        // Assign dense IDs to the keys and values.
+        let mut keys = IntTable::default();
+        let mut values = ValueIds::default();
+        for op in ops {
             let key = keys.get_or_insert(op.key, keys.len());
-            let deed = op.deed;
-            let compared = if let Deed::Differs(value) = deed { Some(value) } else { None };
-            let all = [deed.saw(), deed.wrote().map(Some), compared, Some(None)];
-            for value in all.into_iter().flatten() {
+            let effect = op.effect;
+            let compared = if let Effect::Differs(value) = effect { Some(value) } else { None };
+            let mentioned = [effect.value_read(), effect.value_written().map(Some), compared, Some(None)];
+            for value in mentioned.into_iter().flatten() {
                 values.add(key, value);
             }
         }
         let key_of = |op: &Operation| keys.get(op.key).unwrap_or(0);
-        it.initial = (0..keys.len()).map(|key| values.of(key, None)).collect();
-        it.needed = vec![0; values.count as usize];
-        it.differs = vec![false; keys.len() as usize];
-        for op in list.iter().filter(|op| matches!(op.deed, Deed::Differs(_))) {
-            it.differs[key_of(op) as usize] = true;
+        problem.initial = (0..keys.len()).map(|key| values.get(key, None)).collect();
+        problem.reader_counts = vec![0; values.count as usize];
+        problem.has_failed_cas = vec![false; keys.len() as usize];
+        for op in ops.iter().filter(|op| matches!(op.effect, Effect::Differs(_))) {
+            problem.has_failed_cas[key_of(op) as usize] = true;
         }
-        for op in list {
-            if let Some(value) = op.deed.saw()
-                && op.answer.is_some()
+        for op in ops {
+            if let Some(value) = op.effect.value_read()
+                && op.completion.is_some()
             {
-                it.needed[values.of(key_of(op), value) as usize] += 1;
+                problem.reader_counts[values.get(key_of(op), value) as usize] += 1;
             }
         }
-        // A comparison of unknown outcome needs a value only if it happened, which somebody must have seen.
-        let mut seen = it.needed.clone();
-        for op in list.iter().filter(|op| op.answer.is_none()) {
-            if let Some(value) = op.deed.saw() {
-                seen[values.of(key_of(op), value) as usize] += 1;
+        // A pending CAS reads its expected value only if it took effect, so it is counted separately.
+        let mut possible_reader_counts = problem.reader_counts.clone();
+        for op in ops.iter().filter(|op| op.completion.is_none()) {
+            if let Some(value) = op.effect.value_read() {
+                possible_reader_counts[values.get(key_of(op), value) as usize] += 1;
             }
         }
-        let mut threads = Table::default();
+        // Convert the operations to steps.
+        let mut process_ids = IntTable::default();
         let mut writers: Option<Vec<Option<u32>>> = Some(vec![None; values.count as usize]);
-        for op in list {
+        for op in ops {
             let key = key_of(op);
-            let puts = op.deed.wrote().map(|value| values.of(key, Some(value)));
-            // What may have happened and was not seen need not have happened, unless somebody saw a difference.
-            if op.answer.is_none()
-                && puts.is_none_or(|value| seen[value as usize] == 0)
-                && !it.differs[key as usize]
+            let writes = op.effect.value_written().map(|value| values.get(key, Some(value)));
+            // Drop a pending write whose value is never read, unless it could explain a failed comparison.
+            if op.completion.is_none()
+                && writes.is_none_or(|value| possible_reader_counts[value as usize] == 0)
+                && !problem.has_failed_cas[key as usize]
             {
                 continue;
             }
-            let fresh = threads.len();
-            let thread = threads.get_or_insert(op.process, fresh);
-            if thread == fresh {
-                it.threads.push(Vec::new());
-                it.must.push(0);
+            let next_process = process_ids.len();
+            let process = process_ids.get_or_insert(op.process, next_process);
+            if process == next_process {
+                problem.processes.push(Vec::new());
+                problem.required.push(0);
             }
-            let need = match op.deed {
-                Deed::Read(value) | Deed::Cas(value, _) => Need::Is(values.of(key, value)),
-                Deed::Differs(value) => Need::Not(values.of(key, value)),
-                Deed::Write(_) => Need::Nothing,
+            let precondition = match op.effect {
+                Effect::Read(value) | Effect::Cas(value, _) => Precondition::Is(values.get(key, value)),
+                Effect::Differs(value) => Precondition::Not(values.get(key, value)),
+                Effect::Write(_) => Precondition::Any,
             };
-            let step = it.steps.len() as u32;
-            let place = it.threads[thread as usize].len() as u32;
-            it.threads[thread as usize].push(step);
-            it.must[thread as usize] += u32::from(op.answer.is_some());
-            let hint = op.answer.unwrap_or(usize::MAX);
-            it.steps.push(Step { thread, place, key, need, puts, hint });
-            if let (Some(list), Some(value)) = (&mut writers, puts)
-                && list[value as usize].replace(step).is_some()
+            let step = problem.steps.len() as u32;
+            let program_index = problem.processes[process as usize].len() as u32;
+            problem.processes[process as usize].push(step);
+            problem.required[process as usize] += u32::from(op.completion.is_some());
+            let completion = op.completion.unwrap_or(usize::MAX);
+            problem.steps.push(Step { process, program_index, key, precondition, writes, completion });
+            if let (Some(by_value), Some(value)) = (&mut writers, writes)
+                && by_value[value as usize].replace(step).is_some()
             {
                 writers = None;
             }
         }
-        it.settle(writers);
-        it
+        problem.resolve_pending(writers);
+        problem
     }
 
-    /// What follows from who wrote what: values from nowhere, and unknown outcomes that somebody saw.
-    fn settle(&mut self, writers: Option<Vec<Option<u32>>>) {
-        let mut written = vec![false; self.needed.len()];
-        let puts = self.steps.iter().filter_map(|step| step.puts);
-        for value in puts.chain(self.initial.iter().copied()) {
+    /// Detects reads of unwritten values, and decides which pending steps must have taken effect.
+    fn resolve_pending(&mut self, writers: Option<Vec<Option<u32>>>) {
+        let mut written = vec![false; self.reader_counts.len()];
+        let writes = self.steps.iter().filter_map(|step| step.writes);
+        for value in writes.chain(self.initial.iter().copied()) {
             written[value as usize] = true;
         }
-        self.thin_air = self.needed.iter().zip(&written).any(|(needed, written)| *needed > 0 && !written);
+        self.reads_unwritten_value =
+            self.reader_counts.iter().zip(&written).any(|(readers, written)| *readers > 0 && !written);
         self.writers = writers;
         let Some(writers) = &self.writers else { return };
-        // A write of unknown outcome whose value an answered operation saw did happen; and so did what it needs.
+        // A pending write took effect if a required step read its value. If it is a CAS, its own read then
+        // becomes required too.
         loop {
-            let mut more = None;
-            for (thread, steps) in self.threads.iter().enumerate() {
-                let Some(last) = steps.get(self.must[thread] as usize) else { continue };
+            let mut promoted = None;
+            for (process, steps) in self.processes.iter().enumerate() {
+                let Some(last) = steps.get(self.required[process] as usize) else { continue };
                 let step = self.steps[*last as usize];
-                if step.puts.is_some_and(|value| self.needed[value as usize] > 0) {
-                    more = Some((thread, step.need));
+                if step.writes.is_some_and(|value| self.reader_counts[value as usize] > 0) {
+                    promoted = Some((process, step.precondition));
                     break;
                 }
             }
-            let Some((thread, need)) = more else { break };
-            self.must[thread] += 1;
-            if let Need::Is(value) = need {
-                self.needed[value as usize] += 1;
-                self.thin_air |= writers[value as usize].is_none() && !self.initial.contains(&value);
+            let Some((process, precondition)) = promoted else { break };
+            self.required[process] += 1;
+            if let Precondition::Is(value) = precondition {
+                self.reader_counts[value as usize] += 1;
+                self.reads_unwritten_value |=
+                    writers[value as usize].is_none() && !self.initial.contains(&value);
             }
         }
-        // The others need not have happened, and nobody saw them.
-        for (thread, steps) in self.threads.iter_mut().enumerate() {
-            let must = self.must[thread] as usize;
-            if steps.get(must).is_some_and(|last| !self.differs[self.steps[*last as usize].key as usize]) {
-                steps.truncate(must);
+        // Drop the remaining pending steps, unless they could explain a failed comparison.
+        for (process, steps) in self.processes.iter_mut().enumerate() {
+            let required = self.required[process] as usize;
+            if steps
+                .get(required)
+                .is_some_and(|last| !self.has_failed_cas[self.steps[*last as usize].key as usize])
+            {
+                steps.truncate(required);
             }
         }
     }
 
-    /// Whether a step must be in the order.
-    pub fn must(&self, step: &Step) -> bool {
-        step.place < self.must[step.thread as usize]
+    /// Returns whether the sequence must include `step`.
+    pub fn is_required(&self, step: &Step) -> bool {
+        step.program_index < self.required[step.process as usize]
     }
 
     pub fn solve(&self, budget: &mut u64) -> Verdict {
-        if self.thin_air {
+        if self.reads_unwritten_value {
             return Verdict::Violated;
         }
-        let clocks = match Clocks::of(self, budget) {
+        let clocks = match VectorClocks::infer(self, budget) {
             Ok(clocks) => clocks,
-            Err(Circle) => return Verdict::Violated,
+            Err(Cycle) => return Verdict::Violated,
         };
         Search::new(self, clocks).run(budget)
     }

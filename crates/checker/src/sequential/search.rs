@@ -1,65 +1,75 @@
-//! The search for one order of all operations.
+//! A depth-first search for a legal sequence.
+//!
+//! A configuration consists of each process's progress and each key's current value. The search takes every
+//! enabled read at once and branches only on which write comes next. It remembers the fingerprints of visited
+//! configurations, so none is explored twice.
 
-use crate::table::Seen;
+use super::clocks::VectorClocks;
+use super::{Precondition, Problem, Step, Verdict};
+use crate::table::{FingerprintSet, mix};
 
-use super::order::Clocks;
-use super::{Need, Problem, Verdict};
+/// The kinds of feature for [`feature_hash`].
+const PROCESS_PROGRESS: u64 = 1;
+const KEY_VALUE: u64 = 2;
 
-/// Spreads every bit of a number over all of it (splitmix64's finaliser).
-fn mix(mut word: u64) -> u64 {
-    word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    word = (word ^ (word >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    word ^ (word >> 31)
-}
-
-/// 128 bits for a fact about a state; a state's number is the exclusive or of all of its facts.
-fn fact(kind: u64, place: u32, value: u32) -> u128 {
-    let word = u64::from(place) << 32 | u64::from(value);
-    let half = |salt: u64| u128::from(mix(mix(word ^ salt).wrapping_add(kind)));
+/// Hashes one feature of a configuration. The configuration's fingerprint is the XOR of these hashes, so it
+/// can be updated in constant time.
+fn feature_hash(kind: u64, subject: u32, value: u32) -> u128 {
+    let bits = u64::from(subject) << 32 | u64::from(value);
+    let half = |salt: u64| u128::from(mix(mix(bits ^ salt).wrapping_add(kind)));
     half(0x9e37_79b9_7f4a_7c15) << 64 | half(0xd1b5_4a32_d192_ed03)
 }
 
-/// Where a write stands among those that could be next: those that were answered first in front, then by thread.
-type Rank = (usize, usize);
+/// The order in which enabled writes are tried: earliest completion first, then by process.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    completion: usize,
+    process: usize,
+}
 
-/// A choice among writes. There are as many of these as steps, so none holds what could be chosen.
+/// A branching point. There can be one per step, so a frame stores only the last choice, not all
+/// alternatives.
 struct Frame {
-    /// Nobody has been here before.
-    fresh: bool,
-    /// The last that was tried.
-    tried: Option<Rank>,
-    /// How many steps had been taken before it.
-    taken: usize,
+    /// Whether this configuration had not been visited before.
+    is_new: bool,
+    last_tried: Option<Rank>,
+    /// The length of the trail at this point.
+    trail_len: usize,
 }
 
 pub(crate) struct Search<'a> {
     problem: &'a Problem,
-    clocks: Option<Clocks>,
-    /// How many steps of each thread have been taken.
-    places: Vec<u32>,
-    /// What each key holds.
+    clocks: Option<VectorClocks>,
+    /// The number of steps that each process has taken.
+    progress: Vec<u32>,
+    /// The current value of each key.
     current: Vec<u32>,
-    /// How many steps that are not taken need each value.
-    needed: Vec<u32>,
-    /// Threads that are not through.
-    left: usize,
-    number: u128,
-    seen: Seen,
-    /// Steps taken, each with what its key held before.
-    trail: Vec<(u32, u32)>,
+    /// For each value, the number of required steps that read it and have not been taken.
+    reader_counts: Vec<u32>,
+    /// The number of processes that have required steps left.
+    unfinished: usize,
+    fingerprint: u128,
+    visited: FingerprintSet,
+    /// The steps taken so far.
+    trail: Vec<TakenStep>,
+}
+
+struct TakenStep {
+    step_id: u32,
+    previous_value: u32,
 }
 
 impl<'a> Search<'a> {
-    pub fn new(problem: &'a Problem, clocks: Option<Clocks>) -> Self {
+    pub fn new(problem: &'a Problem, clocks: Option<VectorClocks>) -> Self {
         Self {
             problem,
             clocks,
-            places: vec![0; problem.threads.len()],
+            progress: vec![0; problem.processes.len()],
             current: problem.initial.clone(),
-            needed: problem.needed.clone(),
-            left: problem.must.iter().filter(|must| **must > 0).count(),
-            number: 1,
-            seen: Seen::default(),
+            reader_counts: problem.reader_counts.clone(),
+            unfinished: problem.required.iter().filter(|required| **required > 0).count(),
+            fingerprint: 1,
+            visited: FingerprintSet::default(),
             trail: Vec::new(),
         }
     }
@@ -67,26 +77,26 @@ impl<'a> Search<'a> {
     pub fn run(&mut self, budget: &mut u64) -> Verdict {
         let mut frames: Vec<Frame> = Vec::new();
         loop {
-            // Reads that fit change nothing, so it never hurts to take them at once.
-            self.reads(budget);
-            if self.left == 0 {
+            // A read changes nothing, so taking it as early as possible never rules out a sequence.
+            self.take_enabled_reads(budget);
+            if self.unfinished == 0 {
                 return Verdict::Consistent;
             }
-            let fresh = self.seen.insert(((self.number >> 64) as u64, self.number as u64));
-            frames.push(Frame { fresh, tried: None, taken: self.trail.len() });
+            let is_new = self.visited.insert(((self.fingerprint >> 64) as u64, self.fingerprint as u64));
+            frames.push(Frame { is_new, last_tried: None, trail_len: self.trail.len() });
             loop {
                 let Some(frame) = frames.last_mut() else { return Verdict::Violated };
                 if *budget == 0 {
                     return Verdict::Undecided;
                 }
                 *budget -= 1;
-                while self.trail.len() > frame.taken {
-                    self.back();
+                while self.trail.len() > frame.trail_len {
+                    self.undo();
                 }
-                if frame.fresh
-                    && let Some((rank, step)) = self.choice(frame.tried)
+                if frame.is_new
+                    && let Some((rank, step)) = self.next_write(frame.last_tried)
                 {
-                    frame.tried = Some(rank);
+                    frame.last_tried = Some(rank);
                     self.take(step);
                     break;
                 }
@@ -95,14 +105,13 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Takes every read that fits.
-    fn reads(&mut self, budget: &mut u64) {
+    fn take_enabled_reads(&mut self, budget: &mut u64) {
         loop {
             let before = self.trail.len();
-            for thread in 0..self.places.len() {
-                while let Some(step) = self.next(thread)
-                    && self.problem.steps[step as usize].puts.is_none()
-                    && self.fits(step)
+            for process in 0..self.progress.len() {
+                while let Some(step) = self.next_step(process)
+                    && self.problem.steps[step as usize].writes.is_none()
+                    && self.is_enabled(step)
                 {
                     self.take(step);
                     *budget = budget.saturating_sub(1);
@@ -114,87 +123,92 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The first write that could be next, of those after this one.
-    fn choice(&self, after: Option<Rank>) -> Option<(Rank, u32)> {
-        let mut first: Option<(Rank, u32)> = None;
-        for thread in 0..self.places.len() {
-            let Some(step) = self.next(thread) else { continue };
-            let rank = (self.problem.steps[step as usize].hint, thread);
-            let sooner = first.is_none_or(|(first, _)| rank < first);
-            if sooner && after.is_none_or(|after| rank > after) && self.fits(step) {
-                first = Some((rank, step));
+    /// Returns the enabled write with the lowest rank above `after`, with its step ID.
+    fn next_write(&self, after: Option<Rank>) -> Option<(Rank, u32)> {
+        let mut best: Option<(Rank, u32)> = None;
+        for process in 0..self.progress.len() {
+            let Some(step) = self.next_step(process) else { continue };
+            let rank = Rank { completion: self.problem.steps[step as usize].completion, process };
+            let is_better = best.is_none_or(|(best, _)| rank < best);
+            if is_better && after.is_none_or(|after| rank > after) && self.is_enabled(step) {
+                best = Some((rank, step));
             }
         }
-        first
+        best
     }
 
-    fn next(&self, thread: usize) -> Option<u32> {
-        self.problem.threads[thread].get(self.places[thread] as usize).copied()
+    fn next_step(&self, process: usize) -> Option<u32> {
+        self.problem.processes[process].get(self.progress[process] as usize).copied()
     }
 
-    /// Whether a step can be next.
-    fn fits(&self, at: u32) -> bool {
-        let step = self.problem.steps[at as usize];
-        let held = self.current[step.key as usize];
-        let finds = match step.need {
-            Need::Nothing => true,
-            Need::Is(value) => value == held,
-            Need::Not(value) => value != held,
+    /// Returns whether a step can be taken next.
+    fn is_enabled(&self, step_id: u32) -> bool {
+        let step = self.problem.steps[step_id as usize];
+        let current_value = self.current[step.key as usize];
+        let precondition_holds = match step.precondition {
+            Precondition::Any => true,
+            Precondition::Is(value) => value == current_value,
+            Precondition::Not(value) => value != current_value,
         };
-        // A value that comes but once must not be overwritten while somebody is still to see it.
-        let own = u32::from(step.need == Need::Is(held) && self.problem.must(&step));
-        let spoils =
-            self.problem.writers.is_some() && step.puts.is_some() && self.needed[held as usize] > own;
-        finds
-            && !spoils
-            && self
-                .clocks
-                .as_ref()
-                .is_none_or(|clocks| clocks.before(at).iter().zip(&self.places).all(|(must, is)| must <= is))
+        // If values are unique, overwriting one that a remaining step must read is a dead end.
+        let own_reads = u32::from(
+            step.precondition == Precondition::Is(current_value) && self.problem.is_required(&step),
+        );
+        let hides_needed_value = self.problem.writers.is_some()
+            && step.writes.is_some()
+            && self.reader_counts[current_value as usize] > own_reads;
+        let predecessors_taken = |clocks: &VectorClocks| {
+            clocks.before(step_id).iter().zip(&self.progress).all(|(required, taken)| required <= taken)
+        };
+        precondition_holds && !hides_needed_value && self.clocks.as_ref().is_none_or(predecessors_taken)
     }
 
-    fn take(&mut self, at: u32) {
-        let step = self.problem.steps[at as usize];
-        let held = self.current[step.key as usize];
-        self.trail.push((at, held));
-        self.turn(at, true);
-        if let Some(value) = step.puts {
-            self.put(step.key, value);
+    fn take(&mut self, step_id: u32) {
+        let step = self.problem.steps[step_id as usize];
+        self.trail.push(TakenStep { step_id, previous_value: self.current[step.key as usize] });
+        self.toggle_progress_hash(&step);
+        let process = step.process as usize;
+        self.progress[process] += 1;
+        self.unfinished -= usize::from(self.progress[process] == self.problem.required[process]);
+        if let Some(value) = self.required_read(&step) {
+            self.reader_counts[value as usize] -= 1;
+        }
+        if let Some(value) = step.writes {
+            self.set_value(step.key, value);
         }
     }
 
-    fn back(&mut self) {
-        let Some((at, held)) = self.trail.pop() else { return };
-        self.turn(at, false);
-        self.put(self.problem.steps[at as usize].key, held);
+    fn undo(&mut self) {
+        let Some(TakenStep { step_id, previous_value }) = self.trail.pop() else { return };
+        let step = self.problem.steps[step_id as usize];
+        self.toggle_progress_hash(&step);
+        let process = step.process as usize;
+        self.unfinished += usize::from(self.progress[process] == self.problem.required[process]);
+        self.progress[process] -= 1;
+        if let Some(value) = self.required_read(&step) {
+            self.reader_counts[value as usize] += 1;
+        }
+        self.set_value(step.key, previous_value);
     }
 
-    /// Moves a thread on or back over a step.
-    fn turn(&mut self, at: u32, on: bool) {
-        let step = self.problem.steps[at as usize];
-        let thread = step.thread as usize;
-        let must = self.problem.must[thread];
-        let counts = self.problem.must(&step);
-        self.number ^= fact(1, step.thread, step.place) ^ fact(1, step.thread, step.place + 1);
-        if on {
-            self.places[thread] += 1;
-            self.left -= usize::from(self.places[thread] == must);
-        } else {
-            self.left += usize::from(self.places[thread] == must);
-            self.places[thread] -= 1;
-        }
-        if let Need::Is(value) = step.need {
-            // Operations that need not happen are not counted among those in need.
-            if counts {
-                let needed = &mut self.needed[value as usize];
-                *needed = if on { *needed - 1 } else { *needed + 1 };
-            }
+    /// Switches the fingerprint between "before `step`" and "after `step`".
+    fn toggle_progress_hash(&mut self, step: &Step) {
+        self.fingerprint ^= feature_hash(PROCESS_PROGRESS, step.process, step.program_index)
+            ^ feature_hash(PROCESS_PROGRESS, step.process, step.program_index + 1);
+    }
+
+    /// The value that `step` reads, if the step counts toward `reader_counts`.
+    fn required_read(&self, step: &Step) -> Option<u32> {
+        match step.precondition {
+            Precondition::Is(value) if self.problem.is_required(step) => Some(value),
+            _ => None,
         }
     }
 
-    fn put(&mut self, key: u32, value: u32) {
-        let held = &mut self.current[key as usize];
-        self.number ^= fact(2, key, *held) ^ fact(2, key, value);
-        *held = value;
+    fn set_value(&mut self, key: u32, value: u32) {
+        let current_value = &mut self.current[key as usize];
+        self.fingerprint ^=
+            feature_hash(KEY_VALUE, key, *current_value) ^ feature_hash(KEY_VALUE, key, value);
+        *current_value = value;
     }
 }

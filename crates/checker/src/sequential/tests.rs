@@ -1,116 +1,119 @@
+//! Tests for sequential consistency, including a comparison with brute force.
+
 use std::collections::BTreeMap;
 
 use super::*;
 use crate::history::{Call, Cause, History, Outcome};
-use crate::operations::Deed;
-use crate::testing::{Dice, Said, read, told, write};
+use crate::operations::Effect;
+use crate::testing::{Rng, TestOp, read, sequential_history, write};
 
-/// Every order there is, one after the other.
-fn brute(list: &[Operation]) -> bool {
-    fn go(list: &[Operation], taken: &mut Vec<bool>, held: &mut BTreeMap<u64, Option<u64>>) -> bool {
-        if (0..list.len()).all(|at| taken[at] || list[at].answer.is_none()) {
+/// Tries every interleaving of the processes.
+fn brute_force(list: &[Operation]) -> bool {
+    fn extend(list: &[Operation], taken: &mut Vec<bool>, store: &mut BTreeMap<u64, Option<u64>>) -> bool {
+        if (0..list.len()).all(|index| taken[index] || list[index].completion.is_none()) {
             return true;
         }
-        for at in 0..list.len() {
-            let op = list[at];
-            let earlier = (0..at).any(|other| list[other].process == op.process && !taken[other]);
-            let now = held.get(&op.key).copied().flatten();
-            let fits = match op.deed {
-                Deed::Read(value) | Deed::Cas(value, _) => now == value,
-                Deed::Differs(value) => now != value,
-                Deed::Write(_) => true,
+        for index in 0..list.len() {
+            let op = list[index];
+            let earlier = (0..index).any(|other| list[other].process == op.process && !taken[other]);
+            let current = store.get(&op.key).copied().flatten();
+            let fits = match op.effect {
+                Effect::Read(value) | Effect::Cas(value, _) => current == value,
+                Effect::Differs(value) => current != value,
+                Effect::Write(_) => true,
             };
-            if taken[at] || earlier || !fits {
+            if taken[index] || earlier || !fits {
                 continue;
             }
-            taken[at] = true;
-            if let Some(value) = op.deed.wrote() {
-                held.insert(op.key, Some(value));
+            taken[index] = true;
+            if let Some(value) = op.effect.value_written() {
+                store.insert(op.key, Some(value));
             }
-            let found = go(list, taken, held);
-            held.insert(op.key, now);
-            taken[at] = false;
+            let found = extend(list, taken, store);
+            store.insert(op.key, current);
+            taken[index] = false;
             if found {
                 return true;
             }
         }
         false
     }
-    go(list, &mut vec![false; list.len()], &mut BTreeMap::new())
+    extend(list, &mut vec![false; list.len()], &mut BTreeMap::new())
 }
 
-/// Processes upon copies of two registers that lag behind each other, or anything at all.
-fn random(dice: &mut Dice) -> History {
-    let (processes, keys) = (2 + dice.below(2), 1 + dice.below(2));
-    let unique = dice.below(3) > 0;
-    let (wild, doubt) = (dice.below(4) == 0, dice.below(3) == 0);
+/// Generates a small history in which each process has its own, possibly outdated, copy of the registers. In
+/// some histories, reads return arbitrary values.
+fn random_history(rng: &mut Rng) -> History {
+    let (processes, keys) = (2 + rng.below(2), 1 + rng.below(2));
+    let unique = rng.below(3) > 0;
+    let (arbitrary_reads, has_timeouts) = (rng.below(4) == 0, rng.below(3) == 0);
     let mut copies = vec![BTreeMap::<u64, Option<u64>>::new(); processes as usize];
-    let mut said = Vec::new();
-    let mut gone = vec![false; processes as usize];
-    for at in 0..3 + dice.below(5) {
-        let process = dice.below(processes);
-        if gone[process as usize] {
+    let mut ops = Vec::new();
+    let mut retired = vec![false; processes as usize];
+    for index in 0..3 + rng.below(5) {
+        let process = rng.below(processes);
+        if retired[process as usize] {
             continue;
         }
-        let key = dice.below(keys);
-        let fresh = if unique { at + 1 } else { 1 + dice.below(2) };
-        let held = copies[process as usize].get(&key).copied().flatten();
-        let any = dice.below(at + 2).checked_sub(1);
-        let held = if wild { any } else { held };
-        let lost = doubt && dice.below(4) == 0;
-        let (call, mut outcome) = match dice.below(8) {
-            0..4 => (Call::Read { key }, Outcome::Ok(held)),
-            4..7 => (Call::Write { key, value: fresh }, Outcome::Ok(None)),
+        let key = rng.below(keys);
+        let new_value = if unique { index + 1 } else { 1 + rng.below(2) };
+        let current = copies[process as usize].get(&key).copied().flatten();
+        let any = rng.below(index + 2).checked_sub(1);
+        let current = if arbitrary_reads { any } else { current };
+        let times_out = has_timeouts && rng.below(4) == 0;
+        let (call, mut outcome) = match rng.below(8) {
+            0..4 => (Call::Read { key }, Outcome::Ok(current)),
+            4..7 => (Call::Write { key, value: new_value }, Outcome::Ok(None)),
             _ => {
-                let old = if dice.below(2) == 0 { held } else { any };
-                (Call::Cas { key, old, new: fresh }, Outcome::Ok(Some(u64::from(old == held))))
+                let old = if rng.below(2) == 0 { current } else { any };
+                (Call::Cas { key, old, new: new_value }, Outcome::Ok(Some(u64::from(old == current))))
             }
         };
         let changes = !matches!((&call, outcome), (Call::Read { .. }, _) | (_, Outcome::Ok(Some(0))));
-        if lost {
+        if times_out {
             outcome = Outcome::Unknown(Cause::Timeout);
-            gone[process as usize] = true;
+            retired[process as usize] = true;
         }
         if changes {
             for (other, copy) in copies.iter_mut().enumerate() {
-                if other as u64 == process || dice.below(3) > 0 {
-                    copy.insert(key, Some(fresh));
+                if other as u64 == process || rng.below(3) > 0 {
+                    copy.insert(key, Some(new_value));
                 }
             }
         }
-        said.push((process, call, outcome));
+        ops.push((process, call, outcome));
     }
-    told(&said)
+    sequential_history(&ops)
 }
 
 #[test]
-fn each_key_alone_is_fine_and_both_are_not() {
+fn keys_can_be_consistent_alone_but_not_together() {
     let both = [write(1, 0, 1), read(1, 1, None), write(2, 1, 1), read(2, 0, None)];
-    assert_eq!(check(told(&both).records(), BUDGET), Verdict::Violated);
+    assert_eq!(check(sequential_history(&both).records(), BUDGET), Verdict::Violated);
     for key in 0..2 {
         let one: Vec<_> = both.iter().filter(|(_, call, _)| call.key() == Some(key)).cloned().collect();
-        assert_eq!(check(told(&one).records(), BUDGET), Verdict::Consistent);
+        assert_eq!(check(sequential_history(&one).records(), BUDGET), Verdict::Consistent);
     }
-    // All four are the witness, whatever else happened.
+    // The witness consists of these four operations, whatever else the history contains.
     let mut more = vec![write(3, 7, 5), read(3, 7, Some(5)), read(4, 0, None)];
     more.extend(both);
-    assert_eq!(witness(told(&more).records(), BUDGET), Some(vec![6, 8, 10, 12]));
-    assert_eq!(witness(told(&more[..5]).records(), BUDGET), None);
+    assert_eq!(witness(sequential_history(&more).records(), BUDGET), Some(vec![6, 8, 10, 12]));
+    assert_eq!(witness(sequential_history(&more[..5]).records(), BUDGET), None);
 }
 
 #[test]
-fn stale_reads_are_fine_and_reads_that_go_back_are_not() {
+fn stale_reads_are_allowed_but_non_monotonic_reads_are_not() {
     let stale = [write(1, 0, 1), write(1, 0, 2), read(2, 0, None), read(2, 0, Some(1)), read(2, 0, Some(2))];
-    assert_eq!(check(told(&stale).records(), BUDGET), Verdict::Consistent);
+    assert_eq!(check(sequential_history(&stale).records(), BUDGET), Verdict::Consistent);
     let back = [write(1, 0, 1), write(1, 0, 2), read(2, 0, Some(2)), read(2, 0, Some(1))];
-    assert_eq!(check(told(&back).records(), BUDGET), Verdict::Violated);
-    assert_eq!(check(told(&[read(2, 0, Some(1))]).records(), BUDGET), Verdict::Violated);
+    assert_eq!(check(sequential_history(&back).records(), BUDGET), Verdict::Violated);
+    assert_eq!(check(sequential_history(&[read(2, 0, Some(1))]).records(), BUDGET), Verdict::Violated);
 }
 
 #[test]
-fn budgets_and_processes_with_two_operations_at_once_are_undecided() {
+fn a_small_budget_or_an_overlapping_process_is_undecided() {
     let both = [write(1, 0, 1), read(1, 1, None), write(2, 1, 1), read(2, 0, Some(1))];
-    assert_eq!(check(told(&both).records(), 1), Verdict::Undecided);
+    assert_eq!(check(sequential_history(&both).records(), 1), Verdict::Undecided);
     let mut history = History::new();
     history.invoke(1, Call::Write { key: 0, value: 1 }, 0, 0);
     history.invoke(1, Call::Write { key: 0, value: 2 }, 1, 1);
@@ -119,67 +122,74 @@ fn budgets_and_processes_with_two_operations_at_once_are_undecided() {
 }
 
 #[test]
-fn the_same_as_every_order_tried() {
-    let mut dice = Dice(1);
-    let (mut kinds, mut witnesses) = ([0_u32; 2], 0);
+fn agrees_with_brute_force() {
+    let mut rng = Rng(1);
+    let (mut verdict_counts, mut witnesses) = ([0_u32; 2], 0);
     for round in 0..60_000 {
-        let history = random(&mut dice);
-        let list = Operations::of(history.records()).list;
-        let fine = brute(&list);
-        let expected = if fine { Verdict::Consistent } else { Verdict::Violated };
+        let history = random_history(&mut rng);
+        let list = Operations::from_records(history.records()).list;
+        let consistent = brute_force(&list);
+        let expected = if consistent { Verdict::Consistent } else { Verdict::Violated };
         assert_eq!(check(history.records(), BUDGET), expected, "{round}: {list:#?}");
-        kinds[usize::from(fine)] += 1;
-        if !fine && round % 20 == 0 {
+        verdict_counts[usize::from(consistent)] += 1;
+        if !consistent && round % 20 == 0 {
             let kept = witness(history.records(), BUDGET).expect("violated");
-            let few: Vec<Operation> = list.iter().filter(|op| kept.contains(&op.invoke)).copied().collect();
-            assert!(!brute(&few));
-            for at in 0..few.len() {
-                let mut fewer = few.clone();
-                let gone = fewer.remove(at);
-                let seen = gone.deed.wrote().is_some_and(|value| {
-                    few.iter().any(|op| op.key == gone.key && op.deed.saw() == Some(Some(value)))
+            let witness_ops: Vec<Operation> =
+                list.iter().filter(|op| kept.contains(&op.invoke)).copied().collect();
+            assert!(!brute_force(&witness_ops));
+            for index in 0..witness_ops.len() {
+                let mut fewer = witness_ops.clone();
+                let removed = fewer.remove(index);
+                let is_read = removed.effect.value_written().is_some_and(|value| {
+                    witness_ops
+                        .iter()
+                        .any(|op| op.key == removed.key && op.effect.value_read() == Some(Some(value)))
                 });
-                assert!(seen || brute(&fewer), "{gone:?} is not needed in {few:#?}");
+                assert!(is_read || brute_force(&fewer), "{removed:?} is not needed in {witness_ops:#?}");
             }
             witnesses += 1;
         }
     }
-    println!("{} consistent, {} violated, {witnesses} witnesses", kinds[1], kinds[0]);
-    assert!(kinds.iter().all(|kind| *kind > 10_000), "{kinds:?}");
+    println!("{} consistent, {} violated, {witnesses} witnesses", verdict_counts[1], verdict_counts[0]);
+    assert!(verdict_counts.iter().all(|count| *count > 10_000), "{verdict_counts:?}");
 }
 
-/// Processes that read copies which follow one log, each at its own pace.
-fn followers(dice: &mut Dice, processes: usize, keys: u64, operations: u64) -> Vec<Said> {
+/// Generates a consistent history in which each process reads a replica that follows one log at its own pace.
+fn lagging_reads(rng: &mut Rng, processes: usize, keys: u64, operations: u64) -> Vec<TestOp> {
     let mut log: Vec<(u64, u64)> = Vec::new();
-    let mut at = vec![0_usize; processes];
-    let mut said = Vec::new();
+    let mut applied = vec![0_usize; processes];
+    let mut ops = Vec::new();
     for value in 1..=operations {
-        let process = dice.below(processes as u64) as usize;
-        let key = dice.below(keys);
-        if dice.below(3) == 0 {
+        let process = rng.below(processes as u64) as usize;
+        let key = rng.below(keys);
+        if rng.below(3) == 0 {
             log.push((key, value));
-            at[process] = log.len();
-            said.push(write(process as u64, key, value));
+            applied[process] = log.len();
+            ops.push(write(process as u64, key, value));
         } else {
-            at[process] = (at[process] + dice.below(6) as usize).min(log.len());
-            let held = log[..at[process]].iter().rev().find(|(of, _)| *of == key).map(|(_, value)| *value);
-            said.push(read(process as u64, key, held));
+            applied[process] = (applied[process] + rng.below(6) as usize).min(log.len());
+            let current = log[..applied[process]]
+                .iter()
+                .rev()
+                .find(|(log_key, _)| *log_key == key)
+                .map(|(_, value)| *value);
+            ops.push(read(process as u64, key, current));
         }
     }
-    said
+    ops
 }
 
 #[test]
 fn thousands_of_operations_are_decided() {
-    let mut dice = Dice(7);
+    let mut rng = Rng(7);
     for (processes, keys) in [(5, 1), (8, 10), (40, 5)] {
-        let mut said = followers(&mut dice, processes, keys, 3_000);
-        assert_eq!(check(told(&said).records(), BUDGET), Verdict::Consistent, "{processes}");
-        // Two writes that two processes see in different orders.
-        said.extend([write(900, 99, 1), write(901, 99, 2)]);
-        said.extend([read(902, 99, Some(1)), read(902, 99, Some(2))]);
-        said.extend([read(903, 99, Some(2)), read(903, 99, Some(1))]);
-        let history = told(&said);
+        let mut ops = lagging_reads(&mut rng, processes, keys, 3_000);
+        assert_eq!(check(sequential_history(&ops).records(), BUDGET), Verdict::Consistent, "{processes}");
+        // Two processes see two writes in opposite orders.
+        ops.extend([write(900, 99, 1), write(901, 99, 2)]);
+        ops.extend([read(902, 99, Some(1)), read(902, 99, Some(2))]);
+        ops.extend([read(903, 99, Some(2)), read(903, 99, Some(1))]);
+        let history = sequential_history(&ops);
         assert_eq!(check(history.records(), BUDGET), Verdict::Violated);
         assert_eq!(witness(history.records(), 20 * BUDGET).map(|kept| kept.len()), Some(6));
     }

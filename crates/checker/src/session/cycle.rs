@@ -1,70 +1,73 @@
-//! Whether facts of the form "this version is no newer than that one" can all be true.
+//! Finds contradictions in an [`OrderGraph`]: cycles that contain two different versions.
 
 use std::collections::BTreeSet;
 
-use super::facts::Facts;
+use super::order_graph::OrderGraph;
 
-/// The keys some of whose versions would be older and newer than each other.
-pub(super) fn keys(facts: &Facts) -> BTreeSet<u64> {
-    let components = components(facts, facts.edges.len());
-    let (mut full, mut keys) = (vec![false; facts.nodes.len()], BTreeSet::new());
-    for (node, (key, version)) in facts.nodes.iter().enumerate() {
-        if *version && core::mem::replace(&mut full[components[node] as usize], true) {
-            keys.insert(*key);
+/// Returns the keys whose versions cannot be ordered.
+pub(super) fn keys_with_cycles(graph: &OrderGraph) -> BTreeSet<u64> {
+    let components = components(graph, graph.edges.len());
+    let mut has_version = vec![false; graph.nodes.len()];
+    let mut keys = BTreeSet::new();
+    for (index, node) in graph.nodes.iter().enumerate() {
+        if node.is_version && core::mem::replace(&mut has_version[components[index] as usize], true) {
+            keys.insert(node.key);
         }
     }
     keys
 }
 
-/// The operations that make the earliest circle of one key, as short as it comes.
-pub(super) fn first(facts: &Facts) -> Option<Vec<u32>> {
-    // Facts are in the order in which they became known.
-    let (mut none, mut some) = (0, facts.edges.len());
-    while some - none > 1 {
-        let middle = usize::midpoint(none, some);
-        if pair(facts, middle).is_some() { some = middle } else { none = middle }
+/// Returns the operations behind the earliest contradiction in the graph of a single key.
+pub(super) fn earliest(graph: &OrderGraph) -> Option<Vec<u32>> {
+    // Edges are stored in the order of discovery, so search for the shortest prefix that has a cycle.
+    let (mut acyclic_len, mut cyclic_len) = (0, graph.edges.len());
+    while cyclic_len - acyclic_len > 1 {
+        let middle = usize::midpoint(acyclic_len, cyclic_len);
+        if versions_in_cycle(graph, middle).is_some() { cyclic_len = middle } else { acyclic_len = middle }
     }
-    let (one, other) = pair(facts, some)?;
-    let mut operations = path(facts, some, one, other);
-    operations.extend(path(facts, some, other, one));
-    // Who wrote the versions in question belongs to the story.
-    operations.extend([one, other].iter().filter_map(|node| facts.writers.get(*node as usize)?.as_ref()));
+    let (one, other) = versions_in_cycle(graph, cyclic_len)?;
+    let mut operations = shortest_path(graph, cyclic_len, one, other);
+    operations.extend(shortest_path(graph, cyclic_len, other, one));
+    // Include the writes that created the two versions.
+    operations.extend([one, other].iter().filter_map(|node| graph.writers.get(*node as usize)?.as_ref()));
     Some(operations)
 }
 
-/// Two versions that the first so many facts make one.
-fn pair(facts: &Facts, edges: usize) -> Option<(u32, u32)> {
-    let components = components(facts, edges);
-    let mut version: Vec<Option<u32>> = vec![None; facts.nodes.len()];
-    for (node, (_, is_version)) in facts.nodes.iter().enumerate() {
-        if *is_version && let Some(other) = version[components[node] as usize].replace(node as u32) {
-            return Some((other, node as u32));
+/// Returns two versions that lie on a common cycle, using only the first `edge_count` edges.
+fn versions_in_cycle(graph: &OrderGraph, edge_count: usize) -> Option<(u32, u32)> {
+    let components = components(graph, edge_count);
+    let mut version: Vec<Option<u32>> = vec![None; graph.nodes.len()];
+    for (index, node) in graph.nodes.iter().enumerate() {
+        if node.is_version
+            && let Some(other) = version[components[index] as usize].replace(index as u32)
+        {
+            return Some((other, index as u32));
         }
     }
     None
 }
 
-/// The operations on a shortest way from one node to another.
-fn path(facts: &Facts, edges: usize, from: u32, to: u32) -> Vec<u32> {
-    let next = facts.next(edges);
-    let mut came: Vec<Option<usize>> = vec![None; facts.nodes.len()];
+/// Returns the operations that label a shortest path, found by breadth-first search.
+fn shortest_path(graph: &OrderGraph, edge_count: usize, from: u32, to: u32) -> Vec<u32> {
+    let adjacency = graph.adjacency(edge_count);
+    let mut reached_by: Vec<Option<usize>> = vec![None; graph.nodes.len()];
     let mut queue = vec![from];
-    let mut at = 0;
-    while at < queue.len() && came[to as usize].is_none() {
-        for edge in next.of(queue[at]) {
-            let target = facts.edges[*edge as usize].1;
-            if came[target as usize].is_none() {
-                came[target as usize] = Some(*edge as usize);
+    let mut index = 0;
+    while index < queue.len() && reached_by[to as usize].is_none() {
+        for edge in adjacency.outgoing(queue[index]) {
+            let target = graph.edges[*edge as usize].to;
+            if reached_by[target as usize].is_none() {
+                reached_by[target as usize] = Some(*edge as usize);
                 queue.push(target);
             }
         }
-        at += 1;
+        index += 1;
     }
     let (mut operations, mut node) = (Vec::new(), to);
-    while let Some(edge) = came[node as usize] {
-        let (before, _, op) = facts.edges[edge];
-        operations.extend(op);
-        node = before;
+    while let Some(edge) = reached_by[node as usize] {
+        let edge = graph.edges[edge];
+        operations.extend(edge.cause);
+        node = edge.from;
         if node == from {
             break;
         }
@@ -72,9 +75,10 @@ fn path(facts: &Facts, edges: usize, from: u32, to: u32) -> Vec<u32> {
     operations
 }
 
-/// The component of each node, by the first so many facts.
-fn components(facts: &Facts, edges: usize) -> Vec<u32> {
-    let next = facts.next(edges);
-    let target = |node, at: usize| next.of(node).get(at).map(|edge| facts.edges[*edge as usize].1);
-    crate::components::components(facts.nodes.len(), target)
+/// Returns the strongly connected component of each node, using only the first `edge_count` edges.
+fn components(graph: &OrderGraph, edge_count: usize) -> Vec<u32> {
+    let adjacency = graph.adjacency(edge_count);
+    let target =
+        |node, index: usize| adjacency.outgoing(node).get(index).map(|edge| graph.edges[*edge as usize].to);
+    crate::components::strongly_connected(graph.nodes.len(), target)
 }

@@ -1,65 +1,71 @@
-//! Session guarantees (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994): read
-//! your writes, monotonic reads, monotonic writes, writes follow reads. A session is a process.
+//! The four session guarantees (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data",
+//! 1994). Each process is one session.
 //!
-//! **What is asked.** A store keeps its guarantees if the versions of each key can be put in an order, the same
-//! for everybody, such that
+//! # Definitions
 //!
-//! - read your writes: a read sees the version that its session wrote, or a later one;
-//! - monotonic reads: a read sees the version that its session saw before, or a later one;
-//! - monotonic writes: what a session writes comes after what it wrote before;
-//! - writes follow reads: what a session writes comes after what it has seen;
+//! A history satisfies a guarantee if the versions of each key can be put in one order, shared by all
+//! sessions, in which the following holds:
 //!
-//! and this over all keys: whoever sees a write knows from then on all that its guarantee puts before it. P1
-//! writes x and then y; P2 sees y and then an old x: either the store's servers take P1's writes in another
-//! order (no monotonic writes), or P2's second read went to a server that knows less than the first (no
-//! monotonic reads). Which of the two cannot be told from outside; both are then [`Answer::Undecided`], and the
-//! breach names them together.
+//! - *Read your writes:* a read returns the version that its session wrote, or a later one.
+//! - *Monotonic reads:* a read returns the version that its session read before, or a later one.
+//! - *Monotonic writes:* a write comes after the session's earlier writes.
+//! - *Writes follow reads:* a write comes after the versions that its session has read.
 //!
-//! **Which order of versions.** Clients cannot see it. [`Versions::Unknown`] asks whether *any* order does: only
-//! what follows from the answers and from the order of each session is used, and that the initial value is the
-//! oldest and a comparison that held puts its new value after the old one. [`Versions::Known`] takes the order
-//! from somebody who knows it. [`Versions::RealTime`] assumes that a write which ended before another began is
-//! older; that is so in stores that promise it, and not where clocks decide which write wins.
+//! The guarantees extend across keys: a read of a write also depends on everything that the guarantees order
+//! before that write. Suppose that P1 writes x and then y, and P2 reads the new y and then an old x. Either
+//! the servers applied P1's writes out of order (violating monotonic writes), or P2's second read went to a
+//! less current server (violating monotonic reads). Clients cannot tell which. Both guarantees are then
+//! [`Verdict::Undecided`], and one [`Violation`] names them together.
 //!
-//! Each value written to a key must be written once, or the writer of what was read is not known and nothing is
-//! decided.
+//! Clients cannot see the version order either, so [`Versions`] selects what to assume about it. All values
+//! written to a key must be distinct; otherwise reads are ambiguous and nothing is decided.
 //!
-//! - [`passing`]: what each operation knows, and what that says about versions;
-//! - [`facts`]: which of two versions is no newer;
-//! - [`circle`]: whether it can all be true.
+//! # Algorithm
+//!
+//! For a set of guarantees, `propagation` replays the history and adds each implied constraint "version A is
+//! no newer than version B" to an `order_graph`. The set is violated if `cycle` finds two versions on a
+//! common cycle. The first pass assumes all four guarantees. Only the keys that fail it are then checked
+//! against every subset, smallest first, to find the minimal violated sets.
 
-mod circle;
-mod facts;
-mod passing;
+mod cycle;
+mod order_graph;
+mod propagation;
 
 use crate::history::Record;
 use crate::operations::Operations;
 use crate::sort;
 use crate::versions::Order;
-use passing::Passing;
+use propagation::Propagation;
 
-/// Steps that a check may take unless told otherwise: some seconds at most.
+pub use crate::compat::session::*;
+
+/// A set of guarantees, with one [`Guarantee::bit`] for each.
+type GuaranteeSet = u8;
+
+const ALL_GUARANTEES: GuaranteeSet = 0b1111;
+
+/// The default budget, in steps. It amounts to a few seconds at most.
 pub const BUDGET: u64 = 50_000_000;
 
 /// A session guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Guarantee {
-    /// A read sees its session's writes.
+    /// A read reflects the session's earlier writes.
     ReadYourWrites,
-    /// A read sees no less than earlier reads of its session.
+    /// A read reflects at least what the session's earlier reads did.
     MonotonicReads,
-    /// Writes of a session are in its order everywhere.
+    /// A session's writes take effect in program order everywhere.
     MonotonicWrites,
-    /// A write comes after what its session has seen.
+    /// A write is ordered after the writes that its session has read.
     WritesFollowReads,
 }
 
 impl Guarantee {
-    /// All of them.
+    /// Every guarantee, in declaration order.
     pub const ALL: [Self; 4] =
         [Self::ReadYourWrites, Self::MonotonicReads, Self::MonotonicWrites, Self::WritesFollowReads];
 
-    /// Its name in reports.
+    /// The identifier used in reports.
     #[must_use]
     pub fn id(self) -> &'static str {
         match self {
@@ -70,127 +76,130 @@ impl Guarantee {
         }
     }
 
-    fn bit(self) -> u8 {
+    fn bit(self) -> GuaranteeSet {
         1 << self as u8
     }
 }
 
-/// What is known of the order of versions.
+/// The assumption to make about the version order of each key.
 #[derive(Clone, Copy, Debug)]
 pub enum Versions<'a> {
-    /// Only what follows from the answers.
+    /// Any order is allowed in which the initial value comes first and each successful CAS comes after the
+    /// value that it replaced.
     Unknown,
-    /// A write that ended before another began is older.
+    /// In addition, a write that completed before another was invoked is older. This does not hold in stores
+    /// that resolve conflicts by timestamp.
     RealTime,
-    /// All of it. Values that it does not name are as if unknown.
+    /// The order is given. Values that it omits are treated as in [`Versions::Unknown`].
     Known(&'a Order),
 }
 
-/// What came of a check of one guarantee.
+/// The result for one guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
-    /// Nothing in this history contradicts it.
+pub enum Verdict {
+    /// Nothing in the history contradicts the guarantee.
     Kept,
-    /// No order of versions keeps it.
+    /// No version order satisfies the guarantee.
     Broken,
-    /// It may be broken, or nothing could be decided.
+    /// The guarantee is violated only in combination with others, or the check could not finish.
     Undecided,
 }
 
-/// Why nothing, or nothing more, could be decided.
+/// The reason why a check could not finish.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Undecidable {
-    /// Some value was written to a key twice.
+    /// The same value was written to a key twice.
     ValueWrittenTwice,
-    /// Some value was seen that no write which had begun by then had written.
+    /// A read returned a value that no write invoked so far had written.
     ValueFromNowhere,
-    /// A process had two operations at once, or went on after one of unknown outcome.
+    /// A process had two operations in flight, or continued after an unknown outcome.
     NoSession,
-    /// The order of versions contradicts the comparisons that held.
+    /// The version order contradicts the successful CAS operations.
     NoOrder,
-    /// The budget was spent.
+    /// The budget ran out.
     Budget,
 }
 
-/// Operations that cannot all be explained.
+/// A set of operations that contradicts a set of guarantees.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Breach {
-    /// At least one of these is broken.
+pub struct Violation {
+    /// At least one of these guarantees is violated.
     pub guarantees: Vec<Guarantee>,
-    /// The key whose versions would have to be both older and newer than each other.
+    /// The key whose versions cannot be ordered.
     pub key: u64,
-    /// The operations that show it: indices of their invocations, in order.
+    /// The indexes of the operations' invocation records, in ascending order.
     pub operations: Vec<usize>,
 }
 
-/// What came of a check.
+/// The result of checking all four guarantees.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    answers: [Answer; 4],
-    /// What was found: for each key and each smallest set of guarantees the earliest.
-    pub breaches: Vec<Breach>,
-    /// Why nothing, or nothing more, could be decided, if that is so.
+    verdicts: [Verdict; 4],
+    /// The earliest violation for each key and each minimal violated set of guarantees.
+    pub breaches: Vec<Violation>,
+    /// The reason why the check stopped early, if it did.
     pub why: Option<Undecidable>,
 }
 
 impl Report {
-    /// The answer for one guarantee.
+    /// Returns the result for one guarantee.
     #[must_use]
-    pub fn answer(&self, guarantee: Guarantee) -> Answer {
-        self.answers[guarantee as usize]
+    pub fn verdict(&self, guarantee: Guarantee) -> Verdict {
+        self.verdicts[guarantee as usize]
     }
 }
 
-/// Checks all four guarantees. The budget is in steps, never in time.
+/// Checks all four guarantees, using at most `budget` steps.
 #[must_use]
 pub fn check(records: &[Record], versions: Versions, mut budget: u64) -> Report {
-    let mut report = Report { answers: [Answer::Kept; 4], breaches: Vec::new(), why: None };
-    let operations = Operations::of(records);
-    report.why = find(&operations, versions, &mut budget, &mut report.breaches).err();
+    let mut report = Report { verdicts: [Verdict::Kept; 4], breaches: Vec::new(), why: None };
+    let operations = Operations::from_records(records);
+    report.why = find_violations(&operations, versions, &mut budget, &mut report.breaches).err();
     if report.why.is_some() {
-        report.answers = [Answer::Undecided; 4];
+        report.verdicts = [Verdict::Undecided; 4];
     }
-    for breach in &report.breaches {
-        for guarantee in &breach.guarantees {
-            let answer = &mut report.answers[*guarantee as usize];
-            if let [_] = breach.guarantees[..] {
-                *answer = Answer::Broken;
-            } else if *answer == Answer::Kept {
-                *answer = Answer::Undecided;
+    for violation in &report.breaches {
+        for guarantee in &violation.guarantees {
+            let verdict = &mut report.verdicts[*guarantee as usize];
+            if let [_] = violation.guarantees[..] {
+                *verdict = Verdict::Broken;
+            } else if *verdict == Verdict::Kept {
+                *verdict = Verdict::Undecided;
             }
         }
     }
     report
 }
 
-fn find(
+fn find_violations(
     operations: &Operations,
     versions: Versions,
     budget: &mut u64,
-    breaches: &mut Vec<Breach>,
+    violations: &mut Vec<Violation>,
 ) -> Result<(), Undecidable> {
-    let passing = Passing::new(operations, versions)?;
-    let mut sets: Vec<u8> = (0..16).collect();
+    let propagation = Propagation::new(operations, versions)?;
+    let mut sets: Vec<GuaranteeSet> = (0..=ALL_GUARANTEES).collect();
     sort::by_key(&mut sets, |set| u64::from(set.count_ones()));
-    // A key whose versions can be ordered so that all four hold is no trouble to any of them.
-    for key in circle::keys(&passing.facts(0b1111, None, budget)?) {
-        let mut found: Vec<u8> = Vec::new();
+    // A key that satisfies all four guarantees together also satisfies every subset.
+    for key in cycle::keys_with_cycles(&propagation.constraints(ALL_GUARANTEES, None, budget)?) {
+        let mut violated_sets: Vec<GuaranteeSet> = Vec::new();
         for set in &sets {
-            if found.iter().any(|smaller| smaller & set == *smaller) {
+            if violated_sets.iter().any(|smaller| smaller & set == *smaller) {
                 continue;
             }
-            let facts = passing.facts(*set, Some(key), budget)?.only(key);
-            let Some(circle) = circle::first(&facts) else { continue };
+            let graph = propagation.constraints(*set, Some(key), budget)?.for_key(key);
+            let Some(cycle) = cycle::earliest(&graph) else { continue };
             if *set == 0 {
                 return Err(Undecidable::NoOrder);
             }
-            found.push(*set);
-            let guarantees = Guarantee::ALL.into_iter().filter(|it| set & it.bit() != 0).collect();
-            let mut shown: Vec<usize> =
-                circle.iter().map(|op| operations.list[*op as usize].invoke).collect();
-            sort::by_key(&mut shown, |invoke| *invoke as u64);
-            shown.dedup();
-            breaches.push(Breach { guarantees, key, operations: shown });
+            violated_sets.push(*set);
+            let guarantees =
+                Guarantee::ALL.into_iter().filter(|guarantee| set & guarantee.bit() != 0).collect();
+            let mut invocations: Vec<usize> =
+                cycle.iter().map(|op| operations.list[*op as usize].invoke).collect();
+            sort::by_key(&mut invocations, |invoke| *invoke as u64);
+            invocations.dedup();
+            violations.push(Violation { guarantees, key, operations: invocations });
         }
     }
     Ok(())

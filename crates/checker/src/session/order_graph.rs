@@ -1,65 +1,94 @@
-//! Facts about the order of versions.
+//! A graph of constraints on the version order.
 
-/// Facts about versions: the first node is no newer than the second. A node is a version, or a point that all
-/// versions known to somebody at some time come before.
-#[derive(Default)]
-pub(super) struct Facts {
-    /// Key, and whether it is a version.
-    pub nodes: Vec<(u64, bool)>,
-    /// Facts in the order in which they became known, with the operation that told.
-    pub edges: Vec<(u32, u32, Option<u32>)>,
-    /// The operation that wrote each version.
+/// A version of a key, or an auxiliary node that is an upper bound for a set of its versions.
+#[derive(Clone, Copy)]
+pub(super) struct Node {
+    pub key: u64,
+    pub is_version: bool,
+}
+
+/// The constraint that `from` is no newer than `to`.
+#[derive(Clone, Copy)]
+pub(super) struct Edge {
+    pub from: u32,
+    pub to: u32,
+    /// The index of the operation that implies the constraint, if there is one.
+    pub cause: Option<u32>,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct OrderGraph {
+    pub nodes: Vec<Node>,
+    /// In the order of discovery.
+    pub edges: Vec<Edge>,
+    /// For each version node, the index of the operation that wrote it. `None` for an initial value.
     pub writers: Vec<Option<u32>>,
 }
 
-/// Facts by their first node.
-pub(super) struct Next {
+/// The indexes of each node's outgoing edges, in compressed sparse row form.
+pub(super) struct Adjacency {
     starts: Vec<u32>,
     edges: Vec<u32>,
 }
 
-impl Next {
-    pub fn of(&self, node: u32) -> &[u32] {
+impl Adjacency {
+    pub fn outgoing(&self, node: u32) -> &[u32] {
         &self.edges[self.starts[node as usize] as usize..self.starts[node as usize + 1] as usize]
     }
 }
 
-impl Facts {
-    /// A new node.
-    pub fn node(&mut self, key: u64, version: bool) -> u32 {
-        self.nodes.push((key, version));
+impl OrderGraph {
+    /// Adds a version that the operation `writer` created. All versions must be added before any bound.
+    pub fn add_version(&mut self, key: u64, writer: Option<u32>) -> u32 {
+        self.writers.push(writer);
+        self.add_node(Node { key, is_version: true })
+    }
+
+    pub fn add_bound(&mut self, key: u64) -> u32 {
+        self.add_node(Node { key, is_version: false })
+    }
+
+    fn add_node(&mut self, node: Node) -> u32 {
+        self.nodes.push(node);
         self.nodes.len() as u32 - 1
     }
 
-    /// The first so many facts by their first node.
-    pub fn next(&self, edges: usize) -> Next {
+    pub fn add_edge(&mut self, from: u32, to: u32, cause: Option<u32>) {
+        self.edges.push(Edge { from, to, cause });
+    }
+
+    /// Indexes the first `edge_count` edges by their source.
+    pub fn adjacency(&self, edge_count: usize) -> Adjacency {
         let mut starts = vec![0_u32; self.nodes.len() + 1];
-        for (from, ..) in &self.edges[..edges] {
-            starts[*from as usize + 1] += 1;
+        for edge in &self.edges[..edge_count] {
+            starts[edge.from as usize + 1] += 1;
         }
         for node in 0..self.nodes.len() {
             starts[node + 1] += starts[node];
         }
-        let (mut places, mut list) = (starts.clone(), vec![0; edges]);
-        for (edge, (from, ..)) in self.edges[..edges].iter().enumerate() {
-            list[places[*from as usize] as usize] = edge as u32;
-            places[*from as usize] += 1;
+        let mut next_slots = starts.clone();
+        let mut edges = vec![0; edge_count];
+        for (index, edge) in self.edges[..edge_count].iter().enumerate() {
+            let slot = &mut next_slots[edge.from as usize];
+            edges[*slot as usize] = index as u32;
+            *slot += 1;
         }
-        Next { starts, edges: list }
+        Adjacency { starts, edges }
     }
 
-    /// Those about one key.
-    pub fn only(&self, key: u64) -> Self {
-        let mut it = Self::default();
-        let mut places = vec![0_u32; self.nodes.len()];
-        for (node, (of, version)) in self.nodes.iter().enumerate() {
-            if *of == key {
-                places[node] = it.node(key, *version);
-                it.writers.push(self.writers.get(node).copied().flatten());
+    /// Returns the subgraph for one key.
+    pub fn for_key(&self, key: u64) -> Self {
+        let mut subgraph = Self::default();
+        let mut new_ids = vec![0_u32; self.nodes.len()];
+        for (index, node) in self.nodes.iter().enumerate() {
+            if node.key == key {
+                new_ids[index] = subgraph.add_node(*node);
+                subgraph.writers.push(self.writers.get(index).copied().flatten());
             }
         }
-        let edges = self.edges.iter().filter(|(from, ..)| self.nodes[*from as usize].0 == key);
-        it.edges = edges.map(|(from, to, op)| (places[*from as usize], places[*to as usize], *op)).collect();
-        it
+        for edge in self.edges.iter().filter(|edge| self.nodes[edge.from as usize].key == key) {
+            subgraph.add_edge(new_ids[edge.from as usize], new_ids[edge.to as usize], edge.cause);
+        }
+        subgraph
     }
 }

@@ -1,187 +1,231 @@
-//! What each operation knows: the versions that its session, and those whose writes it saw, put before it.
+//! Replays a history and derives the constraints on the version order that a set of guarantees implies.
+//!
+//! Each operation has a [`Frontier`]: the versions that the guarantees order before it. It inherits them from
+//! its session and from the write that it reads. Whatever version the operation reads or writes must be at
+//! least as new as its frontier for that key, and that constraint becomes an edge of the [`OrderGraph`].
 
 use std::collections::BTreeMap;
 
+use super::order_graph::OrderGraph;
+use super::{ALL_GUARANTEES, Guarantee, GuaranteeSet, Undecidable, Versions};
+use crate::operations::{Effect, Operations};
 use crate::sort;
 
-use super::facts::Facts;
-use super::{Guarantee, Undecidable, Versions};
-use crate::operations::{Deed, Operations};
+/// For each key, a graph node that is an upper bound for all versions that something depends on.
+type Frontier = BTreeMap<u64, u32>;
 
-/// A point per key: what is known comes before it.
-type Known = BTreeMap<u64, u32>;
-
-/// What a session has seen and written.
+/// The frontiers of a session's completed reads and of its completed writes.
 #[derive(Default)]
 struct Session {
-    seen: Known,
-    written: Known,
+    read: Frontier,
+    written: Frontier,
 }
 
-/// A history, ready to be asked.
-pub(super) struct Passing<'a> {
+/// The frontiers that a write or CAS passes on to its session when it completes.
+struct WriteFrontiers {
+    read: Frontier,
+    written: Frontier,
+}
+
+/// A version with its position in a known version order.
+struct RankedVersion {
+    key: u64,
+    rank: u32,
+    node: u32,
+}
+
+/// The invocation or completion of an operation.
+struct Event {
+    record: usize,
+    op_index: usize,
+    is_completion: bool,
+}
+
+/// A history prepared for replay under any set of guarantees.
+pub(super) struct Propagation<'a> {
     operations: &'a Operations,
-    /// Beginnings (operation, doubled) and answers (and one) in the order of real time.
-    events: Vec<usize>,
-    /// What holds whatever is guaranteed: versions, and facts about their order.
-    ground: Facts,
-    /// The version of each value of each key.
+    /// In real-time order.
+    events: Vec<Event>,
+    /// The versions, and the constraints that hold regardless of any guarantee.
+    base_graph: OrderGraph,
+    /// The node of each `(key, value)`, where `None` is the initial value.
     versions: BTreeMap<(u64, Option<u64>), u32>,
-    /// Whether anybody saw it.
-    seen: Vec<bool>,
+    /// For each version, whether any operation read it.
+    is_read: Vec<bool>,
 }
 
-impl<'a> Passing<'a> {
+impl<'a> Propagation<'a> {
     pub fn new(operations: &'a Operations, order: Versions) -> Result<Self, Undecidable> {
-        if operations.overlap {
+        if operations.has_overlapping_process {
             return Err(Undecidable::NoSession);
         }
         let list = &operations.list;
-        let (mut ground, mut versions) = (Facts::default(), BTreeMap::new());
-        for (at, op) in list.iter().enumerate() {
-            versions.entry((op.key, None)).or_insert_with(|| {
-                ground.writers.push(None);
-                ground.node(op.key, true)
-            });
-            if let Some(value) = op.deed.wrote() {
-                ground.writers.push(Some(at as u32));
-                if versions.insert((op.key, Some(value)), ground.node(op.key, true)).is_some() {
+        let mut base_graph = OrderGraph::default();
+        let mut versions = BTreeMap::new();
+        for (op_index, op) in list.iter().enumerate() {
+            versions.entry((op.key, None)).or_insert_with(|| base_graph.add_version(op.key, None));
+            if let Some(value) = op.effect.value_written() {
+                let version = base_graph.add_version(op.key, Some(op_index as u32));
+                if versions.insert((op.key, Some(value)), version).is_some() {
                     return Err(Undecidable::ValueWrittenTwice);
                 }
             }
         }
-        let mut events: Vec<(usize, usize)> = Vec::with_capacity(list.len() * 2);
-        for (at, op) in list.iter().enumerate() {
-            events.push((op.invoke, at * 2));
-            events.extend(op.answer.map(|answer| (answer, at * 2 + 1)));
+        let mut events = Vec::with_capacity(list.len() * 2);
+        for (op_index, op) in list.iter().enumerate() {
+            events.push(Event { record: op.invoke, op_index, is_completion: false });
+            events.extend(op.completion.map(|record| Event { record, op_index, is_completion: true }));
         }
-        sort::by_key(&mut events, |(record, _)| *record as u64);
-        let events: Vec<usize> = events.into_iter().map(|(_, event)| event).collect();
+        sort::by_key(&mut events, |event| event.record as u64);
+        // The initial value is older than every other version.
         for ((key, value), version) in &versions {
             if value.is_some() {
-                ground.edges.push((versions[&(*key, None)], *version, None));
+                base_graph.add_edge(versions[&(*key, None)], *version, None);
             }
         }
-        let mut it = Self { operations, events, seen: vec![false; ground.nodes.len()], ground, versions };
+        let mut history =
+            Self { operations, events, is_read: vec![false; base_graph.nodes.len()], base_graph, versions };
         for op in list {
-            if let Some(version) = op.deed.saw().and_then(|value| it.versions.get(&(op.key, value))) {
-                it.seen[*version as usize] = true;
+            if let Some(version) =
+                op.effect.value_read().and_then(|value| history.versions.get(&(op.key, value)))
+            {
+                history.is_read[*version as usize] = true;
             }
         }
-        it.order(order);
-        Ok(it)
+        history.add_version_order(order);
+        Ok(history)
     }
 
     fn version(&self, key: u64, value: Option<u64>) -> Result<u32, Undecidable> {
         self.versions.get(&(key, value)).copied().ok_or(Undecidable::ValueFromNowhere)
     }
 
-    /// Writes down what is known of the order of versions.
-    fn order(&mut self, order: Versions) {
+    /// Adds the constraints that follow from the assumed version order.
+    fn add_version_order(&mut self, order: Versions) {
         match order {
             Versions::Unknown => {}
             Versions::Known(order) => {
-                let mut ranked: Vec<(u64, u32, u32)> = (self.versions.iter())
-                    .filter_map(|((key, value), version)| Some((*key, order.rank(*key, *value)?, *version)))
-                    .collect();
-                sort::by_key(&mut ranked, |(_, rank, _)| u64::from(*rank));
-                sort::by_key(&mut ranked, |(key, ..)| *key);
-                for pair in ranked.windows(2).filter(|pair| pair[0].0 == pair[1].0) {
-                    self.ground.edges.push((pair[0].2, pair[1].2, None));
+                let mut ranked = Vec::new();
+                for (&(key, value), &node) in &self.versions {
+                    ranked.extend(order.rank(key, value).map(|rank| RankedVersion { key, rank, node }));
+                }
+                sort::by_key(&mut ranked, |version| u64::from(version.rank));
+                sort::by_key(&mut ranked, |version| version.key);
+                for pair in ranked.windows(2) {
+                    let (older, newer) = (&pair[0], &pair[1]);
+                    if older.key == newer.key {
+                        self.base_graph.add_edge(older.node, newer.node, None);
+                    }
                 }
             }
             Versions::RealTime => {
-                let mut ended = Known::new();
+                // For each key, a bound for the versions whose writes have completed.
+                let mut completed = Frontier::new();
                 for event in &self.events {
-                    let op = self.operations.list[event / 2];
-                    let Some(value) = op.deed.wrote() else { continue };
+                    let op = self.operations.list[event.op_index];
+                    let Some(value) = op.effect.value_written() else { continue };
                     let version = self.versions[&(op.key, Some(value))];
-                    let last = ended.get(&op.key).copied();
-                    if event % 2 == 0 {
-                        self.ground.edges.extend(last.map(|last| (last, version, None)));
-                    } else {
-                        let now = self.ground.node(op.key, false);
-                        self.ground.edges.push((version, now, None));
-                        self.ground.edges.extend(last.map(|last| (last, now, None)));
-                        ended.insert(op.key, now);
+                    let previous = completed.get(&op.key).copied();
+                    if event.is_completion {
+                        let bound = self.base_graph.add_bound(op.key);
+                        self.base_graph.add_edge(version, bound, None);
+                        if let Some(previous) = previous {
+                            self.base_graph.add_edge(previous, bound, None);
+                        }
+                        completed.insert(op.key, bound);
+                    } else if let Some(previous) = previous {
+                        self.base_graph.add_edge(previous, version, None);
                     }
                 }
             }
         }
     }
 
-    /// All that follows if exactly these guarantees are kept. For one key alone it also says who told what.
-    pub fn facts(&self, set: u8, key: Option<u64>, budget: &mut u64) -> Result<Facts, Undecidable> {
-        let facts = Facts {
-            nodes: self.ground.nodes.clone(),
-            edges: self.ground.edges.clone(),
-            writers: self.ground.writers.clone(),
+    /// Returns all constraints that hold if `guarantees` do.
+    ///
+    /// With an `explained_key`, only that key is tracked, and extra nodes record every operation that passes
+    /// a dependency on, so that a cycle names all operations involved.
+    pub fn constraints(
+        &self,
+        guarantees: GuaranteeSet,
+        explained_key: Option<u64>,
+        budget: &mut u64,
+    ) -> Result<OrderGraph, Undecidable> {
+        let replay = Replay {
+            history: self,
+            guarantees,
+            explained_key,
+            budget,
+            graph: self.base_graph.clone(),
+            sessions: BTreeMap::new(),
+            dependencies: vec![None; self.is_read.len()],
+            open: BTreeMap::new(),
         };
-        let with = vec![None; self.seen.len()];
-        Pass { on: self, set, key, budget, facts, sessions: BTreeMap::new(), with, open: BTreeMap::new() }
-            .run()
+        replay.run()
     }
 }
 
-/// A walk along the history.
-struct Pass<'a> {
-    on: &'a Passing<'a>,
-    set: u8,
-    key: Option<u64>,
+/// One pass over the history.
+struct Replay<'a> {
+    history: &'a Propagation<'a>,
+    guarantees: GuaranteeSet,
+    explained_key: Option<u64>,
     budget: &'a mut u64,
-    facts: Facts,
+    graph: OrderGraph,
     sessions: BTreeMap<u64, Session>,
-    /// What comes with seeing each version.
-    with: Vec<Option<Known>>,
-    /// Operations that have begun and write: what they will leave with their session, once that is worked out.
-    open: BTreeMap<usize, Option<(Known, Known)>>,
+    /// For each version that is read, the frontier of its write.
+    dependencies: Vec<Option<Frontier>>,
+    /// The writes in flight, by operation index. The value is `None` until the write is resolved.
+    open: BTreeMap<usize, Option<WriteFrontiers>>,
 }
 
-impl Pass<'_> {
-    fn run(mut self) -> Result<Facts, Undecidable> {
-        for event in &self.on.events {
-            let (at, ends) = (event / 2, event % 2 == 1);
-            let op = self.on.operations.list[at];
-            match (op.deed, ends) {
-                (Deed::Write(_), false) => {
-                    self.open.insert(at, None);
-                    self.work_out(at)?;
+impl Replay<'_> {
+    fn run(mut self) -> Result<OrderGraph, Undecidable> {
+        for &Event { op_index, is_completion, .. } in &self.history.events {
+            let op = self.history.operations.list[op_index];
+            match (op.effect, is_completion) {
+                (Effect::Write(_), false) => {
+                    self.open.insert(op_index, None);
+                    self.resolve_write(op_index)?;
                 }
-                // What it sees may begin after it: it is worked out when needed, at the latest when it ends.
-                (Deed::Cas(..), false) => {
-                    self.open.insert(at, None);
+                // A CAS may read a write that is invoked after it, so it is resolved on demand, at the latest
+                // when it completes.
+                (Effect::Cas(..), false) => {
+                    self.open.insert(op_index, None);
                 }
-                (Deed::Write(_) | Deed::Cas(..), true) => {
-                    self.work_out(at)?;
-                    if let Some((saw, wrote)) = self.open.remove(&at).flatten() {
-                        self.leave(op.process, &saw, &wrote, at)?;
+                (Effect::Write(_) | Effect::Cas(..), true) => {
+                    self.resolve_write(op_index)?;
+                    if let Some(WriteFrontiers { read, written }) = self.open.remove(&op_index).flatten() {
+                        self.complete(op.process, &read, &written, op_index)?;
                     }
                 }
-                (Deed::Read(value), true) => {
-                    let saw = self.see(at, value)?;
-                    self.leave(op.process, &saw, &Known::new(), at)?;
+                (Effect::Read(value), true) => {
+                    let read = self.read(op_index, value)?;
+                    self.complete(op.process, &read, &Frontier::new(), op_index)?;
                 }
-                (Deed::Read(_), false) | (Deed::Differs(_), _) => {}
+                (Effect::Read(_), false) | (Effect::Differs(_), _) => {}
             }
         }
-        Ok(self.facts)
+        Ok(self.graph)
     }
 
     fn has(&self, guarantee: Guarantee) -> bool {
-        self.set & guarantee.bit() != 0
+        self.guarantees & guarantee.bit() != 0
     }
 
-    /// Works out a writing operation, and before it those whose values it saw.
-    fn work_out(&mut self, at: usize) -> Result<(), Undecidable> {
-        let mut chain = vec![at];
+    /// Computes the frontiers of an open write. For a CAS, first resolves the chain of open writes that it
+    /// read from.
+    fn resolve_write(&mut self, op_index: usize) -> Result<(), Undecidable> {
+        let mut chain = vec![op_index];
         while let Some(last) = chain.last()
-            && let Some(Some(old)) = self.on.operations.list[*last].deed.saw()
+            && let Some(Some(old)) = self.history.operations.list[*last].effect.value_read()
             && self.open.get(last).is_some_and(Option::is_none)
         {
-            let version = self.on.version(self.on.operations.list[*last].key, Some(old))?;
-            let writer = self.facts.writers[version as usize].map(|writer| writer as usize);
+            let version = self.history.version(self.history.operations.list[*last].key, Some(old))?;
+            let writer = self.graph.writers[version as usize].map(|writer| writer as usize);
             match writer {
                 Some(writer) if self.open.get(&writer).is_some_and(Option::is_none) => {
+                    // The chain has looped: these CAS operations would have to read from each other.
                     if chain.len() > self.open.len() {
                         return Err(Undecidable::ValueFromNowhere);
                     }
@@ -190,121 +234,136 @@ impl Pass<'_> {
                 _ => break,
             }
         }
-        while let Some(at) = chain.pop() {
-            if self.open.get(&at).is_some_and(Option::is_none) {
-                let done = self.write(at)?;
-                self.open.insert(at, Some(done));
+        while let Some(op_index) = chain.pop() {
+            if self.open.get(&op_index).is_some_and(Option::is_none) {
+                let frontiers = self.write(op_index)?;
+                self.open.insert(op_index, Some(frontiers));
             }
         }
         Ok(())
     }
 
-    /// What an operation knows once it has seen this value.
-    fn see(&mut self, at: usize, value: Option<u64>) -> Result<Known, Undecidable> {
-        let (op, tells) = (self.on.operations.list[at], Some(at as u32));
-        let version = self.on.version(op.key, value)?;
-        let writer = self.facts.writers[version as usize].map(|writer| writer as usize);
+    /// Adds the constraints for reading `value`, and returns the read's frontier.
+    fn read(&mut self, op_index: usize, value: Option<u64>) -> Result<Frontier, Undecidable> {
+        let op = self.history.operations.list[op_index];
+        let cause = Some(op_index as u32);
+        let version = self.history.version(op.key, value)?;
+        let writer = self.graph.writers[version as usize].map(|writer| writer as usize);
         if let Some(writer) = writer
-            && writer != at
+            && writer != op_index
         {
-            self.work_out(writer)?;
+            self.resolve_write(writer)?;
         }
-        let mut known = Known::new();
+        let mut frontier = Frontier::new();
         let session = self.sessions.entry(op.process).or_default();
-        let explain = self.key.is_some();
-        if self.set & Guarantee::MonotonicReads.bit() != 0 {
-            join(&mut known, &session.seen, &mut self.facts, tells, explain);
+        let explain = self.explained_key.is_some();
+        if self.guarantees & Guarantee::MonotonicReads.bit() != 0 {
+            join(&mut frontier, &session.read, &mut self.graph, cause, explain);
         }
-        if self.set & Guarantee::ReadYourWrites.bit() != 0 {
-            join(&mut known, &session.written, &mut self.facts, tells, explain);
+        if self.guarantees & Guarantee::ReadYourWrites.bit() != 0 {
+            join(&mut frontier, &session.written, &mut self.graph, cause, explain);
         }
-        if let Some(before) = known.get(&op.key) {
-            self.facts.edges.push((*before, version, tells));
+        if let Some(bound) = frontier.get(&op.key) {
+            self.graph.add_edge(*bound, version, cause);
         }
         if value.is_some() {
-            let came = self.with[version as usize].as_ref().ok_or(Undecidable::ValueFromNowhere)?;
-            join(&mut known, came, &mut self.facts, tells, explain);
+            let inherited =
+                self.dependencies[version as usize].as_ref().ok_or(Undecidable::ValueFromNowhere)?;
+            join(&mut frontier, inherited, &mut self.graph, cause, explain);
         }
-        self.hold(&mut known, op.key, version, at);
-        self.spend(&known)?;
-        Ok(known)
+        self.include(&mut frontier, op.key, version, op_index);
+        self.spend(&frontier)?;
+        Ok(frontier)
     }
 
-    /// What a writing operation has seen and written.
-    fn write(&mut self, at: usize) -> Result<(Known, Known), Undecidable> {
-        let (op, tells) = (self.on.operations.list[at], Some(at as u32));
-        let (saw, old) = match op.deed.saw() {
-            Some(value) => (self.see(at, value)?, Some(self.on.version(op.key, value)?)),
-            None => (Known::new(), None),
+    /// Adds the constraints for a write or CAS, and returns its frontiers.
+    fn write(&mut self, op_index: usize) -> Result<WriteFrontiers, Undecidable> {
+        let op = self.history.operations.list[op_index];
+        let cause = Some(op_index as u32);
+        let (read, old) = match op.effect.value_read() {
+            Some(value) => (self.read(op_index, value)?, Some(self.history.version(op.key, value)?)),
+            None => (Frontier::new(), None),
         };
-        let version = self.on.version(op.key, op.deed.wrote())?;
-        let mut known = Known::new();
-        let (follow, explain) = (self.has(Guarantee::WritesFollowReads), self.key.is_some());
+        let version = self.history.version(op.key, op.effect.value_written())?;
+        let mut frontier = Frontier::new();
+        let writes_follow_reads = self.has(Guarantee::WritesFollowReads);
+        let explain = self.explained_key.is_some();
         let session = self.sessions.entry(op.process).or_default();
-        if follow {
-            join(&mut known, &session.seen, &mut self.facts, tells, explain);
-            join(&mut known, &saw, &mut self.facts, tells, explain);
+        if writes_follow_reads {
+            join(&mut frontier, &session.read, &mut self.graph, cause, explain);
+            join(&mut frontier, &read, &mut self.graph, cause, explain);
         }
-        if self.set & Guarantee::MonotonicWrites.bit() != 0 {
-            join(&mut known, &session.written, &mut self.facts, tells, explain);
+        if self.guarantees & Guarantee::MonotonicWrites.bit() != 0 {
+            join(&mut frontier, &session.written, &mut self.graph, cause, explain);
         }
-        if let Some(before) = known.get(&op.key) {
-            self.facts.edges.push((*before, version, tells));
+        if let Some(bound) = frontier.get(&op.key) {
+            self.graph.add_edge(*bound, version, cause);
         }
-        // A comparison that held puts the one after the other.
-        self.facts.edges.extend(old.map(|old| (old, version, tells)));
-        self.hold(&mut known, op.key, version, at);
-        self.spend(&known)?;
-        if self.on.seen[version as usize] {
-            self.with[version as usize] = Some(known.clone());
+        // A successful CAS orders its new version after the one that it replaced.
+        if let Some(old) = old {
+            self.graph.add_edge(old, version, cause);
         }
-        Ok((saw, known))
+        self.include(&mut frontier, op.key, version, op_index);
+        self.spend(&frontier)?;
+        if self.history.is_read[version as usize] {
+            self.dependencies[version as usize] = Some(frontier.clone());
+        }
+        Ok(WriteFrontiers { read, written: frontier })
     }
 
-    /// Whoever knows this much knows this version.
-    fn hold(&mut self, known: &mut Known, key: u64, version: u32, at: usize) {
-        if self.key.is_none() {
-            known.insert(key, version);
-        } else if self.key == Some(key) {
-            let point = self.facts.node(key, false);
-            self.facts.edges.push((version, point, Some(at as u32)));
-            known.insert(key, point);
+    /// Raises `frontier` to `version` for `key`.
+    fn include(&mut self, frontier: &mut Frontier, key: u64, version: u32, op_index: usize) {
+        if self.explained_key.is_none() {
+            frontier.insert(key, version);
+        } else if self.explained_key == Some(key) {
+            let bound = self.graph.add_bound(key);
+            self.graph.add_edge(version, bound, Some(op_index as u32));
+            frontier.insert(key, bound);
         }
     }
 
-    /// An operation ends; its session knows what it knew.
-    fn leave(&mut self, process: u64, saw: &Known, wrote: &Known, at: usize) -> Result<(), Undecidable> {
-        let (tells, explain) = (Some(at as u32), self.key.is_some());
+    /// Merges the frontiers of a completed operation into its session.
+    fn complete(
+        &mut self,
+        process: u64,
+        read: &Frontier,
+        written: &Frontier,
+        op_index: usize,
+    ) -> Result<(), Undecidable> {
+        let cause = Some(op_index as u32);
+        let explain = self.explained_key.is_some();
         let session = self.sessions.entry(process).or_default();
-        join(&mut session.seen, saw, &mut self.facts, tells, explain);
-        // Where all is passed on to everything, what was written need not be kept apart.
-        let all = self.set == 0b1111;
-        let written = if all { &mut session.seen } else { &mut session.written };
-        join(written, wrote, &mut self.facts, tells, explain);
-        self.spend(saw)?;
-        self.spend(wrote)
+        join(&mut session.read, read, &mut self.graph, cause, explain);
+        // Under all four guarantees, reads and writes inherit the same versions, so one frontier is enough.
+        let target = if self.guarantees == ALL_GUARANTEES { &mut session.read } else { &mut session.written };
+        join(target, written, &mut self.graph, cause, explain);
+        self.spend(read)?;
+        self.spend(written)
     }
 
-    fn spend(&mut self, known: &Known) -> Result<(), Undecidable> {
-        let left = self.budget.checked_sub(known.len() as u64 + 1);
+    fn spend(&mut self, frontier: &Frontier) -> Result<(), Undecidable> {
+        let left = self.budget.checked_sub(frontier.len() as u64 + 1);
         *self.budget = left.ok_or(Undecidable::Budget)?;
         Ok(())
     }
 }
 
-/// Adds what is known there to what is known here.
-fn join(here: &mut Known, there: &Known, facts: &mut Facts, tells: Option<u32>, explain: bool) {
-    for (key, point) in there {
-        match here.get(key).copied() {
+/// Merges `source` into `target`. If they differ, adds a node that bounds both. With `explain`, it also
+/// adds a node for a key that `target` lacks, so that an edge records the `cause`.
+fn join(target: &mut Frontier, source: &Frontier, graph: &mut OrderGraph, cause: Option<u32>, explain: bool) {
+    for (key, bound) in source {
+        match target.get(key).copied() {
             None if !explain => {
-                here.insert(*key, *point);
+                target.insert(*key, *bound);
             }
-            Some(old) if old == *point => {}
+            Some(old) if old == *bound => {}
             old => {
-                let both = facts.node(*key, false);
-                facts.edges.extend(old.map(|old| (old, both, None)));
-                facts.edges.push((*point, both, tells));
-                here.insert(*key, both);
+                let merged = graph.add_bound(*key);
+                if let Some(old) = old {
+                    graph.add_edge(old, merged, None);
+                }
+                graph.add_edge(*bound, merged, cause);
+                target.insert(*key, merged);
             }
         }
     }

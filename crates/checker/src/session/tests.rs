@@ -1,121 +1,126 @@
+//! Tests for the session guarantees, including a comparison with brute force.
+
 use super::*;
 use crate::history::{Call, Cause, History, Outcome};
-use crate::operations::{Deed, Operation};
-use crate::testing::{Dice, Said, cas, read, told, write};
+use crate::operations::{Effect, Operation};
+use crate::testing::{Rng, TestOp, cas, read, sequential_history, write};
 use Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 
-fn asked(said: &[Said], versions: Versions) -> Report {
-    check(told(said).records(), versions, BUDGET)
+fn check_ops(ops: &[TestOp], versions: Versions) -> Report {
+    check(sequential_history(ops).records(), versions, BUDGET)
 }
 
-/// The guarantees of each breach and the operations that show it, by their place.
-fn breaches(report: &Report) -> Vec<(Vec<Guarantee>, Vec<usize>)> {
-    let place = |breach: &Breach| breach.operations.iter().map(|op| op / 2).collect();
-    report.breaches.iter().map(|breach| (breach.guarantees.clone(), place(breach))).collect()
+/// Returns the guarantees of each violation, with the indexes of its operations.
+fn violations(report: &Report) -> Vec<(Vec<Guarantee>, Vec<usize>)> {
+    let op_indexes = |violation: &Violation| violation.operations.iter().map(|op| op / 2).collect();
+    report.breaches.iter().map(|violation| (violation.guarantees.clone(), op_indexes(violation))).collect()
 }
 
-/// The answers for the four, in their order.
-fn answers(report: &Report) -> [Answer; 4] {
-    Guarantee::ALL.map(|guarantee| report.answer(guarantee))
+/// The verdicts in the order of `Guarantee::ALL`.
+fn verdicts(report: &Report) -> [Verdict; 4] {
+    Guarantee::ALL.map(|guarantee| report.verdict(guarantee))
 }
 
-const KEPT: [Answer; 4] = [Answer::Kept; 4];
+const KEPT: [Verdict; 4] = [Verdict::Kept; 4];
 
 fn order(values: &[u64]) -> Order {
     Order::new([(0, values.to_vec())]).expect("all different")
 }
 
 #[test]
-fn each_guarantee_is_found_broken_alone() {
+fn each_guarantee_can_be_violated_alone() {
     let known = order(&[1, 2]);
     let known = Versions::Known(&known);
-    let planted: [(&[Said], Guarantee, &[usize]); 4] = [
+    let planted: [(&[TestOp], Guarantee, &[usize]); 4] = [
         (&[write(1, 0, 1), write(2, 0, 2), read(2, 0, 1)], ReadYourWrites, &[0, 1, 2]),
         (&[write(1, 0, 1), write(3, 0, 2), read(2, 0, 2), read(2, 0, 1)], MonotonicReads, &[0, 1, 2, 3]),
         (&[write(1, 0, 2), write(1, 0, 1)], MonotonicWrites, &[0, 1]),
         (&[write(1, 0, 2), read(2, 0, 2), write(2, 0, 1)], WritesFollowReads, &[0, 1, 2]),
     ];
-    for (said, broken, operations) in planted {
-        let report = asked(said, known);
-        assert_eq!(breaches(&report), [(vec![broken], operations.to_vec())]);
+    for (ops, violated, operations) in planted {
+        let report = check_ops(ops, known);
+        assert_eq!(violations(&report), [(vec![violated], operations.to_vec())]);
         for guarantee in Guarantee::ALL {
-            let expected = if guarantee == broken { Answer::Broken } else { Answer::Kept };
-            assert_eq!(report.answer(guarantee), expected);
+            let expected = if guarantee == violated { Verdict::Broken } else { Verdict::Kept };
+            assert_eq!(report.verdict(guarantee), expected);
         }
-        // Without the order of versions there is one that excuses each of them.
-        assert_eq!(answers(&asked(said, Versions::Unknown)), KEPT);
+        // If the version order is unknown, some order explains each of these histories.
+        assert_eq!(verdicts(&check_ops(ops, Versions::Unknown)), KEPT);
     }
 }
 
 #[test]
-fn some_breaches_need_no_order_of_versions() {
-    // Nothing is older than nothing.
-    let report = asked(&[write(1, 0, 1), read(1, 0, None)], Versions::Unknown);
-    assert_eq!(breaches(&report), [(vec![ReadYourWrites], vec![0, 1])]);
-    let report = asked(&[write(1, 0, 1), read(2, 0, 1), read(2, 0, None)], Versions::Unknown);
-    assert_eq!(breaches(&report), [(vec![MonotonicReads], vec![0, 1, 2])]);
-    // There and back again is wrong in any order.
-    let said = [write(1, 0, 1), write(2, 0, 2), read(3, 0, 1), read(3, 0, 2), read(3, 0, 1)];
-    assert_eq!(breaches(&asked(&said, Versions::Unknown)), [(vec![MonotonicReads], vec![0, 1, 2, 3, 4])]);
-    assert_eq!(answers(&asked(&said[..4], Versions::Unknown)), KEPT);
-    // A comparison that held says which is older.
-    let said = [write(1, 0, 1), cas(1, 0, 1, 2), read(3, 0, 2), read(3, 0, 1)];
-    assert_eq!(breaches(&asked(&said, Versions::Unknown)), [(vec![MonotonicReads], vec![0, 1, 2, 3])]);
-    // Either the first read missed an own write, or the second went back.
-    let said = [write(1, 0, 1), write(2, 0, 2), read(2, 0, 1), read(2, 0, 2)];
-    let report = asked(&said, Versions::Unknown);
-    assert_eq!(breaches(&report), [(vec![ReadYourWrites, MonotonicReads], vec![0, 1, 2, 3])]);
-    assert_eq!(report.answer(MonotonicReads), Answer::Undecided);
+fn some_violations_need_no_version_order() {
+    // The initial value is always the oldest version.
+    let report = check_ops(&[write(1, 0, 1), read(1, 0, None)], Versions::Unknown);
+    assert_eq!(violations(&report), [(vec![ReadYourWrites], vec![0, 1])]);
+    let report = check_ops(&[write(1, 0, 1), read(2, 0, 1), read(2, 0, None)], Versions::Unknown);
+    assert_eq!(violations(&report), [(vec![MonotonicReads], vec![0, 1, 2])]);
+    // Reading 1, 2 and 1 again is a violation under any order.
+    let ops = [write(1, 0, 1), write(2, 0, 2), read(3, 0, 1), read(3, 0, 2), read(3, 0, 1)];
+    assert_eq!(
+        violations(&check_ops(&ops, Versions::Unknown)),
+        [(vec![MonotonicReads], vec![0, 1, 2, 3, 4])]
+    );
+    assert_eq!(verdicts(&check_ops(&ops[..4], Versions::Unknown)), KEPT);
+    // A successful CAS reveals which version is older.
+    let ops = [write(1, 0, 1), cas(1, 0, 1, 2), read(3, 0, 2), read(3, 0, 1)];
+    assert_eq!(violations(&check_ops(&ops, Versions::Unknown)), [(vec![MonotonicReads], vec![0, 1, 2, 3])]);
+    // Either the first read missed the session's own write, or the second read went backward.
+    let ops = [write(1, 0, 1), write(2, 0, 2), read(2, 0, 1), read(2, 0, 2)];
+    let report = check_ops(&ops, Versions::Unknown);
+    assert_eq!(violations(&report), [(vec![ReadYourWrites, MonotonicReads], vec![0, 1, 2, 3])]);
+    assert_eq!(report.verdict(MonotonicReads), Verdict::Undecided);
 }
 
 #[test]
-fn knowledge_goes_from_key_to_key() {
-    // PRAM across keys: one of the two is broken, and nobody outside can say which.
-    let said =
+fn dependencies_extend_across_keys() {
+    // A PRAM violation across keys. Clients cannot tell which of the two guarantees is violated.
+    let ops =
         [write(1, 0, 1), write(9, 5, 1), write(1, 1, 2), read(2, 1, 2), read(9, 5, 1), read(2, 0, None)];
-    let report = asked(&said, Versions::Unknown);
-    assert_eq!(breaches(&report), [(vec![MonotonicReads, MonotonicWrites], vec![0, 2, 3, 5])]);
-    assert_eq!(answers(&report), [Answer::Kept, Answer::Undecided, Answer::Undecided, Answer::Kept]);
-    // Causality: an answer is seen and its question is not.
-    let said = [write(1, 0, 1), read(2, 0, 1), write(2, 1, 2), read(3, 1, 2), read(3, 0, None)];
-    let report = asked(&said, Versions::Unknown);
-    assert_eq!(breaches(&report), [(vec![MonotonicReads, WritesFollowReads], vec![0, 1, 2, 3, 4])]);
-    // Two processes that each miss the other's write break no session guarantee.
-    let said = [write(1, 0, 1), read(1, 1, None), write(2, 1, 1), read(2, 0, None)];
-    assert_eq!(answers(&asked(&said, Versions::Unknown)), KEPT);
+    let report = check_ops(&ops, Versions::Unknown);
+    assert_eq!(violations(&report), [(vec![MonotonicReads, MonotonicWrites], vec![0, 2, 3, 5])]);
+    assert_eq!(verdicts(&report), [Verdict::Kept, Verdict::Undecided, Verdict::Undecided, Verdict::Kept]);
+    // A causality violation: a reply is visible, but the message that it answers is not.
+    let ops = [write(1, 0, 1), read(2, 0, 1), write(2, 1, 2), read(3, 1, 2), read(3, 0, None)];
+    let report = check_ops(&ops, Versions::Unknown);
+    assert_eq!(violations(&report), [(vec![MonotonicReads, WritesFollowReads], vec![0, 1, 2, 3, 4])]);
+    // Two processes that miss each other's write violate no session guarantee.
+    let ops = [write(1, 0, 1), read(1, 1, None), write(2, 1, 1), read(2, 0, None)];
+    assert_eq!(verdicts(&check_ops(&ops, Versions::Unknown)), KEPT);
 }
 
 #[test]
 fn real_time_is_an_assumption() {
-    let said = [write(1, 0, 1), write(2, 0, 2), read(3, 0, 2), read(3, 0, 1)];
-    assert_eq!(answers(&asked(&said, Versions::Unknown)), KEPT);
-    assert_eq!(breaches(&asked(&said, Versions::RealTime)), [(vec![MonotonicReads], vec![0, 1, 2, 3])]);
+    let ops = [write(1, 0, 1), write(2, 0, 2), read(3, 0, 2), read(3, 0, 1)];
+    assert_eq!(verdicts(&check_ops(&ops, Versions::Unknown)), KEPT);
+    assert_eq!(violations(&check_ops(&ops, Versions::RealTime)), [(vec![MonotonicReads], vec![0, 1, 2, 3])]);
 }
 
 #[test]
-fn what_cannot_be_decided_is_not_guessed() {
-    let why = |said: &[Said]| {
-        let report = asked(said, Versions::Unknown);
-        assert!(report.why.is_none() || answers(&report) == [Answer::Undecided; 4]);
+fn undecidable_histories_report_a_reason() {
+    let why = |ops: &[TestOp]| {
+        let report = check_ops(ops, Versions::Unknown);
+        assert!(report.why.is_none() || verdicts(&report) == [Verdict::Undecided; 4]);
         report.why
     };
     assert_eq!(why(&[write(1, 0, 1), write(2, 0, 1)]), Some(Undecidable::ValueWrittenTwice));
     assert_eq!(why(&[write(1, 0, 1), write(2, 1, 1)]), None);
     assert_eq!(why(&[read(1, 0, 1)]), Some(Undecidable::ValueFromNowhere));
     assert_eq!(why(&[read(1, 0, 1), write(1, 0, 1)]), Some(Undecidable::ValueFromNowhere));
-    let lost = (1, Call::Write { key: 0, value: 1 }, Outcome::Unknown(Cause::Timeout));
-    assert_eq!(why(&[lost.clone(), read(2, 0, 1)]), None);
-    assert_eq!(why(&[lost, read(1, 0, 1)]), Some(Undecidable::NoSession));
-    let no = (1, Call::Write { key: 0, value: 1 }, Outcome::Fail(Cause::Error));
-    assert_eq!(why(&[no, read(2, 0, 1)]), Some(Undecidable::ValueFromNowhere));
-    let contrary = asked(&[write(1, 0, 1), cas(1, 0, 1, 2)], Versions::Known(&order(&[2, 1])));
+    let timed_out = (1, Call::Write { key: 0, value: 1 }, Outcome::Unknown(Cause::Timeout));
+    assert_eq!(why(&[timed_out.clone(), read(2, 0, 1)]), None);
+    assert_eq!(why(&[timed_out, read(1, 0, 1)]), Some(Undecidable::NoSession));
+    let failed = (1, Call::Write { key: 0, value: 1 }, Outcome::Fail(Cause::Error));
+    assert_eq!(why(&[failed, read(2, 0, 1)]), Some(Undecidable::ValueFromNowhere));
+    let contrary = check_ops(&[write(1, 0, 1), cas(1, 0, 1, 2)], Versions::Known(&order(&[2, 1])));
     assert_eq!(contrary.why, Some(Undecidable::NoOrder));
-    let history = told(&[write(1, 0, 1), read(2, 0, 1)]);
+    let history = sequential_history(&[write(1, 0, 1), read(2, 0, 1)]);
     assert_eq!(check(history.records(), Versions::Unknown, 1).why, Some(Undecidable::Budget));
 }
 
 #[test]
-fn a_comparison_may_see_what_began_after_it() {
+fn a_cas_may_read_a_write_invoked_after_it() {
     let mut history = History::new();
     let late = history.invoke(1, Call::Cas { key: 0, old: Some(1), new: 2 }, 0, 0);
     let first = history.invoke(2, Call::Write { key: 0, value: 1 }, 1, 1);
@@ -123,8 +128,8 @@ fn a_comparison_may_see_what_began_after_it() {
     let seen = history.invoke(3, Call::Read { key: 0 }, 3, 3);
     history.complete(seen, Outcome::Ok(Some(2)), 4, 4);
     history.complete(late, Outcome::Ok(Some(1)), 5, 5);
-    assert_eq!(answers(&check(history.records(), Versions::Unknown, BUDGET)), KEPT);
-    // Two that would each have to see the other.
+    assert_eq!(verdicts(&check(history.records(), Versions::Unknown, BUDGET)), KEPT);
+    // Two CAS operations that would each have to read the other's write.
     let mut history = History::new();
     let calls = [(1, Some(2), 1), (2, Some(1), 2)];
     let open = calls.map(|(process, old, new)| history.invoke(process, Call::Cas { key: 0, old, new }, 0, 0));
@@ -135,62 +140,77 @@ fn a_comparison_may_see_what_began_after_it() {
     assert_eq!(report.why, Some(Undecidable::ValueFromNowhere));
 }
 
-/// Whether some order of versions keeps these guarantees, tried one after the other, from the definitions.
-fn brute(list: &[Operation], set: u8) -> bool {
-    // Parts: operation, whether it writes, value.
-    let mut parts: Vec<(Operation, bool, Option<u64>)> = Vec::new();
-    for op in list {
-        parts.extend(op.deed.saw().map(|value| (*op, false, value)));
-        parts.extend(op.deed.wrote().map(|value| (*op, true, Some(value))));
+/// Tries every version order and returns whether one satisfies the guarantees in `set`.
+fn brute_force(list: &[Operation], set: u8) -> bool {
+    /// A read or a write. A CAS is one of each.
+    #[derive(Clone, Copy)]
+    struct Access {
+        process: u64,
+        key: u64,
+        is_write: bool,
+        value: Option<u64>,
+    }
+    let mut accesses = Vec::new();
+    for &Operation { process, key, effect, .. } in list {
+        accesses.extend(effect.value_read().map(|value| Access { process, key, is_write: false, value }));
+        accesses.extend(effect.value_written().map(|value| Access {
+            process,
+            key,
+            is_write: true,
+            value: Some(value),
+        }));
     }
     let before = |a: usize, b: usize| {
-        let ((first, a_writes, a_value), (second, b_writes, b_value)) = (parts[a], parts[b]);
-        let guarantee = match (a_writes, b_writes) {
+        let (first, second) = (accesses[a], accesses[b]);
+        let guarantee = match (first.is_write, second.is_write) {
             (true, false) => ReadYourWrites,
             (false, false) => MonotonicReads,
             (true, true) => MonotonicWrites,
             (false, true) => WritesFollowReads,
         };
         let session = a < b && first.process == second.process && set & guarantee.bit() != 0;
-        session || (a_writes && !b_writes && first.key == second.key && a_value == b_value)
+        session
+            || (first.is_write && !second.is_write && first.key == second.key && first.value == second.value)
     };
-    let row = |a: usize| (0..parts.len()).map(|b| before(a, b)).collect::<Vec<bool>>();
-    let mut past: Vec<Vec<bool>> = (0..parts.len()).map(row).collect();
-    for middle in 0..parts.len() {
-        let onwards = past[middle].clone();
-        for row in past.iter_mut().filter(|row| row[middle]) {
-            for (known, also) in row.iter_mut().zip(&onwards) {
-                *known |= also;
+    let row = |a: usize| (0..accesses.len()).map(|b| before(a, b)).collect::<Vec<bool>>();
+    let mut precedes: Vec<Vec<bool>> = (0..accesses.len()).map(row).collect();
+    // Compute the transitive closure.
+    for middle in 0..accesses.len() {
+        let onwards = precedes[middle].clone();
+        for row in precedes.iter_mut().filter(|row| row[middle]) {
+            for (cell, reachable) in row.iter_mut().zip(&onwards) {
+                *cell |= reachable;
             }
         }
     }
     (0..2).all(|key| {
-        let written = parts.iter().filter(|(op, writes, _)| *writes && op.key == key);
-        let values: Vec<Option<u64>> = written.map(|(_, _, value)| *value).collect();
-        orders(&values).iter().any(|order| {
-            let rank = |value| order.iter().position(|it| *it == value).map_or(0, |at| at + 1);
-            let fine = (0..parts.len()).all(|b| {
-                let value = parts[b].2;
-                let known = |a: &usize| past[*a][b] && parts[*a].1 && parts[*a].0.key == key;
-                parts[b].0.key != key
-                    || (0..parts.len()).filter(known).all(|a| rank(parts[a].2) <= rank(value))
+        let written = accesses.iter().filter(|access| access.is_write && access.key == key);
+        let values: Vec<Option<u64>> = written.map(|access| access.value).collect();
+        permutations(&values).iter().any(|order| {
+            let rank = |value| order.iter().position(|item| *item == value).map_or(0, |index| index + 1);
+            let respects_dependencies = (0..accesses.len()).all(|b| {
+                let is_dependency =
+                    |a: &usize| precedes[*a][b] && accesses[*a].is_write && accesses[*a].key == key;
+                let mut dependencies = (0..accesses.len()).filter(is_dependency);
+                accesses[b].key != key
+                    || dependencies.all(|a| rank(accesses[a].value) <= rank(accesses[b].value))
             });
-            let held = list.iter().filter(|op| op.key == key).all(|op| match op.deed {
-                Deed::Cas(old, new) => rank(old) < rank(Some(new)),
+            let respects_cas = list.iter().filter(|op| op.key == key).all(|op| match op.effect {
+                Effect::Cas(old, new) => rank(old) < rank(Some(new)),
                 _ => true,
             });
-            fine && held
+            respects_dependencies && respects_cas
         })
     })
 }
 
-fn orders(values: &[Option<u64>]) -> Vec<Vec<Option<u64>>> {
+fn permutations(values: &[Option<u64>]) -> Vec<Vec<Option<u64>>> {
     let Some((first, rest)) = values.split_first() else { return vec![Vec::new()] };
     let mut all = Vec::new();
-    for order in orders(rest) {
-        for at in 0..=order.len() {
+    for order in permutations(rest) {
+        for index in 0..=order.len() {
             let mut longer = order.clone();
-            longer.insert(at, *first);
+            longer.insert(index, *first);
             all.push(longer);
         }
     }
@@ -198,72 +218,76 @@ fn orders(values: &[Option<u64>]) -> Vec<Vec<Option<u64>>> {
 }
 
 #[test]
-fn the_same_as_every_order_of_versions_tried() {
-    let mut dice = Dice(3);
-    let (mut kept, mut broken, mut joint) = (0, 0, 0);
+fn agrees_with_brute_force() {
+    let mut rng = Rng(3);
+    let (mut kept, mut violated, mut joint) = (0, 0, 0);
     for round in 0..20_000 {
-        let mut said: Vec<Said> = Vec::new();
-        let (sessions, keys, comparisons) = (2 + dice.below(2), 1 + dice.below(2), dice.below(2));
+        let mut ops: Vec<TestOp> = Vec::new();
+        let (sessions, keys, comparisons) = (2 + rng.below(2), 1 + rng.below(2), rng.below(2));
         let mut values: Vec<Vec<Option<u64>>> = vec![vec![None]; keys as usize];
-        for at in 0..4 + dice.below(5) {
-            let (process, key) = (dice.below(sessions), dice.below(keys));
-            let there = &mut values[key as usize];
-            let recent = there.len() - 1 - dice.below(there.len().min(3) as u64) as usize;
-            let held = there[recent];
-            match dice.below(8) {
-                0..4 => said.push(read(process, key, held)),
+        for index in 0..4 + rng.below(5) {
+            let (process, key) = (rng.below(sessions), rng.below(keys));
+            let versions = &mut values[key as usize];
+            let recent = versions.len() - 1 - rng.below(versions.len().min(3) as u64) as usize;
+            let value = versions[recent];
+            match rng.below(8) {
+                0..4 => ops.push(read(process, key, value)),
                 4 if comparisons > 0 => {
-                    said.push(cas(process, key, held, at + 1));
-                    there.push(Some(at + 1));
+                    ops.push(cas(process, key, value, index + 1));
+                    versions.push(Some(index + 1));
                 }
                 _ => {
-                    said.push(write(process, key, at + 1));
-                    there.push(Some(at + 1));
+                    ops.push(write(process, key, index + 1));
+                    versions.push(Some(index + 1));
                 }
             }
         }
-        let history = told(&said);
-        let list = Operations::of(history.records()).list;
+        let history = sequential_history(&ops);
+        let list = Operations::from_records(history.records()).list;
         let report = check(history.records(), Versions::Unknown, BUDGET);
         assert_eq!(report.why, None);
         for set in 1..16_u8 {
-            let of = |breach: &Breach| breach.guarantees.iter().fold(0, |set, it| set | it.bit());
-            let found = report.breaches.iter().any(|breach| of(breach) & set == of(breach));
-            assert_eq!(found, !brute(&list, set), "{round}, {set:04b}: {said:#?} {report:#?}");
+            let set_of =
+                |violation: &Violation| violation.guarantees.iter().fold(0, |set, item| set | item.bit());
+            let found = report.breaches.iter().any(|violation| set_of(violation) & set == set_of(violation));
+            assert_eq!(found, !brute_force(&list, set), "{round}, {set:04b}: {ops:#?} {report:#?}");
         }
-        match report.breaches.iter().map(|breach| breach.guarantees.len()).min() {
+        match report.breaches.iter().map(|violation| violation.guarantees.len()).min() {
             None => kept += 1,
-            Some(1) => broken += 1,
+            Some(1) => violated += 1,
             Some(_) => joint += 1,
         }
     }
-    println!("{kept} kept, {broken} broken, {joint} broken together only");
-    assert!(kept > 5_000 && broken > 1_000 && joint > 1_000);
+    println!("{kept} kept, {violated} violated, {joint} violated only in combination");
+    assert!(kept > 5_000 && violated > 1_000 && joint > 1_000);
 }
 
 #[test]
 fn thousands_of_operations_on_a_hundred_keys() {
-    let mut dice = Dice(5);
-    let mut said: Vec<Said> = Vec::new();
-    let mut held = [None; 100];
-    for at in 1..=10_000 {
-        let (process, key) = (dice.below(10), dice.below(100));
-        if dice.below(2) == 0 {
-            said.push(read(process, key, held[key as usize]));
+    let mut rng = Rng(5);
+    let mut ops: Vec<TestOp> = Vec::new();
+    let mut store = [None; 100];
+    for index in 1..=10_000 {
+        let (process, key) = (rng.below(10), rng.below(100));
+        if rng.below(2) == 0 {
+            ops.push(read(process, key, store[key as usize]));
         } else {
-            said.push(write(process, key, at));
-            held[key as usize] = Some(at);
+            ops.push(write(process, key, index));
+            store[key as usize] = Some(index);
         }
     }
-    assert_eq!(answers(&asked(&said, Versions::Unknown)), KEPT);
-    assert_eq!(answers(&asked(&said, Versions::RealTime)), KEPT);
-    said.extend([write(1, 500, 1), read(1, 500, None)]);
-    assert_eq!(breaches(&asked(&said, Versions::Unknown)), [(vec![ReadYourWrites], vec![10_000, 10_001])]);
-    // Many keys in trouble: as much as the budget allows, and the rest is undecided.
+    assert_eq!(verdicts(&check_ops(&ops, Versions::Unknown)), KEPT);
+    assert_eq!(verdicts(&check_ops(&ops, Versions::RealTime)), KEPT);
+    ops.extend([write(1, 500, 1), read(1, 500, None)]);
+    assert_eq!(
+        violations(&check_ops(&ops, Versions::Unknown)),
+        [(vec![ReadYourWrites], vec![10_000, 10_001])]
+    );
+    // With many violated keys, the check reports as many as the budget allows.
     for key in 0..20 {
-        said.extend([write(1, 600 + key, 1), read(1, 600 + key, None)]);
+        ops.extend([write(1, 600 + key, 1), read(1, 600 + key, None)]);
     }
-    let report = asked(&said, Versions::Unknown);
-    assert_eq!(report.answer(ReadYourWrites), Answer::Broken);
-    println!("{} breaches, {:?}", report.breaches.len(), report.why);
+    let report = check_ops(&ops, Versions::Unknown);
+    assert_eq!(report.verdict(ReadYourWrites), Verdict::Broken);
+    println!("{} violations, {:?}", report.breaches.len(), report.why);
 }

@@ -1,47 +1,49 @@
-//! Accounts between which money is moved, and none falls below zero; a read shows what is in all of them. Unlike the sum
-//! ([`crate::bank`]) this sees a transfer that is gone as a whole.
+//! Bank accounts with transfers that cannot overdraw, and reads that return all balances.
+//!
+//! This is stricter than [`crate::bank`], which checks only the total and so cannot detect a transfer that
+//! was lost entirely.
 
 use std::sync::Arc;
 
-use super::{Direct, Known, Reason, Specification};
+use super::{DirectVerdict, PrefixCall, Specification};
 
-/// Accounts.
+/// The specification of a set of accounts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Accounts {
-    /// What each has at first.
+    /// The initial balance of every account.
     pub each: i64,
 }
 
-/// What is done with accounts. They have numbers.
+/// An operation on accounts, which are identified by number.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// Moves money.
+    /// Moves money if the source account has enough.
     Transfer {
-        /// From this account …
+        /// The source account.
         from: u64,
-        /// … to that one.
+        /// The destination account.
         to: u64,
-        /// So much.
+        /// The amount to move.
         amount: i64,
-        /// Whether it did; it does not where there is not so much. Nothing while nobody knows.
+        /// Whether the funds were sufficient, or `None` if the transfer is pending.
         done: Option<bool>,
     },
-    /// Sees these balances, each with its account.
+    /// A read that returned these `(account, balance)` pairs.
     Read(Arc<[(u64, i64)]>),
 }
 
 impl Accounts {
     fn balance(self, state: &[(u64, i64)], account: u64) -> i64 {
-        state.binary_search_by_key(&account, |held| held.0).map_or(self.each, |at| state[at].1)
+        state.binary_search_by_key(&account, |entry| entry.0).map_or(self.each, |index| state[index].1)
     }
 
-    /// An account gets so much; those that have what they had at first are left out.
-    fn put(self, state: &mut Vec<(u64, i64)>, account: u64, more: i64) {
-        let has = self.balance(state, account).saturating_add(more);
-        match state.binary_search_by_key(&account, |held| held.0) {
-            Ok(at) if has == self.each => drop(state.remove(at)),
-            Ok(at) => state[at].1 = has,
-            Err(at) if has != self.each => state.insert(at, (account, has)),
+    /// Adds `amount`, which may be negative, to an account.
+    fn deposit(self, state: &mut Vec<(u64, i64)>, account: u64, amount: i64) {
+        let balance = self.balance(state, account).saturating_add(amount);
+        match state.binary_search_by_key(&account, |entry| entry.0) {
+            Ok(index) if balance == self.each => drop(state.remove(index)),
+            Ok(index) => state[index].1 = balance,
+            Err(index) if balance != self.each => state.insert(index, (account, balance)),
             Err(_) => {}
         }
     }
@@ -49,7 +51,7 @@ impl Accounts {
 
 impl Specification for Accounts {
     type Action = Action;
-    /// The balances that are not as they were at first.
+    /// The `(account, balance)` pairs that differ from the initial balance, sorted by account.
     type State = Vec<(u64, i64)>;
 
     fn initial(&self) -> Self::State {
@@ -65,14 +67,15 @@ impl Specification for Accounts {
                 }
                 let mut after = state.clone();
                 if enough {
-                    self.put(&mut after, *from, -amount);
-                    self.put(&mut after, *to, *amount);
+                    self.deposit(&mut after, *from, -amount);
+                    self.deposit(&mut after, *to, *amount);
                 }
                 next.push(after);
             }
-            Action::Read(seen) => {
-                let fits = seen.iter().all(|(account, has)| self.balance(state, *account) == *has);
-                next.extend(fits.then(|| state.clone()));
+            Action::Read(balances) => {
+                let matches =
+                    balances.iter().all(|(account, balance)| self.balance(state, *account) == *balance);
+                next.extend(matches.then(|| state.clone()));
             }
         }
     }
@@ -90,22 +93,26 @@ impl Specification for Accounts {
         matches!(action, Action::Read(_) | Action::Transfer { done: Some(false), .. })
     }
 
-    /// Who sees all accounts sees all that there is.
-    fn direct(&self, calls: &[Known<Action>]) -> Direct {
-        let mut used: Vec<u64> = Vec::new();
+    /// A read that covers every account touched by a transfer must see the initial total.
+    fn direct(&self, calls: &[PrefixCall<Action>]) -> DirectVerdict {
+        let mut touched_accounts: Vec<u64> = Vec::new();
         for call in calls {
             if let Action::Transfer { from, to, .. } = call.action {
-                used.extend([from, to]);
+                touched_accounts.extend([from, to]);
             }
         }
-        used.sort_unstable();
-        used.dedup();
-        let wrong = |call: &Known<Action>| {
-            let Action::Read(seen) = &call.action else { return false };
-            let whole = used.iter().all(|account| seen.iter().any(|(shown, _)| shown == account));
-            let sum: i128 = seen.iter().map(|(_, has)| i128::from(*has)).sum();
-            whole && sum != i128::from(self.each) * seen.len() as i128
+        touched_accounts.sort_unstable();
+        touched_accounts.dedup();
+        let has_wrong_total = |call: &PrefixCall<Action>| {
+            let Action::Read(balances) = &call.action else { return false };
+            let is_complete =
+                touched_accounts.iter().all(|account| balances.iter().any(|(listed, _)| listed == account));
+            let sum: i128 = balances.iter().map(|(_, balance)| i128::from(*balance)).sum();
+            is_complete && sum != i128::from(self.each) * balances.len() as i128
         };
-        calls.iter().position(wrong).map_or(Direct::Unclear, |read| Reason::of(vec![read], Vec::new()))
+        calls
+            .iter()
+            .position(has_wrong_total)
+            .map_or(DirectVerdict::Unclear, |read| DirectVerdict::proven_by(vec![read], Vec::new()))
     }
 }

@@ -1,53 +1,59 @@
-//! The definition of linearizability, tried out: every order, and every subset of the operations that were not answered.
-//! Slow, and simple enough to be believed; everything faster is compared with it.
+//! A brute-force linearizability checker for any [`Specification`].
+//!
+//! It tries every order of the operations and every subset of the pending ones. That takes exponential time,
+//! but the code is easy to trust, so it serves as the oracle for the faster checkers.
 
-use super::{Call, Known, OPEN, Specification, known};
+use super::{Call, OPEN, PrefixCall, Specification, prefix};
 
-/// An order that explains these operations, by their places, if there is one. What was not answered need not be in it.
+pub use crate::compat::spec_brute::*;
+
+/// Returns a linearization as indexes into `calls`, if one exists. It may omit pending operations.
 #[must_use]
-pub fn order<S: Specification>(spec: &S, calls: &[Known<S::Action>]) -> Option<Vec<usize>> {
+pub fn linearization<S: Specification>(spec: &S, calls: &[PrefixCall<S::Action>]) -> Option<Vec<usize>> {
     let mut order = Vec::new();
     let all: Vec<usize> = (0..calls.len()).collect();
-    place(spec, calls, &all, &spec.initial(), &mut order).then_some(order)
+    extend(spec, calls, &all, &spec.initial(), &mut order).then_some(order)
 }
 
-/// The first operation with whose end no order explains what is known by then.
+/// Returns the operation whose completion ends the shortest non-linearizable prefix.
 #[must_use]
 pub fn first_violation<S: Specification>(spec: &S, calls: &[Call<S::Action>]) -> Option<usize> {
-    let ends = calls.iter().enumerate().filter_map(|(op, call)| Some((call.end.at()?, op)));
+    let ends = calls.iter().enumerate().filter_map(|(op, call)| Some((call.end.position()?, op)));
     let mut ends: Vec<(u32, usize)> = ends.collect();
     ends.sort_unstable();
-    ends.into_iter().find(|(at, _)| order(spec, &known(spec, calls, *at)).is_none()).map(|(_, op)| op)
+    ends.into_iter()
+        .find(|(position, _)| linearization(spec, &prefix(spec, calls, *position)).is_none())
+        .map(|(_, op)| op)
 }
 
-/// Whether the rest can follow this state.
-fn place<S: Specification>(
+/// Tries to extend `order` with the `remaining` operations, starting from `state`.
+fn extend<S: Specification>(
     spec: &S,
-    calls: &[Known<S::Action>],
-    rest: &[usize],
+    calls: &[PrefixCall<S::Action>],
+    remaining: &[usize],
     state: &S::State,
     order: &mut Vec<usize>,
 ) -> bool {
-    // Nothing comes after something that it ended before.
-    let first_end = rest.iter().map(|call| calls[*call].end).min().unwrap_or(OPEN);
+    // Only an operation that was invoked before the earliest remaining completion can go next.
+    let first_end = remaining.iter().map(|call| calls[*call].end).min().unwrap_or(OPEN);
     if first_end == OPEN {
         return true;
     }
-    for (at, call) in rest.iter().enumerate() {
-        let Known { begin, end, action, .. } = &calls[*call];
-        // Of one request's operations, the first that is left.
-        let waits = |other: &usize| calls[*other].begin == *begin && calls[*other].end != OPEN;
-        if *begin > first_end || (*end != OPEN && rest[..at].iter().any(waits)) {
+    for (index, call) in remaining.iter().enumerate() {
+        let PrefixCall { begin, end, action, .. } = &calls[*call];
+        // The operations of one request must be linearized in their given order.
+        let is_same_request = |other: &usize| calls[*other].begin == *begin && calls[*other].end != OPEN;
+        if *begin > first_end || (*end != OPEN && remaining[..index].iter().any(is_same_request)) {
             continue;
         }
-        let mut others = rest.to_vec();
+        let mut others = remaining.to_vec();
         if *end != OPEN || !spec.repeats(action) {
-            others.remove(at);
+            others.remove(index);
         }
         let mut next = Vec::new();
         spec.apply(state, action, &mut next);
         order.push(*call);
-        if next.iter().any(|next| place(spec, calls, &others, next, order)) {
+        if next.iter().any(|next| extend(spec, calls, &others, next, order)) {
             return true;
         }
         order.pop();

@@ -1,27 +1,30 @@
-//! A counter, at first 0. Where all that is ever added is the same amount, no search is needed: whatever must have happened by
-//! the end of an operation happens then and not before, those first that end first. Elsewhere each read has bounds; what they
-//! leave open is searched for.
+//! A counter that starts at 0.
+//!
+//! If every add has the same amount, a greedy pass decides linearizability: it applies an add only when a
+//! completion forces it to, and then picks the open add that completes first. Otherwise each read is compared
+//! with the lowest and highest sums that it could have seen, and a history that passes this test goes to the
+//! search.
 
 use core::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use super::{Direct, Known, OPEN, Reason, Specification};
+use super::{Conflict, DirectVerdict, OPEN, PrefixCall, Specification};
 
-/// Reads before the one that is wrong from which it is asked whether they show that.
-const STARTS: usize = 64;
-/// Most operations that a reason has.
-const MOST: usize = 100;
+/// The number of earlier reads that are tried as the starting point of a conflict.
+const MAX_START_CANDIDATES: usize = 64;
+/// The maximum number of adds in a conflict.
+const MAX_CONFLICT_CALLS: usize = 100;
 
-/// A counter.
+/// The specification of a counter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counter;
 
-/// What is done with a counter.
+/// An operation on a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// Adds this much; less than nothing takes it away.
+    /// Adds this amount, which may be negative.
     Add(i64),
-    /// Sees this sum.
+    /// A read that returned this value.
     Read(i64),
 }
 
@@ -36,7 +39,7 @@ impl Specification for Counter {
     fn apply(&self, state: &i128, action: &Action, next: &mut Vec<i128>) {
         match action {
             Action::Add(amount) => next.push(state + i128::from(*amount)),
-            Action::Read(seen) => next.extend((*state == i128::from(*seen)).then_some(*state)),
+            Action::Read(value) => next.extend((*state == i128::from(*value)).then_some(*state)),
         }
     }
 
@@ -48,70 +51,75 @@ impl Specification for Counter {
         matches!(action, Action::Read(_) | Action::Add(0))
     }
 
-    fn direct(&self, calls: &[Known<Action>]) -> Direct {
+    fn direct(&self, calls: &[PrefixCall<Action>]) -> DirectVerdict {
         let mut amounts = calls.iter().filter_map(|call| match call.action {
             Action::Add(amount) if amount != 0 => Some(amount),
             _ => None,
         });
         let step = amounts.next().unwrap_or(1);
-        let wrong = if amounts.all(|amount| amount == step) {
-            match steps(calls, step) {
-                None => return Direct::Fine,
-                wrong => wrong,
+        let bad_read = if amounts.all(|amount| amount == step) {
+            match check_uniform(calls, step) {
+                None => return DirectVerdict::Fine,
+                bad_read => bad_read,
             }
         } else {
-            beyond(calls)
+            first_out_of_bounds(calls)
         };
-        wrong.map_or(Direct::Unclear, |read| Direct::Wrong(reason(calls, read)))
+        bad_read.map_or(DirectVerdict::Unclear, |read| DirectVerdict::Wrong(explain(calls, read)))
     }
 
-    /// What a read before them saw stands for all that it had seen: the counter began with that.
-    fn alone(&self, calls: &[Known<Action>], reason: &Reason) -> Vec<Known<Action>> {
-        let Some(start) = reason.start else {
-            return reason.calls.iter().map(|call| calls[*call].clone()).collect();
+    /// Replaces the conflict's starting read with an initial add of the value that it returned.
+    fn alone(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {
+        let Some(start) = conflict.start else {
+            return conflict.calls.iter().map(|call| calls[*call].clone()).collect();
         };
         let start = &calls[start];
-        let of = |call: &usize| match calls[*call] {
-            ref it if it.call == start.call => {
-                let Action::Read(seen) = it.action else { return it.clone() };
-                Known { begin: 0, end: 0, action: Action::Add(seen), ..*it }
+        let isolate = |call: &usize| match calls[*call] {
+            ref other if other.call == start.call => {
+                let Action::Read(value) = other.action else { return other.clone() };
+                PrefixCall { begin: 0, end: 0, action: Action::Add(value), ..*other }
             }
-            // It may have seen these, or not.
-            ref it if it.begin < start.end => Known { end: OPEN, ..*it },
-            ref it => it.clone(),
+            // The starting read may or may not have included this add, so it becomes pending.
+            ref other if other.begin < start.end => PrefixCall { end: OPEN, ..*other },
+            ref other => other.clone(),
         };
-        reason.calls.iter().map(of).collect()
+        conflict.calls.iter().map(isolate).collect()
     }
 }
 
-/// The first read that cannot have seen what it saw, where the counter goes by steps of one size.
-fn steps(calls: &[Known<Action>], step: i64) -> Option<usize> {
-    let mut events: Vec<(u32, usize)> = calls.iter().enumerate().map(|(at, call)| (call.begin, at)).collect();
+/// Returns the first impossible read, given that every nonzero add has the amount `step`.
+fn check_uniform(calls: &[PrefixCall<Action>], step: i64) -> Option<usize> {
+    let mut events: Vec<(u32, usize)> =
+        calls.iter().enumerate().map(|(index, call)| (call.begin, index)).collect();
     events.extend(
-        calls.iter().enumerate().filter(|(_, call)| call.end != OPEN).map(|(at, call)| (call.end, at)),
+        calls.iter().enumerate().filter(|(_, call)| call.end != OPEN).map(|(index, call)| (call.end, index)),
     );
     events.sort_unstable();
-    let (step, mut count, mut done) = (i128::from(step), 0_i128, vec![false; calls.len()]);
-    let mut open: BinaryHeap<Reverse<(u32, usize)>> = BinaryHeap::new();
-    for (position, at) in events {
-        let Known { begin, end, action, .. } = calls[at];
+    let step = i128::from(step);
+    let mut count = 0_i128;
+    let mut applied = vec![false; calls.len()];
+    let mut open_adds: BinaryHeap<Reverse<(u32, usize)>> = BinaryHeap::new();
+    for (position, index) in events {
+        let PrefixCall { begin, end, action, .. } = calls[index];
         match action {
             Action::Add(0) => {}
-            Action::Add(_) if position == begin => open.push(Reverse((end, at))),
-            // All that end before it have happened, so it is the next one.
-            Action::Add(_) if !done[at] => {
-                open.pop();
-                (count, done[at]) = (count + 1, true);
+            Action::Add(_) if position == begin => open_adds.push(Reverse((end, index))),
+            // Every add that completes earlier has been applied, so this one is at the top of the heap.
+            Action::Add(_) if !applied[index] => {
+                open_adds.pop();
+                count += 1;
+                applied[index] = true;
             }
             Action::Add(_) => {}
-            Action::Read(seen) => {
-                let (wanted, rest) = (i128::from(seen) / step, i128::from(seen) % step);
-                if rest != 0 || (position == begin && count > wanted) {
-                    return Some(at);
+            Action::Read(value) => {
+                let (expected_count, remainder) = (i128::from(value) / step, i128::from(value) % step);
+                if remainder != 0 || (position == begin && count > expected_count) {
+                    return Some(index);
                 }
-                while position == end && count < wanted {
-                    let Some(Reverse((_, next))) = open.pop() else { return Some(at) };
-                    (count, done[next]) = (count + 1, true);
+                while position == end && count < expected_count {
+                    let Some(Reverse((_, next))) = open_adds.pop() else { return Some(index) };
+                    count += 1;
+                    applied[next] = true;
                 }
             }
         }
@@ -119,104 +127,129 @@ fn steps(calls: &[Known<Action>], step: i64) -> Option<usize> {
     None
 }
 
-/// The least and the most that a read may have seen, by what was added since another read, or at all.
-fn bounds(calls: &[Known<Action>], read: usize, start: Option<usize>) -> (i128, i128) {
-    let (from, until, held) = match start.map(|start| &calls[start]) {
-        Some(Known { begin, end, action: Action::Read(seen), .. }) => (*begin, *end, i128::from(*seen)),
+/// Returns the minimum and maximum that `read` could have returned, counting from the read `start` or from
+/// the beginning.
+fn bounds(calls: &[PrefixCall<Action>], read: usize, start: Option<usize>) -> (i128, i128) {
+    let (start_begin, start_end, base) = match start.map(|start| &calls[start]) {
+        Some(PrefixCall { begin, end, action: Action::Read(value), .. }) => {
+            (*begin, *end, i128::from(*value))
+        }
         _ => (0, 0, 0),
     };
-    let (mut least, mut most) = (held, held);
+    let (mut min, mut max) = (base, base);
     for call in calls {
         let Action::Add(amount) = call.action else { continue };
-        if call.end < from || call.begin > calls[read].end {
+        if call.end < start_begin || call.begin > calls[read].end {
             continue;
         }
-        let (amount, certain) = (i128::from(amount), call.begin > until && call.end < calls[read].begin);
-        least += if certain { amount } else { amount.min(0) };
-        most += if certain { amount } else { amount.max(0) };
+        let amount = i128::from(amount);
+        let is_certain = call.begin > start_end && call.end < calls[read].begin;
+        min += if is_certain { amount } else { amount.min(0) };
+        max += if is_certain { amount } else { amount.max(0) };
     }
-    (least, most)
+    (min, max)
 }
 
-/// The first read that is beyond its bounds.
-fn beyond(calls: &[Known<Action>]) -> Option<usize> {
-    // Sums of what was over, and of what had begun, by position.
-    let mut over: Vec<(u32, i128, i128)> = Vec::new();
-    let mut begun: Vec<(u32, i128, i128)> = Vec::new();
+/// The sums of the negative and of the positive adds up to a position.
+#[derive(Clone, Copy, Default)]
+struct RunningSums {
+    position: u32,
+    negative: i128,
+    positive: i128,
+}
+
+/// Returns the first read whose value is outside the range that the adds allow.
+fn first_out_of_bounds(calls: &[PrefixCall<Action>]) -> Option<usize> {
+    let mut by_completion: Vec<RunningSums> = Vec::new();
+    let mut by_invocation: Vec<RunningSums> = Vec::new();
     let mut reads: Vec<usize> = Vec::new();
-    for (at, call) in calls.iter().enumerate() {
+    for (index, call) in calls.iter().enumerate() {
         match call.action {
             Action::Add(amount) => {
-                let (less, more) = (i128::from(amount.min(0)), i128::from(amount.max(0)));
-                begun.push((call.begin, less, more));
-                over.extend((call.end != OPEN).then_some((call.end, less, more)));
+                let negative = i128::from(amount.min(0));
+                let positive = i128::from(amount.max(0));
+                by_invocation.push(RunningSums { position: call.begin, negative, positive });
+                if call.end != OPEN {
+                    by_completion.push(RunningSums { position: call.end, negative, positive });
+                }
             }
-            Action::Read(_) => reads.push(at),
+            Action::Read(_) => reads.push(index),
         }
     }
-    for sums in [&mut over, &mut begun] {
-        sums.sort_unstable_by_key(|sum| sum.0);
-        for at in 1..sums.len() {
-            let (_, less, more) = sums[at - 1];
-            (sums[at].1, sums[at].2) = (sums[at].1 + less, sums[at].2 + more);
+    for sums in [&mut by_completion, &mut by_invocation] {
+        sums.sort_unstable_by_key(|sum| sum.position);
+        for index in 1..sums.len() {
+            let previous = sums[index - 1];
+            sums[index].negative += previous.negative;
+            sums[index].positive += previous.positive;
         }
     }
-    let until = |sums: &[(u32, i128, i128)], position: u32| {
-        let count = sums.partition_point(|sum| sum.0 < position);
-        count.checked_sub(1).map_or((0, 0), |at| (sums[at].1, sums[at].2))
+    let sums_before = |sums: &[RunningSums], position: u32| {
+        let count = sums.partition_point(|sum| sum.position < position);
+        count.checked_sub(1).map_or_else(RunningSums::default, |index| sums[index])
     };
     reads.sort_by_key(|read| calls[*read].end);
     reads.into_iter().find(|read| {
-        let Known { begin, end, action, .. } = calls[*read];
-        let Action::Read(seen) = action else { return false };
-        let ((less, more), (least, most)) = (until(&over, begin), until(&begun, end));
-        i128::from(seen) < least + more || i128::from(seen) > most + less
+        let PrefixCall { begin, end, action, .. } = calls[*read];
+        let Action::Read(value) = action else { return false };
+        let definite = sums_before(&by_completion, begin);
+        let possible = sums_before(&by_invocation, end);
+        let min = definite.positive + possible.negative;
+        let max = definite.negative + possible.positive;
+        !(min..=max).contains(&i128::from(value))
     })
 }
 
-/// The fewest operations that show that a read is wrong, by what another one saw before it.
-fn reason(calls: &[Known<Action>], read: usize) -> Reason {
-    let Action::Read(seen) = calls[read].action else { return Reason::default() };
-    let seen = i128::from(seen);
-    let before =
-        |at: &usize| matches!(calls[*at].action, Action::Read(_)) && calls[*at].end < calls[read].begin;
-    let mut starts: Vec<usize> = (0..calls.len()).filter(before).collect();
+/// Finds a small conflict for an impossible read, starting from an earlier read if that needs fewer adds.
+fn explain(calls: &[PrefixCall<Action>], read: usize) -> Conflict {
+    let Action::Read(value) = calls[read].action else { return Conflict::default() };
+    let value = i128::from(value);
+    let is_earlier_read = |index: &usize| {
+        matches!(calls[*index].action, Action::Read(_)) && calls[*index].end < calls[read].begin
+    };
+    let mut starts: Vec<usize> = (0..calls.len()).filter(is_earlier_read).collect();
     starts.sort_by_key(|start| Reverse(calls[*start].end));
-    let starts = starts.into_iter().take(STARTS).map(Some).chain([None]);
-    let shown = starts.filter_map(|start| {
-        let (least, most) = bounds(calls, read, start);
-        let by = (least - seen).max(seen - most);
-        (by > 0).then(|| (start, needed(calls, read, start, by, seen < least)))
+    let starts = starts.into_iter().take(MAX_START_CANDIDATES).map(Some).chain([None]);
+    let candidates = starts.filter_map(|start| {
+        let (min, max) = bounds(calls, read, start);
+        let excess = (min - value).max(value - max);
+        (excess > 0).then(|| (start, relevant_adds(calls, read, start, excess, value < min)))
     });
-    match shown.min_by_key(|(_, those)| those.len()) {
-        Some((start, mut those)) if those.len() <= MOST => {
-            those.extend(start.into_iter().chain([read]));
-            Reason { calls: those, enough: true, elements: Vec::new(), start }
+    match candidates.min_by_key(|(_, adds)| adds.len()) {
+        Some((start, mut adds)) if adds.len() <= MAX_CONFLICT_CALLS => {
+            adds.extend(start.into_iter().chain([read]));
+            Conflict { calls: adds, enough: true, elements: Vec::new(), start }
         }
-        // It takes a search to see it, or very many operations.
-        _ => Reason { calls: vec![read], ..Reason::default() },
+        // The bounds do not show the violation, or showing it takes too many operations.
+        _ => Conflict { calls: vec![read], ..Conflict::default() },
     }
 }
 
-/// What was added since the start that shows that a read saw too little, or too much, by so much.
-fn needed(calls: &[Known<Action>], read: usize, start: Option<usize>, by: i128, little: bool) -> Vec<usize> {
-    let (from, until) = start.map_or((0, 0), |start| (calls[start].begin, calls[start].end));
-    let mut spare = by - 1;
-    let mut those = Vec::new();
-    // What speaks against it is not needed as long as the rest is still too much.
-    for (at, call) in calls.iter().enumerate() {
+/// Returns the adds since `start` that prove that `read` is too low, or too high, by `excess`.
+fn relevant_adds(
+    calls: &[PrefixCall<Action>],
+    read: usize,
+    start: Option<usize>,
+    excess: i128,
+    too_low: bool,
+) -> Vec<usize> {
+    let (start_begin, start_end) = start.map_or((0, 0), |start| (calls[start].begin, calls[start].end));
+    let mut slack = excess - 1;
+    let mut adds = Vec::new();
+    // An add that counts against the read can be omitted as long as the read stays out of bounds.
+    for (index, call) in calls.iter().enumerate() {
         let Action::Add(amount) = call.action else { continue };
-        if amount == 0 || call.end < from || call.begin > calls[read].end {
+        if amount == 0 || call.end < start_begin || call.begin > calls[read].end {
             continue;
         }
-        let certain = call.begin > until && call.end < calls[read].begin;
-        let against = (amount > 0) == little;
+        let is_certain = call.begin > start_end && call.end < calls[read].begin;
+        let is_evidence = (amount > 0) == too_low;
         let size = i128::from(amount).abs();
-        if against && (!certain || size <= spare) {
-            spare -= if certain { size } else { 0 };
+        if is_evidence && (!is_certain || size <= slack) {
+            slack -= if is_certain { size } else { 0 };
             continue;
         }
-        those.push(at);
+        adds.push(index);
     }
-    those
+    adds
 }

@@ -1,79 +1,84 @@
-//! Objects that only grow, and of which each read shows all: its reads come one after another as what they show grows, and what
-//! came between two of them was added between them. No search is needed: such an order keeps real time exactly if nothing in
-//! it was over before something earlier in it began.
+//! Decides linearizability of grow-only objects whose reads return the whole contents, without a search.
+//!
+//! Sorting the reads by size fixes their order, and whatever one read has more than the previous one was
+//! added between the two. This gives a sequence of [`Stage`]s. The history is linearizable exactly if no call
+//! in that sequence completed before a call of an earlier stage was invoked.
+//!
+//! An *item* identifies something that can be added. Its low 32 bits are the element, and the log uses the
+//! high bits to tell equal entries apart.
 
-use super::{Direct, Known, OPEN, Reason};
+use super::{Conflict, DirectVerdict, OPEN, PrefixCall};
 
-/// Who adds what: by a number for each thing that can be added, in order.
+/// Pairs of an item and the index of a call that adds it, sorted.
 pub(super) type Adds = Vec<(u64, usize)>;
 
-/// What comes next.
+/// A group of calls that can be linearized in any order among themselves.
 pub(super) enum Stage<'a> {
-    /// These were added, in any order, as this read is the first to show.
-    Added(&'a [u64], usize),
-    /// These reads show the same; and one thing that no read before them showed.
-    Seen(&'a [usize], Option<u64>),
+    /// The adds of `items`, which the call `first_read` is the first to return.
+    Added { items: &'a [u64], first_read: usize },
+    /// Reads with the same result, and an item that no earlier read returned.
+    Read { reads: &'a [usize], new_item: Option<u64> },
 }
 
-/// What began last of all that came so far.
+/// The call with the latest invocation in the stages so far.
 #[derive(Clone, Copy, Default)]
 struct Latest {
     begin: u32,
     call: usize,
-    /// Of something added: the thing, and the read that shows it.
+    /// If the call is an add, its item and the first read that returned it.
     added: Option<(u64, usize)>,
 }
 
-/// An order of additions and reads as far as it is known.
-pub(super) struct Order<'a, A> {
-    calls: &'a [Known<A>],
+/// Checks a sequence of stages against real time.
+pub(super) struct GrowthOrder<'a, A> {
+    calls: &'a [PrefixCall<A>],
     adds: &'a Adds,
     latest: Latest,
 }
 
-/// The element of a number for what can be added.
-pub(super) fn element(thing: u64) -> u32 {
-    thing as u32
+pub(super) fn element(item: u64) -> u32 {
+    item as u32
 }
 
-impl<'a, A> Order<'a, A> {
-    pub(super) fn new(calls: &'a [Known<A>], adds: &'a Adds) -> Self {
+impl<'a, A> GrowthOrder<'a, A> {
+    pub(super) fn new(calls: &'a [PrefixCall<A>], adds: &'a Adds) -> Self {
         Self { calls, adds, latest: Latest::default() }
     }
 
-    fn of(&self, thing: u64) -> &'a [(u64, usize)] {
-        let from = self.adds.partition_point(|add| add.0 < thing);
-        let those = &self.adds[from..];
-        &those[..those.partition_point(|add| add.0 == thing)]
+    fn adds_of(&self, item: u64) -> &'a [(u64, usize)] {
+        let from = self.adds.partition_point(|add| add.0 < item);
+        let rest = &self.adds[from..];
+        &rest[..rest.partition_point(|add| add.0 == item)]
     }
 
-    /// Goes on with this; or says why that cannot be.
-    pub(super) fn next(&mut self, stage: &Stage) -> Result<(), Direct> {
+    /// Appends a stage, or returns the conflict if it contradicts real time.
+    pub(super) fn push(&mut self, stage: &Stage) -> Result<(), DirectVerdict> {
         let mut latest = self.latest;
         match stage {
-            Stage::Added(things, read) => {
-                for thing in *things {
-                    let adds = self.of(*thing);
-                    // One that was not answered may have done it as well: whoever began first hinders nobody else.
+            Stage::Added { items, first_read: read } => {
+                for item in *items {
+                    let adds = self.adds_of(*item);
+                    // Any add of the item may have been the effective one. The earliest constrains later
+                    // stages least.
                     let Some(first) = adds.iter().map(|add| add.1).min_by_key(|add| self.calls[*add].begin)
                     else {
-                        return Err(Reason::of(vec![*read], vec![element(*thing)]));
+                        return Err(DirectVerdict::proven_by(vec![*read], vec![element(*item)]));
                     };
                     for (_, add) in adds {
-                        self.fits(*add, *thing)?;
+                        self.check_add(*add, *item)?;
                     }
                     if self.calls[first].begin > latest.begin {
                         let begin = self.calls[first].begin;
-                        latest = Latest { begin, call: first, added: Some((*thing, *read)) };
+                        latest = Latest { begin, call: first, added: Some((*item, *read)) };
                     }
                 }
             }
-            Stage::Seen(reads, new) => {
+            Stage::Read { reads, new_item } => {
                 for read in *reads {
                     if self.calls[*read].end < self.latest.begin {
-                        let thing = self.latest.added.map(|added| added.0).or(*new);
+                        let item = self.latest.added.map(|added| added.0).or(*new_item);
                         let calls = vec![*read, self.latest.call];
-                        return Err(Reason::of(calls, thing.into_iter().map(element).collect()));
+                        return Err(DirectVerdict::proven_by(calls, item.into_iter().map(element).collect()));
                     }
                     if self.calls[*read].begin > latest.begin {
                         latest = Latest { begin: self.calls[*read].begin, call: *read, added: None };
@@ -85,41 +90,43 @@ impl<'a, A> Order<'a, A> {
         Ok(())
     }
 
-    /// Whether something that was added, or not seen at all, may come now.
-    pub(super) fn fits(&self, add: usize, thing: u64) -> Result<(), Direct> {
+    /// Checks that the call `add` can come after all stages so far.
+    pub(super) fn check_add(&self, add: usize, item: u64) -> Result<(), DirectVerdict> {
         if self.calls[add].end == OPEN || self.calls[add].end > self.latest.begin {
             return Ok(());
         }
-        let (mut calls, mut elements) = (vec![add, self.latest.call], vec![element(thing)]);
+        let (mut calls, mut elements) = (vec![add, self.latest.call], vec![element(item)]);
         if let Some((earlier, read)) = self.latest.added {
             calls.push(read);
             elements.push(element(earlier));
         }
-        Err(Reason::of(calls, elements))
+        Err(DirectVerdict::proven_by(calls, elements))
     }
 }
 
-/// The operations of a reason by themselves: reads show the elements alone that it is about, and those that others added may
-/// have been there at any time.
-pub(super) fn alone<A: Clone>(
-    calls: &[Known<A>],
-    reason: &Reason,
-    added: impl Fn(&A) -> Option<u32>,
-    only: impl Fn(&A, &[u32]) -> A,
-) -> Vec<Known<A>> {
-    let mut all: Vec<Known<A>> = reason.calls.iter().map(|call| calls[*call].clone()).collect();
-    if reason.elements.is_empty() {
-        return all;
+/// Implements [`Specification::alone`](super::Specification::alone) for grow-only objects.
+///
+/// Reads are projected onto the conflict's elements. If the conflict has no add for one of those elements,
+/// the history's adds of it are appended as pending calls.
+pub(super) fn isolate<A: Clone>(
+    calls: &[PrefixCall<A>],
+    conflict: &Conflict,
+    added_element: impl Fn(&A) -> Option<u32>,
+    project: impl Fn(&A, &[u32]) -> A,
+) -> Vec<PrefixCall<A>> {
+    let mut isolated: Vec<PrefixCall<A>> = conflict.calls.iter().map(|call| calls[*call].clone()).collect();
+    if conflict.elements.is_empty() {
+        return isolated;
     }
-    for call in &mut all {
-        call.action = only(&call.action, &reason.elements);
+    for call in &mut isolated {
+        call.action = project(&call.action, &conflict.elements);
     }
-    for element in &reason.elements {
-        let adds = |call: &Known<A>| added(&call.action) == Some(*element);
-        if !all.iter().any(adds) {
+    for element in &conflict.elements {
+        let adds = |call: &PrefixCall<A>| added_element(&call.action) == Some(*element);
+        if !isolated.iter().any(adds) {
             let others = calls.iter().filter(|call| adds(call));
-            all.extend(others.map(|other| Known { begin: 0, end: OPEN, ..other.clone() }));
+            isolated.extend(others.map(|other| PrefixCall { begin: 0, end: OPEN, ..other.clone() }));
         }
     }
-    all
+    isolated
 }

@@ -1,32 +1,37 @@
-//! The verdict on objects of one kind while their history grows.
+//! Incremental linearizability checking for any [`Specification`].
 //!
-//! An object of which there is something new is checked with all that came before, once the steps for that have come together: so
-//! a run of any length costs no more for each step than a short one. An operation whose end nothing explains is a violation,
-//! and is set aside: from there on it is as if nobody knew its end, so that later violations are found as well.
+//! When an operation completes, its object's whole history is checked again, but only after the caller has
+//! granted enough steps to pay for that. The cost per step therefore stays the same however long the history
+//! gets.
+//!
+//! An operation whose completion makes the history non-linearizable is reported as a violation and then
+//! treated as pending, so that later violations can be found too.
 
 use super::{Call, Specification, check};
 use crate::linear::{End, Verdict};
-use crate::table::Table;
+use crate::table::IntTable;
 
-/// What an operation costs for each check of its object, in steps.
-const EACH: u64 = 50;
-/// Steps that a check may take; beyond them it is undecided until there is more.
-const STEPS: u64 = 2_000_000;
+pub use crate::compat::spec_live::*;
 
-/// An operation of which the first position is known at which nothing explains it.
+/// The number of steps that a check is charged for each operation of the object.
+const STEPS_PER_CALL: u64 = 50;
+/// The budget of each check. An object that exceeds it is undecided until its next operation completes.
+const SEARCH_BUDGET: u64 = 2_000_000;
+
+/// An operation whose completion makes its object's history non-linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The object's key.
+    /// The key of the object.
     pub key: u64,
-    /// Its place among the object's operations.
+    /// The index of the operation among the object's operations.
     pub call: usize,
-    /// Where it ended.
+    /// The position of its completion.
     pub at: u32,
 }
 
-/// Names an operation that has begun.
+/// A handle for an operation, returned by [`LiveChecker::begin`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct CallId {
     object: u32,
     call: u32,
 }
@@ -35,117 +40,124 @@ pub struct Place {
 struct Object<A> {
     key: u64,
     calls: Vec<Call<A>>,
-    stale: bool,
-    /// Where it stood when the steps did not do.
+    /// Whether operations have completed since the last check.
+    dirty: bool,
+    /// The position of the latest completion at the time the budget ran out.
     undecided: Option<u32>,
 }
 
-/// Objects of one kind.
+/// An incremental checker for any number of objects that share one specification.
 #[derive(Clone, Debug)]
-pub struct Live<S: Specification> {
+pub struct LiveChecker<S: Specification> {
     spec: S,
-    places: Table,
+    object_indexes: IntTable,
     objects: Vec<Object<S::Action>>,
-    stale: Vec<u32>,
-    /// Steps that were given and not taken yet.
-    saved: u64,
-    found: Vec<Violation>,
+    dirty_objects: Vec<u32>,
+    /// Steps that were granted but not yet spent.
+    saved_steps: u64,
+    violations: Vec<Violation>,
 }
 
-impl<S: Specification> Live<S> {
-    /// One that knows no operation.
+impl<S: Specification> LiveChecker<S> {
+    /// Creates a checker that has seen no operations.
     #[must_use]
     pub fn new(spec: S) -> Self {
         Self {
             spec,
-            places: Table::default(),
+            object_indexes: IntTable::default(),
             objects: Vec::new(),
-            stale: Vec::new(),
-            saved: 0,
-            found: Vec::new(),
+            dirty_objects: Vec::new(),
+            saved_steps: 0,
+            violations: Vec::new(),
         }
     }
 
-    /// An operation on the object of this key begins, at a position above all before it.
-    pub fn begin(&mut self, key: u64, process: u64, at: u32, action: S::Action) -> Place {
-        let object = self.places.get_or_insert(key, self.objects.len() as u32);
+    /// Records an invocation on the object `key`. The position `at` must be greater than all earlier ones.
+    pub fn begin(&mut self, key: u64, process: u64, at: u32, action: S::Action) -> CallId {
+        let object = self.object_indexes.get_or_insert(key, self.objects.len() as u32);
         if object as usize == self.objects.len() {
-            self.objects.push(Object { key, calls: Vec::new(), stale: false, undecided: None });
+            self.objects.push(Object { key, calls: Vec::new(), dirty: false, undecided: None });
         }
         let calls = &mut self.objects[object as usize].calls;
         calls.push(Call { process, begin: at, end: End::Unknown, action });
-        Place { object, call: calls.len() as u32 - 1 }
+        CallId { object, call: calls.len() as u32 - 1 }
     }
 
-    /// What an operation was asked to do.
+    /// The action that was last recorded for an operation.
     #[must_use]
-    pub fn asked(&self, place: Place) -> &S::Action {
-        &self.objects[place.object as usize].calls[place.call as usize].action
+    pub fn action(&self, id: CallId) -> &S::Action {
+        &self.objects[id.object as usize].calls[id.call as usize].action
     }
 
-    /// It ends, at a position above all before it, having done this.
-    pub fn end(&mut self, place: Place, end: End, action: S::Action) {
-        let object = &mut self.objects[place.object as usize];
-        let call = &mut object.calls[place.call as usize];
+    /// Records a completion, whose position must be greater than all earlier ones. `action` replaces the
+    /// invoked action and carries the result.
+    pub fn end(&mut self, id: CallId, end: End, action: S::Action) {
+        let object = &mut self.objects[id.object as usize];
+        let call = &mut object.calls[id.call as usize];
         (call.end, call.action) = (end, action);
-        if end != End::Unknown && !core::mem::replace(&mut object.stale, true) {
-            self.stale.push(place.object);
+        if end != End::Unknown && !core::mem::replace(&mut object.dirty, true) {
+            self.dirty_objects.push(id.object);
         }
     }
 
-    /// Goes on in about so many steps; whether everything is judged. How the steps are sliced makes no difference in the end.
+    /// Grants `steps` more steps and returns whether all objects have been checked. The final verdict does
+    /// not depend on how the steps are split across calls.
     pub fn work(&mut self, steps: u64) -> bool {
-        self.saved = self.saved.saturating_add(steps);
-        while let Some(place) = self.stale.last() {
-            let object = &mut self.objects[*place as usize];
-            let Some(left) = self.saved.checked_sub(EACH * object.calls.len() as u64) else { return false };
-            self.saved = left;
+        self.saved_steps = self.saved_steps.saturating_add(steps);
+        while let Some(index) = self.dirty_objects.last() {
+            let object = &mut self.objects[*index as usize];
+            let Some(steps_left) = self.saved_steps.checked_sub(STEPS_PER_CALL * object.calls.len() as u64)
+            else {
+                return false;
+            };
+            self.saved_steps = steps_left;
             object.undecided = None;
-            match check(&self.spec, &object.calls, STEPS) {
+            match check(&self.spec, &object.calls, SEARCH_BUDGET) {
                 Verdict::Violated { op } => {
-                    let at = object.calls[op].end.at().unwrap_or_default();
-                    let found = Violation { key: object.key, call: op, at };
+                    let at = object.calls[op].end.position().unwrap_or_default();
+                    let violation = Violation { key: object.key, call: op, at };
                     object.calls[op].end = End::Unknown;
-                    self.found.insert(self.found.partition_point(|other| other.at < at), found);
+                    self.violations.insert(self.violations.partition_point(|other| other.at < at), violation);
                     continue;
                 }
                 Verdict::Undecided => {
-                    object.undecided = object.calls.iter().filter_map(|call| call.end.at()).max()
+                    object.undecided = object.calls.iter().filter_map(|call| call.end.position()).max()
                 }
                 Verdict::Linearizable => {}
             }
-            object.stale = false;
-            self.stale.pop();
+            object.dirty = false;
+            self.dirty_objects.pop();
         }
-        self.saved = 0;
+        self.saved_steps = 0;
         true
     }
 
-    /// All violations so far, by where they ended.
+    /// All violations found so far, in order of completion.
     #[must_use]
-    pub fn found(&self) -> &[Violation] {
-        &self.found
+    pub fn violations(&self) -> &[Violation] {
+        &self.violations
     }
 
-    /// Whether the steps did not do for some object as it was up to a position.
+    /// Returns whether some object was undecided as of position `at`.
     #[must_use]
     pub fn undecided(&self, at: u32) -> bool {
         self.objects.iter().any(|object| object.undecided.is_some_and(|since| since <= at))
     }
 
-    /// The operations on the object of a violation as they were when it was found: those before it that nothing explains are set
-    /// aside.
+    /// Returns the operations on the violation's object, with the violating operation completed and those of
+    /// other violations pending.
     #[must_use]
-    pub fn calls(&self, of: &Violation) -> Vec<Call<S::Action>> {
-        let object = self.places.get(of.key).and_then(|place| self.objects.get(place as usize));
+    pub fn calls(&self, violation: &Violation) -> Vec<Call<S::Action>> {
+        let object =
+            self.object_indexes.get(violation.key).and_then(|index| self.objects.get(index as usize));
         let mut calls = object.map_or_else(Vec::new, |object| object.calls.clone());
-        if let Some(call) = calls.get_mut(of.call) {
-            call.end = End::Done(of.at);
+        if let Some(call) = calls.get_mut(violation.call) {
+            call.end = End::Done(violation.at);
         }
         calls
     }
 
-    /// What the objects do.
+    /// The specification that the objects follow.
     #[must_use]
     pub fn spec(&self) -> &S {
         &self.spec

@@ -1,21 +1,24 @@
-//! A log to which entries are appended; a poll shows all of them in their order. Where all entries are different, no search is
-//! needed ([`super::reads`]); where some come several times, the first one appended is taken for the first one seen.
+//! An append-only log whose polls return all entries in order.
+//!
+//! If all entries are distinct, the `grow_only` check decides linearizability without a search. If an entry
+//! repeats, that check matches its first append with its first occurrence, and so on. If this matching fails,
+//! the search decides.
 
 use std::sync::Arc;
 
-use super::reads::{Adds, Order, Stage, alone};
-use super::{Direct, Known, OPEN, Reason, Specification};
+use super::grow_only::{Adds, GrowthOrder, Stage, isolate};
+use super::{Conflict, DirectVerdict, OPEN, PrefixCall, Specification};
 
-/// A log.
+/// The specification of a log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Log;
 
-/// What is done with a log. Entries are numbers that the caller gives out.
+/// An operation on a log. Entries are IDs that the caller assigns.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// Puts an entry behind all others.
+    /// Appends this entry.
     Append(u32),
-    /// Sees these.
+    /// A poll that returned these entries.
     Poll(Arc<[u32]>),
 }
 
@@ -30,11 +33,11 @@ impl Specification for Log {
     fn apply(&self, state: &Vec<u32>, action: &Action, next: &mut Vec<Vec<u32>>) {
         match action {
             Action::Append(entry) => {
-                let mut more = state.clone();
-                more.push(*entry);
-                next.push(more);
+                let mut appended = state.clone();
+                appended.push(*entry);
+                next.push(appended);
             }
-            Action::Poll(seen) => next.extend((state[..] == **seen).then(|| state.clone())),
+            Action::Poll(contents) => next.extend((state[..] == **contents).then(|| state.clone())),
         }
     }
 
@@ -46,96 +49,98 @@ impl Specification for Log {
         matches!(action, Action::Poll(_))
     }
 
-    fn prune(&self, calls: &mut Vec<Known<Action>>) {
-        // What nobody saw need not be there.
-        let seen = |call: &Known<Action>| {
-            if let Action::Poll(seen) = &call.action { seen.to_vec() } else { Vec::new() }
+    fn prune(&self, calls: &mut Vec<PrefixCall<Action>>) {
+        // A pending append that no poll saw can be assumed not to have happened.
+        let polled_by = |call: &PrefixCall<Action>| {
+            if let Action::Poll(contents) = &call.action { contents.to_vec() } else { Vec::new() }
         };
-        let mut seen: Vec<u32> = calls.iter().flat_map(seen).collect();
-        seen.sort_unstable();
-        seen.dedup();
+        let mut polled: Vec<u32> = calls.iter().flat_map(polled_by).collect();
+        polled.sort_unstable();
+        polled.dedup();
         calls.retain(|call| match call.action {
-            Action::Append(entry) => call.end != OPEN || seen.binary_search(&entry).is_ok(),
+            Action::Append(entry) => call.end != OPEN || polled.binary_search(&entry).is_ok(),
             Action::Poll(_) => true,
         });
     }
 
-    fn direct(&self, calls: &[Known<Action>]) -> Direct {
+    fn direct(&self, calls: &[PrefixCall<Action>]) -> DirectVerdict {
         let mut repeated = false;
-        match order(calls, &mut repeated) {
-            Ok(()) => Direct::Fine,
-            Err(_) if repeated => Direct::Unclear,
-            Err(wrong) => wrong,
+        match check_grow_only(calls, &mut repeated) {
+            Ok(()) => DirectVerdict::Fine,
+            Err(_) if repeated => DirectVerdict::Unclear,
+            Err(verdict) => verdict,
         }
     }
 
-    fn alone(&self, calls: &[Known<Action>], reason: &Reason) -> Vec<Known<Action>> {
+    fn alone(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {
         let added = |action: &Action| if let Action::Append(entry) = action { Some(*entry) } else { None };
-        alone(calls, reason, added, |action, entries| match action {
-            Action::Poll(seen) => {
-                Action::Poll(seen.iter().copied().filter(|it| entries.contains(it)).collect())
+        isolate(calls, conflict, added, |action, entries| match action {
+            Action::Poll(contents) => {
+                Action::Poll(contents.iter().copied().filter(|other| entries.contains(other)).collect())
             }
             Action::Append(_) => action.clone(),
         })
     }
 }
 
-/// Numbers for entries: how many times this one came before, and the entry itself.
-fn things(entries: impl Iterator<Item = u32>) -> Vec<u64> {
+/// Makes repeated entries distinct: the high 32 bits count the entry's earlier occurrences.
+fn number_occurrences(entries: impl Iterator<Item = u32>) -> Vec<u64> {
     let mut sorted: Vec<(u32, usize)> = entries.zip(0..).collect();
     sorted.sort_unstable();
-    let mut things = vec![0; sorted.len()];
-    for same in sorted.chunk_by(|a, b| a.0 == b.0) {
-        for ((entry, at), times) in same.iter().zip(0u64..) {
-            things[*at] = (times << 32) | u64::from(*entry);
+    let mut items = vec![0; sorted.len()];
+    for group in sorted.chunk_by(|a, b| a.0 == b.0) {
+        for ((entry, index), occurrence) in group.iter().zip(0u64..) {
+            items[*index] = (occurrence << 32) | u64::from(*entry);
         }
     }
-    things
+    items
 }
 
-fn order(calls: &[Known<Action>], repeated: &mut bool) -> Result<(), Direct> {
+/// Checks the log without a search. Sets `repeated` if an error may be due to how equal entries were matched.
+fn check_grow_only(calls: &[PrefixCall<Action>], repeated: &mut bool) -> Result<(), DirectVerdict> {
     let (mut appends, mut polls) = (Vec::new(), Vec::new());
-    for (at, call) in calls.iter().enumerate() {
+    for (index, call) in calls.iter().enumerate() {
         match &call.action {
-            Action::Append(entry) => appends.push((*entry, at)),
-            Action::Poll(seen) => polls.push((at, &seen[..])),
+            Action::Append(entry) => appends.push((*entry, index)),
+            Action::Poll(contents) => polls.push((index, &contents[..])),
         }
     }
-    polls.sort_by_key(|(_, seen)| seen.len());
-    // Each begins with all that the one before it showed.
-    for two in polls.windows(2) {
-        let [(earlier, less), (later, more)] = [two[0], two[1]];
-        if let Some(at) = (0..less.len()).find(|at| less[*at] != more[*at]) {
-            return Err(Reason::of(vec![earlier, later], vec![less[at], more[at]]));
+    polls.sort_by_key(|(_, contents)| contents.len());
+    // Each poll must be a prefix of the next longer one.
+    for pair in polls.windows(2) {
+        let [(earlier, shorter), (later, longer)] = [pair[0], pair[1]];
+        if let Some(index) = (0..shorter.len()).find(|index| shorter[*index] != longer[*index]) {
+            return Err(DirectVerdict::proven_by(vec![earlier, later], vec![shorter[index], longer[index]]));
         }
     }
-    // Of equal ones, those that were answered are there for certain.
-    appends.sort_by_key(|(_, at)| calls[*at].end == OPEN);
-    let numbers = things(appends.iter().map(|append| append.0));
-    *repeated = numbers.iter().any(|thing| thing >> 32 > 0);
-    let mut adds: Adds = numbers.into_iter().zip(appends.iter().map(|append| append.1)).collect();
+    // Among equal entries, match the completed appends first, because they must be in the log.
+    appends.sort_by_key(|(_, index)| calls[*index].end == OPEN);
+    let items = number_occurrences(appends.iter().map(|append| append.0));
+    *repeated = items.iter().any(|item| item >> 32 > 0);
+    let mut adds: Adds = items.into_iter().zip(appends.iter().map(|append| append.1)).collect();
     adds.sort_unstable();
-    let all = things(polls.last().iter().flat_map(|(_, seen)| seen.iter().copied()));
-    let never = |thing: &&u64| adds.binary_search_by_key(*thing, |add| add.0).is_err();
-    if let Some(thing) = all.iter().find(never) {
+    let longest = number_occurrences(polls.last().iter().flat_map(|(_, contents)| contents.iter().copied()));
+    let was_never_appended = |item: &&u64| adds.binary_search_by_key(*item, |add| add.0).is_err();
+    if let Some(item) = longest.iter().find(was_never_appended) {
         *repeated = false;
-        let first = polls.partition_point(|(_, seen)| !things(seen.iter().copied()).contains(thing));
-        return Err(Reason::of(vec![polls[first].0], vec![*thing as u32]));
+        let first = polls
+            .partition_point(|(_, contents)| !number_occurrences(contents.iter().copied()).contains(item));
+        return Err(DirectVerdict::proven_by(vec![polls[first].0], vec![*item as u32]));
     }
-    let mut order = Order::new(calls, &adds);
-    let mut shown = 0;
-    for same in polls.chunk_by(|a, b| a.1.len() == b.1.len()) {
-        let (first, seen) = same[0];
-        let new = &all[shown..seen.len()];
-        for thing in new {
-            order.next(&Stage::Added(&[*thing], first))?;
+    let mut order = GrowthOrder::new(calls, &adds);
+    let mut visible_len = 0;
+    for group in polls.chunk_by(|a, b| a.1.len() == b.1.len()) {
+        let (first, contents) = group[0];
+        let new = &longest[visible_len..contents.len()];
+        for item in new {
+            order.push(&Stage::Added { items: &[*item], first_read: first })?;
         }
-        shown = seen.len();
-        let group: Vec<usize> = same.iter().map(|poll| poll.0).collect();
-        order.next(&Stage::Seen(&group, new.first().copied()))?;
+        visible_len = contents.len();
+        let poll_calls: Vec<usize> = group.iter().map(|poll| poll.0).collect();
+        order.push(&Stage::Read { reads: &poll_calls, new_item: new.first().copied() })?;
     }
-    let mut shown = all;
-    shown.sort_unstable();
-    let unseen = adds.iter().filter(|(thing, _)| shown.binary_search(thing).is_err());
-    unseen.into_iter().try_for_each(|(thing, add)| order.fits(*add, *thing))
+    let mut visible = longest;
+    visible.sort_unstable();
+    let mut unseen = adds.iter().filter(|(item, _)| visible.binary_search(item).is_err());
+    unseen.try_for_each(|(item, add)| order.check_add(*add, *item))
 }

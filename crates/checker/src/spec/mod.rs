@@ -1,198 +1,225 @@
-//! Linearizability of any object, by what it does when only one client exists ([`Specification`]). Registers and texts have
-//! checkers of their own: [`crate::linear`].
+//! Linearizability of any object that has a sequential [`Specification`].
 //!
-//! - [`queue`], [`log`], [`set`], [`counter`], [`mutex`], [`accounts`]: objects;
-//! - [`live`]: the verdict while a history grows;
-//! - [`search`]: an order that explains the answers, looked for as the history goes on;
-//! - [`reads`]: the same without a search, where each read shows all that is there;
-//! - [`brute`]: every order, tried out;
-//! - [`witness`]: why there is none, with as few operations as will do.
+//! [`check`] is the entry point, [`witness::witness`] explains a violation, and [`live`] checks a growing
+//! history. The built-in specifications are [`queue`], [`log`], [`set`], [`counter`], [`mutex`] and
+//! [`accounts`]. Registers and strings have a faster checker in [`crate::linear`], which also defines the
+//! terms used here.
+//!
+//! A check first asks the specification for a [`DirectVerdict`], which many objects can give in polynomial
+//! time. If there is none, it runs the generic `search`. [`brute`] is the slow reference implementation.
 
 pub mod accounts;
 pub mod brute;
 pub mod counter;
+mod grow_only;
 pub mod live;
 pub mod log;
 pub mod mutex;
 pub mod queue;
-mod reads;
 mod search;
 pub mod set;
 pub mod witness;
 
 use crate::linear::{End, Verdict};
 
-/// When something ends that nobody knows the end of.
+pub use crate::compat::spec::*;
+
+/// The completion position of a pending operation.
 pub const OPEN: u32 = u32::MAX;
 
-/// An operation. A history has them by their beginnings.
+/// An operation on an object. A history lists its calls in invocation order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Call<A> {
-    /// Who.
+    /// The client process.
     pub process: u64,
-    /// When it began: a position such as a record's index, above 0. No two operations share one, but for those that one
-    /// request stands for (a drain is many dequeues): they have their turns in the order in which they stand.
+    /// The position of the invocation, which must be greater than 0.
+    ///
+    /// Calls share a position only if they are parts of one request, such as the dequeues of a drain. Such
+    /// calls are linearized in the order in which they are listed.
     pub begin: u32,
-    /// How it ended.
+    /// The outcome and the position of the completion.
     pub end: End,
-    /// What it did, with its answer if there is one.
+    /// The operation, including its result if it has one.
     pub action: A,
 }
 
-/// An operation that may have happened, as far as it is known at some position.
+/// A [`Call`] as it appears in a [`prefix`] of the history, where it is either successful or pending.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Known<A> {
-    /// Its index in the history.
+pub struct PrefixCall<A> {
+    /// The index of the call in the full history.
     pub call: usize,
-    /// When it began.
+    /// The position of the invocation.
     pub begin: u32,
-    /// When it was answered; [`OPEN`] if it was not: it may have happened, or may yet.
+    /// The position of the completion, or [`OPEN`] if the call is pending.
     pub end: u32,
-    /// What it did, with its answer if that is known.
+    /// The operation, including its result unless the call is pending.
     pub action: A,
 }
 
-/// What an object does when only one client exists.
+/// The sequential behavior of an object: what each operation does when there is no concurrency.
+///
+/// The four required methods define the object. Apart from [`Specification::repeats`], the provided methods
+/// only make checks faster or witnesses smaller.
 pub trait Specification {
-    /// An operation, with its answer if that is known.
+    /// An operation, including its result if that is known.
     type Action: Clone + Ord;
-    /// What the object holds.
+    /// The state of the object.
     type State: Clone + Ord;
 
-    /// What it holds at first.
+    /// Returns the initial state.
     fn initial(&self) -> Self::State;
 
-    /// Adds the states to which this may lead from here: none if it cannot happen here, or not with this answer.
+    /// Pushes every state that `action` can lead to from `state` onto `next`. Pushes nothing if the action or
+    /// its result is impossible in that state.
     fn apply(&self, state: &Self::State, action: &Self::Action, next: &mut Vec<Self::State>);
 
-    /// The same operation while nobody knows its answer; nothing if it cannot matter then.
+    /// Returns the pending form of `action`, without its result. Returns `None` if the pending operation
+    /// cannot affect the verdict, as for a read.
     fn unanswered(&self, action: &Self::Action) -> Option<Self::Action>;
 
-    /// Whether it changes nothing.
+    /// Returns whether `action` is read-only.
     fn observes(&self, action: &Self::Action) -> bool;
 
-    /// Whether it may have any number of turns as long as it is not answered.
+    /// Returns whether a pending `action` can take effect any number of times, as a drain can.
     fn repeats(&self, _action: &Self::Action) -> bool {
         false
     }
 
-    /// Leaves out operations that were not answered and can explain nothing.
-    fn prune(&self, _calls: &mut Vec<Known<Self::Action>>) {}
+    /// Removes pending calls that cannot help to linearize the others.
+    fn prune(&self, _calls: &mut Vec<PrefixCall<Self::Action>>) {}
 
-    /// What can be said without a search.
-    fn direct(&self, _calls: &[Known<Self::Action>]) -> Direct {
-        Direct::Unclear
+    /// Tries to decide linearizability without a search.
+    fn direct(&self, _calls: &[PrefixCall<Self::Action>]) -> DirectVerdict {
+        DirectVerdict::Unclear
     }
 
-    /// What may be left out together: if an order explains all operations, then one explains those that stay.
-    fn parts(&self, calls: &[Known<Self::Action>]) -> Vec<Part> {
-        calls.iter().map(|call| if self.observes(&call.action) { Part::Alone } else { Part::Stays }).collect()
+    /// Returns the [`RemovalGroup`] of each call, for shrinking a witness. Removing a group from a
+    /// linearizable history must leave it linearizable.
+    fn parts(&self, calls: &[PrefixCall<Self::Action>]) -> Vec<RemovalGroup> {
+        calls
+            .iter()
+            .map(|call| if self.observes(&call.action) { RemovalGroup::Alone } else { RemovalGroup::Stays })
+            .collect()
     }
 
-    /// These operations by themselves, as a history that an order explains if one explains them all; what has to be there
-    /// besides comes behind them.
-    fn alone(&self, calls: &[Known<Self::Action>], reason: &Reason) -> Vec<Known<Self::Action>> {
-        reason.calls.iter().map(|call| calls[*call].clone()).collect()
+    /// Turns a conflict into a self-contained history that is linearizable if `calls` is. The conflict's
+    /// calls come first, in order, followed by any others that the history needs.
+    fn alone(
+        &self,
+        calls: &[PrefixCall<Self::Action>],
+        conflict: &Conflict,
+    ) -> Vec<PrefixCall<Self::Action>> {
+        conflict.calls.iter().map(|call| calls[*call].clone()).collect()
     }
 }
 
-/// What can be said without a search.
+/// The result of [`Specification::direct`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Direct {
-    /// An order explains everything.
+pub enum DirectVerdict {
+    /// The history is linearizable.
     Fine,
-    /// None does.
-    Wrong(Reason),
-    /// It takes a search.
+    /// The history is not linearizable.
+    Wrong(Conflict),
+    /// Only a search can decide.
     Unclear,
 }
 
-/// Why no order explains a history.
+/// The calls that make a history non-linearizable.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reason {
-    /// Operations that contradict each other, by their indices.
+pub struct Conflict {
+    /// The indexes of the conflicting calls.
     pub calls: Vec<usize>,
-    /// Whether these are all that is needed; otherwise they are the ones to look at first.
+    /// Whether `calls` alone proves the violation. If not, they are where shrinking starts.
     pub enough: bool,
-    /// The elements that it is about, where reads have many.
+    /// For reads that return many elements, the elements that matter.
     pub elements: Vec<u32>,
-    /// One of the operations that stands for all before it: the object held what it saw.
+    /// A read among `calls` that summarizes the earlier history: the object held what it returned.
     pub start: Option<usize>,
 }
 
-impl Reason {
-    /// These operations contradict each other in what they say of these elements.
-    fn of(calls: Vec<usize>, elements: Vec<u32>) -> Direct {
-        Direct::Wrong(Self { calls, enough: true, elements, start: None })
+impl DirectVerdict {
+    /// A violation that `calls` prove on their own, considering only `elements`.
+    fn proven_by(calls: Vec<usize>, elements: Vec<u32>) -> Self {
+        Self::Wrong(Conflict { calls, enough: true, elements, start: None })
     }
 
-    /// What contradicts what is to be found out, and these are worth a look.
-    fn near(calls: Vec<usize>) -> Direct {
-        Direct::Wrong(Self { calls, ..Self::default() })
+    /// A violation that probably involves `calls`, but whose witness has yet to be found.
+    fn involving(calls: Vec<usize>) -> Self {
+        Self::Wrong(Conflict { calls, ..Conflict::default() })
     }
 }
 
-/// With what an operation may be left out.
+/// How a call may be removed while a witness is shrunk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Part {
-    /// By itself.
+pub enum RemovalGroup {
+    /// The call can be removed on its own.
     Alone,
-    /// With all others of this number.
+    /// The call can be removed only together with all calls that have the same number.
     Of(u64),
-    /// Never.
+    /// The call cannot be removed.
     Stays,
-    /// Never; and it is only worth telling where fewer operations would do without it.
+    /// The call cannot be removed, but the witness shows it only if omitting it would make other calls look
+    /// unnecessary.
     Helps,
 }
 
-/// What is known just after a position.
+/// Returns the history up to and including `position`. Failed calls are dropped, and calls that complete
+/// later become pending.
 #[must_use]
-pub fn known<S: Specification>(spec: &S, calls: &[Call<S::Action>], at: u32) -> Vec<Known<S::Action>> {
-    let one = |(call, it): (usize, &Call<S::Action>)| {
-        let (end, action) = match it.end {
-            End::Done(end) if end <= at => (end, it.action.clone()),
-            End::Failed(end) if end <= at => return None,
-            _ => (OPEN, spec.unanswered(&it.action)?),
+pub fn prefix<S: Specification>(
+    spec: &S,
+    calls: &[Call<S::Action>],
+    position: u32,
+) -> Vec<PrefixCall<S::Action>> {
+    let as_of = |(call, original): (usize, &Call<S::Action>)| {
+        let (end, action) = match original.end {
+            End::Done(end) if end <= position => (end, original.action.clone()),
+            End::Failed(end) if end <= position => return None,
+            _ => (OPEN, spec.unanswered(&original.action)?),
         };
-        (it.begin <= at).then_some(Known { call, begin: it.begin, end, action })
+        (original.begin <= position).then_some(PrefixCall { call, begin: original.begin, end, action })
     };
-    calls.iter().enumerate().filter_map(one).collect()
+    calls.iter().enumerate().filter_map(as_of).collect()
 }
 
-/// Whether some order explains these: if not, no end before this position is the first to be inexplicable. Nothing if the steps
-/// did not do.
-fn explicable<S: Specification>(spec: &S, calls: &[Known<S::Action>], steps: u64) -> Option<Result<(), u32>> {
+/// Checks one prefix. `Err(position)` means that it is not linearizable and that no completion before
+/// `position` is the first violation. `None` means that the budget ran out.
+fn linearizable<S: Specification>(
+    spec: &S,
+    calls: &[PrefixCall<S::Action>],
+    budget: u64,
+) -> Option<Result<(), u32>> {
     match spec.direct(calls) {
-        Direct::Fine => Some(Ok(())),
-        Direct::Wrong(_) => Some(Err(0)),
-        Direct::Unclear => {
+        DirectVerdict::Fine => Some(Ok(())),
+        DirectVerdict::Wrong(_) => Some(Err(0)),
+        DirectVerdict::Unclear => {
             let mut calls = calls.to_vec();
             spec.prune(&mut calls);
-            search::explicable(spec, &calls, steps)
+            search::linearizable(spec, &calls, budget)
         }
     }
 }
 
-/// Checks the operations on one object. The steps are those of each search, never time: the same question has the same
-/// answer on every machine.
+/// Checks whether the calls on one object are linearizable. `budget` limits the steps of each search, and
+/// locating a violation takes a logarithmic number of searches.
 #[must_use]
-pub fn check<S: Specification>(spec: &S, calls: &[Call<S::Action>], steps: u64) -> Verdict {
-    let until = |at| explicable(spec, &known(spec, calls, at), steps);
-    let from = match until(OPEN - 1) {
+pub fn check<S: Specification>(spec: &S, calls: &[Call<S::Action>], budget: u64) -> Verdict {
+    let check_prefix = |position| linearizable(spec, &prefix(spec, calls, position), budget);
+    let from = match check_prefix(OPEN - 1) {
         Some(Ok(())) => return Verdict::Linearizable,
         None => return Verdict::Undecided,
         Some(Err(from)) => from,
     };
-    let ends = calls.iter().enumerate().filter_map(|(op, call)| Some((call.end.at()?, op)));
-    let mut ends: Vec<(u32, usize)> = ends.filter(|(at, _)| *at >= from).collect();
+    let ends = calls.iter().enumerate().filter_map(|(op, call)| Some((call.end.position()?, op)));
+    let mut ends: Vec<(u32, usize)> = ends.filter(|(position, _)| *position >= from).collect();
     ends.sort_unstable();
-    // By doubling, then by halving: the last one is inexplicable.
-    let fine = |(at, _): &(u32, usize)| !matches!(until(*at), Some(Err(_)));
-    let (mut less, mut size) = (0, 1);
-    while size < ends.len() && fine(&ends[size - 1]) {
-        (less, size) = (size, size * 2);
+    // Find the shortest violating prefix by exponential and then binary search.
+    let prefix_is_fine = |(position, _): &(u32, usize)| !matches!(check_prefix(*position), Some(Err(_)));
+    let (mut low, mut high) = (0, 1);
+    while high < ends.len() && prefix_is_fine(&ends[high - 1]) {
+        (low, high) = (high, high * 2);
     }
-    let size = size.min(ends.len());
-    let first = less + ends[less..size].partition_point(fine);
+    let high = high.min(ends.len());
+    let first = low + ends[low..high].partition_point(prefix_is_fine);
     ends.get(first).or(ends.last()).map_or(Verdict::Undecided, |(_, op)| Verdict::Violated { op: *op })
 }

@@ -1,25 +1,25 @@
-//! A lock that one owner holds at a time: who holds it cannot acquire it again, and nobody else can release it.
+//! A non-reentrant lock: it has at most one owner, and only that owner can release it.
 
 use std::collections::BTreeMap;
 
-use super::{Known, OPEN, Part, Specification};
+use super::{OPEN, PrefixCall, RemovalGroup, Specification};
 
-/// A lock.
+/// The specification of a lock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mutex;
 
-/// What is done with a lock, and by whom.
+/// An operation on a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// This owner gets it.
+    /// This owner acquires the lock.
     Acquire(u64),
-    /// This owner gives it back.
+    /// This owner releases the lock.
     Release(u64),
 }
 
 impl Specification for Mutex {
     type Action = Action;
-    /// Who holds it.
+    /// The current owner.
     type State = Option<u64>;
 
     fn initial(&self) -> Option<u64> {
@@ -42,35 +42,37 @@ impl Specification for Mutex {
         false
     }
 
-    fn prune(&self, calls: &mut Vec<Known<Action>>) {
-        // Whoever may have got it and never gave it back would only be in the way.
-        let mut released = BTreeMap::new();
+    fn prune(&self, calls: &mut Vec<PrefixCall<Action>>) {
+        // A pending acquire without a later release can only block others, so assume that it did not happen.
+        let mut last_release = BTreeMap::new();
         for call in calls.iter() {
             if let Action::Release(owner) = call.action {
-                let last = released.entry(owner).or_insert(0);
+                let last = last_release.entry(owner).or_insert(0);
                 *last = call.end.max(*last);
             }
         }
         calls.retain(|call| match call.action {
             Action::Acquire(owner) => {
-                call.end != OPEN || released.get(&owner).is_some_and(|last| *last > call.begin)
+                call.end != OPEN || last_release.get(&owner).is_some_and(|last| *last > call.begin)
             }
             Action::Release(_) => true,
         });
     }
 
-    /// What an owner does from getting it until getting it again.
-    fn parts(&self, calls: &[Known<Action>]) -> Vec<Part> {
-        let mut turns: BTreeMap<u64, u64> = BTreeMap::new();
-        let mut count = 0;
-        let mut part = |call: &Known<Action>| match call.action {
+    /// Groups each acquire with its owner's releases up to that owner's next acquire.
+    fn parts(&self, calls: &[PrefixCall<Action>]) -> Vec<RemovalGroup> {
+        let mut current_group: BTreeMap<u64, u64> = BTreeMap::new();
+        let mut group_count = 0;
+        let mut group_of = |call: &PrefixCall<Action>| match call.action {
             Action::Acquire(owner) => {
-                count += 1;
-                turns.insert(owner, count);
-                Part::Of(count)
+                group_count += 1;
+                current_group.insert(owner, group_count);
+                RemovalGroup::Of(group_count)
             }
-            Action::Release(owner) => turns.get(&owner).map_or(Part::Alone, |turn| Part::Of(*turn)),
+            Action::Release(owner) => {
+                current_group.get(&owner).map_or(RemovalGroup::Alone, |group| RemovalGroup::Of(*group))
+            }
         };
-        calls.iter().map(&mut part).collect()
+        calls.iter().map(&mut group_of).collect()
     }
 }

@@ -1,282 +1,337 @@
-//! A search that goes along with the history (Lowe, "Testing for linearizability", 2017). It knows what the object may hold
-//! just now and which open operations have had their turns in it. Where an operation ends, it must have had its turn: only
-//! then others are let go before it. All that came before is forgotten.
+//! Just-in-time linearization (Lowe, "Testing for linearizability", 2017).
 //!
-//! What keeps it small, each of them without effect on the verdict:
+//! The search walks through the history once and maintains a set of *configurations*. Each is a possible
+//! state of the object, together with the operations in flight that have already been linearized. Work
+//! happens only at a completion: the completing operation must be linearized by then, possibly after others
+//! that are in flight. The history is linearizable if some configuration survives to the end.
 //!
-//! - An operation that only observes has its turn as soon as it fits.
-//! - Of operations that were not answered and do the same, only the number that had their turns counts. What all
-//!   possibilities have in common is forgotten.
-//! - At first only the few possibilities that took the fewest turns are followed, above all of operations that were not answered;
-//!   then more and more of them. Only where none
-//!   had to be left out does the end of all mean that there is no order.
+//! These reductions keep the set small without changing the verdict:
+//!
+//! - A read-only operation is linearized as soon as its result matches the state.
+//! - Pending operations with equal actions form a *class*, and a configuration only counts how many of each
+//!   class it has used. Uses that all configurations share are discarded.
+//! - The first pass keeps only a few configurations, preferring those that linearize the fewest operations,
+//!   especially pending ones. If it fails, the pass is repeated with a greater *width*. A failure proves a
+//!   violation only if no configuration was dropped.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use super::{Known, OPEN, Specification};
+use super::{OPEN, PrefixCall, Specification};
 
-/// How many times more possibilities are followed next time; it begins with one.
-const MORE: usize = 16;
-/// Possibilities that are kept at most: some hundred megabytes.
-const MOST: usize = 1 << 20;
-/// What a turn costs, in steps: as much time as so many steps of the search for registers.
-const TURN: u64 = 25;
-/// So many times the possibilities that are followed may be looked at for one end.
-const AROUND: usize = 64;
+/// The factor by which the width grows from one pass to the next, starting from 1.
+const WIDTH_GROWTH: usize = 16;
+/// The maximum number of configurations, which take a few hundred megabytes.
+const MAX_WIDTH: usize = 1 << 20;
+/// One transition takes about as long as this many steps of the register search.
+const STEPS_PER_TRANSITION: u64 = 25;
+/// One completion may visit this many times `width` intermediate configurations.
+const VISITS_PER_WIDTH: usize = 64;
 
-/// What may be: the object's state, and who has had a turn in it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Maybe<S> {
+struct Config<S> {
     state: S,
-    /// Open operations that will be answered.
-    had: Vec<u32>,
-    /// Kinds of operations that will not be, and how many of each.
-    used: Vec<(u32, u32)>,
+    /// The operations in flight that have been linearized, sorted. Excludes pending operations.
+    linearized: Vec<u32>,
+    /// The pending operations that have been linearized, sorted by class.
+    pending_used: Vec<ClassUsage>,
 }
 
-/// How a pass through the history ended.
-enum Came {
-    Through,
-    /// No order explains what ended until this position.
-    Nowhere(u32),
-    /// Nowhere, but possibilities were left out.
-    Cut,
-    Spent,
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct ClassUsage {
+    class: u32,
+    count: u32,
+}
+
+/// The invocation or completion of a call.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Event {
+    position: u32,
+    call: u32,
+    is_completion: bool,
+}
+
+enum PassResult {
+    Linearizable,
+    /// The prefix that ends at this position is not linearizable.
+    Violated(u32),
+    /// No configuration survived, but some had been dropped to stay within the width.
+    Truncated,
+    OutOfBudget,
 }
 
 struct Search<'a, S: Specification> {
     spec: &'a S,
-    calls: &'a [Known<S::Action>],
-    /// Kind of each operation that was not answered.
-    kinds: Vec<u32>,
-    /// An operation of each kind.
-    samples: Vec<u32>,
-    /// Answered operations that are open, and those of them that only observe.
+    calls: &'a [PrefixCall<S::Action>],
+    /// The class of each pending operation.
+    classes: Vec<u32>,
+    /// One operation of each class.
+    representatives: Vec<u32>,
+    /// The operations in flight that will complete.
     open: Vec<u32>,
-    watching: Vec<u32>,
-    /// Of each kind, how many have begun that are not forgotten; and the kinds that have any.
-    begun: Vec<u32>,
-    useful: Vec<u32>,
-    steps: u64,
+    /// The read-only operations in `open`.
+    open_reads: Vec<u32>,
+    /// For each class, the number of operations that were invoked and have not been discarded.
+    pending_counts: Vec<u32>,
+    /// The classes with a nonzero count.
+    available_classes: Vec<u32>,
+    budget: u64,
 }
 
-/// Whether some order explains these, or until which position none does; nothing if so many steps did not do.
-pub(super) fn explicable<S: Specification>(
+/// Returns whether `calls` is linearizable. `Err` holds the position at which it stops being so, and `None`
+/// means that the budget ran out.
+pub(super) fn linearizable<S: Specification>(
     spec: &S,
-    calls: &[Known<S::Action>],
-    steps: u64,
+    calls: &[PrefixCall<S::Action>],
+    budget: u64,
 ) -> Option<Result<(), u32>> {
-    let mut kinds = vec![0; calls.len()];
-    let mut samples = Vec::new();
-    let mut known = BTreeMap::new();
-    for (at, call) in calls.iter().enumerate().filter(|(_, call)| call.end == OPEN) {
-        kinds[at] = *known.entry(&call.action).or_insert_with(|| {
-            samples.push(at as u32);
-            samples.len() as u32 - 1
+    let mut classes = vec![0; calls.len()];
+    let mut representatives = Vec::new();
+    let mut class_by_action = BTreeMap::new();
+    for (index, call) in calls.iter().enumerate().filter(|(_, call)| call.end == OPEN) {
+        classes[index] = *class_by_action.entry(&call.action).or_insert_with(|| {
+            representatives.push(index as u32);
+            representatives.len() as u32 - 1
         });
     }
     let mut search = Search {
         spec,
         calls,
-        kinds,
-        begun: vec![0; samples.len()],
-        samples,
+        classes,
+        pending_counts: vec![0; representatives.len()],
+        representatives,
         open: Vec::new(),
-        watching: Vec::new(),
-        useful: Vec::new(),
-        steps,
+        open_reads: Vec::new(),
+        available_classes: Vec::new(),
+        budget,
     };
     let mut width = 1;
-    while width <= MOST {
-        match search.pass(width) {
-            Came::Through => return Some(Ok(())),
-            Came::Nowhere(from) => return Some(Err(from)),
-            Came::Cut => width *= MORE,
-            Came::Spent => return None,
+    while width <= MAX_WIDTH {
+        match search.run_pass(width) {
+            PassResult::Linearizable => return Some(Ok(())),
+            PassResult::Violated(from) => return Some(Err(from)),
+            PassResult::Truncated => width *= WIDTH_GROWTH,
+            PassResult::OutOfBudget => return None,
         }
     }
     None
 }
 
-/// Leaves out what is like another possibility, but for more turns of operations that were not answered.
-fn without_more<S: Clone + Ord>(all: BTreeSet<Maybe<S>>) -> Vec<Maybe<S>> {
-    let mut kept: Vec<Maybe<S>> = Vec::with_capacity(all.len());
-    let mut alike = 0;
-    for maybe in all {
-        if kept.get(alike).is_none_or(|first| first.state != maybe.state || first.had != maybe.had) {
-            alike = kept.len();
+/// Drops each configuration that differs from an earlier one only by having used more pending operations.
+fn remove_dominated<S: Clone + Ord>(configs: BTreeSet<Config<S>>) -> Vec<Config<S>> {
+    let mut kept: Vec<Config<S>> = Vec::with_capacity(configs.len());
+    let mut group_start = 0;
+    for config in configs {
+        if kept
+            .get(group_start)
+            .is_none_or(|first| first.state != config.state || first.linearized != config.linearized)
+        {
+            group_start = kept.len();
         }
-        let has = |(kind, count): &(u32, u32)| {
-            maybe.used.binary_search_by_key(kind, |used| used.0).is_ok_and(|at| maybe.used[at].1 >= *count)
+        let uses_at_least = |ClassUsage { class, count }: &ClassUsage| {
+            config
+                .pending_used
+                .binary_search_by_key(class, |usage| usage.class)
+                .is_ok_and(|index| config.pending_used[index].count >= *count)
         };
-        if !kept[alike..].iter().any(|less| less.used.iter().all(has)) {
-            kept.push(maybe);
+        if !kept[group_start..].iter().any(|other| other.pending_used.iter().all(uses_at_least)) {
+            kept.push(config);
         }
     }
     kept
 }
 
 impl<S: Specification> Search<'_, S> {
-    fn pass(&mut self, width: usize) -> Came {
-        (self.open, self.watching, self.useful) = (Vec::new(), Vec::new(), Vec::new());
-        self.begun.fill(0);
-        let begins = self.calls.iter().zip(0u32..).map(|(call, at)| (call.begin, at, false));
-        let ends = self.calls.iter().zip(0u32..).filter(|(call, _)| call.end != OPEN);
-        let mut events: Vec<(u32, u32, bool)> =
-            begins.chain(ends.map(|(call, at)| (call.end, at, true))).collect();
+    fn run_pass(&mut self, width: usize) -> PassResult {
+        self.open.clear();
+        self.open_reads.clear();
+        self.available_classes.clear();
+        self.pending_counts.fill(0);
+        let mut events = Vec::with_capacity(2 * self.calls.len());
+        for (PrefixCall { begin, end, .. }, call) in self.calls.iter().zip(0u32..) {
+            events.push(Event { position: *begin, call, is_completion: false });
+            if *end != OPEN {
+                events.push(Event { position: *end, call, is_completion: true });
+            }
+        }
         events.sort_unstable();
-        let mut all = vec![Maybe { state: self.spec.initial(), had: Vec::new(), used: Vec::new() }];
-        let mut cut = false;
-        for (position, call, ends) in events {
-            if !ends {
-                self.begin(call, &mut all);
+        let mut configs =
+            vec![Config { state: self.spec.initial(), linearized: Vec::new(), pending_used: Vec::new() }];
+        let mut truncated = false;
+        for Event { position, call, is_completion } in events {
+            if !is_completion {
+                self.invoke(call, &mut configs);
                 continue;
             }
-            let Some(next) = self.end(call, all, width, &mut cut) else { return Came::Spent };
+            let Some(next) = self.complete(call, configs, width, &mut truncated) else {
+                return PassResult::OutOfBudget;
+            };
             if next.is_empty() {
-                return if cut { Came::Cut } else { Came::Nowhere(position) };
+                return if truncated { PassResult::Truncated } else { PassResult::Violated(position) };
             }
-            all = next;
+            configs = next;
             self.open.retain(|open| *open != call);
-            self.watching.retain(|open| *open != call);
-            self.forget(&mut all);
+            self.open_reads.retain(|open| *open != call);
+            self.discard_common_pending(&mut configs);
         }
-        Came::Through
+        PassResult::Linearizable
     }
 
-    fn begin(&mut self, call: u32, all: &mut [Maybe<S::State>]) {
-        let Known { end, action, .. } = &self.calls[call as usize];
+    fn invoke(&mut self, call: u32, configs: &mut [Config<S::State>]) {
+        let PrefixCall { end, action, .. } = &self.calls[call as usize];
         if *end == OPEN {
-            let kind = self.kinds[call as usize];
-            self.begun[kind as usize] += 1;
-            if self.begun[kind as usize] == 1 {
-                self.useful.push(kind);
+            let class = self.classes[call as usize];
+            self.pending_counts[class as usize] += 1;
+            if self.pending_counts[class as usize] == 1 {
+                self.available_classes.push(class);
             }
             return;
         }
         self.open.push(call);
         if self.spec.observes(action) {
-            self.watching.push(call);
-            for maybe in all {
-                self.look(maybe);
+            self.open_reads.push(call);
+            for config in configs {
+                self.linearize_reads(config);
             }
         }
     }
 
-    /// Lets all have their turns that only observe, and fit.
-    fn look(&self, maybe: &mut Maybe<S::State>) {
-        for call in &self.watching {
-            if let Err(place) = maybe.had.binary_search(call)
-                && self.may(*call, maybe)
+    /// Linearizes every open read-only operation whose result matches the state.
+    fn linearize_reads(&self, config: &mut Config<S::State>) {
+        for call in &self.open_reads {
+            if let Err(index) = config.linearized.binary_search(call)
+                && self.is_next_in_request(*call, config)
             {
-                let mut same = Vec::new();
-                self.spec.apply(&maybe.state, &self.calls[*call as usize].action, &mut same);
-                if !same.is_empty() {
-                    maybe.had.insert(place, *call);
+                let mut next_states = Vec::new();
+                self.spec.apply(&config.state, &self.calls[*call as usize].action, &mut next_states);
+                if !next_states.is_empty() {
+                    config.linearized.insert(index, *call);
                 }
             }
         }
     }
 
-    /// Whether nothing of the same request has to come before it.
-    fn may(&self, call: u32, maybe: &Maybe<S::State>) -> bool {
+    /// Returns whether the preceding call of the same request, if any, has been linearized.
+    fn is_next_in_request(&self, call: u32, config: &Config<S::State>) -> bool {
         let Some(before) = call.checked_sub(1) else { return true };
-        let same = self.calls[before as usize].begin == self.calls[call as usize].begin;
-        !same || !self.open.contains(&before) || maybe.had.binary_search(&before).is_ok()
+        let same_request = self.calls[before as usize].begin == self.calls[call as usize].begin;
+        !same_request || !self.open.contains(&before) || config.linearized.binary_search(&before).is_ok()
     }
 
-    /// What may be once this has ended: it had its turn. Nothing if the steps do not do.
-    fn end(
+    /// Returns the configurations in which `call` has been linearized, or `None` if the budget runs out. Sets
+    /// `truncated` if the breadth-first search stops early.
+    fn complete(
         &mut self,
         call: u32,
-        all: Vec<Maybe<S::State>>,
+        configs: Vec<Config<S::State>>,
         width: usize,
-        cut: &mut bool,
-    ) -> Option<Vec<Maybe<S::State>>> {
-        let (mut found, mut seen) = (BTreeSet::new(), BTreeSet::new());
-        // What took a turn that nobody may have had comes last.
-        let (mut queue, mut doubtful) = (VecDeque::new(), VecDeque::new());
-        for mut maybe in all {
-            match maybe.had.binary_search(&call) {
-                Ok(place) => {
-                    maybe.had.remove(place);
-                    found.insert(maybe);
+        truncated: &mut bool,
+    ) -> Option<Vec<Config<S::State>>> {
+        let mut survivors = BTreeSet::new();
+        let mut visited = BTreeSet::new();
+        // Configurations that just used a pending operation are deferred until the others are exhausted.
+        let (mut queue, mut deferred) = (VecDeque::new(), VecDeque::new());
+        for mut config in configs {
+            match config.linearized.binary_search(&call) {
+                Ok(index) => {
+                    config.linearized.remove(index);
+                    survivors.insert(config);
                 }
-                Err(_) => queue.push_back(maybe),
+                Err(_) => queue.push_back(config),
             }
         }
         let mut next = Vec::new();
-        while let Some(maybe) = queue.pop_front().or_else(|| doubtful.pop_front()) {
-            if found.len() >= width || seen.len() >= width.saturating_mul(AROUND).min(MOST) {
-                *cut = true;
+        while let Some(config) = queue.pop_front().or_else(|| deferred.pop_front()) {
+            if survivors.len() >= width
+                || visited.len() >= width.saturating_mul(VISITS_PER_WIDTH).min(MAX_WIDTH)
+            {
+                *truncated = true;
                 break;
             }
-            let others = self.open.iter().filter(|open| **open != call && !self.watching.contains(open));
-            let answered = core::iter::once(&call).chain(others).map(|open| (*open, None));
-            let unknown = self.useful.iter().map(|kind| (self.samples[*kind as usize], Some(*kind)));
-            for (turn, kind) in answered.chain(unknown) {
-                let action = &self.calls[turn as usize].action;
-                let used = kind.map(|kind| maybe.used.binary_search_by_key(&kind, |used| used.0));
-                let allowed = match (kind, used) {
+            // Try `call` first, then the other open updates, then one pending operation of each class.
+            let others = self.open.iter().filter(|open| **open != call && !self.open_reads.contains(open));
+            let completing = core::iter::once(&call).chain(others).map(|open| (*open, None));
+            let pending = self
+                .available_classes
+                .iter()
+                .map(|class| (self.representatives[*class as usize], Some(*class)));
+            for (candidate, class) in completing.chain(pending) {
+                let action = &self.calls[candidate as usize].action;
+                let usage =
+                    class.map(|class| config.pending_used.binary_search_by_key(&class, |usage| usage.class));
+                let allowed = match (class, usage) {
                     (Some(_), _) if self.spec.repeats(action) => true,
-                    (Some(kind), Some(Ok(at))) => maybe.used[at].1 < self.begun[kind as usize],
+                    (Some(class), Some(Ok(index))) => {
+                        config.pending_used[index].count < self.pending_counts[class as usize]
+                    }
                     (Some(_), _) => true,
-                    (None, _) => maybe.had.binary_search(&turn).is_err() && self.may(turn, &maybe),
+                    (None, _) => {
+                        config.linearized.binary_search(&candidate).is_err()
+                            && self.is_next_in_request(candidate, &config)
+                    }
                 };
                 if !allowed {
                     continue;
                 }
-                self.steps = self.steps.checked_sub(TURN)?;
-                self.spec.apply(&maybe.state, action, &mut next);
+                self.budget = self.budget.checked_sub(STEPS_PER_TRANSITION)?;
+                self.spec.apply(&config.state, action, &mut next);
                 for state in next.drain(..) {
-                    // What was not answered and changes nothing need not have happened.
-                    if kind.is_some() && state == maybe.state {
+                    // A pending operation that would change nothing can stay pending.
+                    if class.is_some() && state == config.state {
                         continue;
                     }
-                    let mut after = Maybe { state, had: maybe.had.clone(), used: maybe.used.clone() };
-                    match (kind, used) {
+                    let mut after = Config {
+                        state,
+                        linearized: config.linearized.clone(),
+                        pending_used: config.pending_used.clone(),
+                    };
+                    match (class, usage) {
                         (Some(_), _) if self.spec.repeats(action) => {}
-                        (Some(_), Some(Ok(at))) => after.used[at].1 += 1,
-                        (Some(kind), Some(Err(at))) => after.used.insert(at, (kind, 1)),
+                        (Some(_), Some(Ok(index))) => after.pending_used[index].count += 1,
+                        (Some(class), Some(Err(index))) => {
+                            after.pending_used.insert(index, ClassUsage { class, count: 1 })
+                        }
                         _ => {
-                            if let Err(place) = after.had.binary_search(&turn) {
-                                after.had.insert(place, turn);
+                            if let Err(index) = after.linearized.binary_search(&candidate) {
+                                after.linearized.insert(index, candidate);
                             }
                         }
                     }
-                    self.look(&mut after);
-                    if let Ok(place) = after.had.binary_search(&call) {
-                        after.had.remove(place);
-                        found.insert(after);
-                    } else if seen.insert(after.clone()) {
-                        if kind.is_some() { doubtful.push_back(after) } else { queue.push_back(after) }
+                    self.linearize_reads(&mut after);
+                    if let Ok(index) = after.linearized.binary_search(&call) {
+                        after.linearized.remove(index);
+                        survivors.insert(after);
+                    } else if visited.insert(after.clone()) {
+                        if class.is_some() { deferred.push_back(after) } else { queue.push_back(after) }
                     }
                 }
             }
         }
-        Some(without_more(found))
+        Some(remove_dominated(survivors))
     }
 
-    /// Forgets operations of which all possibilities say that they had their turns.
-    fn forget(&mut self, all: &mut [Maybe<S::State>]) {
-        let Some(first) = all.first() else { return };
-        for (kind, _) in first.used.clone() {
-            let used = |maybe: &Maybe<S::State>| {
-                maybe.used.binary_search_by_key(&kind, |used| used.0).map_or(0, |at| maybe.used[at].1)
+    /// Discards the pending operations that every configuration has used.
+    fn discard_common_pending(&mut self, configs: &mut [Config<S::State>]) {
+        let Some(first) = configs.first() else { return };
+        for ClassUsage { class, .. } in first.pending_used.clone() {
+            let usage = |config: &Config<S::State>| {
+                config
+                    .pending_used
+                    .binary_search_by_key(&class, |usage| usage.class)
+                    .map_or(0, |index| config.pending_used[index].count)
             };
-            let least = all.iter().map(used).min().unwrap_or(0);
-            if least == 0 {
+            let min_used = configs.iter().map(usage).min().unwrap_or(0);
+            if min_used == 0 {
                 continue;
             }
-            self.begun[kind as usize] -= least;
-            if self.begun[kind as usize] == 0 {
-                self.useful.retain(|other| *other != kind);
+            self.pending_counts[class as usize] -= min_used;
+            if self.pending_counts[class as usize] == 0 {
+                self.available_classes.retain(|other| *other != class);
             }
-            for maybe in all.iter_mut() {
-                if let Ok(at) = maybe.used.binary_search_by_key(&kind, |used| used.0) {
-                    maybe.used[at].1 -= least;
-                    if maybe.used[at].1 == 0 {
-                        maybe.used.remove(at);
+            for config in configs.iter_mut() {
+                if let Ok(index) = config.pending_used.binary_search_by_key(&class, |usage| usage.class) {
+                    config.pending_used[index].count -= min_used;
+                    if config.pending_used[index].count == 0 {
+                        config.pending_used.remove(index);
                     }
                 }
             }

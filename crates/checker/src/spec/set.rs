@@ -1,23 +1,25 @@
-//! A set to which elements are added; a read shows all of them. No search is needed ([`super::reads`]) unless elements are
-//! removed as well.
+//! A set whose reads return all elements.
+//!
+//! Without removes, the `grow_only` check decides linearizability. With removes, a quick test finds obvious
+//! violations, and the search decides the rest.
 
 use std::sync::Arc;
 
-use super::reads::{Adds, Order, Stage, alone};
-use super::{Direct, Known, Reason, Specification};
+use super::grow_only::{Adds, GrowthOrder, Stage, isolate};
+use super::{Conflict, DirectVerdict, PrefixCall, Specification};
 
-/// A set.
+/// The specification of a set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Set;
 
-/// What is done with a set. Elements are numbers that the caller gives out.
+/// An operation on a set. Elements are IDs that the caller assigns.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// Adds an element, whether it is there or not.
+    /// Adds this element. Does nothing if it is present.
     Add(u32),
-    /// Takes one out, whether it is there or not.
+    /// Removes this element. Does nothing if it is absent.
     Remove(u32),
-    /// Sees these, in the order of their numbers. One that is there twice is wrong.
+    /// A read that returned these elements, which must be sorted. A duplicate is a violation.
     Read(Arc<[u32]>),
 }
 
@@ -32,14 +34,16 @@ impl Specification for Set {
     fn apply(&self, state: &Vec<u32>, action: &Action, next: &mut Vec<Vec<u32>>) {
         match action {
             Action::Add(element) => {
-                let mut more = state.clone();
-                if let Err(place) = more.binary_search(element) {
-                    more.insert(place, *element);
+                let mut elements = state.clone();
+                if let Err(index) = elements.binary_search(element) {
+                    elements.insert(index, *element);
                 }
-                next.push(more);
+                next.push(elements);
             }
-            Action::Remove(element) => next.push(state.iter().copied().filter(|it| it != element).collect()),
-            Action::Read(seen) => next.extend((state[..] == **seen).then(|| state.clone())),
+            Action::Remove(element) => {
+                next.push(state.iter().copied().filter(|other| other != element).collect())
+            }
+            Action::Read(contents) => next.extend((state[..] == **contents).then(|| state.clone())),
         }
     }
 
@@ -51,121 +55,131 @@ impl Specification for Set {
         matches!(action, Action::Read(_))
     }
 
-    fn direct(&self, calls: &[Known<Action>]) -> Direct {
+    fn direct(&self, calls: &[PrefixCall<Action>]) -> DirectVerdict {
         if calls.iter().any(|call| matches!(call.action, Action::Remove(_))) {
-            return comes_and_goes(calls).err().unwrap_or(Direct::Unclear);
+            return check_with_removes(calls).err().unwrap_or(DirectVerdict::Unclear);
         }
-        order(calls).err().unwrap_or(Direct::Fine)
+        check_grow_only(calls).err().unwrap_or(DirectVerdict::Fine)
     }
 
-    fn alone(&self, calls: &[Known<Action>], reason: &Reason) -> Vec<Known<Action>> {
+    fn alone(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {
         let added = |action: &Action| if let Action::Add(element) = action { Some(*element) } else { None };
-        alone(calls, reason, added, |action, elements| match action {
-            Action::Read(seen) => {
-                Action::Read(seen.iter().copied().filter(|it| elements.contains(it)).collect())
+        isolate(calls, conflict, added, |action, elements| match action {
+            Action::Read(contents) => {
+                Action::Read(contents.iter().copied().filter(|other| elements.contains(other)).collect())
             }
             Action::Add(_) | Action::Remove(_) => action.clone(),
         })
     }
 }
 
-/// Whether some read shows an element that had surely gone, or lacks one that was surely there.
-fn comes_and_goes(calls: &[Known<Action>]) -> Result<(), Direct> {
-    let (mut adds, mut removes): (Vec<(u32, usize)>, Vec<(u32, usize)>) = (Vec::new(), Vec::new());
-    for (at, call) in calls.iter().enumerate() {
+/// Looks for a read that returns an element that was definitely absent, or omits one that was definitely
+/// present.
+fn check_with_removes(calls: &[PrefixCall<Action>]) -> Result<(), DirectVerdict> {
+    // Both hold `(element, call index)` pairs.
+    let mut adds: Vec<(u32, usize)> = Vec::new();
+    let mut removes: Vec<(u32, usize)> = Vec::new();
+    for (index, call) in calls.iter().enumerate() {
         match call.action {
-            Action::Add(element) => adds.push((element, at)),
-            Action::Remove(element) => removes.push((element, at)),
+            Action::Add(element) => adds.push((element, index)),
+            Action::Remove(element) => removes.push((element, index)),
             Action::Read(_) => {}
         }
     }
     adds.sort_unstable();
     removes.sort_unstable();
-    let of = |all: &[(u32, usize)], element: u32| -> Vec<usize> {
-        let from = all.partition_point(|one| one.0 < element);
-        all[from..].iter().take_while(|one| one.0 == element).map(|one| one.1).collect()
+    let calls_for = |all: &[(u32, usize)], element: u32| -> Vec<usize> {
+        let from = all.partition_point(|entry| entry.0 < element);
+        all[from..].iter().take_while(|entry| entry.0 == element).map(|entry| entry.1).collect()
     };
     for (read, call) in calls.iter().enumerate() {
-        let Action::Read(seen) = &call.action else { continue };
-        if let Some(twice) = seen.windows(2).find(|two| two[0] == two[1]) {
-            return Err(Reason::of(vec![read], vec![twice[0]]));
+        let Action::Read(contents) = &call.action else { continue };
+        if let Some(duplicate) = contents.windows(2).find(|pair| pair[0] == pair[1]) {
+            return Err(DirectVerdict::proven_by(vec![read], vec![duplicate[0]]));
         }
-        for element in seen.iter().copied() {
-            let mut began = of(&adds, element);
-            began.retain(|add| calls[*add].begin < call.end);
-            let over = |remove: &usize| {
+        for element in contents.iter().copied() {
+            let mut earlier_adds = calls_for(&adds, element);
+            earlier_adds.retain(|add| calls[*add].begin < call.end);
+            let definitely_removes = |remove: &usize| {
                 let remove = &calls[*remove];
-                remove.end < call.begin && began.iter().all(|add| calls[*add].end < remove.begin)
+                remove.end < call.begin && earlier_adds.iter().all(|add| calls[*add].end < remove.begin)
             };
-            if began.is_empty() {
-                // What was added later explains nothing.
-                let later = of(&adds, element).into_iter().chain([read]);
-                return Err(Reason::of(later.collect(), vec![element]));
+            if earlier_adds.is_empty() {
+                // The element was never added, or only after the read completed.
+                let later = calls_for(&adds, element).into_iter().chain([read]);
+                return Err(DirectVerdict::proven_by(later.collect(), vec![element]));
             }
-            if let Some(remove) = of(&removes, element).into_iter().find(over) {
-                began.extend([remove, read]);
-                return Err(Reason::of(began, vec![element]));
+            if let Some(remove) = calls_for(&removes, element).into_iter().find(definitely_removes) {
+                earlier_adds.extend([remove, read]);
+                return Err(DirectVerdict::proven_by(earlier_adds, vec![element]));
             }
         }
         for (element, add) in adds.iter().filter(|(_, add)| calls[*add].end < call.begin) {
-            let may =
+            let may_remove =
                 |remove: &usize| calls[*remove].begin < call.end && calls[*remove].end > calls[*add].begin;
-            if seen.binary_search(element).is_err() && !of(&removes, *element).iter().any(may) {
-                return Err(Reason::of(vec![*add, read], vec![*element]));
+            if contents.binary_search(element).is_err()
+                && !calls_for(&removes, *element).iter().any(may_remove)
+            {
+                return Err(DirectVerdict::proven_by(vec![*add, read], vec![*element]));
             }
         }
     }
     Ok(())
 }
 
-fn order(calls: &[Known<Action>]) -> Result<(), Direct> {
+fn check_grow_only(calls: &[PrefixCall<Action>]) -> Result<(), DirectVerdict> {
     let (mut adds, mut reads) = (Adds::new(), Vec::new());
-    for (at, call) in calls.iter().enumerate() {
+    for (index, call) in calls.iter().enumerate() {
         match &call.action {
-            Action::Add(element) => adds.push((u64::from(*element), at)),
+            Action::Add(element) => adds.push((u64::from(*element), index)),
             Action::Remove(_) => {}
-            Action::Read(seen) => reads.push((at, &seen[..])),
+            Action::Read(contents) => reads.push((index, &contents[..])),
         }
     }
     adds.sort_unstable();
-    reads.sort_by_key(|(_, seen)| seen.len());
-    let mut order = Order::new(calls, &adds);
-    let (mut shown, mut newest): (&[u32], _) = (&[], None);
-    for same in reads.chunk_by(|a, b| a.1.len() == b.1.len()) {
-        for (at, (read, seen)) in same.iter().enumerate() {
-            if let Some(twice) = seen.windows(2).find(|two| two[0] == two[1]) {
-                return Err(Reason::of(vec![*read], vec![twice[0]]));
+    reads.sort_by_key(|(_, contents)| contents.len());
+    let mut order = GrowthOrder::new(calls, &adds);
+    let mut previous: &[u32] = &[];
+    let mut newest = None;
+    for group in reads.chunk_by(|a, b| a.1.len() == b.1.len()) {
+        for (index, (read, contents)) in group.iter().enumerate() {
+            if let Some(duplicate) = contents.windows(2).find(|pair| pair[0] == pair[1]) {
+                return Err(DirectVerdict::proven_by(vec![*read], vec![duplicate[0]]));
             }
-            // Each shows all that the one before it showed; of the same length, it shows the same.
-            if let Some(gone) = missing(shown, seen) {
-                let other = if at > 0 { same[at - 1].0 } else { before(&reads, shown.len()) };
-                let more = missing(seen, shown);
-                return Err(Reason::of(vec![other, *read], core::iter::once(gone).chain(more).collect()));
+            // Each read must contain the previous one, so reads of the same size must be equal.
+            if let Some(lost) = first_missing(previous, contents) {
+                let other =
+                    if index > 0 { group[index - 1].0 } else { first_read_of_len(&reads, previous.len()) };
+                let extra = first_missing(contents, previous);
+                return Err(DirectVerdict::proven_by(
+                    vec![other, *read],
+                    core::iter::once(lost).chain(extra).collect(),
+                ));
             }
-            if at == 0 {
-                let new: Vec<u64> = seen
+            if index == 0 {
+                let new: Vec<u64> = contents
                     .iter()
-                    .filter(|it| shown.binary_search(it).is_err())
-                    .map(|it| u64::from(*it))
+                    .filter(|element| previous.binary_search(element).is_err())
+                    .map(|element| u64::from(*element))
                     .collect();
-                order.next(&Stage::Added(&new, *read))?;
-                (shown, newest) = (seen, new.first().copied());
+                order.push(&Stage::Added { items: &new, first_read: *read })?;
+                (previous, newest) = (contents, new.first().copied());
             }
         }
-        let group: Vec<usize> = same.iter().map(|read| read.0).collect();
-        order.next(&Stage::Seen(&group, newest))?;
+        let read_calls: Vec<usize> = group.iter().map(|read| read.0).collect();
+        order.push(&Stage::Read { reads: &read_calls, new_item: newest })?;
     }
-    let unseen = adds.iter().filter(|(element, _)| shown.binary_search(&(*element as u32)).is_err());
-    unseen.into_iter().try_for_each(|(element, add)| order.fits(*add, *element))
+    let mut unseen = adds.iter().filter(|(element, _)| previous.binary_search(&(*element as u32)).is_err());
+    unseen.try_for_each(|(element, add)| order.check_add(*add, *element))
 }
 
-/// The first element of one that the other does not have.
-fn missing(these: &[u32], others: &[u32]) -> Option<u32> {
+/// Returns the first of `elements` that `others` lacks. Both must be sorted.
+fn first_missing(elements: &[u32], others: &[u32]) -> Option<u32> {
     let mut others = others.iter();
-    these.iter().find(|it| !others.by_ref().any(|other| other == *it)).copied()
+    elements.iter().find(|element| !others.by_ref().any(|other| other == *element)).copied()
 }
 
-/// The read that showed so many.
-fn before(reads: &[(usize, &[u32])], len: usize) -> usize {
-    reads[reads.partition_point(|(_, seen)| seen.len() < len)].0
+/// Returns the call index of the first read with `len` elements. `reads` must be sorted by size.
+fn first_read_of_len(reads: &[(usize, &[u32])], len: usize) -> usize {
+    reads[reads.partition_point(|(_, contents)| contents.len() < len)].0
 }

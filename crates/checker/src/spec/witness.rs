@@ -1,158 +1,175 @@
-//! Why no order explains a history, with as few operations as will do: leaving out any more of them would leave something that
-//! can be explained.
+//! Shrinks a linearizability violation of any [`Specification`] to a small *witness*.
+//!
+//! If the specification's direct check names a sufficient [`Conflict`], that is the starting point. Otherwise
+//! the calls are split into [`RemovalGroup`]s, and repeated binary searches find a minimal set of groups that
+//! is still not linearizable.
 
-use super::{Call, Direct, Known, OPEN, Part, Reason, Specification, brute, explicable, known};
+use super::{
+    Call, Conflict, DirectVerdict, OPEN, PrefixCall, RemovalGroup, Specification, brute, linearizable, prefix,
+};
 
-/// So many operations are tried in every order.
-const SMALL: usize = 10;
-/// Nobody reads a witness of more.
-const MOST: usize = 1_000;
-/// Operations that are looked at to find the fewest, in all: some seconds.
-const WORK: usize = 10_000_000;
+/// The largest witness that is confirmed by brute force.
+const MAX_BRUTE_FORCE_CALLS: usize = 10;
+/// A larger witness would be too long to read.
+const MAX_WITNESS_CALLS: usize = 1_000;
+/// The total number of calls that shrinking may check. It amounts to a few seconds.
+const MAX_SHRINK_WORK: usize = 10_000_000;
 
-/// Operations that no order explains.
+/// A small non-linearizable set of calls.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Witness {
-    /// Their indices, by their beginnings.
+    /// The indexes of the calls in the history, in invocation order.
     pub calls: Vec<usize>,
-    /// The place among them of the one that ended last. Where the history became inexplicable later than that, it was because
-    /// somebody else's answer did not help.
+    /// The index in `calls` of the call that completed last. The violation may have been reported at a later
+    /// completion, which ruled out the last remaining explanation.
     pub last: usize,
-    /// The place of one that stands for all that came before: the object held what it saw.
+    /// The index in `calls` of a read that summarizes the earlier history: the object held what it returned.
     pub start: Option<usize>,
-    /// An order that explains all but the last, by their places; empty where there are many.
+    /// A linearization with `last` treated as pending, as indexes into `calls`. Empty unless `certain` is
+    /// set.
     pub explained: Vec<usize>,
-    /// Whether every order was tried.
+    /// Whether brute force confirmed the violation.
     pub certain: bool,
 }
 
-/// The witness for operations of which [`super::check`] said that they are inexplicable from the end of `violated` on. Nothing
-/// if it would have too many, or if the steps, which are those of each search, do not do.
+/// Builds a witness for the call that [`super::check`] reported as `violated`.
+///
+/// `budget` applies to each search. Returns `None` if it is too small or if the witness would be too large.
 #[must_use]
 pub fn witness<S: Specification>(
     spec: &S,
     calls: &[Call<S::Action>],
     violated: usize,
-    steps: u64,
+    budget: u64,
 ) -> Option<Witness> {
-    let at = calls.get(violated)?.end.at()?;
-    let known = known(spec, calls, at);
-    let mut reason = match spec.direct(&known) {
-        Direct::Wrong(reason) => reason,
-        Direct::Fine | Direct::Unclear => Reason::default(),
+    let position = calls.get(violated)?.end.position()?;
+    let prefix = prefix(spec, calls, position);
+    let mut conflict = match spec.direct(&prefix) {
+        DirectVerdict::Wrong(conflict) => conflict,
+        DirectVerdict::Fine | DirectVerdict::Unclear => Conflict::default(),
     };
-    if !reason.enough {
-        reason.calls = fewest(spec, &known, &reason.calls, steps)?;
+    if !conflict.enough {
+        conflict.calls = shrink(spec, &prefix, &conflict.calls, budget)?;
     }
-    reason.calls.sort_unstable();
-    reason.calls.dedup();
-    if reason.calls.len() > MOST {
+    conflict.calls.sort_unstable();
+    conflict.calls.dedup();
+    if conflict.calls.len() > MAX_WITNESS_CALLS {
         return None;
     }
-    // What a direct way names is enough, and may be more than that.
-    let mut place = 0;
-    while !reason.elements.is_empty() && place < reason.calls.len() {
-        let mut fewer = reason.clone();
-        fewer.calls.remove(place);
-        let alone = spec.alone(&known, &fewer);
-        if alone.len() <= SMALL && brute::order(spec, &alone).is_none() {
-            reason = fewer;
+    // The conflict from a direct check is sufficient, but it may not be minimal.
+    let mut index = 0;
+    while !conflict.elements.is_empty() && index < conflict.calls.len() {
+        let mut fewer = conflict.clone();
+        fewer.calls.remove(index);
+        let isolated = spec.alone(&prefix, &fewer);
+        if isolated.len() <= MAX_BRUTE_FORCE_CALLS && brute::linearization(spec, &isolated).is_none() {
+            conflict = fewer;
         } else {
-            place += 1;
+            index += 1;
         }
     }
-    let ends = |place: &usize| known[reason.calls[*place]].end;
-    let last = (0..reason.calls.len()).filter(|place| ends(place) != OPEN).max_by_key(ends)?;
-    let mut alone = spec.alone(&known, &reason);
-    let certain = alone.len() <= SMALL;
-    if certain && brute::order(spec, &alone).is_some() {
+    let end_of = |index: &usize| prefix[conflict.calls[*index]].end;
+    let last = (0..conflict.calls.len()).filter(|index| end_of(index) != OPEN).max_by_key(end_of)?;
+    let mut isolated = spec.alone(&prefix, &conflict);
+    let certain = isolated.len() <= MAX_BRUTE_FORCE_CALLS;
+    if certain && brute::linearization(spec, &isolated).is_some() {
         return None;
     }
-    let explained = if certain { without(spec, &mut alone, last) } else { Vec::new() };
-    let place = |call: usize| reason.calls.iter().position(|other| *other == call);
+    let explained = if certain { linearize_without(spec, &mut isolated, last) } else { Vec::new() };
+    let index_of = |call: usize| conflict.calls.iter().position(|other| *other == call);
     Some(Witness {
         last,
-        start: reason.start.and_then(place),
-        explained: explained.into_iter().filter(|place| *place < reason.calls.len()).collect(),
+        start: conflict.start.and_then(index_of),
+        explained: explained.into_iter().filter(|index| *index < conflict.calls.len()).collect(),
         certain,
-        calls: reason.calls.iter().map(|call| known[*call].call).collect(),
+        calls: conflict.calls.iter().map(|call| prefix[*call].call).collect(),
     })
 }
 
-/// An order that explains all but one, which is in it only if others saw what it changed.
-fn without<S: Specification>(spec: &S, alone: &mut Vec<Known<S::Action>>, last: usize) -> Vec<usize> {
-    match spec.unanswered(&alone[last].action) {
-        Some(action) => (alone[last].action, alone[last].end) = (action, OPEN),
+/// Linearizes `isolated` with the call `last` treated as pending.
+fn linearize_without<S: Specification>(
+    spec: &S,
+    isolated: &mut Vec<PrefixCall<S::Action>>,
+    last: usize,
+) -> Vec<usize> {
+    match spec.unanswered(&isolated[last].action) {
+        Some(action) => (isolated[last].action, isolated[last].end) = (action, OPEN),
         None => {
-            alone.remove(last);
-            let back = |place: usize| place + usize::from(place >= last);
-            return brute::order(spec, alone).unwrap_or_default().into_iter().map(back).collect();
+            isolated.remove(last);
+            let original_index = |index: usize| index + usize::from(index >= last);
+            return brute::linearization(spec, isolated)
+                .unwrap_or_default()
+                .into_iter()
+                .map(original_index)
+                .collect();
         }
     }
-    brute::order(spec, alone).unwrap_or_default()
+    brute::linearization(spec, isolated).unwrap_or_default()
 }
 
-/// The fewest operations that no order explains; it begins with those that are worth a look, then with the latest ones.
-fn fewest<S: Specification>(
+/// Returns a minimal non-linearizable subset of `calls`, preferring the `suspects` and then the latest calls.
+fn shrink<S: Specification>(
     spec: &S,
-    calls: &[Known<S::Action>],
-    look: &[usize],
-    steps: u64,
+    calls: &[PrefixCall<S::Action>],
+    suspects: &[usize],
+    budget: u64,
 ) -> Option<Vec<usize>> {
-    let parts = spec.parts(calls);
-    let goes = |call: usize| !matches!(parts[call], Part::Stays | Part::Helps);
-    let mut order: Vec<usize> = (0..calls.len()).filter(|call| goes(*call)).collect();
-    order.sort_by_key(|call| (!look.contains(call), core::cmp::Reverse(calls[*call].end.min(OPEN - 1))));
-    // Each part once, where its first operation is.
+    let groups = spec.parts(calls);
+    let is_removable = |call: usize| !matches!(groups[call], RemovalGroup::Stays | RemovalGroup::Helps);
+    let mut order: Vec<usize> = (0..calls.len()).filter(|call| is_removable(*call)).collect();
+    order.sort_by_key(|call| (!suspects.contains(call), core::cmp::Reverse(calls[*call].end.min(OPEN - 1))));
+    // Rank the groups by their most preferred call.
     let mut rank = vec![usize::MAX; calls.len()];
     let mut ranks = std::collections::BTreeMap::new();
-    let mut count = 0;
+    let mut group_count = 0;
     for call in order {
-        rank[call] = match parts[call] {
-            Part::Of(part) => *ranks.entry(part).or_insert(count),
-            _ => count,
+        rank[call] = match groups[call] {
+            RemovalGroup::Of(group) => *ranks.entry(group).or_insert(group_count),
+            _ => group_count,
         };
-        count = count.max(rank[call] + 1);
+        group_count = group_count.max(rank[call] + 1);
     }
-    let keep = |most: usize, needed: &[usize], help: bool| -> Vec<usize> {
-        let kept = |call: &usize| match parts[*call] {
-            Part::Stays => true,
-            Part::Helps => help,
-            _ => rank[*call] < most || needed.contains(&rank[*call]),
+    // Selects the groups ranked below `rank_limit`, the `required` groups, and the calls that cannot be
+    // removed.
+    let keep = |rank_limit: usize, required: &[usize], with_helpers: bool| -> Vec<usize> {
+        let kept = |call: &usize| match groups[*call] {
+            RemovalGroup::Stays => true,
+            RemovalGroup::Helps => with_helpers,
+            _ => rank[*call] < rank_limit || required.contains(&rank[*call]),
         };
         (0..calls.len()).filter(kept).collect()
     };
     let work = core::cell::Cell::new(0);
-    let wrong = |kept: &[usize]| {
+    let violates = |kept: &[usize]| {
         work.set(work.get() + kept.len());
-        let kept: Vec<Known<S::Action>> = kept.iter().map(|call| calls[*call].clone()).collect();
-        matches!(explicable(spec, &kept, steps), Some(Err(_)))
+        let kept: Vec<PrefixCall<S::Action>> = kept.iter().map(|call| calls[*call].clone()).collect();
+        matches!(linearizable(spec, &kept, budget), Some(Err(_)))
     };
-    let mut needed: Vec<usize> = Vec::new();
-    let mut most = count;
-    while !wrong(&keep(0, &needed, true)) {
-        if work.get() > WORK {
+    let mut required: Vec<usize> = Vec::new();
+    let mut rank_limit = group_count;
+    while !violates(&keep(0, &required, true)) {
+        if work.get() > MAX_SHRINK_WORK {
             return None;
         }
-        // The first so many parts that will do: by doubling, then by halving.
-        let (mut less, mut size) = (0, 1);
-        while size < most && !wrong(&keep(size, &needed, true)) {
-            (less, size) = (size, size * 2);
+        // Find the lowest rank limit that shows the violation. The last group below that limit is required.
+        let (mut low, mut high) = (0, 1);
+        while high < rank_limit && !violates(&keep(high, &required, true)) {
+            (low, high) = (high, high * 2);
         }
-        size = size.min(most);
-        if size == most && !wrong(&keep(most, &needed, true)) {
+        high = high.min(rank_limit);
+        if high == rank_limit && !violates(&keep(rank_limit, &required, true)) {
             return None;
         }
-        while less + 1 < size {
-            let middle = usize::midpoint(less, size);
-            if wrong(&keep(middle, &needed, true)) { size = middle } else { less = middle }
+        while low + 1 < high {
+            let middle = usize::midpoint(low, high);
+            if violates(&keep(middle, &required, true)) { high = middle } else { low = middle }
         }
-        needed.push(size - 1);
-        most = size - 1;
+        required.push(high - 1);
+        rank_limit = high - 1;
     }
-    let fewer = |at: usize| {
-        let rest: Vec<usize> = needed.iter().copied().filter(|part| *part != needed[at]).collect();
-        wrong(&keep(0, &rest, false))
+    let is_redundant_without_helpers = |index: usize| {
+        let rest: Vec<usize> = required.iter().copied().filter(|group| *group != required[index]).collect();
+        violates(&keep(0, &rest, false))
     };
-    Some(keep(0, &needed, (0..needed.len()).any(fewer)))
+    Some(keep(0, &required, (0..required.len()).any(is_redundant_without_helpers)))
 }

@@ -1,312 +1,348 @@
-//! How stale reads were, which updates were lost, and whether replicas came to agree. All of it needs the order
-//! of versions ([`Order`]), which answers alone do not tell: for histories from outside only the staleness that real
-//! time shows is told ([`at_least`]).
+//! Measures stale reads, lost updates and replica convergence.
+//!
+//! Staleness and lost updates are defined by the version order of each key ([`Order`]), which responses alone
+//! do not reveal. For a history without a known order, [`lower_bound`] measures the staleness that real time
+//! proves.
 
 use std::collections::BTreeMap;
 
 use crate::history::Record;
-use crate::operations::{Deed, Operation, Operations, writers};
+use crate::operations::{Effect, Operation, Operations, unique_writers};
 use crate::sort;
-use crate::table::By;
+use crate::table::IntMap;
 use crate::versions::Order;
 
-/// A read that saw an old version.
+pub use crate::compat::staleness::*;
+
+/// A read that returned an outdated version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stale {
-    /// Index of its invocation.
+pub struct StaleRead {
+    /// The index of the read's invocation record.
     pub read: usize,
-    /// Key.
+    /// The key that was read.
     pub key: u64,
-    /// How many newer versions had been acknowledged when it began.
+    /// The number of newer versions that had been acknowledged when the read was invoked.
     pub versions: u32,
-    /// For how long the first of these had been acknowledged then (ns).
+    /// The time from the first of those acknowledgments to the read's invocation, in nanoseconds.
     pub time: u64,
 }
 
-/// The staleness of reads.
+/// The staleness of all reads in a history.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Staleness {
-    /// Reads that saw a version whose place is known.
+    /// The number of reads that returned a known version.
     pub reads: u64,
-    /// Answered reads of values that are no version: nothing is said about them.
+    /// The number of reads that returned a value that is not a known version. They are not measured.
     pub unknown: u64,
-    /// Those that saw an old version, in the order of the history.
-    pub stale: Vec<Stale>,
+    /// The stale reads, in invocation order.
+    pub stale: Vec<StaleRead>,
 }
 
 impl Staleness {
-    /// The most newer versions that a read missed.
+    /// The largest number of versions that any read was behind.
     #[must_use]
-    pub fn most_versions(&self) -> u32 {
+    pub fn max_versions(&self) -> u32 {
         self.stale.iter().map(|read| read.versions).max().unwrap_or(0)
     }
 
-    /// The longest time for which what a read saw had been replaced (ns).
+    /// The longest time that any read was behind, in nanoseconds.
     #[must_use]
-    pub fn longest(&self) -> u64 {
+    pub fn max_time(&self) -> u64 {
         self.stale.iter().map(|read| read.time).max().unwrap_or(0)
     }
 }
 
-/// How stale each read was. A version counts as newer than another by its place in the order, and it counts at
-/// all from the acknowledgement of its write; a read is judged at its beginning, so what was written while it ran
-/// never makes it stale. A comparison that held is a read too.
+/// A version whose write was acknowledged.
+#[derive(Clone, Copy)]
+struct AckedVersion {
+    key: u64,
+    rank: u32,
+    /// The index of the write's completion record.
+    completion: usize,
+    ack_time: u64,
+}
+
+/// Measures how stale each read was. A successful CAS also counts as a read.
 ///
-/// Nothing if two operations wrote the same value to a key: then the version that was read is not known.
+/// A read is stale if a version that is later in `order` had been acknowledged before the read was invoked.
+/// Concurrent writes therefore never make a read stale.
+///
+/// Returns `None` if two operations wrote the same value to a key, because reads are then ambiguous.
 #[must_use]
 pub fn staleness(records: &[Record], order: &Order) -> Option<Staleness> {
-    let list = Operations::of(records).list;
-    writers(&list)?;
-    // The acknowledged versions as (answer, key, place, time), by their answers.
-    let version =
-        |op: &Operation| Some((op.answer?, op.key, order.rank(op.key, Some(op.deed.wrote()?))?, op.ended));
-    let mut coming: Vec<(usize, u64, u32, u64)> = list.iter().filter_map(version).collect();
-    sort::by_key(&mut coming, |(answer, ..)| *answer as u64);
-    let mut coming = coming.into_iter().peekable();
-    // Of each key: those that were acknowledged when the read began, as (place, time), the oldest first.
-    let mut acknowledged: By<Vec<(u32, u64)>> = By::default();
+    let ops = Operations::from_records(records).list;
+    unique_writers(&ops)?;
+    let acked_version = |op: &Operation| {
+        Some(AckedVersion {
+            completion: op.completion?,
+            key: op.key,
+            rank: order.rank(op.key, Some(op.effect.value_written()?))?,
+            ack_time: op.completion_time,
+        })
+    };
+    let mut upcoming: Vec<AckedVersion> = ops.iter().filter_map(acked_version).collect();
+    sort::by_key(&mut upcoming, |version| version.completion as u64);
+    let mut upcoming = upcoming.into_iter().peekable();
+    // For each key, the versions acknowledged before the current read, sorted by rank.
+    let mut acked_by_key: IntMap<Vec<AckedVersion>> = IntMap::default();
     let mut result = Staleness::default();
-    for op in list.iter().filter(|op| op.answer.is_some()) {
-        let Some(value) = op.deed.saw() else { continue };
+    for op in ops.iter().filter(|op| op.completion.is_some()) {
+        let Some(value) = op.effect.value_read() else { continue };
         let Some(rank) = order.rank(op.key, value) else {
             result.unknown += 1;
             continue;
         };
         result.reads += 1;
-        while let Some((_, key, place, time)) = coming.next_if(|(answer, ..)| *answer < op.invoke) {
-            let known = acknowledged.slot(key, Vec::new());
-            known.insert(known.partition_point(|(other, _)| *other < place), (place, time));
+        while let Some(version) = upcoming.next_if(|version| version.completion < op.invoke) {
+            let acked = acked_by_key.get_or_insert(version.key, Vec::new());
+            acked.insert(acked.partition_point(|other| other.rank < version.rank), version);
         }
-        let known = acknowledged.get(op.key).map_or(&[][..], Vec::as_slice);
-        let (mut versions, mut first) = (0, u64::MAX);
-        for (_, time) in known.iter().rev().take_while(|(place, _)| *place > rank) {
+        let acked = acked_by_key.get(op.key).map_or(&[][..], Vec::as_slice);
+        let mut versions = 0;
+        let mut first_ack_time = u64::MAX;
+        for newer in acked.iter().rev().take_while(|version| version.rank > rank) {
             versions += 1;
-            first = first.min(*time);
+            first_ack_time = first_ack_time.min(newer.ack_time);
         }
         if versions > 0 {
-            let time = op.began.saturating_sub(first);
-            result.stale.push(Stale { read: op.invoke, key: op.key, versions, time });
+            let time = op.invoke_time.saturating_sub(first_ack_time);
+            result.stale.push(StaleRead { read: op.invoke, key: op.key, versions, time });
         }
     }
     Some(result)
 }
 
-/// How stale each read was at least, by real time alone: a version counts as newer than another if its write began
-/// after that of the other was answered. Stores in which clocks decide may order them otherwise; clients see this.
+/// Measures a lower bound on each read's staleness, using only real time.
 ///
-/// Nothing if two operations wrote the same value to a key.
+/// A version counts as newer than another if its write was invoked after the other write completed. This is
+/// the order that clients perceive, although a store that orders writes by timestamp may disagree.
+///
+/// Returns `None` if two operations wrote the same value to a key.
 #[must_use]
-pub fn at_least(records: &[Record]) -> Option<Staleness> {
-    let list = Operations::of(records).list;
-    let writers = writers(&list)?;
-    // Of each key: the acknowledged writes as (invocation, answer, time), by their invocations.
-    let mut writes: By<Vec<(usize, usize, u64)>> = By::default();
-    for op in list.iter().filter(|op| op.deed.wrote().is_some()) {
-        if let Some(answer) = op.answer {
-            writes.slot(op.key, Vec::new()).push((op.invoke, answer, op.ended));
-        }
+pub fn lower_bound(records: &[Record]) -> Option<Staleness> {
+    let ops = Operations::from_records(records).list;
+    let writers = unique_writers(&ops)?;
+    // For each key, the acknowledged writes in invocation order.
+    let mut writes: IntMap<Vec<&Operation>> = IntMap::default();
+    for op in ops.iter().filter(|op| op.effect.value_written().is_some() && op.completion.is_some()) {
+        writes.get_or_insert(op.key, Vec::new()).push(op);
     }
     let mut result = Staleness::default();
-    for op in list.iter().filter(|op| op.answer.is_some()) {
-        let Some(value) = op.deed.saw() else { continue };
-        let over = match value.map(|value| writers.get(op.key, value)) {
+    for op in ops.iter().filter(|op| op.completion.is_some()) {
+        let Some(value) = op.effect.value_read() else { continue };
+        let writer_completion = match value.map(|value| writers.get(op.key, value)) {
             None => 0,
-            // One of unknown outcome may have taken effect at any time.
-            Some(Some(writer)) => list[writer].answer.unwrap_or(usize::MAX),
+            // A pending write may have taken effect at any time, so no write is provably newer.
+            Some(Some(writer)) => ops[writer].completion.unwrap_or(usize::MAX),
             Some(None) => {
                 result.unknown += 1;
                 continue;
             }
         };
         result.reads += 1;
-        let all = writes.get(op.key).map_or(&[][..], Vec::as_slice);
-        let from = if value.is_none() { 0 } else { all.partition_point(|(invoke, ..)| *invoke <= over) };
-        let newer = all[from..].iter().take_while(|(invoke, ..)| *invoke < op.invoke);
-        let (mut versions, mut first) = (0, u64::MAX);
-        for (.., time) in newer.filter(|(_, answer, _)| *answer < op.invoke) {
+        let key_writes = writes.get(op.key).map_or(&[][..], Vec::as_slice);
+        let first_newer = match value {
+            None => 0,
+            Some(_) => key_writes.partition_point(|write| write.invoke <= writer_completion),
+        };
+        let newer = key_writes[first_newer..].iter().take_while(|write| write.invoke < op.invoke);
+        let mut versions = 0;
+        let mut first_ack_time = u64::MAX;
+        for write in newer.filter(|write| write.completion.is_some_and(|completion| completion < op.invoke)) {
             versions += 1;
-            first = first.min(*time);
+            first_ack_time = first_ack_time.min(write.completion_time);
         }
         if versions > 0 {
-            let time = op.began.saturating_sub(first);
-            result.stale.push(Stale { read: op.invoke, key: op.key, versions, time });
+            let time = op.invoke_time.saturating_sub(first_ack_time);
+            result.stale.push(StaleRead { read: op.invoke, key: op.key, versions, time });
         }
     }
     Some(result)
 }
 
-/// How an acknowledged write was lost.
+/// The way in which an acknowledged write was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Loss {
-    /// A later acknowledged write built on an older version: it put its own in place without having seen this.
+    /// A later acknowledged update was based on an older version and replaced this write without seeing it.
     Overwritten {
-        /// Index of the invocation that did.
+        /// The index of the later update's invocation record.
         by: usize,
     },
-    /// It was put before a version that had been acknowledged when it began, so nobody was ever to see it.
+    /// The write was ordered before a version that had already been acknowledged when it was invoked, so it
+    /// was never visible.
     Buried {
-        /// Index of the invocation that wrote that version.
+        /// The index of the invocation record that wrote that version.
         under: usize,
     },
-    /// It is no version of its key, or no replica holds it or a later version at the end.
+    /// The write is missing from the version order, or no replica ends up with it or a later version.
     Gone,
 }
 
 /// An acknowledged write that was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Lost {
-    /// Index of its invocation.
+pub struct LostUpdate {
+    /// The index of the write's invocation record.
     pub write: usize,
-    /// Key.
+    /// The key that was written.
     pub key: u64,
-    /// How.
+    /// The way in which the write was lost.
     pub how: Loss,
 }
 
-/// What a replica holds at the end: values by key. A key that is not there holds what it held initially.
+/// The final contents of a replica, by key. A missing key has its initial value.
 pub type Replica = BTreeMap<u64, u64>;
 
-/// A replica from keys with their values.
+/// Builds a [`Replica`] from `(key, value)` pairs.
 #[must_use]
-pub fn replica(held: &[(u64, u64)]) -> Replica {
+pub fn replica(entries: &[(u64, u64)]) -> Replica {
     let mut replica = Replica::new();
-    for (key, value) in held {
+    for (key, value) in entries {
         replica.insert(*key, *value);
     }
     replica
 }
 
-/// Which writes build on what they have seen.
+/// Selects which writes count as read-modify-write updates, which are based on an earlier version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Building {
-    /// Comparisons only: plain writes overwrite blindly, and mean to.
+pub enum UpdateScope {
+    /// Only CAS operations. Plain writes are blind and overwrite on purpose.
     Comparisons,
-    /// Plain writes too: each builds on the version that its process saw or wrote last.
+    /// Plain writes too. Each is based on the version that its process last read or wrote.
     AllWrites,
 }
 
-/// The acknowledged writes that were lost, in the order of the history, each once, for the first reason that is
-/// found: overwritten, buried, gone. Without replicas (an empty list) only what is no version at all is gone.
+/// Finds the acknowledged writes that were lost, in invocation order.
 ///
-/// Nothing if two operations wrote the same value to a key.
+/// Each write is reported once, with the first [`Loss`] variant that applies. If `replicas` is empty, a write
+/// is [`Loss::Gone`] only if it is missing from `order`.
+///
+/// Returns `None` if two operations wrote the same value to a key.
 #[must_use]
 pub fn lost_updates(
     records: &[Record],
     order: &Order,
-    building: Building,
+    scope: UpdateScope,
     replicas: &[Replica],
-) -> Option<Vec<Lost>> {
-    let list = Operations::of(records).list;
-    let writers = writers(&list)?;
-    let mut losses: By<(usize, u64, Loss)> = By::default();
-    let rank_of = |op: &Operation| order.rank(op.key, Some(op.deed.wrote()?));
-    for (op, base) in built(&list, building) {
-        let (Some(base), Some(own)) = (order.rank(op.key, base), rank_of(op)) else { continue };
-        // All acknowledged versions between the one it built on and its own.
-        let between = order.values(op.key).get(base as usize..own.saturating_sub(1) as usize);
+) -> Option<Vec<LostUpdate>> {
+    let ops = Operations::from_records(records).list;
+    let writers = unique_writers(&ops)?;
+    let mut losses: IntMap<LostUpdate> = IntMap::default();
+    let mut record_loss = |write: &Operation, how: Loss| {
+        losses.get_or_insert(write.invoke as u64, LostUpdate { write: write.invoke, key: write.key, how });
+    };
+    let rank_of = |op: &Operation| order.rank(op.key, Some(op.effect.value_written()?));
+    for (op, base) in updates_with_base(&ops, scope) {
+        let (Some(base), Some(own_rank)) = (order.rank(op.key, base), rank_of(op)) else { continue };
+        // The update overwrote every version between its base and its own.
+        let between = order.values(op.key).get(base as usize..own_rank.saturating_sub(1) as usize);
         for value in between.unwrap_or_default() {
-            if let Some(write) = writers.get(op.key, *value).map(|at| &list[at])
-                && write.answer.is_some()
+            if let Some(write) = writers.get(op.key, *value).map(|index| &ops[index])
+                && write.completion.is_some()
             {
-                losses.slot(write.invoke as u64, (write.invoke, op.key, Loss::Overwritten { by: op.invoke }));
+                record_loss(write, Loss::Overwritten { by: op.invoke });
             }
         }
     }
-    for (write, under) in buried(&list, order) {
-        losses.slot(write.invoke as u64, (write.invoke, write.key, Loss::Buried { under }));
+    for (write, under) in buried(&ops, order) {
+        record_loss(write, Loss::Buried { under });
     }
-    for op in list.iter().filter(|op| op.answer.is_some() && op.deed.wrote().is_some()) {
-        let kept = |rank| {
-            let holds = |replica: &Replica| order.rank(op.key, replica.get(&op.key).copied()) >= Some(rank);
-            replicas.is_empty() || replicas.iter().any(holds)
+    for op in ops.iter().filter(|op| op.completion.is_some() && op.effect.value_written().is_some()) {
+        let survives = |rank| {
+            let is_up_to_date =
+                |replica: &Replica| order.rank(op.key, replica.get(&op.key).copied()) >= Some(rank);
+            replicas.is_empty() || replicas.iter().any(is_up_to_date)
         };
-        if !rank_of(op).is_some_and(kept) {
-            losses.slot(op.invoke as u64, (op.invoke, op.key, Loss::Gone));
+        if !rank_of(op).is_some_and(survives) {
+            record_loss(op, Loss::Gone);
         }
     }
-    let mut lost: Vec<Lost> =
-        losses.values_mut().map(|(write, key, how)| Lost { write: *write, key: *key, how: *how }).collect();
+    let mut lost: Vec<LostUpdate> = losses.values_mut().map(|lost| *lost).collect();
     sort::by_key(&mut lost, |lost| lost.write as u64);
     Some(lost)
 }
 
-/// The acknowledged writes that build on a version, with that version.
-fn built(list: &[Operation], building: Building) -> Vec<(&Operation, Option<u64>)> {
-    // Of each process and key.
-    let mut seen: By<By<Option<u64>>> = By::default();
-    let mut found = Vec::new();
-    // Operations of a process follow one another, so the order of their beginnings is theirs.
-    for op in list.iter().filter(|op| op.answer.is_some()) {
+/// Returns each acknowledged update with the value that it was based on.
+fn updates_with_base(ops: &[Operation], scope: UpdateScope) -> Vec<(&Operation, Option<u64>)> {
+    // The value that each process last read or wrote, by process and then by key.
+    let mut seen: IntMap<IntMap<Option<u64>>> = IntMap::default();
+    let mut result = Vec::new();
+    // A process runs one operation at a time, so invocation order is program order.
+    for op in ops.iter().filter(|op| op.completion.is_some()) {
         let last = seen.get(op.process).and_then(|keys| keys.get(op.key)).copied();
-        let base = match op.deed {
-            Deed::Cas(old, _) => Some(old),
-            Deed::Write(_) if building == Building::AllWrites => last,
+        let base = match op.effect {
+            Effect::Cas(old, _) => Some(old),
+            Effect::Write(_) if scope == UpdateScope::AllWrites => last,
             _ => None,
         };
-        found.extend(base.filter(|_| op.deed.wrote().is_some()).map(|base| (op, base)));
-        if let Some(value) = op.deed.wrote().map(Some).or(op.deed.saw()) {
-            *seen.slot(op.process, By::default()).slot(op.key, None) = value;
+        result.extend(base.filter(|_| op.effect.value_written().is_some()).map(|base| (op, base)));
+        if let Some(value) = op.effect.value_written().map(Some).or(op.effect.value_read()) {
+            *seen.get_or_insert(op.process, IntMap::default()).get_or_insert(op.key, None) = value;
         }
     }
-    found
+    result
 }
 
-/// The acknowledged writes that began when a version that comes after theirs had been acknowledged, with the
-/// invocation that wrote the newest such version.
-fn buried<'a>(list: &'a [Operation], order: &Order) -> Vec<(&'a Operation, usize)> {
-    let mut events: Vec<(usize, &Operation, bool)> = Vec::new();
-    for op in list.iter().filter(|op| op.deed.wrote().is_some()) {
-        if let Some(answer) = op.answer {
-            events.push((op.invoke, op, false));
-            events.push((answer, op, true));
+/// Returns the writes that match [`Loss::Buried`], each with the invocation index of the newest version that
+/// hides it.
+fn buried<'a>(ops: &'a [Operation], order: &Order) -> Vec<(&'a Operation, usize)> {
+    struct Event<'a> {
+        record: usize,
+        op: &'a Operation,
+        is_completion: bool,
+    }
+    let mut events = Vec::new();
+    for op in ops.iter().filter(|op| op.effect.value_written().is_some()) {
+        if let Some(completion) = op.completion {
+            events.push(Event { record: op.invoke, op, is_completion: false });
+            events.push(Event { record: completion, op, is_completion: true });
         }
     }
-    sort::by_key(&mut events, |(at, ..)| *at as u64);
-    let mut newest: By<(u32, usize)> = By::default();
-    let mut found = Vec::new();
-    for (_, op, ends) in events {
-        let Some(rank) = order.rank(op.key, op.deed.wrote()) else { continue };
-        let newest = newest.slot(op.key, (0, 0));
-        if ends {
+    sort::by_key(&mut events, |event| event.record as u64);
+    // For each key, the rank and invocation index of the newest acknowledged version.
+    let mut newest: IntMap<(u32, usize)> = IntMap::default();
+    let mut result = Vec::new();
+    for Event { op, is_completion, .. } in events {
+        let Some(rank) = order.rank(op.key, op.effect.value_written()) else { continue };
+        let newest = newest.get_or_insert(op.key, (0, 0));
+        if is_completion {
             *newest = (*newest).max((rank, op.invoke));
         } else if newest.0 > rank {
-            found.push((op, newest.1));
+            result.push((op, newest.1));
         }
     }
-    found
+    result
 }
 
-/// A key on which replicas differ.
+/// A key on which the replicas disagree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Divergence {
-    /// Key.
+    /// The key in question.
     pub key: u64,
-    /// Each value there is, and how many replicas hold it.
+    /// Each distinct value (`None` if absent), with the number of replicas that hold it.
     pub values: Vec<(Option<u64>, u32)>,
 }
 
-/// The keys on which replicas differ, in their order: none if they have converged. That they agree does not say
-/// that they are right.
+/// Returns the keys on which the replicas disagree, in ascending order. An empty result means that they have
+/// converged, though not necessarily on the right values.
 #[must_use]
 pub fn divergences(replicas: &[Replica]) -> Vec<Divergence> {
-    let mut held: Vec<(u64, u64)> = replicas.iter().flatten().map(|(key, value)| (*key, *value)).collect();
-    sort::by_key(&mut held, |(_, value)| *value);
-    sort::by_key(&mut held, |(key, _)| *key);
-    let mut found = Vec::new();
-    for own in held.chunk_by(|a, b| a.0 == b.0) {
-        let without = (replicas.len() - own.len()) as u32;
+    let mut entries: Vec<(u64, u64)> = replicas.iter().flatten().map(|(key, value)| (*key, *value)).collect();
+    sort::by_key(&mut entries, |(_, value)| *value);
+    sort::by_key(&mut entries, |(key, _)| *key);
+    let mut result = Vec::new();
+    for key_entries in entries.chunk_by(|a, b| a.0 == b.0) {
+        let absent_count = (replicas.len() - key_entries.len()) as u32;
         let mut values: Vec<(Option<u64>, u32)> = Vec::new();
-        values.extend((without > 0).then_some((None, without)));
-        for same in own.chunk_by(|a, b| a == b) {
+        values.extend((absent_count > 0).then_some((None, absent_count)));
+        for same in key_entries.chunk_by(|a, b| a == b) {
             values.push((Some(same[0].1), same.len() as u32));
         }
         if values.len() > 1 {
-            found.push(Divergence { key: own[0].0, values });
+            result.push(Divergence { key: key_entries[0].0, values });
         }
     }
-    found
+    result
 }
 
 #[cfg(test)]
-#[path = "staleness_tests.rs"]
 mod tests;

@@ -1,99 +1,105 @@
-//! What may lie behind a violation, where it is no fault of the system's.
+//! Looks for mistakes in how a history was recorded that could explain a violation.
 
-use super::{Kind, Stream, Told};
+use super::{Kind, Location, Stream};
 use crate::linear::{BUDGET, End, Op, Ops, Verdict, check};
 use crate::model::Action;
 
-/// A number that no value has.
+/// A value ID that no real value has.
 const UNUSED: u32 = u32::MAX - 1;
-/// Failed operations that are tried.
-const TRIED: usize = 16;
+/// The maximum number of failed operations to test.
+const MAX_SUSPECTS: usize = 16;
 
-/// What may lie behind a violation.
+/// Explanations for a violation that do not involve a bug in the system under test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Clues {
-    /// The value that was found, if nobody had written it, and all is explained up to there once the register holds it
-    /// initially.
+pub struct Hints {
+    /// A value that was read but never written. The history up to the violation is linearizable if the
+    /// register started with this value.
     pub initial: Option<u32>,
-    /// Where an operation is told that failed, if all is explained up to there once its outcome is unknown.
-    pub failed: Option<Told>,
+    /// The location of an operation that was recorded as failed. The history up to the violation is
+    /// linearizable if its outcome was actually unknown.
+    pub failed: Option<Location>,
 }
 
 impl Stream {
-    /// Those for the operation that became inexplicable.
-    pub(super) fn clues(&self, violated: usize) -> Clues {
+    /// Computes the hints for the violating operation.
+    pub(super) fn hints(&self, violated: usize) -> Hints {
         let list = self.ops.list();
-        let (Action::Read(found) | Action::Cas(found, _), End::Done(end)) =
+        let (Action::Read(value_read) | Action::Cas(value_read, _), End::Done(end)) =
             (list[violated].action, list[violated].end)
         else {
-            return Clues::default();
+            return Hints::default();
         };
-        if found == 0 {
-            return Clues::default();
+        if value_read == 0 {
+            return Hints::default();
         }
-        let explained =
+        let linearizable =
             |ops: &Ops| check(ops, self.model(), self.limits.steps.min(BUDGET)) == Verdict::Linearizable;
-        let known = self.ops.prefix(end);
-        let writes = |op: &Op| match (op.action, self.kind) {
-            (Action::Write(value) | Action::Cas(_, value), Kind::Register) => value == found,
-            (Action::Write(piece) | Action::Append(piece), Kind::Kv) => {
-                piece != 0 && self.names.text(found).contains(self.names.text(piece))
+        let prefix = self.ops.prefix(end);
+        let writes_value = |op: &Op| match (op.action, self.kind) {
+            (Action::Write(value) | Action::Cas(_, value), Kind::Register) => value == value_read,
+            (Action::Write(part) | Action::Append(part), Kind::Kv) => {
+                part != 0 && self.names.text(value_read).contains(self.names.text(part))
             }
             _ => false,
         };
-        let doubted = |op: &usize| {
-            explained(
-                &known
-                    .only(|other, it| Some(if other == *op { Op { end: End::Unknown, ..*it } } else { *it })),
-            )
+        let fixed_if_pending = |op: &usize| {
+            linearizable(&prefix.filter_map(|other, original| {
+                Some(if other == *op { Op { end: End::Unknown, ..*original } } else { *original })
+            }))
         };
-        // A comparison that was answered and did not hold did not fail: its end is told elsewhere.
-        let failed = |op: &usize| {
-            matches!(known.list()[*op].end, End::Failed(_))
-                && self.told[*op].end > 0
-                && writes(&known.list()[*op])
+        // Skip a CAS whose comparison failed. Its completion line belongs to the paired `Differs` operation.
+        let is_failed_write = |op: &usize| {
+            matches!(prefix.list()[*op].end, End::Failed(_))
+                && self.locations[*op].end > 0
+                && writes_value(&prefix.list()[*op])
         };
-        // A compare-and-set normally fails because it finds another value. If that fits the history, and the value that was
-        // seen has another source, nothing points to the failure.
-        let has_other_source = known.list().iter().any(|op| writes(op) && !matches!(op.end, End::Failed(_)));
-        let failed_rightly = |op: usize| {
-            let Op { action: Action::Cas(old, _), end: End::Failed(at), .. } = known.list()[op] else {
+        // A CAS normally fails because it finds another value. If that fits the history, and the value that
+        // was read has another source, there is no reason to suspect the failure.
+        let has_other_source =
+            prefix.list().iter().any(|op| writes_value(op) && !matches!(op.end, End::Failed(_)));
+        let failure_is_plausible = |op: usize| {
+            let Op { action: Action::Cas(old, _), end: End::Failed(position), .. } = prefix.list()[op] else {
                 return false;
             };
-            let mismatch = Op { action: Action::Differs(old), end: End::Done(at), ..known.list()[op] };
-            let before =
-                known.only(|other, it| Some(if other == op { mismatch } else { *it })).prefix(end - 1);
-            has_other_source && explained(&before)
+            let mismatch = Op { action: Action::Differs(old), end: End::Done(position), ..prefix.list()[op] };
+            let before = prefix
+                .filter_map(|other, original| Some(if other == op { mismatch } else { *original }))
+                .prefix(end - 1);
+            has_other_source && linearizable(&before)
         };
-        // A failure is no lead if the same value was written successfully afterwards.
-        let last_source =
-            known.list().iter().rposition(|op| writes(op) && matches!(op.end, End::Done(at) if at < end));
+        // Ignore failures that precede a successful write of the same value.
+        let last_source = prefix
+            .list()
+            .iter()
+            .rposition(|op| writes_value(op) && matches!(op.end, End::Done(position) if position < end));
         let since = last_source.filter(|_| self.kind == Kind::Register).unwrap_or(0);
-        let suspects = (since..known.list().len()).rev().filter(failed).take(TRIED);
-        let failed = suspects.filter(|op| !failed_rightly(*op)).find(doubted);
-        // What the key held before something was forgotten is not its beginning.
-        let fresh = self.kind == Kind::Register && self.forgotten == 0 && !known.list().iter().any(writes);
-        Clues {
-            initial: (fresh && explained(&beginning_with(found, &known))).then_some(found),
-            failed: failed.map(|op| self.told[op]),
+        let suspects = (since..prefix.list().len()).rev().filter(is_failed_write).take(MAX_SUSPECTS);
+        let failed = suspects.filter(|op| !failure_is_plausible(*op)).find(fixed_if_pending);
+        // After a compaction, the retained operations no longer start from the initial value.
+        let may_be_initial =
+            self.kind == Kind::Register && self.discarded == 0 && !prefix.list().iter().any(writes_value);
+        Hints {
+            initial: (may_be_initial && linearizable(&with_initial_value(value_read, &prefix)))
+                .then_some(value_read),
+            failed: failed.map(|op| self.locations[op]),
         }
     }
 }
 
-/// The same operations on a register that holds this value initially.
-fn beginning_with(found: u32, ops: &Ops) -> Ops {
-    let other = |value| match value {
+/// Rewrites `ops` for a register whose initial value is `value_read` instead of null.
+fn with_initial_value(value_read: u32, ops: &Ops) -> Ops {
+    let remap = |value| match value {
         0 => UNUSED,
-        value if value == found => 0,
+        value if value == value_read => 0,
         value => value,
     };
-    ops.only(|_, op| {
+    ops.filter_map(|_, op| {
         let action = match op.action {
-            Action::Read(value) => Action::Read(other(value)),
-            Action::Write(value) => Action::Write(other(value)),
-            Action::Cas(old, new) => Action::Cas(other(old), other(new)),
-            Action::Differs(value) => Action::Differs(other(value)),
-            Action::Append(piece) => Action::Append(piece),
+            Action::Read(value) => Action::Read(remap(value)),
+            Action::Write(value) => Action::Write(remap(value)),
+            Action::Cas(old, new) => Action::Cas(remap(old), remap(new)),
+            Action::Differs(value) => Action::Differs(remap(value)),
+            Action::Append(part) => Action::Append(part),
         };
         Some(Op { action, ..*op })
     })

@@ -1,125 +1,129 @@
-//! Linearizability of one key's operations as they are told, for histories of any length: what is explained for good
-//! is forgotten.
+//! Checks linearizability of one key in a history of any length, discarding operations that no longer matter.
 //!
-//! It is forgotten at a quiet moment: a read that nothing which changes the key overlapped has just been answered,
-//! and nothing is open. In every explanation of what came before, the key then holds what that read saw; so what
-//! comes after can be asked about by itself, from that value on. Operations of unknown outcome stay, for they may
-//! yet take effect, unless every explanation of what came before needs them: those had their turn, if nothing at all
-//! overlapped the read, before it. Where neither is so (one of several unknown operations was needed, and it cannot
-//! be told which) everything stays until the next quiet moment.
+//! Operations are discarded at a *quiescent point*: a read has just completed, no write overlapped it, and no
+//! other operation is in flight. Every linearization then leaves the key with the value that the read
+//! returned, so the rest of the history can be checked on its own, starting from that value.
 //!
-//! Where a register has none for long, and all values written to it are different, it is judged as it goes on
-//! ([`online`]); other keys are given up in the end.
+//! Pending operations (those with an unknown outcome) are kept, because they may still take effect. The
+//! exception is a pending operation that every linearization so far requires. If nothing at all overlapped
+//! the read, that operation took effect before it and can be discarded. If it is unclear which of several
+//! pending operations took effect, everything is kept until the next quiescent point.
+//!
+//! A register that has no quiescent point for a long time switches to the zone-based `online` checker,
+//! provided that all written values are distinct. Any other key eventually becomes undecided.
 
-mod clues;
+mod hints;
 mod online;
 
 use crate::linear::{BUDGET, End, Op, Ops, Verdict, check};
 use crate::model::{Action, Interner, Model};
 use crate::witness::{Witness, witness};
-pub use clues::Clues;
-use online::{Online, Open};
+use online::{OnlineChecker, OpenOp};
 
-/// Operations of unknown outcome for which it is asked whether they were needed.
-const ASKED: usize = 64;
+pub use crate::compat::stream::*;
+pub use hints::Hints;
 
-/// The kind of object behind a key.
+/// The maximum number of pending operations that are tested one by one for whether they are required.
+const MAX_PENDING_TESTED: usize = 64;
+
+/// The kind of object stored under a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Any value, initially null; read, write, compare-and-set.
+    /// A register with read, write and compare-and-set, initially null.
     Register,
-    /// A string, initially empty; get, put, append.
+    /// A string with get, put and append, initially empty.
     Kv,
 }
 
-/// What is asked; texts stand for values, and nothing for null.
+/// The request of an operation. Values are strings, and `None` is null.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ask<'a> {
-    /// What is there?
+pub enum Request<'a> {
+    /// Reads the current value.
     Read,
-    /// Put this there.
+    /// Replaces the value.
     Write(Option<&'a str>),
-    /// If the first is there, put the second there.
+    /// Compare-and-set: `Cas(expected, new)`.
     Cas(Option<&'a str>, Option<&'a str>),
-    /// Put this text behind what is there.
+    /// Appends to the current string.
     Append(&'a str),
 }
 
-/// How it ended.
+/// The response to a [`Request`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ended<'a> {
-    /// A read saw this.
+pub enum Response<'a> {
+    /// A read returned this value.
     Saw(Option<&'a str>),
-    /// It was done.
+    /// A write, append or compare-and-set succeeded.
     Done,
-    /// A comparison was answered and did not hold.
+    /// A compare-and-set found a different value than expected.
     Differed,
-    /// It did not happen.
+    /// The operation definitely had no effect.
     Failed,
-    /// Nobody knows.
+    /// The outcome is unknown.
     Unknown,
 }
 
-/// Where an operation is told: numbers of lines, or any other places in order.
+/// The location of an operation in the input, as line numbers or any other increasing numbers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Told {
-    /// Its invocation.
+pub struct Location {
+    /// The line of the invocation.
     pub begin: u64,
-    /// Its completion; 0 if there is none.
+    /// The line of the completion, or 0 if the operation is pending.
     pub end: u64,
-    /// It stands for all that was forgotten: the key held this value, as the read told of here had seen.
+    /// Whether this is the synthetic write that replaces the discarded operations. The lines are then those
+    /// of the read that returned its value.
     pub start: bool,
-    /// It ended, and nobody knows how.
-    lost: bool,
+    /// Whether the operation completed with an unknown outcome, as opposed to being still in flight.
+    ended_unknown: bool,
 }
 
-/// Why nothing could be decided.
+/// The reason why a key could not be decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Why {
-    /// The budget was spent.
+pub enum UndecidedReason {
+    /// A search exhausted its budget.
     Budget,
-    /// There was no quiet moment for too long.
+    /// Too many operations passed without a quiescent point.
     NeverQuiet,
 }
 
-/// A key's verdict.
+/// The verdict for one key.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Finding {
-    /// An order explains everything.
+    /// The history is linearizable.
     Linearizable,
-    /// None does.
+    /// The history is not linearizable.
     Violated(Box<Violation>),
-    /// It is not known.
-    Undecided(Why),
+    /// The checker gave up.
+    Undecided(UndecidedReason),
 }
 
-/// What no order explains.
+/// The details of a linearizability violation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Violation {
-    /// The operation with whose end it became inexplicable.
+    /// The operation whose completion made the history non-linearizable.
     pub last: Op,
-    /// Where that is told.
-    pub told: Told,
-    /// Why; nothing where the budget did not do for it.
+    /// The location of `last`.
+    pub told: Location,
+    /// The witness, if one was requested and could be found within the budget. The online checker finds none.
     pub witness: Option<Witness>,
-    /// Where the operations of the witness are told.
-    pub sources: Vec<Told>,
-    /// The texts of the numbers in them.
+    /// The location of each operation in the witness.
+    pub sources: Vec<Location>,
+    /// Resolves the value IDs in `last`, `witness` and `clues`.
     pub names: Interner,
-    /// What may lie behind it; looked for where a witness is.
-    pub clues: Clues,
+    /// Possible mistakes in the recorded history. Only computed if a witness was requested.
+    pub clues: Hints,
 }
 
-/// What may be spent on a key.
+/// Time and memory limits for one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Steps of each search.
+    /// The budget of each search.
     pub steps: u64,
-    /// Operations that are kept before anything is forgotten: smaller histories are judged whole.
+    /// The number of operations to collect before discarding any. Shorter histories are checked as a whole.
     pub window: usize,
-    /// Operations that are kept without a quiet moment before registers are judged as they go on, where that can be.
+    /// The number of retained operations at which a register tries to switch to the online checker.
     pub patience: usize,
-    /// Operations that are kept without a quiet moment.
+    /// The number of retained operations at which the checker gives up.
     pub kept: usize,
 }
 
@@ -129,37 +133,39 @@ impl Default for Limits {
     }
 }
 
-/// The operations on one key.
+/// A streaming linearizability checker for one key.
 #[derive(Clone, Debug)]
 pub struct Stream {
     kind: Kind,
     limits: Limits,
     names: Interner,
     ops: Ops,
-    told: Vec<Told>,
-    /// The next position.
-    at: u32,
-    /// Operations that are open, and those among them that may change the key.
-    open: u32,
-    changing: u32,
-    /// Position of the last beginning or end of one that may change it.
-    changed: u32,
-    /// Position of the last beginning at which nothing else was open.
-    alone: u32,
-    /// How many operations are to be there before something is forgotten.
-    due: usize,
-    forgotten: u64,
-    over: Option<Why>,
+    /// The location of each operation in `ops`.
+    locations: Vec<Location>,
+    /// The position of the latest invocation or completion.
+    position: u32,
+    /// The number of operations in flight.
+    open_count: u32,
+    /// The number of operations in flight that may modify the key.
+    open_writers: u32,
+    /// The position of the latest invocation or completion of an operation that may modify the key.
+    last_write_position: u32,
+    /// The position of the latest invocation at which no other operation was in flight.
+    last_idle_invocation: u32,
+    /// The number of retained operations from which a quiescent point triggers [`Stream::compact`].
+    next_compaction: usize,
+    discarded: u64,
+    gave_up: Option<UndecidedReason>,
+    /// The violating operation, if a compaction found one.
     violated: Option<usize>,
-    online: Option<Box<Online>>,
-    /// What was inexplicable as it went on.
-    odd: Option<Box<Violation>>,
-    /// How many operations are to be there before it is tried to judge them as they go on.
-    tried: usize,
+    online: Option<Box<OnlineChecker>>,
+    online_violation: Option<Box<Violation>>,
+    /// The number of retained operations that triggers [`Stream::try_online_mode`].
+    next_online_attempt: usize,
 }
 
 impl Stream {
-    /// None yet.
+    /// Creates a checker that has seen no operations.
     #[must_use]
     pub fn new(kind: Kind, limits: Limits) -> Self {
         Self {
@@ -167,23 +173,23 @@ impl Stream {
             limits,
             names: Interner::new(),
             ops: Ops::new(),
-            told: Vec::new(),
-            at: 0,
-            open: 0,
-            changing: 0,
-            changed: 0,
-            alone: 0,
-            due: limits.window,
-            forgotten: 0,
-            over: None,
+            locations: Vec::new(),
+            position: 0,
+            open_count: 0,
+            open_writers: 0,
+            last_write_position: 0,
+            last_idle_invocation: 0,
+            next_compaction: limits.window,
+            discarded: 0,
+            gave_up: None,
             violated: None,
             online: None,
-            odd: None,
-            tried: limits.patience,
+            online_violation: None,
+            next_online_attempt: limits.patience,
         }
     }
 
-    fn number(&mut self, text: Option<&str>) -> u32 {
+    fn intern(&mut self, text: Option<&str>) -> u32 {
         match (self.kind, text) {
             (_, None) => 0,
             (Kind::Register, Some(text)) => self.names.value(text),
@@ -191,145 +197,159 @@ impl Stream {
         }
     }
 
-    fn settled(&self) -> bool {
-        self.over.is_some() || self.violated.is_some() || self.odd.is_some()
+    fn has_verdict(&self) -> bool {
+        self.gave_up.is_some() || self.violated.is_some() || self.online_violation.is_some()
     }
 
-    /// An operation begins; the answer names it until it ends.
-    pub fn invoke(&mut self, process: u64, ask: Ask, place: u64) -> u32 {
-        if self.settled() {
+    /// Records an invocation and returns a handle to pass to [`Stream::complete`].
+    pub fn invoke(&mut self, process: u64, request: Request, line: u64) -> u32 {
+        if self.has_verdict() {
             return u32::MAX;
         }
         if let Some(online) = &mut self.online {
-            let begun = match ask {
-                Ask::Read => online.begin(process, None, place),
-                Ask::Write(Some(text)) => online.begin(process, Some(text), place),
+            let handle = match request {
+                Request::Read => online.begin(process, None, line),
+                Request::Write(Some(text)) => online.begin(process, Some(text), line),
                 _ => None,
             };
-            return begun.unwrap_or_else(|| {
-                self.give_up(Why::NeverQuiet);
+            return handle.unwrap_or_else(|| {
+                self.give_up(UndecidedReason::NeverQuiet);
                 u32::MAX
             });
         }
-        let action = match ask {
-            Ask::Read => Action::Read(0),
-            Ask::Write(value) => Action::Write(self.number(value)),
-            Ask::Cas(old, new) => Action::Cas(self.number(old), self.number(new)),
-            Ask::Append(text) => Action::Append(self.number(Some(text))),
+        let action = match request {
+            Request::Read => Action::Read(0),
+            Request::Write(value) => Action::Write(self.intern(value)),
+            Request::Cas(old, new) => Action::Cas(self.intern(old), self.intern(new)),
+            Request::Append(text) => Action::Append(self.intern(Some(text))),
         };
-        self.at += 1;
-        let op = self.begin(process, action, Told { begin: place, ..Told::default() });
+        self.position += 1;
+        let op = self.begin(process, action, Location { begin: line, ..Location::default() });
         if let Action::Cas(old, _) = action {
-            // A comparison that does not hold is another operation: see `linear::registers`.
-            self.begin(process, Action::Differs(old), Told { begin: place, ..Told::default() });
+            // A CAS is recorded as two operations, as in `linear::registers`.
+            self.begin(process, Action::Differs(old), Location { begin: line, ..Location::default() });
         }
-        if self.open == 0 {
-            self.alone = self.at;
+        if self.open_count == 0 {
+            self.last_idle_invocation = self.position;
         }
-        self.open += 1;
+        self.open_count += 1;
         if !action.observes() {
-            self.changing += 1;
-            self.changed = self.at;
+            self.open_writers += 1;
+            self.last_write_position = self.position;
         }
         op as u32
     }
 
-    fn begin(&mut self, process: u64, action: Action, told: Told) -> usize {
-        self.told.push(told);
-        self.ops.begin(process, self.at, action)
+    fn begin(&mut self, process: u64, action: Action, location: Location) -> usize {
+        self.locations.push(location);
+        self.ops.begin(process, self.position, action)
     }
 
-    /// It ends. Now and then this takes time: what has come so far is checked, and forgotten if it can be.
-    pub fn complete(&mut self, op: u32, ended: Ended, place: u64) {
-        if self.settled() || op == u32::MAX {
+    /// Records a completion. Occasionally this call is slow, because it checks and discards the operations so
+    /// far.
+    pub fn complete(&mut self, op: u32, response: Response, line: u64) {
+        if self.has_verdict() || op == u32::MAX {
             return;
         }
         if let Some(online) = &mut self.online {
-            let (odd, saw) = match ended {
-                Ended::Saw(saw) => (online.done(op, saw), Some(saw)),
-                Ended::Done => (online.done(op, None), None),
-                _ => (online.gone(op, ended == Ended::Failed), None),
+            let (violating_op, read_result) = match response {
+                Response::Saw(read_result) => (online.done(op, read_result), Some(read_result)),
+                Response::Done => (online.done(op, None), None),
+                Response::Failed => (online.fail(op), None),
+                Response::Differed | Response::Unknown => {
+                    online.abandon(op);
+                    (None, None)
+                }
             };
-            if let Some(odd) = odd {
-                self.odd(odd, saw, place);
+            if let Some(violating_op) = violating_op {
+                self.report_online_violation(violating_op, read_result, line);
             }
             return;
         }
-        self.at += 1;
+        self.position += 1;
         let mut op = op as usize;
         let Op { begin, action, .. } = self.ops.list()[op];
-        self.open -= 1;
+        self.open_count -= 1;
         if !action.observes() {
-            self.changing -= 1;
-            self.changed = self.at;
+            self.open_writers -= 1;
+            self.last_write_position = self.position;
         }
-        match ended {
-            Ended::Saw(value) => {
-                let seen = self.number(value);
-                self.ops.done(op, self.at, Action::Read(seen));
+        match response {
+            Response::Saw(value) => {
+                let seen = self.intern(value);
+                self.ops.done(op, self.position, Action::Read(seen));
             }
-            Ended::Done => self.ops.done(op, self.at, action),
-            Ended::Differed => {
-                self.ops.failed(op, self.at);
+            Response::Done => self.ops.done(op, self.position, action),
+            Response::Differed => {
+                self.ops.failed(op, self.position);
                 if let Action::Cas(old, _) = action {
                     op += 1;
-                    self.ops.done(op, self.at, Action::Differs(old));
+                    self.ops.done(op, self.position, Action::Differs(old));
                 }
             }
-            Ended::Failed => self.ops.failed(op, self.at),
-            Ended::Unknown => {}
+            Response::Failed => self.ops.failed(op, self.position),
+            Response::Unknown => {}
         }
-        self.told[op].end = if ended == Ended::Unknown { 0 } else { place };
-        self.told[op].lost = ended == Ended::Unknown;
-        let quiet = matches!(ended, Ended::Saw(_)) && self.open == 0 && self.changed < begin;
-        if quiet && self.ops.list().len() >= self.due {
-            self.forget(op);
+        self.locations[op].end = if response == Response::Unknown { 0 } else { line };
+        self.locations[op].ended_unknown = response == Response::Unknown;
+        let quiescent =
+            matches!(response, Response::Saw(_)) && self.open_count == 0 && self.last_write_position < begin;
+        if quiescent && self.ops.list().len() >= self.next_compaction {
+            self.compact(op);
         }
-        if self.ops.list().len() >= self.tried && !self.settled() {
-            self.tried *= 2;
-            self.go_online();
+        if self.ops.list().len() >= self.next_online_attempt && !self.has_verdict() {
+            self.next_online_attempt *= 2;
+            self.try_online_mode();
         }
-        if self.ops.list().len() >= self.limits.kept && !self.settled() {
-            self.give_up(Why::NeverQuiet);
+        if self.ops.list().len() >= self.limits.kept && !self.has_verdict() {
+            self.give_up(UndecidedReason::NeverQuiet);
         }
     }
 
-    /// Judges what has come and what will come record by record, if it can be.
-    fn go_online(&mut self) {
+    /// Hands the history over to the online checker if it qualifies.
+    fn try_online_mode(&mut self) {
         if self.kind == Kind::Register {
-            let told = &self.told;
-            let begun = |op: usize| told[op].begin;
-            let open = |op: usize| self.ops.list()[op].end == End::Unknown && !told[op].lost;
-            if let Some(online) = Online::of(&self.ops, &self.names, begun, open, self.limits.window) {
-                self.forgotten += self.ops.list().len() as u64;
-                (self.ops, self.told, self.names) = (Ops::new(), Vec::new(), Interner::new());
+            let locations = &self.locations;
+            let invocation_line = |op: usize| locations[op].begin;
+            let open = |op: usize| self.ops.list()[op].end == End::Unknown && !locations[op].ended_unknown;
+            if let Some(online) =
+                OnlineChecker::from_ops(&self.ops, &self.names, invocation_line, open, self.limits.window)
+            {
+                self.discarded += self.ops.list().len() as u64;
+                self.clear_ops();
                 self.online = Some(Box::new(online));
             }
         }
     }
 
-    /// An operation was inexplicable as it ended.
-    fn odd(&mut self, open: Open, saw: Option<Option<&str>>, place: u64) {
+    /// Records a violation that the online checker found. `read_result` is `None` for a write.
+    fn report_online_violation(&mut self, open: OpenOp, read_result: Option<Option<&str>>, line: u64) {
         let mut names = Interner::new();
-        let value = saw.flatten().map_or(0, |text| names.value(text));
-        let action = if saw.is_some() { Action::Read(value) } else { Action::Write(value) };
-        let last = Op { process: open.process, begin: open.began, end: End::Done(open.began + 1), action };
-        let told = Told { begin: open.place, end: place, ..Told::default() };
+        let value = read_result.flatten().map_or(0, |text| names.value(text));
+        let action = if read_result.is_some() { Action::Read(value) } else { Action::Write(value) };
+        let last = Op { process: open.process, begin: open.begin, end: End::Done(open.begin + 1), action };
+        let told = Location { begin: open.line, end: line, ..Location::default() };
         self.online = None;
-        self.odd = Some(Box::new(Violation {
+        self.online_violation = Some(Box::new(Violation {
             last,
             told,
             witness: None,
             sources: Vec::new(),
             names,
-            clues: Clues::default(),
+            clues: Hints::default(),
         }));
     }
 
-    fn give_up(&mut self, why: Why) {
+    fn give_up(&mut self, reason: UndecidedReason) {
         self.online = None;
-        (self.ops, self.told, self.names) = (Ops::new(), Vec::new(), Interner::new());
-        self.over = Some(why);
+        self.clear_ops();
+        self.gave_up = Some(reason);
+    }
+
+    fn clear_ops(&mut self) {
+        self.ops = Ops::new();
+        self.locations = Vec::new();
+        self.names = Interner::new();
     }
 
     fn model(&self) -> Model<'_> {
@@ -339,132 +359,142 @@ impl Stream {
         }
     }
 
-    /// Forgets what came before the answer of a read that was alone.
-    fn forget(&mut self, read: usize) {
+    /// Checks the retained operations at the quiescent point that ends `read`, and discards them if that is
+    /// safe.
+    fn compact(&mut self, read: usize) {
         match check(&self.ops, self.model(), self.limits.steps) {
             Verdict::Linearizable => {}
             Verdict::Violated { op } => return self.violated = Some(op),
-            Verdict::Undecided => return self.give_up(Why::Budget),
+            Verdict::Undecided => return self.give_up(UndecidedReason::Budget),
         }
-        self.due = self.ops.list().len() * 2;
-        let Some(needed) = self.needed() else { return };
+        self.next_compaction = self.ops.list().len() * 2;
+        let Some(required) = self.required_pending_ops() else { return };
         let list = self.ops.list();
-        if !needed.is_empty() && (self.alone != list[read].begin || read + 1 != list.len()) {
+        if !required.is_empty() && (self.last_idle_invocation != list[read].begin || read + 1 != list.len()) {
             return;
         }
-        let stays = |op: &usize| list[*op].end == End::Unknown && list[*op].counts() && !needed.contains(op);
-        let staying: Vec<usize> = (0..list.len()).filter(stays).collect();
+        let is_still_pending =
+            |op: &usize| list[*op].end == End::Unknown && list[*op].is_relevant() && !required.contains(op);
+        let still_pending: Vec<usize> = (0..list.len()).filter(is_still_pending).collect();
         let Op { process, action: Action::Read(seen), .. } = list[read] else { return };
         let mut next = Self {
-            forgotten: self.forgotten + (list.len() - staying.len()) as u64,
+            discarded: self.discarded + (list.len() - still_pending.len()) as u64,
             ..Self::new(self.kind, self.limits)
         };
-        for op in staying {
+        for op in still_pending {
             let Op { process, action, .. } = list[op];
-            let mut renamed = |value| rename(self.kind, &self.names, &mut next.names, value);
+            let mut new_id = |value| reintern(self.kind, &self.names, &mut next.names, value);
             let action = match action {
-                Action::Write(value) => Action::Write(renamed(value)),
-                Action::Cas(old, new) => Action::Cas(renamed(old), renamed(new)),
-                Action::Append(piece) => Action::Append(renamed(piece)),
+                Action::Write(value) => Action::Write(new_id(value)),
+                Action::Cas(old, new) => Action::Cas(new_id(old), new_id(new)),
+                Action::Append(suffix) => Action::Append(new_id(suffix)),
                 Action::Read(_) | Action::Differs(_) => continue,
             };
-            next.at += 1;
-            next.begin(process, action, self.told[op]);
+            next.position += 1;
+            next.begin(process, action, self.locations[op]);
         }
-        let seen = rename(self.kind, &self.names, &mut next.names, seen);
-        next.at += 1;
-        // What a key holds initially needs nobody who put it there.
+        let seen = reintern(self.kind, &self.names, &mut next.names, seen);
+        next.position += 1;
+        // A synthetic write restores the value that was read, unless it is the initial value.
         if seen != 0 {
-            let start = next.begin(process, Action::Write(seen), Told { start: true, ..self.told[read] });
-            next.at += 1;
-            next.ops.done(start, next.at, Action::Write(seen));
+            let start =
+                next.begin(process, Action::Write(seen), Location { start: true, ..self.locations[read] });
+            next.position += 1;
+            next.ops.done(start, next.position, Action::Write(seen));
         }
-        next.due = self.limits.window + 2 * next.ops.list().len();
+        next.next_compaction = self.limits.window + 2 * next.ops.list().len();
         *self = next;
     }
 
-    /// The operations of unknown outcome without which there is no explanation, if with those alone there is one.
-    fn needed(&self) -> Option<Vec<usize>> {
+    /// Returns the pending operations that every linearization contains, provided that they suffice without
+    /// the other pending operations. Returns `None` otherwise.
+    fn required_pending_ops(&self) -> Option<Vec<usize>> {
         let list = self.ops.list();
         let unknown = |op: usize| list[op].end == End::Unknown;
-        // What cannot be told is no answer: an operation that only seems to be needed must not be dropped.
-        let explained = |left_out: &dyn Fn(usize) -> bool| {
-            let ops = self.ops.only(|op, it| (!left_out(op)).then_some(*it));
+        // An undecided search aborts the attempt, because dropping an operation that is not required is
+        // unsound.
+        let linearizable_without = |left_out: &dyn Fn(usize) -> bool| {
+            let ops = self.ops.filter_map(|op, original| (!left_out(op)).then_some(*original));
             match check(&ops, self.model(), self.limits.steps.min(BUDGET)) {
                 Verdict::Linearizable => Some(true),
                 Verdict::Violated { .. } => Some(false),
                 Verdict::Undecided => None,
             }
         };
-        if explained(&unknown)? {
+        if linearizable_without(&unknown)? {
             return Some(Vec::new());
         }
-        // Only what somebody may have seen can be needed.
-        let seen = |value: u32| {
+        // Only an operation whose effect may have been observed can be required.
+        let is_observed = |value: u32| {
             list.iter().any(|op| {
-                op.counts() && matches!(op.action, Action::Read(v) | Action::Cas(v, _) if v == value)
+                op.is_relevant() && matches!(op.action, Action::Read(id) | Action::Cas(id, _) if id == value)
             })
         };
-        let picky = list.iter().any(|op| op.counts() && matches!(op.action, Action::Differs(_)));
+        let has_failed_cas =
+            list.iter().any(|op| op.is_relevant() && matches!(op.action, Action::Differs(_)));
         let useful = |op: &usize| match list[*op].action {
-            Action::Write(value) | Action::Cas(_, value) => picky || self.kind == Kind::Kv || seen(value),
+            Action::Write(value) | Action::Cas(_, value) => {
+                has_failed_cas || self.kind == Kind::Kv || is_observed(value)
+            }
             Action::Append(_) => true,
             Action::Read(_) | Action::Differs(_) => false,
         };
-        let asked: Vec<usize> = (0..list.len()).filter(|op| unknown(*op)).filter(useful).collect();
-        if asked.len() > ASKED {
+        let candidates: Vec<usize> = (0..list.len()).filter(|op| unknown(*op)).filter(useful).collect();
+        if candidates.len() > MAX_PENDING_TESTED {
             return None;
         }
-        let mut needed = Vec::new();
-        for op in asked {
-            if !explained(&|other| other == op)? {
-                needed.push(op);
+        let mut required = Vec::new();
+        for op in candidates {
+            if !linearizable_without(&|other| other == op)? {
+                required.push(op);
             }
         }
-        explained(&|op| unknown(op) && !needed.contains(&op))?.then_some(needed)
+        linearizable_without(&|op| unknown(op) && !required.contains(&op))?.then_some(required)
     }
 
-    /// Operations that are forgotten, because they are explained for good.
+    /// The number of operations that have been checked and discarded.
     #[must_use]
-    pub fn forgotten(&self) -> u64 {
-        self.forgotten
+    pub fn discarded(&self) -> u64 {
+        self.discarded
     }
 
-    /// Operations that are kept.
+    /// The number of operations still in memory or, in online mode, the number of values.
     #[must_use]
-    pub fn kept(&self) -> usize {
-        self.online.as_ref().map_or(self.ops.list().len(), |online| online.known())
+    pub fn retained(&self) -> usize {
+        self.online.as_ref().map_or(self.ops.list().len(), |online| online.value_count())
     }
 
-    /// The verdict, when nothing more will come; with a witness if that is wanted.
+    /// Returns the verdict at the end of the history. If `explain` is set, a violation includes a witness and
+    /// hints.
     #[must_use]
     pub fn finish(self, explain: bool) -> Finding {
-        if let Some(why) = self.over {
-            return Finding::Undecided(why);
+        if let Some(reason) = self.gave_up {
+            return Finding::Undecided(reason);
         }
-        if let Some(odd) = self.odd {
-            return Finding::Violated(odd);
+        if let Some(online_violation) = self.online_violation {
+            return Finding::Violated(online_violation);
         }
         if self.online.is_some() {
             return Finding::Linearizable;
         }
-        let op = match self
-            .violated
-            .map_or_else(|| check(&self.ops, self.model(), self.limits.steps), |op| Verdict::Violated { op })
-        {
+        let verdict = match self.violated {
+            Some(op) => Verdict::Violated { op },
+            None => check(&self.ops, self.model(), self.limits.steps),
+        };
+        let op = match verdict {
             Verdict::Linearizable => return Finding::Linearizable,
-            Verdict::Undecided => return Finding::Undecided(Why::Budget),
+            Verdict::Undecided => return Finding::Undecided(UndecidedReason::Budget),
             Verdict::Violated { op } => op,
         };
-        let found =
+        let witness =
             if explain { witness(&self.ops, self.model(), op, self.limits.steps.min(BUDGET)) } else { None };
-        let sources = found.iter().flat_map(|found| &found.sources).map(|op| self.told[*op]).collect();
-        let clues = if explain { self.clues(op) } else { Clues::default() };
-        let (last, told) = (self.ops.list()[op], self.told[op]);
+        let sources =
+            witness.iter().flat_map(|witness| &witness.sources).map(|op| self.locations[*op]).collect();
+        let clues = if explain { self.hints(op) } else { Hints::default() };
         Finding::Violated(Box::new(Violation {
-            last,
-            told,
-            witness: found,
+            last: self.ops.list()[op],
+            told: self.locations[op],
+            witness,
             sources,
             names: self.names,
             clues,
@@ -472,8 +502,8 @@ impl Stream {
     }
 }
 
-/// The number of a value among other names.
-fn rename(kind: Kind, from: &Interner, to: &mut Interner, value: u32) -> u32 {
+/// Translates a value ID from one interner to another.
+fn reintern(kind: Kind, from: &Interner, to: &mut Interner, value: u32) -> u32 {
     match kind {
         _ if value == 0 => 0,
         Kind::Register => to.value(from.text(value)),

@@ -1,5 +1,7 @@
-//! A register that is never quiet, whose writes have values of their own: each record is judged as it comes
-//! ([`crate::linear::zones`]), and what nobody can see any more is forgotten. There is no witness.
+//! Checks a register that has no quiescent points and whose writes all have distinct values.
+//!
+//! Each record is checked on arrival with [`crate::linear::zones`], and values that can no longer be read are
+//! pruned. The operations are not kept, so there is no witness.
 
 use std::collections::BTreeMap;
 
@@ -8,139 +10,156 @@ use crate::linear::{End, Ops};
 use crate::model::{Action, Interner};
 use crate::table::mix;
 
-/// An operation that is open.
+/// An operation in flight.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Open {
+pub(super) struct OpenOp {
     pub process: u64,
-    /// Position of its beginning.
-    pub began: u32,
-    /// Where that is told.
-    pub place: u64,
-    /// The value that it writes; none if it reads.
+    /// The position of the invocation.
+    pub begin: u32,
+    /// The input line of the invocation.
+    pub line: u64,
+    /// The hash of the written value, or `None` for a read.
     write: Option<u64>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Online {
+pub(super) struct OnlineChecker {
     zones: Zones,
-    open: BTreeMap<u32, Open>,
-    next: u32,
-    at: u32,
-    /// Values that are known before some are forgotten; and when that is due.
+    open: BTreeMap<u32, OpenOp>,
+    last_handle: u32,
+    position: u32,
+    /// The minimum number of new values between two prunings.
     window: usize,
-    due: usize,
+    /// The number of tracked values that triggers the next pruning.
+    next_pruning: usize,
 }
 
-/// A value as a number. Two that have the same are taken for one: then the values are not all different, and nothing is
-/// decided.
-fn number(text: &str) -> u64 {
-    let mut word = 0x9e37_79b9_7f4a_7c15 ^ text.len() as u64;
-    for part in text.as_bytes().chunks(8) {
+/// Hashes a value. A collision between two tracked writes looks like a repeated value and makes the key
+/// undecided.
+fn value_hash(text: &str) -> u64 {
+    let mut hash = 0x9e37_79b9_7f4a_7c15 ^ text.len() as u64;
+    for chunk in text.as_bytes().chunks(8) {
         let mut bytes = [0; 8];
-        bytes[..part.len()].copy_from_slice(part);
-        word = mix(word ^ u64::from_le_bytes(bytes)).wrapping_add(0x2545_f491_4f6c_dd1d);
+        bytes[..chunk.len()].copy_from_slice(chunk);
+        hash = mix(hash ^ u64::from_le_bytes(bytes)).wrapping_add(0x2545_f491_4f6c_dd1d);
     }
-    word
+    hash
 }
 
-impl Online {
-    /// From what has come so far, if that is for it: reads and writes, all writes of values of their own, and nothing
-    /// inexplicable. `begun` tells where each operation's beginning was told.
-    pub fn of(
+impl OnlineChecker {
+    /// Replays the operations so far. Returns `None` unless they are linearizable and consist only of reads
+    /// and writes of distinct values.
+    pub fn from_ops(
         ops: &Ops,
         names: &Interner,
-        begun: impl Fn(usize) -> u64,
-        open: impl Fn(usize) -> bool,
+        invocation_line: impl Fn(usize) -> u64,
+        is_open: impl Fn(usize) -> bool,
         window: usize,
     ) -> Option<Self> {
-        let mut it =
-            Self { zones: Zones::default(), open: BTreeMap::new(), next: 0, at: 0, window, due: window };
-        it.next = ops.list().len() as u32;
-        for entry in ops.order() {
-            let (op, ends) = ((entry / 2) as usize, entry & 1 == 1);
-            let known = ops.list()[op];
-            let begin = known.begin + 1;
-            it.at = it.at.max(if ends { known.end.at().unwrap_or(0) + 1 } else { begin });
-            let write = match known.action {
+        let mut checker = Self {
+            zones: Zones::default(),
+            open: BTreeMap::new(),
+            last_handle: ops.list().len() as u32,
+            position: 0,
+            window,
+            next_pruning: window,
+        };
+
+        for endpoint in ops.endpoints() {
+            let op = endpoint.op();
+            let is_completion = endpoint.is_completion();
+            let operation = ops.list()[op];
+            let begin = operation.begin + 1;
+            let position = if is_completion { operation.end.position().unwrap_or(0) + 1 } else { begin };
+            checker.position = checker.position.max(position);
+            let write = match operation.action {
                 Action::Write(0) | Action::Cas(..) | Action::Differs(_) | Action::Append(_) => return None,
-                Action::Write(value) => Some(number(names.text(value))),
+                Action::Write(value) => Some(value_hash(names.text(value))),
                 Action::Read(_) => None,
             };
-            let fine = match (write, ends, known.end) {
-                (Some(value), false, _) => it.zones.write_begins(value, begin),
-                (Some(value), true, End::Failed(_)) => it.zones.write_fails(value),
+            let consistent = match (write, is_completion, operation.end) {
+                (Some(value), false, _) => checker.zones.write_begins(value, begin),
+                (Some(value), true, End::Failed(_)) => checker.zones.write_fails(value),
                 (Some(value), true, End::Done(end)) => {
-                    it.zones.write_ends(value, end + 1);
+                    checker.zones.write_ends(value, end + 1);
                     true
                 }
                 (None, true, End::Done(end)) => {
-                    let seen = seen(known.action, names);
-                    it.zones.read(seen, begin, end + 1)
+                    let seen = hash_of_read(operation.action, names);
+                    checker.zones.read(seen, begin, end + 1)
                 }
                 _ => true,
             };
-            if !fine {
+            if !consistent {
                 return None;
             }
-            if !ends && open(op) {
-                let (process, place) = (known.process, begun(op));
-                it.open.insert(op as u32, Open { process, began: begin, place, write });
+            if !is_completion && is_open(op) {
+                checker.open.insert(
+                    op as u32,
+                    OpenOp { process: operation.process, begin, line: invocation_line(op), write },
+                );
             }
         }
-        Some(it)
+        Some(checker)
     }
 
-    /// A read or a write of this value begins. None if the value is not new: then this is not for it any more.
-    pub fn begin(&mut self, process: u64, write: Option<&str>, place: u64) -> Option<u32> {
-        self.at += 1;
-        let write = write.map(number);
+    /// Records the invocation of a write, or of a read if `write` is `None`, and returns its handle. Returns
+    /// `None` if the value was written before, in which case this checker no longer applies.
+    pub fn begin(&mut self, process: u64, write: Option<&str>, line: u64) -> Option<u32> {
+        self.position += 1;
+        let write = write.map(value_hash);
         if let Some(value) = write
-            && !self.zones.write_begins(value, self.at)
+            && !self.zones.write_begins(value, self.position)
         {
             return None;
         }
-        self.next += 1;
-        self.open.insert(self.next, Open { process, began: self.at, place, write });
-        Some(self.next)
+        self.last_handle += 1;
+        self.open.insert(self.last_handle, OpenOp { process, begin: self.position, line, write });
+        Some(self.last_handle)
     }
 
-    /// It was answered (a read with this value). The operation if that is inexplicable.
-    pub fn done(&mut self, op: u32, saw: Option<&str>) -> Option<Open> {
-        self.at += 1;
+    /// Records a successful completion. Returns the operation if it violates linearizability.
+    pub fn done(&mut self, op: u32, read_result: Option<&str>) -> Option<OpenOp> {
+        self.position += 1;
         let open = self.open.remove(&op)?;
-        let fine = match open.write {
+        let consistent = match open.write {
             Some(value) => {
-                self.zones.write_ends(value, self.at);
+                self.zones.write_ends(value, self.position);
                 true
             }
-            None => self.zones.read(saw.map(number), open.began, self.at),
+            None => self.zones.read(read_result.map(value_hash), open.begin, self.position),
         };
-        if self.zones.len() >= self.due {
-            let oldest = self.open.values().map(|open| open.began).min().unwrap_or(self.at);
-            self.zones.forget(oldest);
-            self.due = self.window + 2 * self.zones.len();
+        if self.zones.len() >= self.next_pruning {
+            let oldest = self.open.values().map(|open| open.begin).min().unwrap_or(self.position);
+            self.zones.prune(oldest);
+            self.next_pruning = self.window + 2 * self.zones.len();
         }
-        (!fine).then_some(open)
+        (!consistent).then_some(open)
     }
 
-    /// It did not happen (`failed`), or nobody knows. The operation if somebody had seen what failed.
-    pub fn gone(&mut self, op: u32, failed: bool) -> Option<Open> {
-        self.at += 1;
+    /// Records a failure. Returns the operation if it is a write whose value has already been read.
+    pub fn fail(&mut self, op: u32) -> Option<OpenOp> {
+        self.position += 1;
         let open = self.open.remove(&op)?;
-        let value = open.write.filter(|_| failed)?;
-        (!self.zones.write_fails(value)).then_some(open)
+        (!self.zones.write_fails(open.write?)).then_some(open)
     }
 
-    /// Values that are known.
-    pub fn known(&self) -> usize {
+    /// Records a completion with an unknown outcome.
+    pub fn abandon(&mut self, op: u32) {
+        self.position += 1;
+        self.open.remove(&op);
+    }
+
+    /// The number of values being tracked.
+    pub fn value_count(&self) -> usize {
         self.zones.len()
     }
 }
 
-/// What a read saw, as a number.
-fn seen(action: Action, names: &Interner) -> Option<u64> {
+/// The hash of the value that a read returned, or `None` for null.
+fn hash_of_read(action: Action, names: &Interner) -> Option<u64> {
     match action {
-        Action::Read(value) if value != 0 => Some(number(names.text(value))),
+        Action::Read(value) if value != 0 => Some(value_hash(names.text(value))),
         _ => None,
     }
 }

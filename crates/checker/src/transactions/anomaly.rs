@@ -1,69 +1,69 @@
-//! What can be wrong with a history of transactions, and which models that contradicts.
+//! The anomalies of transactional histories, and the isolation levels that each one rules out.
 
 use super::level::Level;
 
-/// The kind of an anomaly, from the plainest to the subtlest.
+/// The type of an anomaly, ordered from the most basic to the most subtle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// An element stands twice in a list.
+    /// A list contains the same element twice.
     DuplicateElements,
-    /// A key's versions would come before themselves, if keys were what was assumed of them.
+    /// The version order of a key has a cycle under the chosen [`KeyAssumption`](super::KeyAssumption).
     CyclicVersions,
-    /// A cycle of writes over writes.
+    /// Write cycle: a cycle of write-write dependencies.
     G0,
-    /// Two reads that no one order of writes explains.
+    /// Two reads of a list disagree about the order of its elements.
     IncompatibleOrder,
-    /// What was read was never written.
+    /// A read returned a value that was never written.
     GarbageRead,
-    /// What was read had been written by a transaction that failed.
+    /// Aborted read: a read returned a write of a failed transaction.
     G1a,
-    /// A write that stayed stands on one that failed.
+    /// A committed write builds on a write of a failed transaction.
     DirtyUpdate,
-    /// What was read had been overwritten by the very transaction that wrote it.
+    /// Intermediate read: a read returned a value that its writer later overwrote in the same transaction.
     G1b,
-    /// A cycle of writes and what was read of them.
+    /// Circular information flow: a cycle of write-write and write-read dependencies.
     G1c,
-    /// A transaction read what it only wrote later.
+    /// A transaction read a value that it wrote only afterward.
     FutureRead,
-    /// A transaction contradicts what it had read or written itself.
+    /// A read contradicts an earlier read or write of the same transaction.
     Internal,
-    /// Several transactions read the same version and wrote the key.
+    /// Several transactions read the same version of a key and then wrote the key.
     LostUpdate,
-    /// A cycle in which one read misses a write.
+    /// A cycle with exactly one anti-dependency, as in read skew.
     GSingle,
-    /// A cycle in which several reads miss writes, no two in a row.
+    /// A cycle with several anti-dependencies, no two of them adjacent.
     GNonadjacent,
-    /// A cycle in which several reads miss writes.
+    /// A cycle with several anti-dependencies, as in write skew.
     G2Item,
 }
 
-/// What a cycle needs beyond the data.
+/// The ordering that an anomaly needs in addition to the data dependencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Order {
-    /// Nothing.
+    /// The data dependencies are enough.
     Data,
-    /// The order of a process.
+    /// The order of transactions within a process.
     Process,
-    /// The order of real time.
+    /// The real-time order.
     RealTime,
 }
 
-/// An anomaly.
+/// A type of anomaly together with the ordering that reveals it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Anomaly {
-    /// What its cycle needs beyond the data.
+    /// The ordering that the cycle relies on.
     pub order: Order,
-    /// Its kind.
+    /// The type of the anomaly.
     pub kind: Kind,
 }
 
 impl Anomaly {
-    /// One that the data shows.
-    pub(super) fn of(kind: Kind) -> Self {
+    /// An anomaly that needs neither process order nor real time.
+    pub(super) fn from_data(kind: Kind) -> Self {
         Self { order: Order::Data, kind }
     }
 
-    /// Its name, which is also Elle's.
+    /// The name that Elle uses, such as `G-single-realtime`.
     #[must_use]
     pub fn id(self) -> String {
         let kind = match self.kind {
@@ -91,7 +91,7 @@ impl Anomaly {
         format!("{kind}{order}")
     }
 
-    /// The weakest models that it contradicts.
+    /// The weakest levels that forbid this anomaly.
     #[must_use]
     pub fn rules_out(self) -> &'static [Level] {
         use Kind::{

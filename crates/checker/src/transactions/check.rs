@@ -1,237 +1,253 @@
-//! What is wrong with a history, all in all.
+//! Runs all checks on a history and collects the anomalies.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::anomaly::{Anomaly, Kind, Order};
-use super::cases;
-use super::cycles::{self, Path};
-use super::graph::{DATA, Graph, Links, Missed, ON, RW, SESSION, Shape, WR, WW};
+use super::cycles::{self, Hop, Path};
+use super::graph::{
+    AntiDependencies, CycleShape, DATA, Graph, GraphBuilder, RW, SESSION, VIA_HELPER, WR, WW,
+};
 use super::history::{NONE, Object, Outcome, Transactions};
-use super::level::Ruled;
+use super::level::RuledOut;
 use super::lists::Lists;
+use super::non_cycle;
 use super::realtime;
-use super::registers::{Keys, Registers};
-use super::witness::{Link, Why, Witness};
+use super::registers::{KeyAssumption, Registers};
+use super::witness::{Dependency, Link, Witness};
 
-/// Witnesses that are kept of each anomaly.
-const KEPT: usize = 10;
-/// Steps of all searches together: so many, and more for each edge, so that time grows no faster than the history.
-const STEPS: (u64, u64) = (10_000_000, 16);
+/// The number of witnesses that are kept for each anomaly.
+const MAX_WITNESSES: usize = 10;
+/// All cycle searches together get at most `BASE_BUDGET + BUDGET_PER_EDGE * edges` steps, which keeps the
+/// running time linear in the size of the history.
+const BASE_BUDGET: u64 = 10_000_000;
+const BUDGET_PER_EDGE: u64 = 16;
 
-/// The shapes of cycles, from the plainest to the subtlest.
-const SHAPES: [(Kind, u8, Missed); 5] = [
-    (Kind::G0, WW, Missed::Any),
-    (Kind::G1c, WW | WR, Missed::Any),
-    (Kind::GSingle, DATA, Missed::One),
-    (Kind::GNonadjacent, DATA, Missed::Apart),
-    (Kind::G2Item, DATA, Missed::Any),
+/// The cycle that defines each anomaly, from the most basic to the most subtle.
+const SHAPES: [(Kind, CycleShape); 5] = [
+    (Kind::G0, CycleShape { kinds: WW, anti_dependencies: AntiDependencies::Any }),
+    (Kind::G1c, CycleShape { kinds: WW | WR, anti_dependencies: AntiDependencies::Any }),
+    (Kind::GSingle, CycleShape { kinds: DATA, anti_dependencies: AntiDependencies::ExactlyOne }),
+    (Kind::GNonadjacent, CycleShape { kinds: DATA, anti_dependencies: AntiDependencies::Nonadjacent }),
+    (Kind::G2Item, CycleShape { kinds: DATA, anti_dependencies: AntiDependencies::Any }),
 ];
 
-/// What there is of one anomaly.
+/// The occurrences of one anomaly.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cases {
-    /// How many there are: cycles in places of their own (of those that need real time ten at most), or reads and keys.
+    /// The number of occurrences. Cycles count once per strongly connected component, and at most ten
+    /// real-time cycles are counted. Other anomalies count once per read or key.
     pub count: u64,
-    /// The first of them.
+    /// Witnesses for the first ten occurrences.
     pub witnesses: Vec<Witness>,
-    /// Whether all of its transactions also are in cycles of the data alone, which say more.
+    /// Whether this process or real-time anomaly only involves transactions that are also in cycles of data
+    /// dependencies, which are more informative.
     pub beside: bool,
 }
 
-/// What is wrong with a history.
+/// The result of checking a history of transactions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Found {
-    /// Each anomaly that was found.
+pub struct Report {
+    /// The anomalies that were found.
     pub anomalies: BTreeMap<Anomaly, Cases>,
-    /// The models that it contradicts.
-    pub ruled: Ruled,
-    /// Whether the steps did not do to find the shortest cycles, and to tell one missed write from several.
+    /// The isolation levels that those anomalies rule out.
+    pub ruled: RuledOut,
+    /// Whether the budget ran out. Cycles may then not be the shortest, and G-single may be reported as a
+    /// more subtle anomaly.
     pub spent: bool,
-    /// Reads of registers that had a value which nobody wrote: they say nothing of who was first.
-    pub unwritten: Vague,
-    /// Reads of registers that had a value which several transactions wrote, or one wrote and was there initially: nor do
-    /// they.
-    pub ambiguous: Vague,
+    /// Register reads of a value that no transaction wrote.
+    pub unwritten: UnattributedReads,
+    /// Register reads of a value that several transactions wrote, or that is both written and the initial
+    /// value.
+    pub ambiguous: UnattributedReads,
 }
 
-/// Reads that say nothing.
+/// Reads that cannot be attributed to one writer, and so imply no write-read dependency.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Vague {
-    /// How many.
+pub struct UnattributedReads {
+    /// The number of such reads.
     pub count: u64,
-    /// Who was the first one, and its key and value.
+    /// The first such read, as `(transaction, key, value)`.
     pub first: Option<(u32, u32, u32)>,
 }
 
-impl Vague {
+impl UnattributedReads {
     pub(super) fn add(&mut self, reader: u32, key: u32, value: u32) {
         self.count += 1;
         self.first.get_or_insert((reader, key, value));
     }
 }
 
-impl Found {
-    /// One more case.
+impl Report {
+    /// Records one occurrence of an anomaly.
     pub(super) fn add(&mut self, anomaly: Anomaly, witness: impl FnOnce() -> Witness) {
-        anomaly.rules_out().iter().for_each(|level| self.ruled.out(*level));
+        anomaly.rules_out().iter().for_each(|level| self.ruled.rule_out(*level));
         let cases = self.anomalies.entry(anomaly).or_default();
         cases.count += 1;
-        if cases.witnesses.len() < KEPT {
+        if cases.witnesses.len() < MAX_WITNESSES {
             cases.witnesses.push(witness());
         }
     }
 
-    /// Whether an anomaly would contradict a model that nothing else contradicts.
-    fn matters(&self, anomaly: Anomaly) -> bool {
+    /// Returns whether `anomaly` would rule out a level that is still allowed.
+    fn rules_out_more(&self, anomaly: Anomaly) -> bool {
         anomaly.rules_out().iter().any(|level| self.ruled.allows(*level))
     }
 }
 
-/// The order of all versions.
-enum Versions<'a> {
+/// The inferred version order of all keys.
+enum VersionOrder<'a> {
     Lists(Lists<'a>),
     Registers(Registers<'a>),
 }
 
-impl Versions<'_> {
-    fn graph(&self, transactions: usize) -> Graph {
-        let mut links = Links::new(transactions);
+impl VersionOrder<'_> {
+    fn dependency_graph(&self, transaction_count: usize) -> Graph {
+        let mut builder = GraphBuilder::new(transaction_count);
         match self {
-            Self::Lists(lists) => lists.link(&mut links),
-            Self::Registers(registers) => registers.link(&mut links),
+            Self::Lists(lists) => lists.add_edges(&mut builder),
+            Self::Registers(registers) => registers.add_edges(&mut builder),
         }
-        links.graph()
+        builder.build()
     }
 
-    /// A cycle with its reasons. A path that does not come back is closed by real time.
-    fn told(&self, (path, end): Path) -> Witness {
-        let after = path.iter().skip(1).map(|(next, _)| *next).chain([end]);
-        let why = |from, to, kind| match self {
-            _ if kind == SESSION => Some(Why::Session),
-            Self::Lists(lists) => lists.why(from, to, kind),
-            Self::Registers(registers) => registers.why(from, to, kind),
+    /// Explains each edge of a cycle. If the path does not return to its start, a real-time edge closes it.
+    fn cycle_witness(&self, Path { hops, end }: Path) -> Witness {
+        let targets = hops.iter().skip(1).map(|hop| hop.transaction).chain([end]);
+        let link = |(&Hop { transaction: from, kind }, to): (&Hop, u32)| {
+            let why = match self {
+                _ if kind == SESSION => Dependency::Session,
+                Self::Lists(lists) => lists.explain_edge(from, to, kind)?,
+                Self::Registers(registers) => registers.explain_edge(from, to, kind)?,
+            };
+            Some(Link { from, to, why })
         };
-        let link = |((from, kind), to): (&(u32, u8), u32)| {
-            why(*from, to, *kind).map(|why| Link { from: *from, to, why })
-        };
-        let mut links: Vec<Link> = path.iter().zip(after).filter_map(link).collect();
-        let begin = path[0].0;
-        if end != begin {
-            links.push(Link { from: end, to: begin, why: Why::RealTime });
+        let mut links: Vec<Link> = hops.iter().zip(targets).filter_map(link).collect();
+        let start = hops[0].transaction;
+        if end != start {
+            links.push(Link { from: end, to: start, why: Dependency::RealTime });
         }
-        // From the transaction that began first.
-        let first = (0..links.len()).min_by_key(|at| links[*at].from).unwrap_or(0);
+        // Start the cycle at the transaction that was invoked first.
+        let first = (0..links.len()).min_by_key(|index| links[*index].from).unwrap_or(0);
         links.rotate_left(first);
         Witness::Cycle(links)
     }
 }
 
-/// Judges a history as far as it goes. `keys` is what may be assumed of registers; searches for the shortest cycles take so
-/// many steps at most. The time that it takes grows in proportion to the history.
+/// Finds the anomalies in a history, in time linear in its size.
+///
+/// `assumption` only matters for registers. `budget` limits the steps spent on finding the shortest cycles.
 #[must_use]
-pub fn judge(of: &Transactions, keys: Keys, mut steps: u64) -> Found {
-    let (mut found, count) = (Found::default(), of.len());
-    cases::all(of, &mut found);
-    let versions = match of.object {
-        Object::List => Versions::Lists(Lists::new(of)),
+pub fn check(history: &Transactions, assumption: KeyAssumption, mut budget: u64) -> Report {
+    let mut report = Report::default();
+    let transaction_count = history.len();
+    non_cycle::find_all(history, &mut report);
+    let versions = match history.object {
+        Object::List => VersionOrder::Lists(Lists::new(history)),
         Object::Register => {
-            let registers = Registers::new(of, keys);
-            for witness in &registers.cyclic {
-                found.add(Anomaly::of(Kind::CyclicVersions), || witness.clone());
+            let registers = Registers::new(history, assumption);
+            for witness in &registers.cyclic_versions {
+                report.add(Anomaly::from_data(Kind::CyclicVersions), || witness.clone());
             }
-            Versions::Registers(registers)
+            VersionOrder::Registers(registers)
         }
     };
-    let graph = versions.graph(count);
-    steps = steps.min(STEPS.0 + STEPS.1 * graph.edges() as u64).max(1);
-    let parts = graph.parts();
-    let alone = alone(&parts, count);
-    if alone.contains(&false) {
-        data(&graph, &parts, count, &versions, &mut steps, &mut found);
+    let graph = versions.dependency_graph(transaction_count);
+    budget = budget.min(BASE_BUDGET + BUDGET_PER_EDGE * graph.edges() as u64).max(1);
+    let components = graph.components();
+    let acyclic = outside_cycles(&components, transaction_count);
+    if acyclic.contains(&false) {
+        find_data_cycles(&graph, &components, transaction_count, &versions, &mut budget, &mut report);
     }
-    if realtime::contradicts(&graph, &parts, of) {
-        let session = sessions(&graph, of);
+    // Process order is part of real-time order, so this test covers both.
+    if realtime::contradicts(&graph, &components, history) {
+        let session_graph = with_session_order(&graph, history);
         for order in [Order::Process, Order::RealTime] {
-            for (kind, kinds, missed) in SHAPES {
+            for (kind, shape) in SHAPES {
                 let anomaly = Anomaly { order, kind };
-                let shape = Shape { kinds: kinds | SESSION, missed };
-                // What other cycles do not say already comes first.
-                for through in [Some(&alone[..]), None] {
-                    if !found.matters(anomaly) {
+                let shape = CycleShape { kinds: shape.kinds | SESSION, ..shape };
+                // Prefer cycles through transactions that no data cycle has covered yet.
+                for through in [Some(&acyclic[..]), None] {
+                    if !report.rules_out_more(anomaly) {
                         break;
                     }
                     let paths = match order {
-                        Order::RealTime => realtime::find(&graph, shape, of, through, &mut steps),
-                        _ => cycles::find(&session, shape, count, through, &|_| false, &mut steps),
+                        Order::RealTime => realtime::find(&graph, shape, history, through, &mut budget),
+                        _ => cycles::find(
+                            &session_graph,
+                            shape,
+                            transaction_count,
+                            through,
+                            &|_| false,
+                            &mut budget,
+                        ),
                     };
                     let beside = through.is_none() && !paths.is_empty();
-                    paths.into_iter().for_each(|path| found.add(anomaly, || versions.told(path)));
-                    if beside && let Some(cases) = found.anomalies.get_mut(&anomaly) {
+                    paths.into_iter().for_each(|path| report.add(anomaly, || versions.cycle_witness(path)));
+                    if beside && let Some(cases) = report.anomalies.get_mut(&anomaly) {
                         cases.beside = true;
                     }
                 }
             }
         }
     }
-    found.spent = steps == 0;
-    found
+    report.spent = budget == 0;
+    report
 }
 
-/// Which transactions are in no cycle.
-fn alone(parts: &[u32], transactions: usize) -> Vec<bool> {
-    let mut members = vec![0_u32; parts.len()];
-    parts.iter().for_each(|part| members[*part as usize] += 1);
-    parts[..transactions].iter().map(|part| members[*part as usize] == 1).collect()
+/// Returns, for each transaction, whether it lies on no cycle.
+fn outside_cycles(components: &[u32], transaction_count: usize) -> Vec<bool> {
+    let mut members = vec![0_u32; components.len()];
+    components.iter().for_each(|component| members[*component as usize] += 1);
+    components[..transaction_count].iter().map(|component| members[*component as usize] == 1).collect()
 }
 
-/// Cycles of the data alone: in each place the plainest, and whether a single read misses a write.
-fn data(
+/// Reports the most basic cycle of data dependencies in each component, and a G-single cycle if there is one.
+fn find_data_cycles(
     graph: &Graph,
-    parts: &[u32],
-    transactions: usize,
-    versions: &Versions,
-    steps: &mut u64,
-    found: &mut Found,
+    components: &[u32],
+    transaction_count: usize,
+    versions: &VersionOrder,
+    budget: &mut u64,
+    report: &mut Report,
 ) {
-    let mut known: BTreeMap<u32, Vec<Kind>> = BTreeMap::new();
-    for (kind, kinds, missed) in SHAPES {
-        let said = |transaction: u32| {
-            let known = known.get(&parts[transaction as usize]).map_or(&[][..], |known| known);
-            kind != Kind::GSingle && !known.is_empty()
+    let mut reported_components = BTreeSet::new();
+    for (kind, shape) in SHAPES {
+        let already_reported = |transaction: u32| {
+            kind != Kind::GSingle && reported_components.contains(&components[transaction as usize])
         };
-        let paths = cycles::find(graph, Shape { kinds, missed }, transactions, None, &said, steps);
+        let paths = cycles::find(graph, shape, transaction_count, None, &already_reported, budget);
         for path in paths {
-            known.entry(parts[path.1 as usize]).or_default().push(kind);
-            // Without the steps to look for a single one there may be one left here.
-            let missed = path.0.iter().filter(|(_, kind)| *kind == RW).count();
-            let kind = if missed == 1 { Kind::GSingle } else { kind };
-            found.add(Anomaly::of(kind), || versions.told(path));
+            reported_components.insert(components[path.end as usize]);
+            // If the G-single search ran out of budget, a later search can still find such a cycle.
+            let anti_dependencies = path.hops.iter().filter(|hop| hop.kind == RW).count();
+            let kind = if anti_dependencies == 1 { Kind::GSingle } else { kind };
+            report.add(Anomaly::from_data(kind), || versions.cycle_witness(path));
         }
     }
 }
 
-/// The dependencies together with the order of each process.
-fn sessions(graph: &Graph, of: &Transactions) -> Graph {
-    let mut links = graph.links();
-    let mut all: Vec<(u32, u32)> =
-        (0u32..).zip(&of.txns).map(|(transaction, txn)| (txn.process, transaction)).collect();
-    all.retain(|(process, _)| *process != NONE);
-    all.sort_unstable();
-    for process in all.chunk_by(|a, b| a.0 == b.0) {
-        // A helper for each transaction leads to it and to all after it.
+/// Returns `graph` with added edges for the order of each process.
+fn with_session_order(graph: &Graph, history: &Transactions) -> Graph {
+    let mut builder = graph.to_builder();
+    let mut by_process: Vec<(u32, u32)> =
+        (0u32..).zip(&history.txns).map(|(transaction, txn)| (txn.process, transaction)).collect();
+    by_process.retain(|(process, _)| *process != NONE);
+    by_process.sort_unstable();
+    for process in by_process.chunk_by(|a, b| a.0 == b.0) {
+        // Each transaction gets a helper that leads to it and to all later transactions of the process.
         let mut after = NONE;
         for (_, transaction) in process.iter().rev() {
-            let txn = of.txns[*transaction as usize];
+            let txn = history.txns[*transaction as usize];
             if txn.outcome == Outcome::Done {
-                links.add(*transaction, after, SESSION);
+                builder.add(*transaction, after, SESSION);
             }
-            let helper = links.node();
+            let helper = builder.add_helper();
             if txn.begin > 0 {
-                links.add(helper, *transaction, ON);
+                builder.add(helper, *transaction, VIA_HELPER);
             }
-            links.add(helper, after, ON);
+            builder.add(helper, after, VIA_HELPER);
             after = helper;
         }
     }
-    links.graph()
+    builder.build()
 }

@@ -1,175 +1,230 @@
-//! The shortest cycles of each shape.
+//! Finds short cycles of a given [`CycleShape`].
+//!
+//! The search runs on the [product](Graph::product) of the dependency graph and the shape's automaton, whose
+//! nodes are called *states*. It uses breadth-first search from every candidate state, with a length limit
+//! that doubles until a cycle is found.
 
-use super::graph::{Edge, Graph, Missed, ON, RW, Shape};
+use super::graph::{AntiDependencies, CycleShape, Edge, Graph, RW, VIA_HELPER};
 
-/// A path: transactions, each with the kind of the edge that leads on from it; and the one to which it leads.
-pub(super) type Path = (Vec<(u32, u8)>, u32);
-
-/// How a search goes about it.
-pub(super) struct Rules<'a> {
-    /// Whether a path may begin with this edge.
-    pub first: &'a dyn Fn(Edge) -> bool,
-    /// Whether a path from the first state may come to the second one.
-    pub inside: &'a dyn Fn(u32, u32) -> bool,
-    /// Whether a path from the first state is complete at the second one.
-    pub complete: &'a dyn Fn(u32, u32) -> bool,
+/// A transaction on a path, with the kind of the edge that leaves it.
+#[derive(Clone, Copy)]
+pub(super) struct Hop {
+    pub transaction: u32,
+    pub kind: u8,
 }
 
-/// Searches among the states of a graph.
+/// A path of dependencies. It is a cycle if `end` is its first transaction.
+pub(super) struct Path {
+    pub hops: Vec<Hop>,
+    pub end: u32,
+}
+
+impl Path {
+    pub fn contains(&self, transaction: u32) -> bool {
+        self.end == transaction || self.hops.iter().any(|hop| hop.transaction == transaction)
+    }
+}
+
+/// How the search reached a state.
+#[derive(Clone, Copy, Default)]
+struct Visit {
+    /// The search that wrote this entry. Entries from earlier rounds count as unvisited.
+    round: u32,
+    parent: u32,
+    kind: u8,
+}
+
+/// The paths that a search accepts.
+pub(super) struct PathRules<'a> {
+    /// Whether a path may start with this edge.
+    pub may_start_with: &'a dyn Fn(Edge) -> bool,
+    /// Given the start state, whether a path may visit another state.
+    pub may_visit: &'a dyn Fn(u32, u32) -> bool,
+    /// Given the start state, whether a path ends at another state.
+    pub is_complete: &'a dyn Fn(u32, u32) -> bool,
+}
+
+/// A reusable breadth-first search over a product graph.
 pub(super) struct Search<'a> {
     graph: &'a Graph,
     layers: u32,
-    transactions: u32,
-    /// Of each state the round in which it was reached, from where, and by which kind of edge.
-    came: Vec<(u32, u32, u8)>,
+    transaction_count: u32,
+    visits: Vec<Visit>,
     round: u32,
-    reached: Vec<u32>,
-    next: Vec<u32>,
-    /// Whether a path was given up because of its length.
-    cut: bool,
+    frontier: Vec<u32>,
+    next_frontier: Vec<u32>,
+    /// Whether a search stopped at the length limit, so that a longer path may exist.
+    hit_limit: bool,
 }
 
 impl<'a> Search<'a> {
-    /// Among the states of a graph that was [`Graph::shaped`]; so many of its nodes are transactions.
-    pub fn new(graph: &'a Graph, shape: Shape, transactions: usize) -> Self {
+    /// `graph` must be the [`Graph::product`] for `shape`.
+    pub fn new(graph: &'a Graph, shape: CycleShape, transaction_count: usize) -> Self {
         Self {
             graph,
             layers: shape.layers(),
-            transactions: transactions as u32,
-            came: vec![(0, 0, 0); graph.nodes()],
+            transaction_count: transaction_count as u32,
+            visits: vec![Visit::default(); graph.nodes()],
             round: 0,
-            reached: Vec::new(),
-            next: Vec::new(),
-            cut: false,
+            frontier: Vec::new(),
+            next_frontier: Vec::new(),
+            hit_limit: false,
         }
     }
 
-    /// The shortest path from any of these states to where it is complete, in so many steps. When they are spent, it is the
-    /// shortest one that was found, or any, if there is one for `sure`.
-    pub fn shortest(&mut self, starts: &[u32], rules: &Rules, sure: bool, steps: &mut u64) -> Option<Path> {
-        let (mut limit, mut best) = (1, None);
+    /// Returns the shortest accepted path from any of `starts`.
+    ///
+    /// If the budget runs out, returns the shortest one found so far. If there is none yet and `must_find` is
+    /// set, ignores the budget and returns the first path that it finds.
+    pub fn shortest(
+        &mut self,
+        starts: &[u32],
+        rules: &PathRules,
+        must_find: bool,
+        budget: &mut u64,
+    ) -> Option<Path> {
+        let mut limit = 1;
+        let mut best = None;
         loop {
-            self.cut = false;
+            self.hit_limit = false;
             for start in starts {
-                if let Some(path) = self.from(*start, rules, limit, steps) {
-                    limit = path.0.len() - 1;
+                if let Some(path) = self.search_from(*start, rules, limit, budget) {
+                    limit = path.hops.len() - 1;
                     best = Some(path);
                 }
-                if *steps == 0 || limit == 0 {
+                if *budget == 0 || limit == 0 {
                     break;
                 }
             }
-            if best.is_some() || !self.cut || *steps == 0 {
+            if best.is_some() || !self.hit_limit || *budget == 0 {
                 break;
             }
             limit *= 2;
         }
-        if best.is_none() && sure {
-            let mut enough = u64::MAX;
-            best = starts.iter().find_map(|start| self.from(*start, rules, usize::MAX, &mut enough));
+        if best.is_none() && must_find {
+            let mut unlimited = u64::MAX;
+            best =
+                starts.iter().find_map(|start| self.search_from(*start, rules, usize::MAX, &mut unlimited));
         }
         best
     }
 
-    /// The shortest path from this state that has no more edges than `limit`.
-    fn from(&mut self, start: u32, rules: &Rules, limit: usize, steps: &mut u64) -> Option<Path> {
+    /// Returns the shortest accepted path from `start` with at most `limit` dependencies.
+    fn search_from(&mut self, start: u32, rules: &PathRules, limit: usize, budget: &mut u64) -> Option<Path> {
         self.round += 1;
-        self.reached.clear();
-        self.reached.push(start);
+        self.frontier.clear();
+        self.frontier.push(start);
         for length in 0..limit {
-            let mut at = 0;
-            self.next.clear();
-            while at < self.reached.len() {
-                let state = self.reached[at];
-                at += 1;
-                let edges = self.graph.of(state);
-                *steps = steps.saturating_sub(1 + edges.len() as u64);
-                if *steps == 0 {
+            let mut index = 0;
+            self.next_frontier.clear();
+            while index < self.frontier.len() {
+                let state = self.frontier[index];
+                index += 1;
+                let edges = self.graph.outgoing(state);
+                *budget = budget.saturating_sub(1 + edges.len() as u64);
+                if *budget == 0 {
                     return None;
                 }
                 for edge in edges {
                     let to = edge.to();
-                    if self.came[to as usize].0 == self.round
-                        || !(rules.inside)(start, to)
-                        || length == 0 && state == start && !(rules.first)(*edge)
+                    if self.visits[to as usize].round == self.round
+                        || !(rules.may_visit)(start, to)
+                        || length == 0 && state == start && !(rules.may_start_with)(*edge)
                     {
                         continue;
                     }
-                    self.came[to as usize] = (self.round, state, edge.kind());
-                    if to / self.layers < self.transactions && (rules.complete)(start, to) {
-                        return Some(self.path(start, to));
+                    self.visits[to as usize] = Visit { round: self.round, parent: state, kind: edge.kind() };
+                    if to / self.layers < self.transaction_count && (rules.is_complete)(start, to) {
+                        return Some(self.trace_back(start, to));
                     }
-                    // What a helper leads to is as far away as the helper.
-                    if edge.kind() == ON { &mut self.reached } else { &mut self.next }.push(to);
+                    // An edge out of a helper node adds nothing to the length.
+                    if edge.kind() == VIA_HELPER {
+                        self.frontier.push(to);
+                    } else {
+                        self.next_frontier.push(to);
+                    }
                 }
             }
-            if self.next.is_empty() {
+            if self.next_frontier.is_empty() {
                 return None;
             }
-            core::mem::swap(&mut self.reached, &mut self.next);
+            core::mem::swap(&mut self.frontier, &mut self.next_frontier);
         }
-        self.cut = true;
+        self.hit_limit = true;
         None
     }
 
-    /// The path that came from `start` to `end`, without helpers.
-    fn path(&self, start: u32, end: u32) -> Path {
-        let (mut path, mut state, mut into) = (Vec::new(), end, 0);
+    /// Reconstructs the path from `start` to `end`, omitting helper nodes.
+    fn trace_back(&self, start: u32, end: u32) -> Path {
+        let mut hops = Vec::new();
+        let mut state = end;
+        let mut dependency_kind = 0;
         loop {
-            let (_, before, kind) = self.came[state as usize];
-            if kind != ON {
-                into = kind;
+            let Visit { parent, kind, .. } = self.visits[state as usize];
+            if kind != VIA_HELPER {
+                dependency_kind = kind;
             }
-            if before / self.layers < self.transactions {
-                path.push((before / self.layers, into));
+            if parent / self.layers < self.transaction_count {
+                hops.push(Hop { transaction: parent / self.layers, kind: dependency_kind });
             }
-            state = before;
+            state = parent;
             if state == start {
                 break;
             }
         }
-        path.reverse();
-        (path, end / self.layers)
+        hops.reverse();
+        Path { hops, end: end / self.layers }
     }
 }
 
-/// Cycles of a shape in a graph, one for each place where there are some. What `skip` names, by any transaction of it, is
-/// left alone. If `through` is there, only cycles through the transactions that it names are looked for.
+/// Returns one cycle of `shape` for each strongly connected component that has one.
+///
+/// A component is ignored if `skip` is true for its first transaction. If `through` is given, a cycle must
+/// pass through a transaction that it marks.
 pub(super) fn find(
     graph: &Graph,
-    shape: Shape,
-    transactions: usize,
+    shape: CycleShape,
+    transaction_count: usize,
     through: Option<&[bool]>,
     skip: &dyn Fn(u32) -> bool,
-    steps: &mut u64,
+    budget: &mut u64,
 ) -> Vec<Path> {
     let layers = shape.layers();
-    let states = graph.shaped(shape);
-    // A cycle that misses one write does not come back to its first state.
-    let returns = shape.missed != Missed::One;
-    let parts = if returns { states.parts() } else { graph.parts() };
-    let part = |state: u32| parts[(if returns { state } else { state / layers }) as usize];
-    let first = |edge: Edge| returns || through.is_some() || edge.kind() == RW;
+    let states = graph.product(shape);
+    // A cycle with exactly one anti-dependency starts in layer 0 and ends in layer 1, so it is not a cycle of
+    // the product graph. Its components come from the dependency graph instead.
+    let closes_in_same_state = shape.anti_dependencies != AntiDependencies::ExactlyOne;
+    let components = if closes_in_same_state { states.components() } else { graph.components() };
+    let component =
+        |state: u32| components[(if closes_in_same_state { state } else { state / layers }) as usize];
+    let may_start_with = |edge: Edge| closes_in_same_state || through.is_some() || edge.kind() == RW;
+    // Each entry packs a component and a state, so that sorting groups the states by component.
     let mut starts: Vec<u64> = Vec::new();
-    for state in 0..transactions as u32 * layers {
-        let begins = |edge: &Edge| part(edge.to()) == part(state) && first(*edge);
+    for state in 0..transaction_count as u32 * layers {
+        let can_start = |edge: &Edge| component(edge.to()) == component(state) && may_start_with(*edge);
         let wanted = through.is_none_or(|through| through[(state / layers) as usize]);
-        if wanted && (returns || state % layers == 0) && states.of(state).iter().any(begins) {
-            starts.push(u64::from(part(state)) << 32 | u64::from(state));
+        if wanted
+            && (closes_in_same_state || state % layers == 0)
+            && states.outgoing(state).iter().any(can_start)
+        {
+            starts.push(u64::from(component(state)) << 32 | u64::from(state));
         }
     }
     starts.sort_unstable();
-    let mut places: Vec<Vec<u32>> = starts
+    let mut start_groups: Vec<Vec<u32>> = starts
         .chunk_by(|a, b| a >> 32 == b >> 32)
-        .map(|place| place.iter().map(|it| *it as u32).collect())
+        .map(|group| group.iter().map(|packed| *packed as u32).collect())
         .collect();
-    places.sort_unstable();
-    let rules = Rules {
-        first: &first,
-        inside: &|start, state| part(start) == part(state),
-        complete: &|start, state| state == start + shape.closes(),
+    start_groups.sort_unstable();
+    let rules = PathRules {
+        may_start_with: &may_start_with,
+        may_visit: &|start, state| component(start) == component(state),
+        is_complete: &|start, state| state == start + shape.closing_layer(),
     };
-    let mut search = Search::new(&states, shape, transactions);
-    places.retain(|place| !skip(place[0] / layers));
-    places.iter().filter_map(|place| search.shortest(place, &rules, returns, steps)).collect()
+    let mut search = Search::new(&states, shape, transaction_count);
+    start_groups.retain(|group| !skip(group[0] / layers));
+    start_groups
+        .iter()
+        .filter_map(|group| search.shortest(group, &rules, closes_in_same_state, budget))
+        .collect()
 }

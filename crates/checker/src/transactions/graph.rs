@@ -1,25 +1,28 @@
-//! Dependencies among transactions: a graph whose first nodes are the transactions.
+//! The dependency graph of a history. Its first nodes are the transactions.
 //!
-//! Where many depend on many, helper nodes stand between them, so that there are no more edges than transactions and
-//! steps. An edge into a helper has the kind of the dependency, and those that lead on from there are [`ON`].
+//! When many transactions depend on many others, *helper* nodes are placed between them, which keeps the
+//! number of edges linear in the size of the history. An edge into a helper has the kind of the dependency,
+//! and an edge out of a helper has the kind [`VIA_HELPER`].
+//!
+//! Edge kinds are bit flags, so that a `u8` can also hold a set of kinds.
 
 use super::history::NONE;
-use crate::components::components;
+use crate::components::strongly_connected;
 
-/// One wrote over what the other had written.
+/// Write-write dependency: the target overwrote a version that the source wrote.
 pub(super) const WW: u8 = 1;
-/// One read what the other had written.
+/// Write-read dependency: the target read a version that the source wrote.
 pub(super) const WR: u8 = 2;
-/// One read what the other then wrote over.
+/// Anti-dependency: the target overwrote a version that the source read.
 pub(super) const RW: u8 = 4;
-/// One came before the other in their process.
+/// The source preceded the target in the same process.
 pub(super) const SESSION: u8 = 8;
-/// From a helper node on. It leads to a transaction or to an earlier helper.
-pub(super) const ON: u8 = 16;
-/// What the data says.
+/// An edge from a helper to a transaction or to an earlier helper.
+pub(super) const VIA_HELPER: u8 = 16;
+/// The kinds that follow from reads and writes alone.
 pub(super) const DATA: u8 = WW | WR | RW;
 
-/// Where an edge leads, and its kind.
+/// A target node in the high bits and an edge kind in the low byte.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Edge(u64);
 
@@ -37,102 +40,105 @@ impl Edge {
     }
 }
 
-/// Edges as they are found.
-pub(super) struct Links {
+/// Collects the edges of a [`Graph`].
+pub(super) struct GraphBuilder {
     nodes: u32,
-    list: Vec<(u32, Edge)>,
+    /// Each edge with its source node.
+    edges: Vec<(u32, Edge)>,
 }
 
-impl Links {
-    /// None yet, among so many nodes.
+impl GraphBuilder {
     pub fn new(nodes: usize) -> Self {
-        Self { nodes: nodes as u32, list: Vec::new() }
+        Self { nodes: nodes as u32, edges: Vec::new() }
     }
 
-    /// An edge, if there are two nodes that are not one.
+    /// Adds an edge, unless it is a self-loop or one end is [`NONE`].
     pub fn add(&mut self, from: u32, to: u32, kind: u8) {
         if from != to && from != NONE && to != NONE {
-            self.list.push((from, Edge::new(to, kind)));
+            self.edges.push((from, Edge::new(to, kind)));
         }
     }
 
-    /// A new helper.
-    pub fn node(&mut self) -> u32 {
+    pub fn add_helper(&mut self) -> u32 {
         self.nodes += 1;
         self.nodes - 1
     }
 
-    /// Edges from each of the ones to each of the others, but to itself.
-    pub fn all(&mut self, ones: &[u32], others: &mut Vec<u32>, kind: u8) {
-        others.sort_unstable();
-        others.dedup();
-        let many = others.len() as u32;
-        if ones.len().min(others.len()) <= 4 {
-            for one in ones {
-                others.iter().for_each(|other| self.add(*one, *other, kind));
+    /// Connects every source to every target except itself, using a linear number of edges.
+    pub fn add_all(&mut self, sources: &[u32], targets: &mut Vec<u32>, kind: u8) {
+        targets.sort_unstable();
+        targets.dedup();
+        let target_count = targets.len() as u32;
+        if sources.len().min(targets.len()) <= 4 {
+            for source in sources {
+                targets.iter().for_each(|target| self.add(*source, *target, kind));
             }
             return;
         }
-        // One helper for each beginning of the others, and one for each end.
-        let beginnings = self.nodes;
-        for other in &*others {
-            self.behind(beginnings, *other);
+        // Build one chain of helpers for the prefixes of `targets` and one for the suffixes. A source that is
+        // also a target links to the prefix before it and the suffix after it.
+        let prefixes = self.nodes;
+        for target in &*targets {
+            self.add_chained_helper(prefixes, *target);
         }
-        let ends = self.nodes;
-        for other in others.iter().rev() {
-            self.behind(ends, *other);
+        let suffixes = self.nodes;
+        for target in targets.iter().rev() {
+            self.add_chained_helper(suffixes, *target);
         }
-        for one in ones {
-            let (before, after) = match others.binary_search(one) {
-                Ok(at) => (at as u32, many - 1 - at as u32),
-                Err(_) => (0, many),
+        for source in sources {
+            let (before, after) = match targets.binary_search(source) {
+                Ok(index) => (index as u32, target_count - 1 - index as u32),
+                Err(_) => (0, target_count),
             };
             if before > 0 {
-                self.add(*one, beginnings + before - 1, kind);
+                self.add(*source, prefixes + before - 1, kind);
             }
             if after > 0 {
-                self.add(*one, ends + after - 1, kind);
+                self.add(*source, suffixes + after - 1, kind);
             }
         }
     }
 
-    /// A helper that leads to a node, and to where the helper before it leads, if that is one of these.
-    pub fn behind(&mut self, first: u32, to: u32) -> u32 {
-        let helper = self.node();
-        self.add(helper, to, ON);
+    /// Adds a helper that leads to `to` and, unless it is the chain's `first` node, to the previous helper.
+    pub fn add_chained_helper(&mut self, first: u32, to: u32) -> u32 {
+        let helper = self.add_helper();
+        self.add(helper, to, VIA_HELPER);
         if helper > first {
-            self.add(helper, helper - 1, ON);
+            self.add(helper, helper - 1, VIA_HELPER);
         }
         helper
     }
 
-    /// The graph. Of several things that the data says about two transactions, the plainest stays.
-    pub fn graph(self) -> Graph {
+    /// Builds the graph. Of several data dependencies between the same two nodes, only the most basic is
+    /// kept: [`WW`], then [`WR`], then [`RW`].
+    pub fn build(self) -> Graph {
         let nodes = self.nodes as usize;
         let mut starts = vec![0_u32; nodes + 1];
-        for (from, _) in &self.list {
+        for (from, _) in &self.edges {
             starts[*from as usize + 1] += 1;
         }
         for node in 0..nodes {
             starts[node + 1] += starts[node];
         }
-        let (mut places, mut edges) = (starts.clone(), vec![Edge(0); self.list.len()]);
-        for (from, edge) in self.list {
-            let place = &mut places[from as usize];
-            edges[*place as usize] = edge;
-            *place += 1;
+        let mut next_slots = starts.clone();
+        let mut edges = vec![Edge(0); self.edges.len()];
+        for (from, edge) in self.edges {
+            let slot = &mut next_slots[from as usize];
+            edges[*slot as usize] = edge;
+            *slot += 1;
         }
+        // Sort each node's edges and drop the redundant ones in place.
         let mut kept = 0;
         for node in 0..nodes {
             let (from, to) = (starts[node] as usize, starts[node + 1] as usize);
             edges[from..to].sort_unstable();
             starts[node] = kept as u32;
-            for at in from..to {
-                let edge = edges[at];
-                let said = |last: Edge| {
+            for index in from..to {
+                let edge = edges[index];
+                let is_redundant_after = |last: Edge| {
                     last == edge || last.to() == edge.to() && (last.kind() | edge.kind()) & !DATA == 0
                 };
-                if kept == starts[node] as usize || !said(edges[kept - 1]) {
+                if kept == starts[node] as usize || !is_redundant_after(edges[kept - 1]) {
                     edges[kept] = edge;
                     kept += 1;
                 }
@@ -144,7 +150,7 @@ impl Links {
     }
 }
 
-/// Edges by the node from which they lead.
+/// A directed graph in compressed sparse row form.
 pub(super) struct Graph {
     starts: Vec<u32>,
     edges: Vec<Edge>,
@@ -159,89 +165,89 @@ impl Graph {
         self.edges.len()
     }
 
-    /// The edges that lead from a node.
-    pub fn of(&self, node: u32) -> &[Edge] {
+    pub fn outgoing(&self, node: u32) -> &[Edge] {
         &self.edges[self.starts[node as usize] as usize..self.starts[node as usize + 1] as usize]
     }
 
-    /// The component of each node, as [`components`] numbers them.
-    pub fn parts(&self) -> Vec<u32> {
-        components(self.nodes(), |node, at| self.of(node).get(at).map(|edge| edge.to()))
+    /// The strongly connected component of each node, in reverse topological order.
+    pub fn components(&self) -> Vec<u32> {
+        strongly_connected(self.nodes(), |node, index| self.outgoing(node).get(index).map(|edge| edge.to()))
     }
 
-    /// The same edges, for more of them.
-    pub fn links(&self) -> Links {
-        let mut links = Links::new(self.nodes());
+    /// Returns a builder that already contains this graph's edges.
+    pub fn to_builder(&self) -> GraphBuilder {
+        let mut builder = GraphBuilder::new(self.nodes());
         for node in 0..self.nodes() as u32 {
-            links.list.extend(self.of(node).iter().map(|edge| (node, *edge)));
+            builder.edges.extend(self.outgoing(node).iter().map(|edge| (node, *edge)));
         }
-        links
+        builder
     }
 
-    /// What is left for paths of this shape. Its nodes are states: a node and how far the path has come.
-    pub fn shaped(&self, shape: Shape) -> Self {
+    /// Returns the product of this graph and the automaton of `shape`, which contains only the paths that the
+    /// shape allows. Its nodes are *states*, numbered `node * layers + layer`.
+    pub fn product(&self, shape: CycleShape) -> Self {
         let layers = shape.layers();
-        let mut it = Self { starts: vec![0], edges: Vec::new() };
+        let mut product = Self { starts: vec![0], edges: Vec::new() };
         for node in 0..self.nodes() as u32 {
             for layer in 0..layers {
                 let next = |edge: &Edge| {
                     let next = shape.next(layer, edge.kind())?;
                     Some(Edge::new(edge.to() * layers + next, edge.kind()))
                 };
-                it.edges.extend(self.of(node).iter().filter_map(next));
-                it.starts.push(it.edges.len() as u32);
+                product.edges.extend(self.outgoing(node).iter().filter_map(next));
+                product.starts.push(product.edges.len() as u32);
             }
         }
-        it
+        product
     }
 }
 
-/// Which cycles are looked for.
+/// A class of cycles, recognized by an automaton with one or two states, called *layers*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Shape {
-    /// The kinds of their edges.
+pub(super) struct CycleShape {
+    /// The edge kinds that the cycle may use.
     pub kinds: u8,
-    pub missed: Missed,
+    pub anti_dependencies: AntiDependencies,
 }
 
-/// How many reads may miss a write ([`RW`]).
+/// The constraint on a cycle's anti-dependencies ([`RW`] edges).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Missed {
-    /// Any that the kinds allow.
+pub(super) enum AntiDependencies {
+    /// No constraint beyond the allowed kinds.
     Any,
-    /// Exactly one.
-    One,
-    /// No two in a row.
-    Apart,
+    /// Layer 1 means that the path has used its one anti-dependency.
+    ExactlyOne,
+    /// Layer 1 means that the previous edge was an anti-dependency.
+    Nonadjacent,
 }
 
-impl Shape {
-    /// A state is a node times this, and a layer below it.
+impl CycleShape {
+    /// The number of layers.
     pub fn layers(self) -> u32 {
-        if self.missed == Missed::Any { 1 } else { 2 }
+        if self.anti_dependencies == AntiDependencies::Any { 1 } else { 2 }
     }
 
-    /// The layer after an edge of this kind, if it may be there.
+    /// Returns the layer after an edge of this kind, or `None` if the edge is not allowed.
     fn next(self, layer: u32, kind: u8) -> Option<u32> {
-        match (self.missed, layer, kind) {
-            (_, _, ON) => Some(layer),
+        match (self.anti_dependencies, layer, kind) {
+            (_, _, VIA_HELPER) => Some(layer),
             _ if kind & self.kinds == 0 => None,
-            (Missed::Any, ..) => Some(0),
+            (AntiDependencies::Any, ..) => Some(0),
             (_, 0, RW) => Some(1),
             (_, _, RW) => None,
-            (Missed::One, ..) => Some(layer),
-            (Missed::Apart, ..) => Some(0),
+            (AntiDependencies::ExactlyOne, ..) => Some(layer),
+            (AntiDependencies::Nonadjacent, ..) => Some(0),
         }
     }
 
-    /// The layer in which a cycle that began in layer 0 closes.
-    pub fn closes(self) -> u32 {
-        u32::from(self.missed == Missed::One)
+    /// The layer in which a cycle that starts in layer 0 ends.
+    pub fn closing_layer(self) -> u32 {
+        u32::from(self.anti_dependencies == AntiDependencies::ExactlyOne)
     }
 
-    /// Whether a path may end in this layer, if real time leads back to where it began.
-    pub fn ends(self, layer: u32) -> bool {
-        self.missed != Missed::One || layer == 1
+    /// Returns whether a path can end in `layer` when a real-time edge closes the cycle.
+    pub fn may_end_in(self, layer: u32) -> bool {
+        self.anti_dependencies != AntiDependencies::ExactlyOne || layer == 1
     }
 }
 
@@ -249,15 +255,15 @@ impl Shape {
 mod tests {
     use super::*;
 
-    /// The transactions to which a node leads, also through helpers.
+    /// Returns the transactions that `node` leads to, directly or through helpers.
     fn reached(graph: &Graph, node: u32, transactions: u32) -> Vec<u32> {
         let mut all: Vec<u32> = Vec::new();
-        let mut open: Vec<u32> = graph.of(node).iter().map(|edge| edge.to()).collect();
+        let mut open: Vec<u32> = graph.outgoing(node).iter().map(|edge| edge.to()).collect();
         while let Some(node) = open.pop() {
             if node < transactions {
                 all.push(node);
             } else {
-                open.extend(graph.of(node).iter().map(|edge| edge.to()));
+                open.extend(graph.outgoing(node).iter().map(|edge| edge.to()));
             }
         }
         all.sort_unstable();
@@ -265,31 +271,31 @@ mod tests {
     }
 
     #[test]
-    fn all_to_all_but_themselves_with_few_edges() {
+    fn add_all_uses_linearly_many_edges_and_no_self_loops() {
         for count in [3_u32, 40] {
-            let mut links = Links::new(100);
-            // Half of the ones are among the others.
-            let ones: Vec<u32> = (0..count).collect();
-            let mut others: Vec<u32> = (count / 2..count / 2 + count).collect();
-            links.all(&ones, &mut others, RW);
-            assert!(links.list.len() <= 6 * count as usize, "{}", links.list.len());
-            let graph = links.graph();
-            for one in ones {
-                let expected: Vec<u32> = others.iter().copied().filter(|other| *other != one).collect();
-                assert_eq!(reached(&graph, one, 100), expected, "{one} of {count}");
+            let mut builder = GraphBuilder::new(100);
+            // Half of the sources are also targets.
+            let sources: Vec<u32> = (0..count).collect();
+            let mut targets: Vec<u32> = (count / 2..count / 2 + count).collect();
+            builder.add_all(&sources, &mut targets, RW);
+            assert!(builder.edges.len() <= 6 * count as usize, "{}", builder.edges.len());
+            let graph = builder.build();
+            for source in sources {
+                let expected: Vec<u32> = targets.iter().copied().filter(|target| *target != source).collect();
+                assert_eq!(reached(&graph, source, 100), expected, "{source} of {count}");
             }
         }
     }
 
     #[test]
-    fn the_plainest_of_several_kinds_stays() {
-        let mut links = Links::new(3);
+    fn parallel_edges_keep_the_most_basic_kind() {
+        let mut builder = GraphBuilder::new(3);
         for kind in [RW, WW, WR] {
-            links.add(0, 1, kind);
+            builder.add(0, 1, kind);
         }
-        links.add(0, 2, RW);
-        links.add(0, 0, WW);
-        let graph = links.graph();
-        assert_eq!(graph.of(0), [Edge::new(1, WW), Edge::new(2, RW)]);
+        builder.add(0, 2, RW);
+        builder.add(0, 0, WW);
+        let graph = builder.build();
+        assert_eq!(graph.outgoing(0), [Edge::new(1, WW), Edge::new(2, RW)]);
     }
 }

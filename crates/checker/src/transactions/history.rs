@@ -1,363 +1,399 @@
-//! What clients asked of a database in transactions, and what they were answered.
+//! Storage for a history of transactions.
 
-use crate::table::Table;
+use crate::table::IntTable;
 
-/// No transaction, no write, no branch, or a time that never comes.
+/// Marks a missing transaction, write, branch or position.
 pub(super) const NONE: u32 = u32::MAX;
-/// In the place of a writer: several transactions wrote this value, or one wrote what was there initially, so nobody knows which of them was read.
+/// Replaces the writer of a register value that has several sources: two transactions wrote it, or one wrote
+/// the initial value again.
 pub(super) const SEVERAL: u32 = u32::MAX - 1;
 
-/// What stands behind each key.
+/// The kind of object stored under every key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Object {
-    /// A list, initially empty: writes append, reads see all of it.
+    /// A list, initially empty. A write appends an element, and a read returns the whole list.
     List,
-    /// A register, initially without a value: writes replace.
+    /// A register, initially without a value. A write replaces the value.
     Register,
 }
 
-/// How a transaction ended.
+/// The outcome of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It took effect.
+    /// The transaction committed.
     Done,
-    /// It did not take effect.
+    /// The transaction aborted.
     Failed,
-    /// Nobody knows; so it is with what did not end.
+    /// The outcome is unknown, or the transaction has not completed.
     Unknown,
 }
 
-/// The steps of one transaction in their order: filled, handed to [`Transactions`], and used again. Keys and values are
-/// numbers below 2^32 - 2 that the caller gives out.
+/// A reusable buffer for the reads and writes of one transaction, in order.
+///
+/// Keys and values are IDs that the caller assigns. They must be less than `u32::MAX - 1`.
 #[derive(Clone, Debug, Default)]
 pub struct Steps {
     list: Vec<Step>,
-    seen: Vec<u32>,
+    values_read: Vec<u32>,
 }
 
 #[derive(Clone, Copy, Debug)]
 enum Step {
-    Write { key: u32, value: u32 },
-    Read { key: u32, from: u32, to: u32 },
+    Write {
+        key: u32,
+        value: u32,
+    },
+    /// The result is `values_read[from..to]`.
+    Read {
+        key: u32,
+        from: u32,
+        to: u32,
+    },
 }
 
 impl Steps {
-    /// Forgets all steps.
+    /// Empties the buffer.
     pub fn clear(&mut self) {
         self.list.clear();
-        self.seen.clear();
+        self.values_read.clear();
     }
 
-    /// A write, or an append.
+    /// Adds a write to a register or an append to a list.
     pub fn write(&mut self, key: u32, value: u32) {
         self.list.push(Step::Write { key, value });
     }
 
-    /// All writes, as keys and values.
+    /// All writes as `(key, value)` pairs.
     pub fn writes(&self) -> impl Iterator<Item = (u32, u32)> {
         let write =
             |step: &Step| if let Step::Write { key, value } = *step { Some((key, value)) } else { None };
         self.list.iter().filter_map(write)
     }
 
-    /// A read that was answered: with all elements of a list, with the value of a register or nothing. One that was not
-    /// answered says nothing, and is left out.
-    pub fn read(&mut self, key: u32, seen: impl IntoIterator<Item = u32>) {
-        let from = self.seen.len() as u32;
-        self.seen.extend(seen);
-        self.list.push(Step::Read { key, from, to: self.seen.len() as u32 });
+    /// Adds a read with its result: all elements of a list, or the value of a register if it has one. Leave
+    /// out reads that returned no response.
+    pub fn read(&mut self, key: u32, values_read: impl IntoIterator<Item = u32>) {
+        let from = self.values_read.len() as u32;
+        self.values_read.extend(values_read);
+        self.list.push(Step::Read { key, from, to: self.values_read.len() as u32 });
     }
 }
 
-/// An element that a list already had, or that is appended twice: nobody can tell any more who wrote what.
+/// The error for appending the same element to a list twice, which makes its writer ambiguous.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Twice {
-    /// The key.
+pub struct DuplicateAppend {
+    /// The key of the list.
     pub key: u32,
-    /// The element.
+    /// The repeated element.
     pub value: u32,
-    /// The line of whoever appended it first.
+    /// The input line of the transaction that appended it first.
     pub line: u64,
 }
 
-/// A step as it is kept.
+/// The compact form of a read or write. Keys are indexes into `Transactions::keys`.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Act {
-    /// Index of a write.
+pub(super) enum StoredOp {
+    /// An index into `Transactions::writes`.
     Write(u32),
-    /// The first elements of a branch.
+    /// A list read that returned the first `length` elements of a branch.
     List { branch: u32, length: u32 },
-    /// A register had what this write left there ([`NONE`]: nothing).
+    /// A register read that returned the value of `write`, or no value if that is [`NONE`].
     Register { key: u32, write: u32 },
 }
 
-/// A value that was written, or of a register one that was read.
+/// A value of a key. A register value gets an entry even if it was only read.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Write {
     pub key: u32,
     pub value: u32,
-    /// The transaction, [`SEVERAL`] or [`NONE`].
-    pub by: u32,
-    /// The last step that wrote it.
-    at: u32,
+    /// The writing transaction, [`SEVERAL`] or [`NONE`].
+    pub writer: u32,
+    /// The index in `Transactions::ops` of the latest operation that wrote the value.
+    last_op: u32,
 }
 
-/// A list as it was seen, and all its beginnings.
+/// A list that was read. Reads of its prefixes share the branch, so a key has more than one only if reads
+/// disagree.
 #[derive(Clone, Debug)]
 pub(super) struct Branch {
     pub key: u32,
     pub list: Vec<u32>,
-    /// Who saw all of it first.
-    pub by: u32,
+    /// The first transaction that read the whole list.
+    pub reader: u32,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Key {
+    /// The caller's ID for the key.
     pub name: u32,
-    /// The longest list that was seen, and the last other one that contradicts it.
-    pub main: u32,
+    /// The key's longest branch.
+    pub longest: u32,
+    /// The most recent branch that disagrees with `longest`.
     other: u32,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Txn {
-    /// Index of its process; [`NONE`] where nobody said who it was.
+    /// An index into `Transactions::processes`, or [`NONE`] if the process is unknown.
     pub process: u32,
-    /// Place of its invocation in the order of all records; 0 where nobody saw it begin.
+    /// The position of the invocation, or 0 if it was not recorded.
     pub begin: u32,
-    /// Place of its answer; [`NONE`] where it may take effect at any later time.
+    /// The position of the commit, or [`NONE`] if the transaction is not known to have committed.
     pub end: u32,
     pub outcome: Outcome,
+    /// The transaction's operations are `ops[from..to]`.
     from: u32,
     to: u32,
-    /// The lines that say so; 0 where none does.
-    lines: (u32, u32),
+    /// The input line of the invocation, or 0 if there is none.
+    begin_line: u32,
+    /// The input line of the completion, or 0 if there is none.
+    end_line: u32,
 }
 
-/// A transaction, to be shown.
+/// The details of a transaction, for display.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Told {
-    /// Whose it was, if somebody said so.
+pub struct TransactionInfo {
+    /// The process that ran it, if known.
     pub process: Option<u64>,
-    /// The line where it began.
+    /// The input line of its invocation.
     pub begin: Option<u64>,
-    /// The line where it ended.
+    /// The input line of its completion.
     pub end: Option<u64>,
-    /// How it ended.
+    /// Its outcome.
     pub outcome: Outcome,
 }
 
-/// A step, to be shown.
+/// A read or write within a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Did<'a> {
-    /// Wrote or appended this value.
+pub enum MicroOp<'a> {
+    /// A write or append: `Wrote(key, value)`.
     Wrote(u32, u32),
-    /// Read the key and saw this.
+    /// A read with its result: `Read(key, values)`.
     Read(u32, &'a [u32]),
 }
 
-/// A history of transactions. It grows record by record, in the order of real time, and can be judged
-/// ([`super::judge`]) at any moment.
+/// A history of transactions. Records are added in real-time order, and the history can be
+/// [checked](super::check()) at any point.
 #[derive(Clone, Debug)]
 pub struct Transactions {
     pub(super) object: Object,
-    /// What registers hold initially, if that has a number.
+    /// The initial value of every register, or [`NONE`].
     initial: u32,
     pub(super) txns: Vec<Txn>,
-    acts: Vec<Act>,
+    ops: Vec<StoredOp>,
     pub(super) keys: Vec<Key>,
-    key_places: Table,
+    key_indexes: IntTable,
     pub(super) writes: Vec<Write>,
-    write_places: Table,
+    write_indexes: IntTable,
     pub(super) branches: Vec<Branch>,
     processes: Vec<u64>,
-    process_places: Table,
+    process_indexes: IntTable,
+    /// The position of the latest invocation or completion.
     clock: u32,
 }
 
 impl Transactions {
-    /// An empty history of transactions on such objects.
+    /// Creates an empty history in which every key holds an `object`.
     #[must_use]
     pub fn new(object: Object) -> Self {
         Self {
             object,
             initial: NONE,
             txns: Vec::new(),
-            acts: Vec::new(),
+            ops: Vec::new(),
             keys: Vec::new(),
-            key_places: Table::default(),
+            key_indexes: IntTable::default(),
             writes: Vec::new(),
-            write_places: Table::default(),
+            write_indexes: IntTable::default(),
             branches: Vec::new(),
             processes: Vec::new(),
-            process_places: Table::default(),
+            process_indexes: IntTable::default(),
             clock: 0,
         }
     }
 
-    /// Says which value registers hold initially. A read that sees it saw the initial state, unless somebody writes that
-    /// value as well: then nobody knows which of them was read.
+    /// Sets the initial value of every register. If a transaction also writes this value, reads of it are
+    /// ambiguous.
     #[must_use]
-    pub fn initially(self, value: u32) -> Self {
+    pub fn with_initial_value(self, value: u32) -> Self {
         Self { initial: value, ..self }
     }
 
-    /// How many transactions there are. They have the numbers below that, in the order in which they began.
+    /// The number of transactions. They are numbered from 0 in invocation order.
     #[must_use]
     pub fn len(&self) -> usize {
         self.txns.len()
     }
 
-    /// Whether there is none.
+    /// Returns whether the history has no transactions.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.txns.is_empty()
     }
 
-    /// How many keys there are.
+    /// The number of distinct keys.
     #[must_use]
-    pub fn keys(&self) -> usize {
+    pub fn key_count(&self) -> usize {
         self.keys.len()
     }
 
-    /// A transaction begins; the answer names it for [`Transactions::end`]. Of what it asks only the writes count. A
-    /// process begins nothing while something of it is open.
+    /// Records an invocation and returns the transaction's number. Only the writes in `request` are used. A
+    /// process must not have two transactions in flight.
     ///
     /// # Errors
     ///
-    /// An element is appended a second time.
-    pub fn begin(&mut self, process: Option<u64>, asked: &Steps, line: u64) -> Result<u32, Twice> {
+    /// Returns an error if an element is appended to a list twice.
+    pub fn begin(
+        &mut self,
+        process: Option<u64>,
+        request: &Steps,
+        line: u64,
+    ) -> Result<u32, DuplicateAppend> {
         let begin = self.tick();
-        let txn = self.txn(process, begin, (line, 0));
-        self.record(txn, asked, false)?;
+        let txn = self.push_txn(process, begin, line);
+        self.record(txn, request, false)?;
         Ok(txn)
     }
 
-    /// A transaction ends, in this line. What it did replaces what it asked; nothing is said where that is the same.
+    /// Records a completion. For a committed transaction, `result` replaces the steps of the request, if it
+    /// is given.
     ///
     /// # Errors
     ///
-    /// An element is appended a second time.
-    pub fn end(&mut self, txn: u32, outcome: Outcome, did: Option<&Steps>, line: u64) -> Result<(), Twice> {
+    /// Returns an error if an element is appended to a list twice.
+    pub fn end(
+        &mut self,
+        txn: u32,
+        outcome: Outcome,
+        result: Option<&Steps>,
+        line: u64,
+    ) -> Result<(), DuplicateAppend> {
         let now = self.tick();
-        let it = &mut self.txns[txn as usize];
-        it.outcome = outcome;
-        it.lines.1 = short(line);
+        let entry = &mut self.txns[txn as usize];
+        entry.outcome = outcome;
+        entry.end_line = clamp_line(line);
         if outcome == Outcome::Done {
-            it.end = now;
-            if let Some(did) = did {
-                self.record(txn, did, true)?;
+            entry.end = now;
+            if let Some(result) = result {
+                self.record(txn, result, true)?;
             }
         }
         Ok(())
     }
 
-    /// A transaction of which nobody saw the beginning ends; its number.
+    /// Records a completed transaction whose invocation is missing from the input, and returns its number.
     ///
     /// # Errors
     ///
-    /// An element is appended a second time.
-    pub fn whole(
+    /// Returns an error if an element is appended to a list twice.
+    pub fn add_completed(
         &mut self,
         process: Option<u64>,
         outcome: Outcome,
-        did: &Steps,
+        result: &Steps,
         line: u64,
-    ) -> Result<u32, Twice> {
-        let txn = self.txn(process, 0, (0, 0));
-        self.record(txn, did, outcome == Outcome::Done)?;
+    ) -> Result<u32, DuplicateAppend> {
+        let txn = self.push_txn(process, 0, 0);
+        self.record(txn, result, outcome == Outcome::Done)?;
         self.end(txn, outcome, None, line)?;
         Ok(txn)
     }
 
-    /// Who did it, when, and how it ended.
+    /// Returns the process, input lines and outcome of a transaction.
     #[must_use]
-    pub fn told(&self, txn: u32) -> Told {
-        let Txn { process, lines, outcome, .. } = self.txns[txn as usize];
+    pub fn info(&self, txn: u32) -> TransactionInfo {
+        let Txn { process, begin_line, end_line, outcome, .. } = self.txns[txn as usize];
         let line = |line: u32| (line > 0).then_some(u64::from(line));
-        Told {
+        TransactionInfo {
             process: self.processes.get(process as usize).copied(),
-            begin: line(lines.0),
-            end: line(lines.1),
+            begin: line(begin_line),
+            end: line(end_line),
             outcome,
         }
     }
 
-    /// The places of its beginning and its end in the order of real time, where somebody saw them.
+    /// Returns the real-time positions of a transaction's invocation and commit, where they were recorded.
     #[must_use]
     pub fn span(&self, txn: u32) -> (Option<u32>, Option<u32>) {
         let Txn { begin, end, .. } = self.txns[txn as usize];
         ((begin > 0).then_some(begin), (end != NONE).then_some(end))
     }
 
-    /// What it did, as far as that is known.
-    pub fn steps(&self, txn: u32) -> impl Iterator<Item = Did<'_>> {
-        self.acts(txn).iter().map(|act| self.did(*act))
+    /// Returns the known reads and writes of a transaction, in order.
+    pub fn steps(&self, txn: u32) -> impl Iterator<Item = MicroOp<'_>> {
+        self.ops(txn).iter().map(|op| self.micro_op(*op))
     }
 
-    pub(super) fn acts(&self, txn: u32) -> &[Act] {
+    pub(super) fn ops(&self, txn: u32) -> &[StoredOp] {
         let Txn { from, to, .. } = self.txns[txn as usize];
-        &self.acts[from as usize..to as usize]
+        &self.ops[from as usize..to as usize]
     }
 
-    /// The same by keys: what it did to each of them, in the order of its steps.
-    pub(super) fn by_key(&self, txn: u32) -> Vec<Act> {
-        let mut acts = self.acts(txn).to_vec();
-        acts.sort_by_key(|act| self.key(*act));
-        acts
+    /// Returns a transaction's operations grouped by key, in their original order within each key.
+    pub(super) fn ops_by_key(&self, txn: u32) -> Vec<StoredOp> {
+        let mut ops = self.ops(txn).to_vec();
+        ops.sort_by_key(|op| self.key_of(*op));
+        ops
     }
 
-    pub(super) fn did(&self, act: Act) -> Did<'_> {
+    pub(super) fn micro_op(&self, op: StoredOp) -> MicroOp<'_> {
         let name = |key: u32| self.keys[key as usize].name;
-        match act {
-            Act::Write(write) => {
+        match op {
+            StoredOp::Write(write) => {
                 let Write { key, value, .. } = self.writes[write as usize];
-                Did::Wrote(name(key), value)
+                MicroOp::Wrote(name(key), value)
             }
-            Act::List { branch, length } => {
+            StoredOp::List { branch, length } => {
                 let Branch { key, list, .. } = &self.branches[branch as usize];
-                Did::Read(name(*key), &list[..length as usize])
+                MicroOp::Read(name(*key), &list[..length as usize])
             }
-            Act::Register { key, write } => {
-                let seen = self.writes.get(write as usize).map(|write| core::slice::from_ref(&write.value));
-                Did::Read(name(key), seen.unwrap_or_default())
+            StoredOp::Register { key, write } => {
+                let values_read =
+                    self.writes.get(write as usize).map(|write| core::slice::from_ref(&write.value));
+                MicroOp::Read(name(key), values_read.unwrap_or_default())
             }
         }
     }
 
-    /// Index of the key that a step is about.
-    pub(super) fn key(&self, act: Act) -> u32 {
-        match act {
-            Act::Write(write) => self.writes[write as usize].key,
-            Act::List { branch, .. } => self.branches[branch as usize].key,
-            Act::Register { key, .. } => key,
+    /// The index of the key that `op` accesses.
+    pub(super) fn key_of(&self, op: StoredOp) -> u32 {
+        match op {
+            StoredOp::Write(write) => self.writes[write as usize].key,
+            StoredOp::List { branch, .. } => self.branches[branch as usize].key,
+            StoredOp::Register { key, .. } => key,
         }
     }
 
-    /// The write of this value, if anybody wrote it.
+    /// The index in `writes` of a key's value.
     pub(super) fn write_of(&self, key: u32, value: u32) -> Option<u32> {
-        self.write_places.get(place(key, value))
+        self.write_indexes.get(write_key(key, value))
     }
 
-    /// Whether a register that had this was as it was initially.
-    pub(super) fn untouched(&self, write: u32) -> bool {
-        self.writes.get(write as usize).is_none_or(|write| write.by == NONE && write.value == self.initial)
+    /// Returns whether a register read of `write` saw the initial state.
+    pub(super) fn is_initial(&self, write: u32) -> bool {
+        self.writes
+            .get(write as usize)
+            .is_none_or(|write| write.writer == NONE && write.value == self.initial)
     }
 
-    /// The transaction that wrote this, if it is known and did not fail.
+    /// The transaction that made `write`, or [`NONE`] if it is unknown or failed.
     pub(super) fn writer(&self, write: u32) -> u32 {
-        let by = self.writes[write as usize].by;
-        if self.txns.get(by as usize).is_some_and(|txn| txn.outcome != Outcome::Failed) { by } else { NONE }
+        let writer = self.writes[write as usize].writer;
+        if self.txns.get(writer as usize).is_some_and(|txn| txn.outcome != Outcome::Failed) {
+            writer
+        } else {
+            NONE
+        }
     }
 
-    /// The transaction that wrote this, if it failed.
-    pub(super) fn failed(&self, write: u32) -> Option<u32> {
-        let by = self.writes[write as usize].by;
-        self.txns.get(by as usize).is_some_and(|txn| txn.outcome == Outcome::Failed).then_some(by)
+    /// The transaction that made `write`, if it failed.
+    pub(super) fn failed_writer(&self, write: u32) -> Option<u32> {
+        let writer = self.writes[write as usize].writer;
+        self.txns.get(writer as usize).is_some_and(|txn| txn.outcome == Outcome::Failed).then_some(writer)
     }
 
-    /// All that took effect for sure.
-    pub(super) fn done(&self) -> impl Iterator<Item = u32> {
+    /// The transactions that are known to have committed.
+    pub(super) fn committed(&self) -> impl Iterator<Item = u32> {
         (0..self.txns.len() as u32).filter(|txn| self.txns[*txn as usize].outcome == Outcome::Done)
     }
 
@@ -366,117 +402,134 @@ impl Transactions {
         self.clock
     }
 
-    fn txn(&mut self, process: Option<u64>, begin: u32, lines: (u64, u64)) -> u32 {
+    fn push_txn(&mut self, process: Option<u64>, begin: u32, line: u64) -> u32 {
         let process = process.map_or(NONE, |process| {
-            let fresh = self.processes.len() as u32;
-            let index = self.process_places.get_or_insert(process, fresh);
-            if index == fresh {
+            let next_index = self.processes.len() as u32;
+            let index = self.process_indexes.get_or_insert(process, next_index);
+            if index == next_index {
                 self.processes.push(process);
             }
             index
         });
-        let lines = (short(lines.0), short(lines.1));
-        self.txns.push(Txn { process, begin, end: NONE, outcome: Outcome::Unknown, from: 0, to: 0, lines });
+        self.txns.push(Txn {
+            process,
+            begin,
+            end: NONE,
+            outcome: Outcome::Unknown,
+            from: 0,
+            to: 0,
+            begin_line: clamp_line(line),
+            end_line: 0,
+        });
         self.txns.len() as u32 - 1
     }
 
-    /// Keeps the steps of a transaction; its reads only where they were answered.
-    fn record(&mut self, txn: u32, steps: &Steps, answered: bool) -> Result<(), Twice> {
-        let from = self.acts.len();
+    /// Stores a transaction's steps, replacing any that it had.
+    fn record(&mut self, txn: u32, steps: &Steps, include_reads: bool) -> Result<(), DuplicateAppend> {
+        let from = self.ops.len();
         for step in &steps.list {
-            let act = match *step {
-                Step::Write { key, value } => self.wrote(txn, from, key, value)?,
-                Step::Read { key, from, to } if answered => {
-                    let key = self.key_of(key);
-                    self.saw(txn, key, &steps.seen[from as usize..to as usize])
+            let op = match *step {
+                Step::Write { key, value } => self.store_write(txn, from, key, value)?,
+                Step::Read { key, from, to } if include_reads => {
+                    let key = self.intern_key(key);
+                    self.store_read(txn, key, &steps.values_read[from as usize..to as usize])
                 }
                 Step::Read { .. } => continue,
             };
-            self.acts.push(act);
+            self.ops.push(op);
         }
-        let it = &mut self.txns[txn as usize];
-        (it.from, it.to) = (from as u32, self.acts.len() as u32);
+        let entry = &mut self.txns[txn as usize];
+        (entry.from, entry.to) = (from as u32, self.ops.len() as u32);
         Ok(())
     }
 
-    fn key_of(&mut self, name: u32) -> u32 {
-        let fresh = self.keys.len() as u32;
-        let index = self.key_places.get_or_insert(u64::from(name), fresh);
-        if index == fresh {
-            self.keys.push(Key { name, main: NONE, other: NONE });
+    fn intern_key(&mut self, name: u32) -> u32 {
+        let next_index = self.keys.len() as u32;
+        let index = self.key_indexes.get_or_insert(u64::from(name), next_index);
+        if index == next_index {
+            self.keys.push(Key { name, longest: NONE, other: NONE });
         }
         index
     }
 
-    /// A write, by a transaction whose steps begin at `from`.
-    fn wrote(&mut self, txn: u32, from: usize, key: u32, value: u32) -> Result<Act, Twice> {
-        let index = self.key_of(key);
-        let write = self.value_of(index, value);
-        let Write { by, at, .. } = self.writes[write as usize];
-        if self.object == Object::List && by != NONE && (by != txn || at as usize >= from) {
-            let (begin, end) = self.txns[by as usize].lines;
-            return Err(Twice { key, value, line: u64::from(if begin > 0 { begin } else { end }) });
+    /// Stores a write of `txn`, whose operations start at index `from`.
+    fn store_write(
+        &mut self,
+        txn: u32,
+        from: usize,
+        key: u32,
+        value: u32,
+    ) -> Result<StoredOp, DuplicateAppend> {
+        let index = self.intern_key(key);
+        let write = self.intern_write(index, value);
+        let Write { writer, last_op, .. } = self.writes[write as usize];
+        // A completion may repeat the appends of its own invocation, which lie before `from`.
+        if self.object == Object::List && writer != NONE && (writer != txn || last_op as usize >= from) {
+            let Txn { begin_line, end_line, .. } = self.txns[writer as usize];
+            let line = if begin_line > 0 { begin_line } else { end_line };
+            return Err(DuplicateAppend { key, value, line: u64::from(line) });
         }
-        let again = by != NONE && by != txn || self.object == Object::Register && value == self.initial;
-        let it = &mut self.writes[write as usize];
-        (it.by, it.at) = (if again { SEVERAL } else { txn }, self.acts.len() as u32);
-        Ok(Act::Write(write))
+        let is_ambiguous =
+            writer != NONE && writer != txn || self.object == Object::Register && value == self.initial;
+        let entry = &mut self.writes[write as usize];
+        (entry.writer, entry.last_op) = (if is_ambiguous { SEVERAL } else { txn }, self.ops.len() as u32);
+        Ok(StoredOp::Write(write))
     }
 
-    /// The write of this value; a place for it, if nobody wrote it yet.
-    fn value_of(&mut self, key: u32, value: u32) -> u32 {
-        let fresh = self.writes.len() as u32;
-        let write = self.write_places.get_or_insert(place(key, value), fresh);
-        if write == fresh {
-            self.writes.push(Write { key, value, by: NONE, at: 0 });
+    /// Returns the index in `writes` of a key's value, adding an entry without a writer if there is none.
+    fn intern_write(&mut self, key: u32, value: u32) -> u32 {
+        let next_index = self.writes.len() as u32;
+        let write = self.write_indexes.get_or_insert(write_key(key, value), next_index);
+        if write == next_index {
+            self.writes.push(Write { key, value, writer: NONE, last_op: 0 });
         }
         write
     }
 
-    fn saw(&mut self, txn: u32, key: u32, seen: &[u32]) -> Act {
+    /// Stores a read. A list read reuses or extends a branch that agrees with it, if possible.
+    fn store_read(&mut self, txn: u32, key: u32, values_read: &[u32]) -> StoredOp {
         if self.object == Object::Register {
-            let write = seen.last().map_or(NONE, |value| self.value_of(key, *value));
-            return Act::Register { key, write };
+            let write = values_read.last().map_or(NONE, |value| self.intern_write(key, *value));
+            return StoredOp::Register { key, write };
         }
-        let length = seen.len() as u32;
-        let Key { main, other, .. } = self.keys[key as usize];
-        for branch in [main, other] {
-            let Some(known) = self.branches.get_mut(branch as usize) else { continue };
-            let common = known.list.len().min(seen.len());
-            if known.list[..common] == seen[..common] {
-                if seen.len() > common {
-                    known.list.extend_from_slice(&seen[common..]);
-                    known.by = txn;
-                    self.grew(key, branch);
+        let length = values_read.len() as u32;
+        let Key { longest, other, .. } = self.keys[key as usize];
+        for branch in [longest, other] {
+            let Some(existing) = self.branches.get_mut(branch as usize) else { continue };
+            let common = existing.list.len().min(values_read.len());
+            if existing.list[..common] == values_read[..common] {
+                if values_read.len() > common {
+                    existing.list.extend_from_slice(&values_read[common..]);
+                    existing.reader = txn;
+                    self.update_longest(key, branch);
                 }
-                return Act::List { branch, length };
+                return StoredOp::List { branch, length };
             }
         }
         let branch = self.branches.len() as u32;
-        self.branches.push(Branch { key, list: seen.to_vec(), by: txn });
-        self.grew(key, branch);
-        Act::List { branch, length }
+        self.branches.push(Branch { key, list: values_read.to_vec(), reader: txn });
+        self.update_longest(key, branch);
+        StoredOp::List { branch, length }
     }
 
-    /// This branch of the key is longer than it was: the longest is the main one.
-    fn grew(&mut self, key: u32, branch: u32) {
+    /// Updates the key's `longest` and `other` branches after `branch` was created or extended.
+    fn update_longest(&mut self, key: u32, branch: u32) {
         let length = |branch: u32| self.branches.get(branch as usize).map(|branch| branch.list.len());
-        let main = self.keys[key as usize].main;
-        if main == branch {
+        let longest = self.keys[key as usize].longest;
+        if longest == branch {
             return;
         }
-        let longer = length(branch) > length(main);
-        let it = &mut self.keys[key as usize];
-        (it.main, it.other) = if longer { (branch, main) } else { (main, branch) };
+        let longer = length(branch) > length(longest);
+        let entry = &mut self.keys[key as usize];
+        (entry.longest, entry.other) = if longer { (branch, longest) } else { (longest, branch) };
     }
 }
 
-/// Where a value of a key stands in the table.
-fn place(key: u32, value: u32) -> u64 {
+/// Packs a key index and a value into a key for `write_indexes`.
+fn write_key(key: u32, value: u32) -> u64 {
     u64::from(key) << 32 | u64::from(value)
 }
 
-/// A line's number, as it is kept.
-fn short(line: u64) -> u32 {
+fn clamp_line(line: u64) -> u32 {
     line.min(u64::from(u32::MAX)) as u32
 }

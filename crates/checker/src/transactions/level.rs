@@ -1,38 +1,40 @@
-//! Consistency models for transactions, each with the weaker ones that it includes.
+//! Isolation levels and the implications between them.
 //!
-//! The first seven are Adya's (PhD thesis, 1999) without predicates: histories name keys, not conditions. "Strong session"
-//! adds the order of each process, "strong" that of real time (Daudjee and Salem, 2006).
+//! The levels with a PL number are Adya's (PhD thesis, 1999), without predicate reads, because histories only
+//! access keys. The "strong session" levels also respect the order of each process, and the "strong" levels
+//! also respect real time (Daudjee and Salem, 2006).
 
-/// A consistency model.
+/// An isolation level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// PL-1: writes are not interleaved.
+    /// PL-1: forbids write cycles (G0).
     ReadUncommitted,
-    /// PL-2: and nothing is read that was not committed.
+    /// PL-2: also forbids aborted reads, intermediate reads and circular information flow (G1).
     ReadCommitted,
-    /// PL-2+: and whoever sees a transaction misses nothing that it depends on.
+    /// PL-2+: a transaction that sees another's effects also sees everything that the other depends on.
     ConsistentView,
-    /// PL-2.99: and what is read stays as it is until the end.
+    /// PL-2.99: forbids all cycles with anti-dependencies on keys (G2-item).
     RepeatableRead,
-    /// PL-SI: everything is read from one snapshot, and no two write the same at a time.
+    /// PL-SI: each transaction reads from one snapshot, and concurrent transactions do not write the same
+    /// key.
     SnapshotIsolation,
-    /// PL-3: as if one ran after the other.
+    /// PL-3: the transactions appear to run one at a time.
     Serializable,
-    /// With the order of each process.
+    /// Read uncommitted that respects the order of each process.
     StrongSessionReadUncommitted,
-    /// With the order of each process.
+    /// Read committed that respects the order of each process.
     StrongSessionReadCommitted,
-    /// With the order of each process.
+    /// Snapshot isolation that respects the order of each process.
     StrongSessionSnapshotIsolation,
-    /// With the order of each process.
+    /// Serializability that respects the order of each process.
     StrongSessionSerializable,
-    /// With the order of real time.
+    /// Read uncommitted that respects real time.
     StrongReadUncommitted,
-    /// With the order of real time.
+    /// Read committed that respects real time.
     StrongReadCommitted,
-    /// With the order of real time.
+    /// Snapshot isolation that respects real time.
     StrongSnapshotIsolation,
-    /// PL-SS: with the order of real time.
+    /// PL-SS: serializability that respects real time.
     StrictSerializable,
 }
 
@@ -43,7 +45,7 @@ use Level::{
     StrongSnapshotIsolation,
 };
 
-/// Each model with its name and those that it includes at once. What is included stands further up.
+/// `(level, name, weaker levels that it directly implies)`, in declaration order.
 const ALL: [(Level, &str, &[Level]); 14] = [
     (ReadUncommitted, "read-uncommitted", &[]),
     (ReadCommitted, "read-committed", &[ReadUncommitted]),
@@ -78,66 +80,65 @@ const ALL: [(Level, &str, &[Level]); 14] = [
 ];
 
 impl Level {
-    /// All of them, each after those that it includes.
+    /// All levels, each after the levels that it implies.
     pub fn all() -> impl Iterator<Item = Self> {
         ALL.iter().map(|(level, ..)| *level)
     }
 
-    /// Its name, which is also Elle's.
+    /// The name that Elle uses, such as `snapshot-isolation`.
     #[must_use]
     pub fn id(self) -> &'static str {
         ALL[self as usize].1
     }
 
-    fn includes(self) -> &'static [Self] {
+    fn implies(self) -> &'static [Self] {
         ALL[self as usize].2
     }
 }
 
-/// The models that a history contradicts.
+/// The set of levels that a history violates.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Ruled(u32);
+pub struct RuledOut(u32);
 
-impl Ruled {
-    /// This model is contradicted, and with it all that include it.
-    pub(super) fn out(&mut self, level: Level) {
+impl RuledOut {
+    /// Rules out `level` and every level that implies it.
+    pub(super) fn rule_out(&mut self, level: Level) {
         self.0 |= 1 << level as u32;
-        for (stronger, _, includes) in ALL {
-            if includes.iter().any(|weaker| !self.allows(*weaker)) {
+        for (stronger, _, implies) in ALL {
+            if implies.iter().any(|weaker| !self.allows(*weaker)) {
                 self.0 |= 1 << stronger as u32;
             }
         }
     }
 
-    /// What these models rule out, each with all that include it.
+    /// Returns the set of `levels` and every level that implies one of them.
     #[must_use]
-    pub fn by(levels: &[Level]) -> Self {
+    pub fn from_levels(levels: &[Level]) -> Self {
         let mut ruled = Self::default();
-        levels.iter().for_each(|level| ruled.out(*level));
+        levels.iter().for_each(|level| ruled.rule_out(*level));
         ruled
     }
 
-    /// Whether nothing contradicts this model.
+    /// Returns whether `level` has not been ruled out.
     #[must_use]
     pub fn allows(self, level: Level) -> bool {
         self.0 >> level as u32 & 1 == 0
     }
 
-    /// The strongest models that nothing contradicts.
+    /// The strongest levels that are still allowed.
     #[must_use]
     pub fn strongest(self) -> Vec<Level> {
         let covered = |level| {
-            ALL.iter().any(|(stronger, _, includes)| self.allows(*stronger) && includes.contains(&level))
+            ALL.iter().any(|(stronger, _, implies)| self.allows(*stronger) && implies.contains(&level))
         };
         Level::all().filter(|level| self.allows(*level) && !covered(*level)).collect()
     }
 
-    /// The weakest models that are contradicted; all that include them are as well.
+    /// The weakest levels that are ruled out.
     #[must_use]
     pub fn weakest(self) -> Vec<Level> {
-        let lowest = |level: &Level| {
-            !self.allows(*level) && level.includes().iter().all(|weaker| self.allows(*weaker))
-        };
+        let lowest =
+            |level: &Level| !self.allows(*level) && level.implies().iter().all(|weaker| self.allows(*weaker));
         Level::all().filter(lowest).collect()
     }
 }
@@ -147,13 +148,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_includes_a_contradicted_model_is_contradicted() {
-        for (at, (level, _, includes)) in ALL.iter().enumerate() {
-            assert!(*level as usize == at && includes.iter().all(|weaker| weaker < level), "{level:?}");
+    fn ruling_out_a_level_rules_out_the_stronger_ones() {
+        for (index, (level, _, implies)) in ALL.iter().enumerate() {
+            assert!(*level as usize == index && implies.iter().all(|weaker| weaker < level), "{level:?}");
         }
-        let mut ruled = Ruled::default();
+        let mut ruled = RuledOut::default();
         assert_eq!((ruled.strongest(), ruled.weakest()), (vec![StrictSerializable], vec![]));
-        ruled.out(RepeatableRead);
+        ruled.rule_out(RepeatableRead);
         assert!(
             !ruled.allows(StrictSerializable)
                 && !ruled.allows(Serializable)
@@ -163,7 +164,7 @@ mod tests {
             (ruled.strongest(), ruled.weakest()),
             (vec![StrongSnapshotIsolation], vec![RepeatableRead])
         );
-        ruled.out(ReadUncommitted);
+        ruled.rule_out(ReadUncommitted);
         assert_eq!((ruled.strongest(), ruled.weakest()), (vec![], vec![ReadUncommitted]));
     }
 }

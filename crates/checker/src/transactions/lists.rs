@@ -1,182 +1,217 @@
-//! Lists: what was read of one shows the order of all appends before.
+//! Infers dependencies for lists. A read of a list reveals the order of all appends before it, so the longest
+//! read of each key gives that key's version order.
 
-use super::graph::{Links, RW, WR, WW};
-use super::history::{Act, Branch, Did, Key, NONE, Outcome, Transactions};
-use super::witness::Why;
+use super::graph::{GraphBuilder, RW, WR, WW};
+use super::history::{Branch, Key, MicroOp, NONE, Outcome, StoredOp, Transactions};
+use super::witness::Dependency;
 
-/// In the place of a version: only a list that contradicts the longest one has this element.
+/// Replaces the version of an append that appears only in a read that disagrees with the longest one.
 const ELSEWHERE: u32 = NONE - 1;
 
-/// The order of the appends to each key, by the longest list that was seen.
+/// The version order of every list.
 ///
-/// Versions have numbers over all keys: an empty list, then one for each element.
+/// Versions are numbered consecutively across keys. Each key has one version for the empty list, followed by
+/// one for each element of its longest read.
 pub(super) struct Lists<'a> {
-    of: &'a Transactions,
-    /// The first version of each key, and the end of the last one.
+    history: &'a Transactions,
+    /// The first version of each key, followed by the total number of versions.
     starts: Vec<u32>,
-    /// Who made each version; [`NONE`] for the empty list, and where that failed or is not known.
-    makers: Vec<u32>,
-    /// The version that each write made; [`NONE`] where it was never seen, or [`ELSEWHERE`].
-    made: Vec<u32>,
-    /// How many elements each branch has in common with the main one of its key.
-    common: Vec<u32>,
+    /// The transaction that wrote each version. [`NONE`] for an empty list and for a failed or unknown
+    /// writer.
+    writers: Vec<u32>,
+    /// The version that each write created, [`NONE`] if it was never read, or [`ELSEWHERE`].
+    version_of_write: Vec<u32>,
+    /// For each branch, the length of the prefix that it shares with its key's longest branch.
+    common_lengths: Vec<u32>,
 }
 
 impl<'a> Lists<'a> {
-    pub fn new(of: &'a Transactions) -> Self {
-        let (mut starts, mut makers, mut made) = (vec![0], Vec::new(), vec![NONE; of.writes.len()]);
-        for (key, Key { main, .. }) in of.keys.iter().enumerate() {
-            makers.push(NONE);
-            for value in of.branches.get(*main as usize).map_or(&[][..], |branch| &branch.list) {
-                // An element that stands there once more says nothing of the order.
-                let write = of.write_of(key as u32, *value).filter(|write| made[*write as usize] == NONE);
+    pub fn new(history: &'a Transactions) -> Self {
+        let mut starts = vec![0];
+        let mut writers = Vec::new();
+        let mut version_of_write = vec![NONE; history.writes.len()];
+        for (key, Key { longest, .. }) in history.keys.iter().enumerate() {
+            writers.push(NONE);
+            for value in history.branches.get(*longest as usize).map_or(&[][..], |branch| &branch.list) {
+                // Only the first occurrence of a duplicated element counts.
+                let write = history
+                    .write_of(key as u32, *value)
+                    .filter(|write| version_of_write[*write as usize] == NONE);
                 if let Some(write) = write {
-                    made[write as usize] = makers.len() as u32;
+                    version_of_write[write as usize] = writers.len() as u32;
                 }
-                makers.push(write.map_or(NONE, |write| of.writer(write)));
+                writers.push(write.map_or(NONE, |write| history.writer(write)));
             }
-            starts.push(makers.len() as u32);
+            starts.push(writers.len() as u32);
         }
-        let common = |branch: &Branch| {
-            let main = &of.branches[of.keys[branch.key as usize].main as usize].list;
-            branch.list.iter().zip(main).take_while(|(a, b)| a == b).count() as u32
+        let common_length = |branch: &Branch| {
+            let longest = &history.branches[history.keys[branch.key as usize].longest as usize].list;
+            branch.list.iter().zip(longest).take_while(|(a, b)| a == b).count() as u32
         };
-        let common: Vec<u32> = of.branches.iter().map(common).collect();
-        for (Branch { key, list, .. }, common) in of.branches.iter().zip(&common) {
-            for write in list[*common as usize..].iter().filter_map(|value| of.write_of(*key, *value)) {
-                let made = &mut made[write as usize];
-                *made = if *made == NONE { ELSEWHERE } else { *made };
+        let common_lengths: Vec<u32> = history.branches.iter().map(common_length).collect();
+        for (Branch { key, list, .. }, common_length) in history.branches.iter().zip(&common_lengths) {
+            for write in
+                list[*common_length as usize..].iter().filter_map(|value| history.write_of(*key, *value))
+            {
+                if version_of_write[write as usize] == NONE {
+                    version_of_write[write as usize] = ELSEWHERE;
+                }
             }
         }
-        Self { of, starts, makers, made, common }
+        Self { history, starts, writers, version_of_write, common_lengths }
     }
 
-    /// The version that was read. Of a list that contradicts the longest one, its last element tells.
+    /// Returns the version that a read saw. If it disagrees with the longest list, its last element decides.
     fn version(&self, branch: u32, length: u32) -> Option<u32> {
-        let Branch { key, list, .. } = &self.of.branches[branch as usize];
-        if length <= self.common[branch as usize] {
+        let Branch { key, list, .. } = &self.history.branches[branch as usize];
+        if length <= self.common_lengths[branch as usize] {
             return Some(self.starts[*key as usize] + length);
         }
-        let write = self.of.write_of(*key, list[length as usize - 1])?;
-        Some(self.made[write as usize]).filter(|version| *version < ELSEWHERE)
+        let write = self.history.write_of(*key, list[length as usize - 1])?;
+        Some(self.version_of_write[write as usize]).filter(|version| *version < ELSEWHERE)
     }
 
-    /// The versions that a transaction read.
-    pub fn read(&self, transaction: u32) -> impl Iterator<Item = (Act, u32)> {
-        self.of.acts(transaction).iter().filter_map(|act| match act {
-            Act::List { branch, length } => Some((*act, self.version(*branch, *length)?)),
+    /// Returns each read of a transaction with the version that it saw.
+    pub fn versions_read(&self, transaction: u32) -> impl Iterator<Item = (StoredOp, u32)> {
+        self.history.ops(transaction).iter().filter_map(|op| match op {
+            StoredOp::List { branch, length } => Some((*op, self.version(*branch, *length)?)),
             _ => None,
         })
     }
 
-    /// Adds what the data says.
-    pub fn link(&self, links: &mut Links) {
-        // Who read each version, by version.
-        let mut places = vec![0_u32; self.makers.len() + 1];
-        for transaction in self.of.done() {
-            self.read(transaction).for_each(|(_, version)| places[version as usize + 1] += 1);
+    /// Adds all data dependencies to the graph.
+    pub fn add_edges(&self, builder: &mut GraphBuilder) {
+        // Sort the readers by version with a counting sort. Afterward, `reader_ends[v]` is where those of `v`
+        // end.
+        let mut reader_ends = vec![0_u32; self.writers.len() + 1];
+        for transaction in self.history.committed() {
+            self.versions_read(transaction).for_each(|(_, version)| reader_ends[version as usize + 1] += 1);
         }
-        for version in 0..self.makers.len() {
-            places[version + 1] += places[version];
+        for version in 0..self.writers.len() {
+            reader_ends[version + 1] += reader_ends[version];
         }
-        let mut readers = vec![0_u32; places[self.makers.len()] as usize];
-        for transaction in self.of.done() {
-            for (_, version) in self.read(transaction) {
-                readers[places[version as usize] as usize] = transaction;
-                places[version as usize] += 1;
+        let mut readers = vec![0_u32; reader_ends[self.writers.len()] as usize];
+        for transaction in self.history.committed() {
+            for (_, version) in self.versions_read(transaction) {
+                readers[reader_ends[version as usize] as usize] = transaction;
+                reader_ends[version as usize] += 1;
             }
         }
-        let mut unseen: Vec<(u32, u32)> = Vec::new();
-        for (write, made) in self.of.writes.iter().zip(&self.made) {
-            if *made == NONE {
-                unseen.push((write.key, write.by));
+        // The appends that no read returned, as `(key, writer)`.
+        let mut unread: Vec<(u32, u32)> = Vec::new();
+        for (write, version) in self.history.writes.iter().zip(&self.version_of_write) {
+            if *version == NONE {
+                unread.push((write.key, write.writer));
             }
         }
-        unseen.retain(|(_, by)| self.of.txns[*by as usize].outcome != Outcome::Failed);
-        unseen.sort_unstable();
-        let (mut unseen, mut read, mut waiting) = (&unseen[..], 0, Vec::new());
-        for key in 0..self.of.keys.len() {
-            let mut before = NONE;
-            waiting.clear();
+        unread.retain(|(_, writer)| self.history.txns[*writer as usize].outcome != Outcome::Failed);
+        unread.sort_unstable();
+        let mut unread = &unread[..];
+        let mut next_reader = 0;
+        let mut current_readers = Vec::new();
+        for key in 0..self.history.keys.len() {
+            let mut previous_writer = NONE;
+            current_readers.clear();
             let versions = self.starts[key] as usize..self.starts[key + 1] as usize;
-            for (maker, until) in self.makers[versions.clone()].iter().zip(&places[versions]) {
-                let maker = *maker;
-                // Who saw something between two appends of one transaction did not miss the second one, but saw it half done.
-                if maker != NONE && maker != before {
-                    links.add(before, maker, WW);
-                    waiting.drain(..).for_each(|reader| links.add(reader, maker, RW));
-                    before = maker;
+            for (writer, until) in self.writers[versions.clone()].iter().zip(&reader_ends[versions]) {
+                let writer = *writer;
+                // A read between two appends of one transaction is an intermediate read, not an
+                // anti-dependency.
+                if writer != NONE && writer != previous_writer {
+                    builder.add(previous_writer, writer, WW);
+                    current_readers.drain(..).for_each(|reader| builder.add(reader, writer, RW));
+                    previous_writer = writer;
                 }
-                while read < *until as usize {
-                    links.add(before, readers[read], WR);
-                    waiting.push(readers[read]);
-                    read += 1;
+                while next_reader < *until as usize {
+                    builder.add(previous_writer, readers[next_reader], WR);
+                    current_readers.push(readers[next_reader]);
+                    next_reader += 1;
                 }
             }
-            // Whatever nobody saw came after all that somebody saw.
-            let (mine, others) = unseen.split_at(unseen.partition_point(|(of, _)| *of <= key as u32));
-            unseen = others;
-            let mut writers: Vec<u32> = mine.iter().map(|(_, by)| *by).filter(|by| *by != before).collect();
-            writers.iter().for_each(|writer| links.add(before, *writer, WW));
-            links.all(&waiting, &mut writers, RW);
+            // An append that was never read comes after every version that was.
+            let (key_unread, others) =
+                unread.split_at(unread.partition_point(|(write_key, _)| *write_key <= key as u32));
+            unread = others;
+            let mut unread_writers: Vec<u32> = key_unread
+                .iter()
+                .map(|(_, writer)| *writer)
+                .filter(|writer| *writer != previous_writer)
+                .collect();
+            unread_writers.iter().for_each(|writer| builder.add(previous_writer, *writer, WW));
+            builder.add_all(&current_readers, &mut unread_writers, RW);
         }
     }
 
-    /// Why the data puts one transaction before another.
-    pub fn why(&self, from: u32, to: u32, kind: u8) -> Option<Why> {
-        let wrote = || self.of.acts(to).iter().filter(|act| matches!(act, Act::Write(_)));
+    /// Finds the operations behind an edge of the given kind.
+    pub fn explain_edge(&self, from: u32, to: u32, kind: u8) -> Option<Dependency> {
+        let appends = || self.history.ops(to).iter().filter(|op| matches!(op, StoredOp::Write(_)));
         match kind {
-            WR => self.read(to).find_map(|(act, version)| {
-                let version = self.last(version, self.of.key(act), NONE)?;
-                (self.makers[version as usize] == from).then(|| self.element(version))
+            WR => self.versions_read(to).find_map(|(op, version)| {
+                let version = self.last_known_version(version, self.history.key_of(op), NONE)?;
+                (self.writers[version as usize] == from).then(|| self.read_dependency(version))
             }),
-            WW => wrote().find_map(|act| {
-                let (key, after, version) = self.append(*act);
-                let version = self.last(version - 1, self.of.key(*act), to)?;
-                let Why::Read { value, .. } = self.element(version) else { return None };
-                (self.makers[version as usize] == from).then_some(Why::Over { key, before: value, after })
+            WW => appends().find_map(|op| {
+                let Append { key, value: after, version } = self.append(*op);
+                let version = self.last_known_version(version - 1, self.history.key_of(*op), to)?;
+                let Dependency::Read { value, .. } = self.read_dependency(version) else { return None };
+                (self.writers[version as usize] == from).then_some(Dependency::Over {
+                    key,
+                    before: value,
+                    after,
+                })
             }),
-            _ => self.read(from).find_map(|(act, seen)| {
-                let Did::Read(_, saw) = self.of.did(act) else { return None };
-                let before = self
-                    .last(seen, self.of.key(act), NONE)
-                    .map_or(NONE, |version| self.makers[version as usize]);
-                let next = |append: &&Act| {
-                    let (_, _, version) = self.append(**append);
-                    // Nothing of others that stayed stands between what was seen and this.
-                    let between = seen as usize + 1..version.max(seen + 1) as usize;
-                    self.of.key(**append) == self.of.key(act)
-                        && version > seen
-                        && self.makers[between].iter().all(|maker| [NONE, before, to].contains(maker))
+            _ => self.versions_read(from).find_map(|(op, version_read)| {
+                let MicroOp::Read(_, saw) = self.history.micro_op(op) else { return None };
+                let previous_writer = self
+                    .last_known_version(version_read, self.history.key_of(op), NONE)
+                    .map_or(NONE, |version| self.writers[version as usize]);
+                let is_next_append = |append: &&StoredOp| {
+                    let version = self.append(**append).version;
+                    // No third transaction may have appended between the version that was read and this
+                    // append.
+                    let between = version_read as usize + 1..version.max(version_read + 1) as usize;
+                    self.history.key_of(**append) == self.history.key_of(op)
+                        && version > version_read
+                        && self.writers[between]
+                            .iter()
+                            .all(|writer| [NONE, previous_writer, to].contains(writer))
                 };
-                let (key, after, _) = self.append(*wrote().find(next)?);
-                Some(Why::Missed { key, saw: saw.to_vec(), after })
+                let Append { key, value: after, .. } = self.append(*appends().find(is_next_append)?);
+                Some(Dependency::Missed { key, saw: saw.to_vec(), after })
             }),
         }
     }
 
-    /// The last version up to this one that somebody else made who is known.
-    fn last(&self, version: u32, key: u32, but: u32) -> Option<u32> {
-        let known =
-            |version: &u32| !matches!(self.makers[*version as usize], maker if maker == NONE || maker == but);
-        (self.starts[key as usize]..=version).rev().find(known)
+    /// Returns the latest version of `key` up to `version` whose writer is known and is not `excluded`.
+    fn last_known_version(&self, version: u32, key: u32, excluded: u32) -> Option<u32> {
+        let has_other_writer = |version: &u32| ![NONE, excluded].contains(&self.writers[*version as usize]);
+        (self.starts[key as usize]..=version).rev().find(has_other_writer)
     }
 
-    /// The element that makes this version.
-    fn element(&self, version: u32) -> Why {
+    /// Describes a read of `version` by its key and last element.
+    fn read_dependency(&self, version: u32) -> Dependency {
         let key = self.starts.partition_point(|start| *start <= version) - 1;
-        let Key { name, main, .. } = self.of.keys[key];
-        let list = &self.of.branches[main as usize].list;
-        Why::Read { key: name, value: list[(version - self.starts[key]) as usize - 1] }
+        let Key { name, longest, .. } = self.history.keys[key];
+        let list = &self.history.branches[longest as usize].list;
+        Dependency::Read { key: name, value: list[(version - self.starts[key]) as usize - 1] }
     }
 
-    /// Key and element of an append, and the version that it made: one after the last where nobody saw it.
-    fn append(&self, act: Act) -> (u32, u32, u32) {
-        let (Act::Write(write), Did::Wrote(key, value)) = (act, self.of.did(act)) else { return (0, 0, 0) };
-        let version = match self.made[write as usize] {
-            NONE | ELSEWHERE => self.starts[self.of.key(act) as usize + 1],
+    fn append(&self, op: StoredOp) -> Append {
+        let (StoredOp::Write(write), MicroOp::Wrote(key, value)) = (op, self.history.micro_op(op)) else {
+            return Append::default();
+        };
+        let version = match self.version_of_write[write as usize] {
+            NONE | ELSEWHERE => self.starts[self.history.key_of(op) as usize + 1],
             version => version,
         };
-        (key, value, version)
+        Append { key, value, version }
     }
+}
+
+#[derive(Default)]
+struct Append {
+    key: u32,
+    value: u32,
+    /// The version that the append created, or one past the key's last version if it was never read.
+    version: u32,
 }

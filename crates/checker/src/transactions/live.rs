@@ -1,246 +1,269 @@
-//! The verdict on a history while it grows.
+//! Checks a history of transactions while it grows.
 //!
-//! As long as everything fits, all transactions stand in one order that real time and every list agree with, and a record
-//! costs little more than its own steps. What does not fit at once is handed to [`judge`], and so is everything after it; so
-//! are registers, which tell too little for that. The verdict is that of [`judge`] at any moment.
+//! For lists, the checker maintains a topological order of all transactions that agrees with real time and
+//! with every dependency. While that succeeds, the history has no anomalies, and a record costs little more
+//! than its own operations. From the first record that does not fit, each report runs the full [`check`].
+//! Registers always use the full check, because their reads reveal too little about the version order. Either
+//! way, the result is the same as that of [`check`].
 
-use super::cases;
-use super::history::{Act, NONE, Object, Outcome, Steps, Transactions, Twice};
-use super::judge::{Found, judge};
-use super::registers::Keys;
-use super::sorted::Sorted;
+use super::check::{Report, check};
+use super::history::{DuplicateAppend, NONE, Object, Outcome, Steps, StoredOp, Transactions};
+use super::non_cycle;
+use super::registers::KeyAssumption;
+use super::topological::TopologicalOrder;
 
-/// Appends to one key that nobody has seen yet, at most: with more, everything is judged.
-const UNSEEN: usize = 1_000;
+/// The number of unread appends to one key above which the checker falls back to the full check.
+const MAX_UNREAD_APPENDS: usize = 1_000;
 
-/// What is known of a list.
+/// The incremental state of one list.
 #[derive(Clone, Debug, Default)]
 struct List {
-    /// The branch that was seen.
+    /// The branch that all reads so far belong to.
     branch: Option<u32>,
-    /// Who appended each element that was seen.
-    makers: Vec<u32>,
-    /// Who saw the list as it was seen last.
+    /// The writer of each element that has been read.
+    writers: Vec<u32>,
+    /// The transactions that read the latest version.
     readers: Vec<u32>,
-    /// Appends that nobody has seen yet, and whose they are.
-    unseen: Vec<(u32, u32)>,
+    /// The appends that no read has returned yet.
+    unread: Vec<UnreadAppend>,
 }
 
-/// A history that is judged while it grows.
+#[derive(Clone, Copy, Debug)]
+struct UnreadAppend {
+    write: u32,
+    writer: u32,
+}
+
+/// An incremental checker that owns a growing history of transactions.
 #[derive(Clone, Debug)]
-pub struct Live {
+pub struct LiveChecker {
     history: Transactions,
-    keys: Keys,
-    steps: u64,
+    assumption: KeyAssumption,
+    budget: u64,
     lists: Vec<List>,
-    /// Which writes the lists know.
-    told: Vec<bool>,
-    order: Sorted,
-    /// The node of each transaction.
+    /// For each write, whether it has been added to `lists`.
+    registered_writes: Vec<bool>,
+    order: TopologicalOrder,
+    /// The node of each transaction in `order`.
     nodes: Vec<u32>,
-    /// A node after all that has ended.
+    /// A node that comes after every committed transaction. It represents real time.
     now: Option<u32>,
-    /// Whether everything fits so far.
-    fits: bool,
-    found: Found,
-    /// Whether there is something new since that was found.
-    stale: bool,
+    /// Whether every record so far fits into `order`. The private methods return `None` for one that does
+    /// not.
+    consistent: bool,
+    report: Report,
+    /// Whether records were added since `report` was computed.
+    dirty: bool,
 }
 
-impl Live {
-    /// An empty history of transactions on such objects; `keys` and `steps` are as in [`judge`].
+impl LiveChecker {
+    /// Creates a checker with an empty history. `assumption` and `budget` are passed to [`check`].
     #[must_use]
-    pub fn new(object: Object, keys: Keys, steps: u64) -> Self {
+    pub fn new(object: Object, assumption: KeyAssumption, budget: u64) -> Self {
         Self {
             history: Transactions::new(object),
-            keys,
-            steps,
+            assumption,
+            budget,
             lists: Vec::new(),
-            told: Vec::new(),
-            order: Sorted::default(),
+            registered_writes: Vec::new(),
+            order: TopologicalOrder::default(),
             nodes: Vec::new(),
             now: None,
-            fits: object == Object::List,
-            found: Found::default(),
-            stale: false,
+            consistent: object == Object::List,
+            report: Report::default(),
+            dirty: false,
         }
     }
 
-    /// All that it was told.
+    /// The history recorded so far.
     #[must_use]
     pub fn history(&self) -> &Transactions {
         &self.history
     }
 
-    /// What is wrong with the history as it is now.
-    pub fn found(&mut self) -> &Found {
-        if self.stale && !self.fits {
-            self.found = judge(&self.history, self.keys, self.steps);
+    /// Returns the anomalies in the history so far.
+    pub fn report(&mut self) -> &Report {
+        if self.dirty && !self.consistent {
+            self.report = check(&self.history, self.assumption, self.budget);
         }
-        self.stale = false;
-        &self.found
+        self.dirty = false;
+        &self.report
     }
 
-    /// As [`Transactions::begin`].
+    /// Records an invocation, like [`Transactions::begin`].
     ///
     /// # Errors
     ///
-    /// An element is appended a second time.
-    pub fn begin(&mut self, process: Option<u64>, asked: &Steps, line: u64) -> Result<u32, Twice> {
-        let transaction = self.history.begin(process, asked, line)?;
-        self.enter(transaction, self.now);
+    /// Returns an error if an element is appended to a list twice.
+    pub fn begin(
+        &mut self,
+        process: Option<u64>,
+        request: &Steps,
+        line: u64,
+    ) -> Result<u32, DuplicateAppend> {
+        let transaction = self.history.begin(process, request, line)?;
+        self.on_begin(transaction, self.now);
         Ok(transaction)
     }
 
-    /// As [`Transactions::end`].
+    /// Records a completion, like [`Transactions::end`].
     ///
     /// # Errors
     ///
-    /// An element is appended a second time.
+    /// Returns an error if an element is appended to a list twice.
     pub fn end(
         &mut self,
         transaction: u32,
         outcome: Outcome,
-        did: Option<&Steps>,
+        result: Option<&Steps>,
         line: u64,
-    ) -> Result<(), Twice> {
-        self.history.end(transaction, outcome, did, line)?;
-        self.leave(transaction, outcome);
+    ) -> Result<(), DuplicateAppend> {
+        self.history.end(transaction, outcome, result, line)?;
+        self.on_end(transaction, outcome);
         Ok(())
     }
 
-    /// A transaction is there, after a node that stands for all that ended before.
-    fn enter(&mut self, transaction: u32, after: Option<u32>) {
-        self.stale = true;
-        if self.fits {
-            let node = self.order.node();
+    /// Adds a node for a new transaction and orders it after the node `after`.
+    fn on_begin(&mut self, transaction: u32, after: Option<u32>) {
+        self.dirty = true;
+        if self.consistent {
+            let node = self.order.add_node();
             self.nodes.push(node);
-            self.fits =
-                after.is_none_or(|after| self.order.add(after, node)) && self.writes(transaction).is_some();
+            self.consistent = after.is_none_or(|after| self.order.add(after, node))
+                && self.register_writes(transaction).is_some();
         }
     }
 
-    fn leave(&mut self, transaction: u32, outcome: Outcome) {
-        self.stale = true;
-        if self.fits {
-            let fits = match outcome {
-                Outcome::Done => self.done(transaction),
-                Outcome::Failed => self.failed(transaction),
+    fn on_end(&mut self, transaction: u32, outcome: Outcome) {
+        self.dirty = true;
+        if self.consistent {
+            let consistent = match outcome {
+                Outcome::Done => self.on_commit(transaction),
+                Outcome::Failed => self.on_abort(transaction),
                 Outcome::Unknown => Some(()),
             };
-            self.fits = fits.is_some();
+            self.consistent = consistent.is_some();
         }
     }
 
-    /// One transaction came before another; nothing if that does not fit.
-    fn link(&mut self, from: u32, to: u32) -> Option<()> {
+    /// Orders one transaction before another. Returns `None` if that closes a cycle.
+    fn add_dependency(&mut self, from: u32, to: u32) -> Option<()> {
         (from == to || self.order.add(self.nodes[from as usize], self.nodes[to as usize])).then_some(())
     }
 
-    fn list(&mut self, key: u32) -> &mut List {
+    fn list_mut(&mut self, key: u32) -> &mut List {
         if self.lists.len() <= key as usize {
             self.lists.resize(key as usize + 1, List::default());
         }
         &mut self.lists[key as usize]
     }
 
-    /// Whatever a transaction appends and nobody saw comes after all that was seen.
-    fn writes(&mut self, transaction: u32) -> Option<()> {
-        for at in 0..self.history.acts(transaction).len() {
-            let Act::Write(write) = self.history.acts(transaction)[at] else { continue };
-            if self.told.len() <= write as usize {
-                self.told.resize(write as usize + 1, false);
+    /// Orders a transaction's new appends after the latest version that was read, and after that version's
+    /// readers.
+    fn register_writes(&mut self, transaction: u32) -> Option<()> {
+        for index in 0..self.history.ops(transaction).len() {
+            let StoredOp::Write(write) = self.history.ops(transaction)[index] else { continue };
+            if self.registered_writes.len() <= write as usize {
+                self.registered_writes.resize(write as usize + 1, false);
             }
-            if core::mem::replace(&mut self.told[write as usize], true) {
+            if core::mem::replace(&mut self.registered_writes[write as usize], true) {
                 continue;
             }
-            let list = self.list(self.history.writes[write as usize].key);
-            list.unseen.push((write, transaction));
-            let before: Vec<u32> = list.makers.last().into_iter().chain(&list.readers).copied().collect();
-            if list.unseen.len() > UNSEEN {
+            let list = self.list_mut(self.history.writes[write as usize].key);
+            list.unread.push(UnreadAppend { write, writer: transaction });
+            let predecessors: Vec<u32> =
+                list.writers.last().into_iter().chain(&list.readers).copied().collect();
+            if list.unread.len() > MAX_UNREAD_APPENDS {
                 return None;
             }
-            before.into_iter().try_for_each(|before| self.link(before, transaction))?;
+            predecessors
+                .into_iter()
+                .try_for_each(|predecessor| self.add_dependency(predecessor, transaction))?;
         }
         Some(())
     }
 
-    fn failed(&mut self, transaction: u32) -> Option<()> {
-        for at in 0..self.history.acts(transaction).len() {
-            let Act::Write(write) = self.history.acts(transaction)[at] else { continue };
-            let list = self.list(self.history.writes[write as usize].key);
-            // Somebody has seen it.
-            let place = list.unseen.iter().position(|(of, _)| *of == write)?;
-            list.unseen.remove(place);
+    fn on_abort(&mut self, transaction: u32) -> Option<()> {
+        for index in 0..self.history.ops(transaction).len() {
+            let StoredOp::Write(write) = self.history.ops(transaction)[index] else { continue };
+            let list = self.list_mut(self.history.writes[write as usize].key);
+            // If the append is no longer unread, this is an aborted read.
+            let position = list.unread.iter().position(|append| append.write == write)?;
+            list.unread.remove(position);
         }
         Some(())
     }
 
-    fn done(&mut self, transaction: u32) -> Option<()> {
-        // It may have appended something else than it was asked to.
-        self.writes(transaction)?;
-        let (acts, mut found) = (self.history.by_key(transaction), Found::default());
-        for own in acts.chunk_by(|a, b| self.history.key(*a) == self.history.key(*b)) {
-            cases::own_steps(&self.history, transaction, own, &mut found);
+    fn on_commit(&mut self, transaction: u32) -> Option<()> {
+        // The completion may list appends that the invocation did not.
+        self.register_writes(transaction)?;
+        let ops = self.history.ops_by_key(transaction);
+        let mut report = Report::default();
+        for key_ops in ops.chunk_by(|a, b| self.history.key_of(*a) == self.history.key_of(*b)) {
+            non_cycle::check_internal(&self.history, transaction, key_ops, &mut report);
         }
-        if !found.anomalies.is_empty() {
+        if !report.anomalies.is_empty() {
             return None;
         }
-        for at in 0..acts.len() {
-            if let Act::List { branch, length } = self.history.acts(transaction)[at] {
-                self.read(transaction, branch, length as usize)?;
+        for index in 0..ops.len() {
+            if let StoredOp::List { branch, length } = self.history.ops(transaction)[index] {
+                self.register_read(transaction, branch, length as usize)?;
             }
         }
-        let (node, now) = (self.nodes[transaction as usize], self.order.node());
-        let before = self.now.replace(now);
-        let follows = before.is_none_or(|before| self.order.add(before, now)) && self.order.add(node, now);
+        let node = self.nodes[transaction as usize];
+        let now = self.order.add_node();
+        let predecessor = self.now.replace(now);
+        let follows = predecessor.is_none_or(|predecessor| self.order.add(predecessor, now))
+            && self.order.add(node, now);
         follows.then_some(())
     }
 
-    /// A transaction saw the first elements of a branch.
-    fn read(&mut self, reader: u32, branch: u32, length: usize) -> Option<()> {
+    /// Adds the dependencies of a read that returned the first `length` elements of `branch`.
+    fn register_read(&mut self, reader: u32, branch: u32, length: usize) -> Option<()> {
         let key = self.history.branches[branch as usize].key;
-        if *self.list(key).branch.get_or_insert(branch) != branch {
+        if *self.list_mut(key).branch.get_or_insert(branch) != branch {
             return None;
         }
-        for place in self.list(key).makers.len()..length {
-            let value = self.history.branches[branch as usize].list[place];
+        for index in self.list_mut(key).writers.len()..length {
+            let value = self.history.branches[branch as usize].list[index];
             let write = self.history.write_of(key, value)?;
-            let list = self.list(key);
-            let place = list.unseen.iter().position(|(of, _)| *of == write)?;
-            let maker = list.unseen.remove(place).1;
-            let before = list.makers.last().copied().unwrap_or(NONE);
+            let list = self.list_mut(key);
+            let index = list.unread.iter().position(|append| append.write == write)?;
+            let writer = list.unread.remove(index).writer;
+            let predecessor = list.writers.last().copied().unwrap_or(NONE);
             let readers = core::mem::take(&mut list.readers);
-            list.makers.push(maker);
-            // Somebody saw something between two appends of one transaction.
-            if before == maker && readers.iter().any(|reader| *reader != maker) {
+            list.writers.push(writer);
+            // A read between two appends of one transaction is an intermediate read.
+            if predecessor == writer && readers.iter().any(|reader| *reader != writer) {
                 return None;
             }
-            if before != NONE {
-                self.link(before, maker)?;
+            if predecessor != NONE {
+                self.add_dependency(predecessor, writer)?;
             }
-            readers.into_iter().try_for_each(|reader| self.link(reader, maker))?;
-            if self.list(key).makers.len() == length {
-                let unseen: Vec<u32> = self.list(key).unseen.iter().map(|(_, by)| *by).collect();
-                unseen.into_iter().try_for_each(|by| self.link(maker, by))?;
+            readers.into_iter().try_for_each(|reader| self.add_dependency(reader, writer))?;
+            if self.list_mut(key).writers.len() == length {
+                let unread: Vec<u32> = self.list_mut(key).unread.iter().map(|append| append.writer).collect();
+                unread
+                    .into_iter()
+                    .try_for_each(|unread_writer| self.add_dependency(writer, unread_writer))?;
             }
         }
-        let list = self.list(key);
-        let maker = length.checked_sub(1).map_or(NONE, |last| list.makers[last]);
-        let next = list.makers.get(length).copied();
-        let after: Vec<u32> = match next {
+        let list = self.list_mut(key);
+        let writer = length.checked_sub(1).map_or(NONE, |last| list.writers[last]);
+        let next = list.writers.get(length).copied();
+        let successors: Vec<u32> = match next {
             Some(next) => vec![next],
             None => {
                 list.readers.push(reader);
-                list.unseen.iter().map(|(_, by)| *by).collect()
+                list.unread.iter().map(|append| append.writer).collect()
             }
         };
-        if maker != NONE && maker != reader {
-            if after.contains(&maker) {
+        if writer != NONE && writer != reader {
+            if successors.contains(&writer) {
                 return None;
             }
-            self.link(maker, reader)?;
+            self.add_dependency(writer, reader)?;
         }
-        after.into_iter().try_for_each(|after| self.link(reader, after))
+        successors.into_iter().try_for_each(|successor| self.add_dependency(reader, successor))
     }
 }

@@ -1,38 +1,51 @@
-//! Histories of transactions: what contradicts what, and which consistency models that rules out.
+//! Finds isolation anomalies in histories of transactions.
 //!
-//! The anomalies are Adya's ("Weak Consistency", PhD thesis, MIT 1999). What clients saw shows which transaction must have
-//! come before which other, as Kingsbury and Alvaro infer it ("Elle", VLDB 2020); where that makes a cycle, something is
-//! wrong, and how the cycle is made says what.
+//! The anomalies are those of Adya ("Weak Consistency", PhD thesis, MIT 1999). They are inferred from what
+//! clients observed, as in Elle (Kingsbury and Alvaro, VLDB 2020). Record a history in [`Transactions`] and
+//! pass it to [`check()`], or use [`LiveChecker`] for a history that grows. The [`Report`] lists each
+//! [`Anomaly`] with [`Witness`]es, and the isolation [`Level`]s that are ruled out.
 //!
-//! - [`history`]: transactions as they are told;
-//! - [`lists`], [`registers`]: in which order their writes took effect;
-//! - [`graph`], [`cycles`], [`realtime`]: who must have come before whom, and the shortest cycles;
-//! - [`cases`]: what shows without any;
-//! - [`anomaly`], [`level`]: what all that is called, and what it rules out;
-//! - [`witness`]: why it is so;
-//! - [`judge`]: all of it;
-//! - [`live`], [`sorted`]: the same for a history that grows, at little cost as long as nothing is wrong.
+//! # Terms
+//!
+//! The *version order* of a key is the order in which its writes took effect. It determines three kinds of
+//! *dependency* from a transaction T1 to a transaction T2:
+//!
+//! - *Write-write (ww):* T2 wrote the version after one that T1 wrote.
+//! - *Write-read (wr):* T2 read a version that T1 wrote.
+//! - *Read-write (rw)*, or *anti-dependency:* T2 wrote the version after one that T1 read.
+//!
+//! Each dependency means that T1 must precede T2 in any serial order. A cycle is therefore an anomaly, and
+//! the kinds of its edges determine which one.
+//!
+//! # Algorithm
+//!
+//! 1. `non_cycle` finds the anomalies that need no graph, such as aborted reads.
+//! 2. `lists` or `registers` infers the version order and builds the dependency `graph`.
+//! 3. `cycles` finds short cycles of each type, first among the data dependencies and then with process
+//!    order.
+//! 4. `realtime` finds the cycles that real-time order closes.
 
 mod anomaly;
-mod cases;
+mod check;
 mod cycles;
 mod graph;
 mod history;
-mod judge;
 mod level;
 mod lists;
 mod live;
+mod non_cycle;
 mod realtime;
 mod registers;
-mod sorted;
 #[cfg(test)]
 mod tests;
+mod topological;
 mod witness;
 
+pub use crate::compat::transactions::*;
 pub use anomaly::{Anomaly, Kind, Order};
-pub use history::{Did, Object, Outcome, Steps, Told, Transactions, Twice};
-pub use judge::{Cases, Found, Vague, judge};
-pub use level::{Level, Ruled};
-pub use live::Live;
-pub use registers::Keys;
-pub use witness::{Link, Why, Witness};
+pub use check::{Cases, Report, UnattributedReads, check};
+pub use history::{DuplicateAppend, MicroOp, Object, Outcome, Steps, TransactionInfo, Transactions};
+pub use level::{Level, RuledOut};
+pub use live::LiveChecker;
+pub use registers::KeyAssumption;
+pub use witness::{Dependency, Link, Witness};

@@ -1,91 +1,95 @@
-//! What a single read, or a few on one key, shows without any cycle.
+//! Finds the anomalies that need no dependency graph, such as aborted reads and lost updates.
 
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
 use super::anomaly::{Anomaly, Kind};
-use super::history::{Act, Branch, Did, NONE, Object, Outcome, SEVERAL, Transactions, Write};
-use super::judge::Found;
+use super::check::Report;
+use super::history::{Branch, MicroOp, NONE, Object, Outcome, SEVERAL, StoredOp, Transactions, Write};
 use super::witness::Witness;
 
-/// All that there are.
-pub(super) fn all(of: &Transactions, found: &mut Found) {
-    let later = overwritten(of);
-    let flaws = if of.object == Object::List { flaws(of) } else { BTreeMap::new() };
-    for transaction in of.done() {
-        let acts = of.by_key(transaction);
-        for own in acts.chunk_by(|a, b| of.key(*a) == of.key(*b)) {
-            own_steps(of, transaction, own, found);
-            for act in own.iter().filter(|act| !matches!(act, Act::Write(_))) {
-                match act {
-                    Act::List { branch, length } => {
+/// Adds every such anomaly in `history` to `report`.
+pub(super) fn find_all(history: &Transactions, report: &mut Report) {
+    let is_intermediate = intermediate_writes(history);
+    let flaws = if history.object == Object::List { find_flaws(history) } else { BTreeMap::new() };
+    for transaction in history.committed() {
+        let ops = history.ops_by_key(transaction);
+        for key_ops in ops.chunk_by(|a, b| history.key_of(*a) == history.key_of(*b)) {
+            check_internal(history, transaction, key_ops, report);
+            for op in key_ops.iter().filter(|op| !matches!(op, StoredOp::Write(_))) {
+                match op {
+                    StoredOp::List { branch, length } => {
                         let flaws = flaws.get(branch).map_or(&[][..], |flaws| flaws);
-                        list(of, transaction, (*branch, *length), flaws, found);
+                        check_list_read(history, transaction, *branch, *length, flaws, report);
                     }
-                    Act::Register { write, .. } if !of.untouched(*write) => {
-                        register(of, transaction, *write, found)
+                    StoredOp::Register { write, .. } if !history.is_initial(*write) => {
+                        check_register_read(history, transaction, *write, report)
                     }
                     _ => {}
                 }
-                between(of, transaction, *act, &later, found);
+                check_intermediate_read(history, transaction, *op, &is_intermediate, report);
             }
         }
     }
-    if of.object == Object::List {
-        orders(of, found);
+    if history.object == Object::List {
+        check_list_orders(history, report);
     }
-    lost(of, found);
+    find_lost_updates(history, report);
 }
 
-/// The writes over which their own transactions wrote.
-fn overwritten(of: &Transactions) -> Vec<bool> {
-    let mut later = vec![false; of.writes.len()];
-    for transaction in 0..of.txns.len() as u32 {
-        let acts = of.by_key(transaction);
-        for own in acts.chunk_by(|a, b| of.key(*a) == of.key(*b)) {
-            let writes =
-                own.iter().filter_map(|act| if let Act::Write(write) = act { Some(*write) } else { None });
-            // A register may get a value again: what it has in the end is there for others.
+/// Returns, for each write, whether its own transaction wrote the key again afterward.
+fn intermediate_writes(history: &Transactions) -> Vec<bool> {
+    let mut is_intermediate = vec![false; history.writes.len()];
+    for transaction in 0..history.txns.len() as u32 {
+        let ops = history.ops_by_key(transaction);
+        for key_ops in ops.chunk_by(|a, b| history.key_of(*a) == history.key_of(*b)) {
+            let writes = key_ops
+                .iter()
+                .filter_map(|op| if let StoredOp::Write(write) = op { Some(*write) } else { None });
+            // A transaction may write the same register value twice. Its final value is never intermediate.
             let last = writes.clone().next_back();
-            writes.filter(|write| Some(*write) != last).for_each(|write| later[write as usize] = true);
+            writes
+                .filter(|write| Some(*write) != last)
+                .for_each(|write| is_intermediate[write as usize] = true);
         }
     }
-    later
+    is_intermediate
 }
 
-/// What a transaction reads must fit its own earlier steps, and must not be what it only writes later. These are all of its
-/// steps on one key.
-pub(super) fn own_steps(of: &Transactions, reader: u32, own: &[Act], found: &mut Found) {
-    // Where it read the key last.
-    let mut last: Option<usize> = None;
-    for (at, act) in own.iter().enumerate() {
-        let Did::Read(key, saw) = of.did(*act) else { continue };
-        let before = last.replace(at);
-        let later = |act: &Act| match (of.did(*act), act) {
-            (Did::Wrote(_, value), Act::Write(write)) => {
-                let wrote = |act: &Act| matches!(act, Act::Write(other) if other == write);
-                let only = of.writes[*write as usize].by != SEVERAL && saw.contains(&value);
-                (only && !own[..at].iter().any(wrote)).then_some(value)
+/// Checks that a transaction's reads of one key agree with its own earlier operations and do not return its
+/// later writes.
+pub(super) fn check_internal(history: &Transactions, reader: u32, key_ops: &[StoredOp], report: &mut Report) {
+    let mut last_read: Option<usize> = None;
+    for (index, op) in key_ops.iter().enumerate() {
+        let MicroOp::Read(key, saw) = history.micro_op(*op) else { continue };
+        let previous_read = last_read.replace(index);
+        let future_value = |op: &StoredOp| match (history.micro_op(*op), op) {
+            (MicroOp::Wrote(_, value), StoredOp::Write(write)) => {
+                let is_same_write = |op: &StoredOp| matches!(op, StoredOp::Write(other) if other == write);
+                let is_only_source =
+                    history.writes[*write as usize].writer != SEVERAL && saw.contains(&value);
+                (is_only_source && !key_ops[..index].iter().any(is_same_write)).then_some(value)
             }
             _ => None,
         };
-        if let Some(value) = own[at + 1..].iter().find_map(later) {
-            found.add(Anomaly::of(Kind::FutureRead), || Witness::Future { reader, key, value });
+        if let Some(value) = key_ops[index + 1..].iter().find_map(future_value) {
+            report.add(Anomaly::from_data(Kind::FutureRead), || Witness::Future { reader, key, value });
             continue;
         }
         let mut expected: Vec<u32> = Vec::new();
-        for act in &own[before.unwrap_or(0)..at] {
-            match of.did(*act) {
-                Did::Read(_, saw) => expected.extend(saw),
-                Did::Wrote(_, value) if of.object == Object::Register => expected = vec![value],
-                Did::Wrote(_, value) => expected.push(value),
+        for op in &key_ops[previous_read.unwrap_or(0)..index] {
+            match history.micro_op(*op) {
+                MicroOp::Read(_, saw) => expected.extend(saw),
+                MicroOp::Wrote(_, value) if history.object == Object::Register => expected = vec![value],
+                MicroOp::Wrote(_, value) => expected.push(value),
             }
         }
-        // Of a list that it did not read before, only the end is known.
-        let whole = before.is_some() || of.object == Object::Register;
-        if at > 0 && if whole { saw != expected } else { !saw.ends_with(&expected) } {
+        // If the transaction has not read the list before, only the suffix that it appended is predictable.
+        let whole = previous_read.is_some() || history.object == Object::Register;
+        let is_consistent = if whole { saw == expected } else { saw.ends_with(&expected) };
+        if index > 0 && !is_consistent {
             let saw = saw.to_vec();
-            found.add(Anomaly::of(Kind::Internal), || Witness::Internal {
+            report.add(Anomaly::from_data(Kind::Internal), || Witness::Internal {
                 reader,
                 key,
                 saw,
@@ -96,146 +100,177 @@ pub(super) fn own_steps(of: &Transactions, reader: u32, own: &[Act], found: &mut
     }
 }
 
-/// What is wrong with an element of a list that was read.
+/// A problem with an element of a list that was read.
 #[derive(Clone, Copy, Debug)]
 enum Flaw {
-    /// Its writer failed.
+    /// This failed transaction appended it.
     Failed(u32),
-    /// Nobody wrote it.
+    /// No transaction appended it.
     Garbage,
-    /// It is there a second time.
-    Twice,
+    /// It already occurs earlier in the list.
+    Duplicate,
 }
 
-/// The first element of each branch with which each of these things is wrong, and its place.
-fn flaws(of: &Transactions) -> BTreeMap<u32, Vec<(u32, Flaw)>> {
-    let mut all: BTreeMap<u32, Vec<(u32, Flaw)>> = BTreeMap::new();
-    let mut seen = vec![NONE; of.writes.len()];
-    for (branch, Branch { key, list, .. }) in of.branches.iter().enumerate() {
+/// Returns, for each branch, the first flaw of each type with its index in the list.
+fn find_flaws(history: &Transactions) -> BTreeMap<u32, Vec<(u32, Flaw)>> {
+    let mut flaws: BTreeMap<u32, Vec<(u32, Flaw)>> = BTreeMap::new();
+    let mut last_seen_in = vec![NONE; history.writes.len()];
+    for (branch, Branch { key, list, .. }) in history.branches.iter().enumerate() {
         let branch = branch as u32;
-        for (place, value) in list.iter().enumerate() {
-            let flaw = match of.write_of(*key, *value) {
+        for (index, value) in list.iter().enumerate() {
+            let flaw = match history.write_of(*key, *value) {
                 None => Flaw::Garbage,
-                Some(write) if core::mem::replace(&mut seen[write as usize], branch) == branch => Flaw::Twice,
-                Some(write) => match of.failed(write) {
+                Some(write) if core::mem::replace(&mut last_seen_in[write as usize], branch) == branch => {
+                    Flaw::Duplicate
+                }
+                Some(write) => match history.failed_writer(write) {
                     Some(writer) => Flaw::Failed(writer),
                     None => continue,
                 },
             };
-            let known = all.entry(branch).or_default();
-            if known.iter().all(|(_, other)| discriminant(other) != discriminant(&flaw)) {
-                known.push((place as u32, flaw));
+            let branch_flaws = flaws.entry(branch).or_default();
+            if branch_flaws.iter().all(|(_, other)| discriminant(other) != discriminant(&flaw)) {
+                branch_flaws.push((index as u32, flaw));
             }
         }
     }
-    all
+    flaws
 }
 
-fn list(
-    of: &Transactions,
+fn check_list_read(
+    history: &Transactions,
     reader: u32,
-    (branch, length): (u32, u32),
+    branch: u32,
+    length: u32,
     flaws: &[(u32, Flaw)],
-    found: &mut Found,
+    report: &mut Report,
 ) {
-    let Branch { key, list, .. } = &of.branches[branch as usize];
-    let key = of.keys[*key as usize].name;
-    for (place, flaw) in flaws.iter().filter(|(place, _)| *place < length) {
-        let value = list[*place as usize];
+    let Branch { key, list, .. } = &history.branches[branch as usize];
+    let key = history.keys[*key as usize].name;
+    for (index, flaw) in flaws.iter().filter(|(index, _)| *index < length) {
+        let value = list[*index as usize];
         let (kind, witness) = match *flaw {
             Flaw::Failed(writer) => (Kind::G1a, Witness::Failed { reader, key, value, writer }),
             Flaw::Garbage => (Kind::GarbageRead, Witness::Garbage { reader, key, value }),
-            Flaw::Twice => (Kind::DuplicateElements, Witness::Duplicate { reader, key, value }),
+            Flaw::Duplicate => (Kind::DuplicateElements, Witness::Duplicate { reader, key, value }),
         };
-        found.add(Anomaly::of(kind), || witness);
+        report.add(Anomaly::from_data(kind), || witness);
     }
 }
 
-fn register(of: &Transactions, reader: u32, write: u32, found: &mut Found) {
-    let Write { key, value, by, .. } = of.writes[write as usize];
-    let key = of.keys[key as usize].name;
-    match (by, of.failed(write)) {
-        (NONE, _) => found.unwritten.add(reader, key, value),
-        (SEVERAL, _) => found.ambiguous.add(reader, key, value),
+fn check_register_read(history: &Transactions, reader: u32, write: u32, report: &mut Report) {
+    let Write { key, value, writer, .. } = history.writes[write as usize];
+    let key = history.keys[key as usize].name;
+    match (writer, history.failed_writer(write)) {
+        (NONE, _) => report.unwritten.add(reader, key, value),
+        (SEVERAL, _) => report.ambiguous.add(reader, key, value),
         (_, Some(writer)) => {
-            found.add(Anomaly::of(Kind::G1a), || Witness::Failed { reader, key, value, writer })
+            report.add(Anomaly::from_data(Kind::G1a), || Witness::Failed { reader, key, value, writer })
         }
         _ => {}
     }
 }
 
-/// What was read had been written over by its own writer.
-fn between(of: &Transactions, reader: u32, act: Act, later: &[bool], found: &mut Found) {
-    let (index, Did::Read(key, [.., value])) = (of.key(act), of.did(act)) else { return };
-    let Some(write) = of.write_of(index, *value).filter(|write| later[*write as usize]) else { return };
-    let writer = of.writer(write);
+/// Reports G1b if `op` read another transaction's intermediate write.
+fn check_intermediate_read(
+    history: &Transactions,
+    reader: u32,
+    op: StoredOp,
+    is_intermediate: &[bool],
+    report: &mut Report,
+) {
+    let MicroOp::Read(key, [.., value]) = history.micro_op(op) else { return };
+    let key_index = history.key_of(op);
+    let Some(write) = history.write_of(key_index, *value).filter(|write| is_intermediate[*write as usize])
+    else {
+        return;
+    };
+    let writer = history.writer(write);
     if writer != NONE && writer != reader {
-        found.add(Anomaly::of(Kind::G1b), || Witness::Intermediate { reader, key, value: *value, writer });
+        report.add(Anomaly::from_data(Kind::G1b), || Witness::Intermediate {
+            reader,
+            key,
+            value: *value,
+            writer,
+        });
     }
 }
 
-/// Lists that contradict the longest one of their key, and elements that stand behind failed ones.
-fn orders(of: &Transactions, found: &mut Found) {
-    for Branch { key, list, by } in &of.branches {
-        let main = &of.branches[of.keys[*key as usize].main as usize];
-        let name = of.keys[*key as usize].name;
-        if !main.list.starts_with(list) {
-            found.add(Anomaly::of(Kind::IncompatibleOrder), || Witness::Orders {
+/// Reports reads that are not a prefix of their key's longest list, and committed appends that follow failed
+/// ones.
+fn check_list_orders(history: &Transactions, report: &mut Report) {
+    for Branch { key, list, reader } in &history.branches {
+        let longest = &history.branches[history.keys[*key as usize].longest as usize];
+        let name = history.keys[*key as usize].name;
+        if !longest.list.starts_with(list) {
+            report.add(Anomaly::from_data(Kind::IncompatibleOrder), || Witness::Orders {
                 key: name,
-                reads: [(*by, list.clone()), (main.by, main.list.clone())],
+                reads: [(*reader, list.clone()), (longest.reader, longest.list.clone())],
             });
         }
     }
-    for (index, key) in of.keys.iter().enumerate() {
+    for (index, key) in history.keys.iter().enumerate() {
         let mut failed = None;
-        for value in of.branches.get(key.main as usize).map_or(&[][..], |main| &main.list) {
-            let Some(write) = of.write_of(index as u32, *value) else { continue };
-            let writer = of.writer(write);
-            if let Some(writer) = of.failed(write) {
+        for value in history.branches.get(key.longest as usize).map_or(&[][..], |longest| &longest.list) {
+            let Some(write) = history.write_of(index as u32, *value) else { continue };
+            let writer = history.writer(write);
+            if let Some(writer) = history.failed_writer(write) {
                 failed = Some((writer, *value));
             } else if writer != NONE
-                && of.txns[writer as usize].outcome == Outcome::Done
+                && history.txns[writer as usize].outcome == Outcome::Done
                 && let Some(failed) = failed.take()
             {
                 let witness = || Witness::Dirty { key: key.name, failed, stayed: (writer, *value) };
-                found.add(Anomaly::of(Kind::DirtyUpdate), witness);
+                report.add(Anomaly::from_data(Kind::DirtyUpdate), witness);
             }
         }
     }
 }
 
-/// Transactions that saw the same version of a key before they wrote it.
-fn lost(of: &Transactions, found: &mut Found) {
-    // Key, what was seen, who saw it, and by which step.
-    let mut all: Vec<(u32, (u32, u32), u32, Act)> = Vec::new();
-    for transaction in of.done() {
-        let acts = of.by_key(transaction);
-        for own in acts.chunk_by(|a, b| of.key(*a) == of.key(*b)) {
-            let act = own[0];
-            let saw = match &act {
-                Act::Write(_) => continue,
-                Act::Register { write, .. } if *write != NONE && of.writes[*write as usize].by == SEVERAL => {
+/// A transaction whose first operation on a key is a read, and that also writes the key.
+struct ReadModifyWrite {
+    key: u32,
+    /// The version that was read: `(0, write)` for a register, `(last element, length)` for a list.
+    version: (u32, u32),
+    transaction: u32,
+    read: StoredOp,
+}
+
+/// Reports groups of transactions that read the same version of a key and then wrote the key.
+fn find_lost_updates(history: &Transactions, report: &mut Report) {
+    let mut updates = Vec::new();
+    for transaction in history.committed() {
+        let ops = history.ops_by_key(transaction);
+        for key_ops in ops.chunk_by(|a, b| history.key_of(*a) == history.key_of(*b)) {
+            let op = key_ops[0];
+            let version = match &op {
+                StoredOp::Write(_) => continue,
+                StoredOp::Register { write, .. }
+                    if *write != NONE && history.writes[*write as usize].writer == SEVERAL =>
+                {
                     continue;
                 }
-                Act::Register { write, .. } => (0, *write),
-                // The same list may have been read of two branches.
-                Act::List { length: 0, .. } => (0, 0),
-                Act::List { branch, length } => {
-                    (of.branches[*branch as usize].list[*length as usize - 1], *length)
+                StoredOp::Register { write, .. } => (0, *write),
+                // Equal lists can be prefixes of different branches, so the branch cannot identify the
+                // version.
+                StoredOp::List { length: 0, .. } => (0, 0),
+                StoredOp::List { branch, length } => {
+                    (history.branches[*branch as usize].list[*length as usize - 1], *length)
                 }
             };
-            if own.iter().any(|act| matches!(act, Act::Write(_))) {
-                all.push((of.key(act), saw, transaction, act));
+            if key_ops.iter().any(|op| matches!(op, StoredOp::Write(_))) {
+                updates.push(ReadModifyWrite { key: history.key_of(op), version, transaction, read: op });
             }
         }
     }
-    all.sort_unstable_by_key(|(key, saw, transaction, _)| (*key, *saw, *transaction));
-    for group in all.chunk_by(|a, b| (a.0, a.1) == (b.0, b.1)).filter(|group| group.len() > 1) {
-        let Did::Read(key, saw) = of.did(group[0].3) else { continue };
-        found.add(Anomaly::of(Kind::LostUpdate), || Witness::Lost {
+    updates.sort_unstable_by_key(|update| (update.key, update.version, update.transaction));
+    let groups = updates.chunk_by(|a, b| (a.key, a.version) == (b.key, b.version));
+    for group in groups.filter(|group| group.len() > 1) {
+        let MicroOp::Read(key, saw) = history.micro_op(group[0].read) else { continue };
+        report.add(Anomaly::from_data(Kind::LostUpdate), || Witness::Lost {
             key,
             saw: saw.to_vec(),
-            writers: group.iter().map(|(_, _, writer, _)| *writer).collect(),
+            writers: group.iter().map(|update| update.transaction).collect(),
         });
     }
 }

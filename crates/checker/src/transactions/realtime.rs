@@ -1,94 +1,99 @@
-//! Cycles that real time closes: a path of dependencies to a transaction that ended before the first one began.
+//! Finds cycles that real time closes: dependency paths that lead to a transaction that committed before the
+//! path's first transaction was invoked.
 //!
-//! That is all of them. Of two steps in real time one can always go straight to the end of the other, for either the first
-//! ended before the second one's target began or the other way round. So no edge of real time is ever made.
+//! One real-time edge per cycle is enough. Given two such edges A → B and C → D, either A → D or C → B also
+//! holds, which gives a shorter cycle. The graph therefore never needs to store real-time edges.
 
-use super::cycles::{Path, Rules, Search};
-use super::graph::{Graph, Shape};
+use super::cycles::{Path, PathRules, Search};
+use super::graph::{CycleShape, Graph};
 use super::history::{NONE, Transactions};
 
-/// Paths that are told of one history, at most.
-pub(super) const MOST: usize = 10;
+/// The maximum number of paths that one search reports.
+pub(super) const MAX_PATHS: usize = 10;
 
-/// For each part of a graph of states the earliest end of a transaction that can be reached from there.
-fn earliest(states: &Graph, parts: &[u32], end: impl Fn(u32) -> u32) -> Vec<u32> {
-    let count = parts.iter().max().map_or(0, |last| *last as usize + 1);
+/// Returns, for each component, the earliest `end` among the states that it can reach.
+fn earliest_reachable_end(states: &Graph, components: &[u32], end: impl Fn(u32) -> u32) -> Vec<u32> {
+    let count = components.iter().max().map_or(0, |last| *last as usize + 1);
+    // Sort the states by component with a counting sort.
     let mut starts = vec![0_u32; count + 1];
-    for part in parts {
-        starts[*part as usize + 1] += 1;
+    for component in components {
+        starts[*component as usize + 1] += 1;
     }
-    for part in 0..count {
-        starts[part + 1] += starts[part];
+    for component in 0..count {
+        starts[component + 1] += starts[component];
     }
-    let mut sorted = vec![0_u32; parts.len()];
-    for (state, part) in parts.iter().enumerate() {
-        let place = &mut starts[*part as usize];
-        sorted[*place as usize] = state as u32;
-        *place += 1;
+    let mut by_component = vec![0_u32; components.len()];
+    for (state, component) in components.iter().enumerate() {
+        let slot = &mut starts[*component as usize];
+        by_component[*slot as usize] = state as u32;
+        *slot += 1;
     }
-    // What is reached has a lower part.
+    // Edges only lead to the same or a lower component, whose result is already final.
     let mut earliest = vec![NONE; count];
-    for state in sorted {
-        let part = parts[state as usize] as usize;
-        let reached = states.of(state).iter().map(|edge| earliest[parts[edge.to() as usize] as usize]).min();
-        earliest[part] = earliest[part].min(end(state)).min(reached.unwrap_or(NONE));
+    for state in by_component {
+        let component = components[state as usize] as usize;
+        let reached =
+            states.outgoing(state).iter().map(|edge| earliest[components[edge.to() as usize] as usize]).min();
+        earliest[component] = earliest[component].min(end(state)).min(reached.unwrap_or(NONE));
     }
     earliest
 }
 
-/// Whether any dependencies contradict real time. `parts` are those of the graph.
-pub(super) fn contradicts(graph: &Graph, parts: &[u32], of: &Transactions) -> bool {
-    let earliest = earliest(graph, parts, |node| of.txns.get(node as usize).map_or(NONE, |txn| txn.end));
-    of.txns.iter().zip(parts).any(|(txn, part)| earliest[*part as usize] < txn.begin)
+/// Returns whether any dependency path contradicts real time. `components` must be those of `graph`.
+pub(super) fn contradicts(graph: &Graph, components: &[u32], history: &Transactions) -> bool {
+    let earliest = earliest_reachable_end(graph, components, |node| {
+        history.txns.get(node as usize).map_or(NONE, |txn| txn.end)
+    });
+    history.txns.iter().zip(components).any(|(txn, component)| earliest[*component as usize] < txn.begin)
 }
 
-/// Paths of a shape that real time closes, the shortest first; each begins and ends with transactions that are in none
-/// before it. If `through` is there, it begins or ends with one that this names.
+/// Returns paths of `shape` that real time closes, shortest first.
+///
+/// No path starts or ends at a transaction of an earlier path. If `through` is given, each path starts or
+/// ends at a transaction that it marks.
 pub(super) fn find(
     graph: &Graph,
-    shape: Shape,
-    of: &Transactions,
+    shape: CycleShape,
+    history: &Transactions,
     through: Option<&[bool]>,
-    steps: &mut u64,
+    budget: &mut u64,
 ) -> Vec<Path> {
-    let (states, layers, count) = (graph.shaped(shape), shape.layers(), of.txns.len());
-    let parts = states.parts();
-    let named = |transaction: u32| through.is_none_or(|through| through[transaction as usize]);
+    let states = graph.product(shape);
+    let layers = shape.layers();
+    let count = history.txns.len();
+    let components = states.components();
+    let is_marked = |transaction: u32| through.is_none_or(|through| through[transaction as usize]);
     let end = |state: u32, wanted: &dyn Fn(u32) -> bool| {
         let transaction = state / layers;
-        let txn = of.txns.get(transaction as usize);
-        txn.filter(|_| shape.ends(state % layers) && wanted(transaction)).map_or(NONE, |txn| txn.end)
+        let txn = history.txns.get(transaction as usize);
+        txn.filter(|_| shape.may_end_in(state % layers) && wanted(transaction)).map_or(NONE, |txn| txn.end)
     };
-    let any = earliest(&states, &parts, |state| end(state, &|_| true));
-    let those = earliest(&states, &parts, |state| end(state, &named));
-    let late = |transaction: &u32| {
-        let part = parts[(transaction * layers) as usize] as usize;
-        let reached = if named(*transaction) { any[part] } else { those[part] };
-        reached < of.txns[*transaction as usize].begin
+    let earliest_any = earliest_reachable_end(&states, &components, |state| end(state, &|_| true));
+    let earliest_marked = earliest_reachable_end(&states, &components, |state| end(state, &is_marked));
+    let reaches_earlier_commit = |transaction: &u32| {
+        let component = components[(transaction * layers) as usize] as usize;
+        let reached =
+            if is_marked(*transaction) { earliest_any[component] } else { earliest_marked[component] };
+        reached < history.txns[*transaction as usize].begin
     };
     let mut starts: Vec<u32> =
-        (0..count as u32).filter(late).map(|transaction| transaction * layers).collect();
+        (0..count as u32).filter(reaches_earlier_commit).map(|transaction| transaction * layers).collect();
     let mut search = Search::new(&states, shape, count);
-    let mut found: Vec<Path> = Vec::new();
-    while found.len() < MOST && !starts.is_empty() {
-        let told = |transaction: u32| {
-            found
-                .iter()
-                .any(|(path, last)| *last == transaction || path.iter().any(|(it, _)| *it == transaction))
-        };
-        let complete = |start: u32, state: u32| {
+    let mut paths: Vec<Path> = Vec::new();
+    while paths.len() < MAX_PATHS && !starts.is_empty() {
+        let is_reported = |transaction: u32| paths.iter().any(|path| path.contains(transaction));
+        let is_complete = |start: u32, state: u32| {
             let (from, to) = (start / layers, state / layers);
-            shape.ends(state % layers)
-                && of.txns[to as usize].end < of.txns[from as usize].begin
-                && (named(from) || named(to))
-                && !told(to)
+            shape.may_end_in(state % layers)
+                && history.txns[to as usize].end < history.txns[from as usize].begin
+                && (is_marked(from) || is_marked(to))
+                && !is_reported(to)
         };
-        let rules = Rules { first: &|_| true, inside: &|_, _| true, complete: &complete };
-        let Some(path) = search.shortest(&starts, &rules, found.is_empty(), steps) else { break };
-        let used =
-            |start: &u32| path.1 == start / layers || path.0.iter().any(|(it, _)| *it == start / layers);
-        starts.retain(|start| !used(start));
-        found.push(path);
+        let rules =
+            PathRules { may_start_with: &|_| true, may_visit: &|_, _| true, is_complete: &is_complete };
+        let Some(path) = search.shortest(&starts, &rules, paths.is_empty(), budget) else { break };
+        starts.retain(|start| !path.contains(start / layers));
+        paths.push(path);
     }
-    found
+    paths
 }

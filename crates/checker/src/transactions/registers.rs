@@ -1,116 +1,137 @@
-//! Registers: a value says nothing of those before it. Which one came first is known only where a transaction read one and
-//! wrote the other, of the initial state, and by what somebody assumes of each key.
+//! Infers dependencies for registers.
+//!
+//! A register read reveals nothing about earlier values, so the version order is only partly known. The
+//! initial state comes first, a transaction that reads one version and writes another orders the two, and a
+//! [`KeyAssumption`] can add more.
 
-use super::graph::{Graph, Links, RW, SESSION, WR, WW};
-use super::history::{Act, NONE, Outcome, SEVERAL, Transactions, Txn};
-use super::witness::{Why, Witness};
-use crate::table::Table;
+use super::graph::{Graph, GraphBuilder, RW, SESSION, WR, WW};
+use super::history::{NONE, Outcome, SEVERAL, StoredOp, Transactions, Txn};
+use super::witness::{Dependency, Witness};
+use crate::table::IntTable;
 
-/// What may be assumed of each key by itself, to learn more of the order of its values.
+/// The consistency that each register is assumed to have on its own. A stronger assumption reveals more of
+/// the version order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Keys {
-    /// Nothing.
+pub enum KeyAssumption {
+    /// No assumption.
     #[default]
     Unknown,
-    /// Each process sees a key's values in their order.
+    /// Each key is sequentially consistent: a process sees its versions in order.
     Sequential,
-    /// Everybody does, in real time.
+    /// Each key is linearizable: all processes see its versions in real-time order.
     Linearizable,
 }
 
-/// What a transaction did to a key, as others can see it: the version that it read before it wrote, and its last write.
+/// The externally visible part of a transaction's operations on one key.
 #[derive(Clone, Copy, Debug)]
-struct Touch {
+struct KeyAccess {
     key: u32,
+    /// The version that it read before any write of its own.
     read: Option<u32>,
+    /// The version of its last write.
     wrote: Option<u32>,
 }
 
-/// The order of each key's values, as far as it is known.
+/// A transaction's invocation or commit, as it concerns one key.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct KeyEvent {
+    key: u32,
+    position: u32,
+    is_commit: bool,
+    /// The first version that the transaction accessed or, for a commit, the last.
+    version: u32,
+    /// The position of the transaction's invocation.
+    begin: u32,
+}
+
+/// The known part of every register's version order.
 ///
-/// Versions are the writes, and then one for the initial state of each key.
+/// A version is an index into `Transactions::writes`. The initial state of each key is numbered after those.
 pub(super) struct Registers<'a> {
-    of: &'a Transactions,
-    /// Who left each version for others to see, if that is known and did not fail.
-    makers: Vec<u32>,
-    /// From each version to those that came after it.
+    history: &'a Transactions,
+    /// The transaction whose final write created each version, or [`NONE`] if it is unknown or failed.
+    writers: Vec<u32>,
+    /// Edges from each version to versions that are known to follow it.
     order: Graph,
-    /// Keys whose order contradicts what was assumed of them.
-    pub cyclic: Vec<Witness>,
+    /// A witness for each cycle that the assumption creates in a version order.
+    pub cyclic_versions: Vec<Witness>,
 }
 
 impl<'a> Registers<'a> {
-    pub fn new(of: &'a Transactions, keys: Keys) -> Self {
-        let mut links = Links::new(of.writes.len() + of.keys.len());
-        let makers = vec![NONE; of.writes.len() + of.keys.len()];
-        let mut it = Self { of, makers, order: Links::new(0).graph(), cyclic: Vec::new() };
-        for transaction in 0..of.txns.len() as u32 {
-            for Touch { read, wrote, .. } in it.touched(transaction) {
+    pub fn new(history: &'a Transactions, assumption: KeyAssumption) -> Self {
+        let mut builder = GraphBuilder::new(history.writes.len() + history.keys.len());
+        let writers = vec![NONE; history.writes.len() + history.keys.len()];
+        let mut registers =
+            Self { history, writers, order: GraphBuilder::new(0).build(), cyclic_versions: Vec::new() };
+        for transaction in 0..history.txns.len() as u32 {
+            for KeyAccess { read, wrote, .. } in registers.accesses(transaction) {
                 let Some(wrote) = wrote else { continue };
-                it.makers[wrote as usize] = transaction;
-                links.add(read.unwrap_or(NONE), wrote, WW);
+                registers.writers[wrote as usize] = transaction;
+                builder.add(read.unwrap_or(NONE), wrote, WW);
             }
         }
-        match keys {
-            Keys::Unknown => {}
-            Keys::Sequential => it.sequential(&mut links),
-            Keys::Linearizable => it.linearizable(&mut links),
+        match assumption {
+            KeyAssumption::Unknown => {}
+            KeyAssumption::Sequential => registers.add_process_order(&mut builder),
+            KeyAssumption::Linearizable => registers.add_real_time_order(&mut builder),
         }
-        let graph = links.graph();
-        let parts = graph.parts();
-        it.order = it.acyclic(&graph, &parts);
-        it
+        let graph = builder.build();
+        let components = graph.components();
+        registers.order = registers.remove_cycles(&graph, &components);
+        registers
     }
 
-    /// What a transaction did to each of its keys.
-    fn touched(&self, transaction: u32) -> Vec<Touch> {
-        let mut all: Vec<Touch> = Vec::new();
-        if self.of.txns[transaction as usize].outcome == Outcome::Failed {
-            return all;
+    /// Returns a transaction's access to each of its keys, or nothing if it failed.
+    fn accesses(&self, transaction: u32) -> Vec<KeyAccess> {
+        let mut accesses: Vec<KeyAccess> = Vec::new();
+        if self.history.txns[transaction as usize].outcome == Outcome::Failed {
+            return accesses;
         }
-        let acts = self.of.by_key(transaction);
-        for own in acts.chunk_by(|a, b| self.of.key(*a) == self.of.key(*b)) {
-            let key = self.of.key(own[0]);
-            let read = match own[0] {
-                Act::Register { write, .. } if self.of.untouched(write) => Some(self.initial(key)),
-                Act::Register { write, .. } => self.clear(write),
+        let ops = self.history.ops_by_key(transaction);
+        for key_ops in ops.chunk_by(|a, b| self.history.key_of(*a) == self.history.key_of(*b)) {
+            let key = self.history.key_of(key_ops[0]);
+            let read = match key_ops[0] {
+                StoredOp::Register { write, .. } if self.history.is_initial(write) => Some(self.initial(key)),
+                StoredOp::Register { write, .. } => self.unambiguous(write),
                 _ => None,
             };
-            let wrote = own
+            let wrote = key_ops
                 .iter()
                 .rev()
-                .find_map(|act| if let Act::Write(write) = act { Some(*write) } else { None });
-            all.push(Touch { key, read, wrote: wrote.and_then(|write| self.clear(write)) });
+                .find_map(|op| if let StoredOp::Write(write) = op { Some(*write) } else { None });
+            accesses.push(KeyAccess { key, read, wrote: wrote.and_then(|write| self.unambiguous(write)) });
         }
-        all
+        accesses
     }
 
-    /// A version, unless nobody knows who wrote that value.
-    fn clear(&self, write: u32) -> Option<u32> {
-        (self.of.writes[write as usize].by != SEVERAL).then_some(write)
+    /// Returns the version of `write`, unless its value has several sources.
+    fn unambiguous(&self, write: u32) -> Option<u32> {
+        (self.history.writes[write as usize].writer != SEVERAL).then_some(write)
     }
 
     fn initial(&self, key: u32) -> u32 {
-        self.of.writes.len() as u32 + key
+        self.history.writes.len() as u32 + key
     }
 
-    /// Of each process, the order in which it saw the versions of a key.
-    fn sequential(&self, links: &mut Links) {
-        let (mut places, mut last): (Table, Vec<u32>) = (Table::default(), Vec::new());
-        for transaction in 0..self.of.txns.len() as u32 {
-            let Txn { process, begin, end, .. } = self.of.txns[transaction as usize];
+    /// Orders the versions of each key as each process saw them.
+    fn add_process_order(&self, builder: &mut GraphBuilder) {
+        let mut slots = IntTable::default();
+        // For each pair of process and key, the last version that it saw.
+        let mut last: Vec<u32> = Vec::new();
+        for transaction in 0..self.history.txns.len() as u32 {
+            let Txn { process, begin, end, .. } = self.history.txns[transaction as usize];
             if process == NONE || begin == 0 {
                 continue;
             }
-            for Touch { key, read, wrote } in self.touched(transaction) {
+            for KeyAccess { key, read, wrote } in self.accesses(transaction) {
                 let Some(first) = read.or(wrote) else { continue };
-                let fresh = last.len() as u32;
-                let place = places.get_or_insert(u64::from(process) << 32 | u64::from(key), fresh);
-                if place == fresh {
+                let next_slot = last.len() as u32;
+                let slot = slots.get_or_insert(u64::from(process) << 32 | u64::from(key), next_slot);
+                if slot == next_slot {
                     last.push(NONE);
                 }
-                let last = &mut last[place as usize];
-                links.add(*last, first, SESSION);
+                let last = &mut last[slot as usize];
+                builder.add(*last, first, SESSION);
                 if end != NONE {
                     *last = wrote.unwrap_or(first);
                 }
@@ -118,122 +139,129 @@ impl<'a> Registers<'a> {
         }
     }
 
-    /// The order of real time on each key. What a newer transaction has behind it needs no edge of its own.
-    fn linearizable(&self, links: &mut Links) {
-        // Key, place of the record, whether it ends there, and the version.
-        let mut events: Vec<(u32, u32, bool, u32, u32)> = Vec::new();
-        for transaction in 0..self.of.txns.len() as u32 {
-            let Txn { begin, end, .. } = self.of.txns[transaction as usize];
-            for Touch { key, read, wrote } in self.touched(transaction) {
+    /// Orders the versions of each key by real time, omitting edges that follow by transitivity.
+    fn add_real_time_order(&self, builder: &mut GraphBuilder) {
+        let mut events = Vec::new();
+        for transaction in 0..self.history.txns.len() as u32 {
+            let Txn { begin, end, .. } = self.history.txns[transaction as usize];
+            for KeyAccess { key, read, wrote } in self.accesses(transaction) {
                 let Some(first) = read.or(wrote) else { continue };
                 if begin > 0 {
-                    events.push((key, begin, false, first, begin));
+                    events.push(KeyEvent { key, position: begin, is_commit: false, version: first, begin });
                 }
                 if end != NONE {
-                    events.push((key, end, true, wrote.unwrap_or(first), begin));
+                    let version = wrote.unwrap_or(first);
+                    events.push(KeyEvent { key, position: end, is_commit: true, version, begin });
                 }
             }
         }
         events.sort_unstable();
-        for events in events.chunk_by(|a, b| a.0 == b.0) {
-            let mut ended: Vec<(u32, u32)> = Vec::new();
-            for (_, place, ends, version, begin) in events {
-                if *ends {
-                    ended.retain(|(end, _)| end > begin);
-                    ended.push((*place, *version));
+        for events in events.chunk_by(|a, b| a.key == b.key) {
+            // The commits that no later committed transaction has superseded yet.
+            let mut frontier: Vec<&KeyEvent> = Vec::new();
+            for event in events {
+                if event.is_commit {
+                    frontier.retain(|commit| commit.position > event.begin);
+                    frontier.push(event);
                 } else {
-                    ended.iter().for_each(|(_, before)| links.add(*before, *version, SESSION));
+                    frontier.iter().for_each(|commit| builder.add(commit.version, event.version, SESSION));
                 }
             }
         }
     }
 
-    /// The order without what contradicts itself, and with the initial state before all that has nothing else before it.
-    fn acyclic(&mut self, graph: &Graph, parts: &[u32]) -> Graph {
-        let writes = self.of.writes.len();
-        let (mut links, mut followed, mut told) =
-            (Links::new(graph.nodes()), vec![false; graph.nodes()], Vec::new());
+    /// Returns the version order without the edges that lie on cycles, and records those cycles that the
+    /// assumption caused. A version without a known predecessor is ordered after the initial state.
+    fn remove_cycles(&mut self, graph: &Graph, components: &[u32]) -> Graph {
+        let writes = self.history.writes.len();
+        let mut builder = GraphBuilder::new(graph.nodes());
+        let mut has_predecessor = vec![false; graph.nodes()];
+        let mut cyclic_components = Vec::new();
         for version in 0..graph.nodes() as u32 {
-            for edge in graph.of(version) {
-                let part = parts[version as usize];
-                if part != parts[edge.to() as usize] {
-                    links.add(version, edge.to(), WW);
-                    followed[edge.to() as usize] |=
-                        version as usize >= writes || self.makers[version as usize] != NONE;
+            for edge in graph.outgoing(version) {
+                let component = components[version as usize];
+                if component != components[edge.to() as usize] {
+                    builder.add(version, edge.to(), WW);
+                    has_predecessor[edge.to() as usize] |=
+                        version as usize >= writes || self.writers[version as usize] != NONE;
                 } else if edge.kind() == SESSION {
-                    told.push(part);
+                    cyclic_components.push(component);
                 }
             }
         }
-        told.sort_unstable();
-        let mut cyclic: Vec<(u32, usize)> = Vec::new();
-        if !told.is_empty() {
-            cyclic.extend((0..writes).map(|version| (parts[version], version)));
-            cyclic.retain(|(part, _)| told.binary_search(part).is_ok());
-            cyclic.sort_unstable();
+        cyclic_components.sort_unstable();
+        let mut cyclic_versions: Vec<(u32, usize)> = Vec::new();
+        if !cyclic_components.is_empty() {
+            cyclic_versions.extend((0..writes).map(|version| (components[version], version)));
+            cyclic_versions.retain(|(component, _)| cyclic_components.binary_search(component).is_ok());
+            cyclic_versions.sort_unstable();
         }
-        for versions in cyclic.chunk_by(|a, b| a.0 == b.0) {
-            let writes = || versions.iter().map(|(_, version)| self.of.writes[*version]);
-            let key = writes().next().map_or(0, |write| self.of.keys[write.key as usize].name);
-            self.cyclic.push(Witness::Versions { key, values: writes().map(|write| write.value).collect() });
+        for versions in cyclic_versions.chunk_by(|a, b| a.0 == b.0) {
+            let writes = || versions.iter().map(|(_, version)| self.history.writes[*version]);
+            let key = writes().next().map_or(0, |write| self.history.keys[write.key as usize].name);
+            self.cyclic_versions
+                .push(Witness::Versions { key, values: writes().map(|write| write.value).collect() });
         }
-        for transaction in 0..self.of.txns.len() as u32 {
-            for Touch { key, wrote, .. } in self.touched(transaction) {
-                if let Some(wrote) = wrote.filter(|wrote| !followed[*wrote as usize]) {
-                    links.add(self.initial(key), wrote, WW);
+        for transaction in 0..self.history.txns.len() as u32 {
+            for KeyAccess { key, wrote, .. } in self.accesses(transaction) {
+                if let Some(wrote) = wrote.filter(|wrote| !has_predecessor[*wrote as usize]) {
+                    builder.add(self.initial(key), wrote, WW);
                 }
             }
         }
-        links.graph()
+        builder.build()
     }
 
-    /// Adds what the data says.
-    pub fn link(&self, links: &mut Links) {
+    /// Adds all data dependencies to the graph.
+    pub fn add_edges(&self, builder: &mut GraphBuilder) {
         let mut readers: Vec<(u32, u32)> = Vec::new();
-        for transaction in self.of.done() {
+        for transaction in self.history.committed() {
             readers.extend(
-                self.touched(transaction).iter().filter_map(|touch| Some((touch.read?, transaction))),
+                self.accesses(transaction).iter().filter_map(|access| Some((access.read?, transaction))),
             );
         }
         readers.sort_unstable();
         let mut readers = &readers[..];
         for version in 0..self.order.nodes() as u32 {
-            let (mine, others) = readers.split_at(readers.partition_point(|(read, _)| *read <= version));
+            let (version_readers, others) =
+                readers.split_at(readers.partition_point(|(read, _)| *read <= version));
             readers = others;
-            let mine: Vec<u32> = mine.iter().map(|(_, reader)| *reader).collect();
-            let maker = self.makers[version as usize];
-            mine.iter().for_each(|reader| links.add(maker, *reader, WR));
-            let after = self.order.of(version).iter().map(|edge| self.makers[edge.to() as usize]);
-            let mut writers: Vec<u32> = after.collect();
-            writers.retain(|writer| *writer != NONE);
-            writers.iter().for_each(|writer| links.add(maker, *writer, WW));
-            links.all(&mine, &mut writers, RW);
+            let version_readers: Vec<u32> = version_readers.iter().map(|(_, reader)| *reader).collect();
+            let writer = self.writers[version as usize];
+            version_readers.iter().for_each(|reader| builder.add(writer, *reader, WR));
+            let after = self.order.outgoing(version).iter().map(|edge| self.writers[edge.to() as usize]);
+            let mut next_writers: Vec<u32> = after.collect();
+            next_writers.retain(|next_writer| *next_writer != NONE);
+            next_writers.iter().for_each(|next_writer| builder.add(writer, *next_writer, WW));
+            builder.add_all(&version_readers, &mut next_writers, RW);
         }
     }
 
-    /// Why the data puts one transaction before another.
-    pub fn why(&self, from: u32, to: u32, kind: u8) -> Option<Why> {
-        let (ones, others) = (self.touched(from), self.touched(to));
-        let value = |version: u32| self.of.writes[version as usize].value;
-        let follows = |before: u32, after: u32| self.order.of(before).iter().any(|edge| edge.to() == after);
-        others.iter().find_map(|other| {
-            let one = ones.iter().find(|one| one.key == other.key)?;
-            let key = self.of.keys[one.key as usize].name;
+    /// Finds the operations behind an edge of the given kind.
+    pub fn explain_edge(&self, from: u32, to: u32, kind: u8) -> Option<Dependency> {
+        let (from_accesses, to_accesses) = (self.accesses(from), self.accesses(to));
+        let value = |version: u32| self.history.writes[version as usize].value;
+        let follows =
+            |before: u32, after: u32| self.order.outgoing(before).iter().any(|edge| edge.to() == after);
+        to_accesses.iter().find_map(|target| {
+            let source = from_accesses.iter().find(|source| source.key == target.key)?;
+            let key = self.history.keys[source.key as usize].name;
             if kind == WR {
-                return other
+                return target
                     .read
-                    .filter(|read| one.wrote == Some(*read))
-                    .map(|read| Why::Read { key, value: value(read) });
+                    .filter(|read| source.wrote == Some(*read))
+                    .map(|read| Dependency::Read { key, value: value(read) });
             }
-            let before = if kind == WW { one.wrote } else { one.read };
-            let (before, after) = (before?, other.wrote?);
+            let before = if kind == WW { source.wrote } else { source.read };
+            let (before, after) = (before?, target.wrote?);
             if !follows(before, after) {
                 return None;
             }
-            let saw = if (before as usize) < self.of.writes.len() { vec![value(before)] } else { Vec::new() };
+            let saw =
+                if (before as usize) < self.history.writes.len() { vec![value(before)] } else { Vec::new() };
             Some(match (kind, &saw[..]) {
-                (WW, [before]) => Why::Over { key, before: *before, after: value(after) },
-                _ => Why::Missed { key, saw, after: value(after) },
+                (WW, [before]) => Dependency::Over { key, before: *before, after: value(after) },
+                _ => Dependency::Missed { key, saw, after: value(after) },
             })
         })
     }

@@ -1,10 +1,10 @@
-//! Each anomaly by its name, in as few transactions as show it.
+//! A minimal history for each anomaly.
 
-use super::{Cases, Found, Keys, Level, Object, Outcome, Steps, Transactions, Witness, judge};
+use super::{Cases, KeyAssumption, Level, Object, Outcome, Report, Steps, Transactions, Witness, check};
 
 const STEPS: u64 = 1_000_000;
 
-/// Steps such as `x+1` (write or append) and `x:12` (saw 1 and 2).
+/// Parses steps such as `x+1` (write or append 1) and `x:12` (a read that returned 1 and 2).
 fn steps(text: &str) -> Steps {
     let mut steps = Steps::default();
     for step in text.split_whitespace() {
@@ -19,8 +19,8 @@ fn steps(text: &str) -> Steps {
     steps
 }
 
-/// Transactions that all run at the same time, each in its own process; those that begin with `!` fail.
-fn together(object: Object, texts: &[&str]) -> Transactions {
+/// Builds a history of concurrent transactions, each in its own process. Those that start with `!` fail.
+fn concurrent(object: Object, texts: &[&str]) -> Transactions {
     let mut history = Transactions::new(object);
     let begun: Vec<u32> = (0..)
         .zip(texts)
@@ -32,14 +32,14 @@ fn together(object: Object, texts: &[&str]) -> Transactions {
         .collect();
     for (transaction, text) in begun.iter().zip(texts) {
         let outcome = if text.starts_with('!') { Outcome::Failed } else { Outcome::Done };
-        let did = steps(text.trim_start_matches('!'));
-        history.end(*transaction, outcome, Some(&did), 100).expect("values are new");
+        let result = steps(text.trim_start_matches('!'));
+        history.end(*transaction, outcome, Some(&result), 100).expect("values are new");
     }
     history
 }
 
-/// Transactions one after the other, each with its process.
-fn one_by_one(texts: &[(u64, &str)]) -> Transactions {
+/// Builds a history of `(process, steps)` transactions that run one after another.
+fn serial(texts: &[(u64, &str)]) -> Transactions {
     let mut history = Transactions::new(Object::List);
     for (process, text) in texts {
         let transaction = history.begin(Some(*process), &Steps::default(), 1).expect("nothing is written");
@@ -48,13 +48,13 @@ fn one_by_one(texts: &[(u64, &str)]) -> Transactions {
     history
 }
 
-fn names(found: &Found) -> Vec<String> {
+fn names(report: &Report) -> Vec<String> {
     let beside = |cases: &Cases| if cases.beside { " beside" } else { "" };
-    found.anomalies.iter().map(|(anomaly, cases)| anomaly.id() + beside(cases)).collect()
+    report.anomalies.iter().map(|(anomaly, cases)| anomaly.id() + beside(cases)).collect()
 }
 
-fn found(history: &Transactions) -> Found {
-    judge(history, Keys::Unknown, STEPS)
+fn check_default(history: &Transactions) -> Report {
+    check(history, KeyAssumption::Unknown, STEPS)
 }
 
 #[test]
@@ -80,15 +80,15 @@ fn each_anomaly_has_its_name() {
         (&["x+1", "x+2", "x:12", "x:21"], &["incompatible-order"]),
         (&["x:7"], &["garbage-read"]),
     ] {
-        let found = found(&together(Object::List, texts));
-        assert_eq!(names(&found), expected, "{texts:?}");
+        let report = check_default(&concurrent(Object::List, texts));
+        assert_eq!(names(&report), expected, "{texts:?}");
     }
 }
 
 #[test]
-fn registers_tell_less() {
+fn registers_reveal_fewer_anomalies() {
     for (texts, expected) in [
-        // Nobody knows which of the two writes of x came first.
+        // The order of the two writes to x is unknown.
         (&["x+1 y+1", "x+2 y+2", "x:2 y:1"][..], &[][..]),
         (&["!x+1", "x:1"], &["G1a"]),
         (&["x+1 x+2", "x:1"], &["G1b"]),
@@ -98,38 +98,38 @@ fn registers_tell_less() {
         (&["x+1 y+1", "x:1 x+2 y:1 y+2", "x:2 y:1"], &["G-single"]),
         (&["x: y+1", "y: x+1"], &["G2-item"]),
         (&["x+1 x:2", "x+2"], &["internal"]),
-        // What a transaction leaves there in the end is no intermediate value.
+        // A transaction's final value is not an intermediate value.
         (&["x+1 x+2", "x:1"], &["G1b"]),
         (&["x+1 x+2 x+1", "x:1"], &[]),
-        // A value that several wrote, or nobody, says nothing.
+        // A value with several writers, or none, implies no dependency.
         (&["x+1", "x+1", "x:1 y:7"], &[]),
     ] {
-        let found = found(&together(Object::Register, texts));
-        assert_eq!(names(&found), expected, "{texts:?}");
+        let report = check_default(&concurrent(Object::Register, texts));
+        assert_eq!(names(&report), expected, "{texts:?}");
     }
 }
 
 #[test]
-fn what_was_there_initially_may_be_written_again() {
+fn the_initial_value_may_be_written_again() {
     for (texts, expected) in [
         (&["x:9 y:9", "x+1 y+1"][..], &[][..]),
         (&["x+1 y+1", "x:9 y:1"], &["G-single"]),
         (&["x:9 x+1", "x:9 x+2"], &["lost-update", "G2-item"]),
-        // Nobody knows which of them was read.
+        // A read of 9 could have seen the initial state or the write.
         (&["x+1 y+1", "x:9 y:1", "x+9"], &[]),
         (&["x:9 x+1", "x:9 x+2", "x+9"], &[]),
         (&["x+9 x:9"], &[]),
     ] {
-        let mut history = Transactions::new(Object::Register).initially(9);
+        let mut history = Transactions::new(Object::Register).with_initial_value(9);
         for text in texts {
-            history.whole(None, Outcome::Done, &steps(text), 1).expect("registers take any value");
+            history.add_completed(None, Outcome::Done, &steps(text), 1).expect("registers take any value");
         }
-        assert_eq!(names(&found(&history)), expected, "{texts:?}");
+        assert_eq!(names(&check_default(&history)), expected, "{texts:?}");
     }
 }
 
 #[test]
-fn processes_and_real_time() {
+fn process_order_and_real_time_reveal_more_anomalies() {
     for (texts, expected, strongest) in [
         (&[(0, "x+1"), (0, "x:1")][..], &[][..], Level::StrictSerializable),
         (&[(0, "x+1"), (0, "x:")], &["G-single-process"], Level::Serializable),
@@ -142,28 +142,28 @@ fn processes_and_real_time() {
             &["G2-item-process", "G-single-realtime"],
             Level::StrongSessionSnapshotIsolation,
         ),
-        // The same two transactions are a write skew and a stale read.
+        // The same two transactions form both a write skew and a stale read.
         (
             &[(0, "x: y+1"), (1, "y: x+1")],
             &["G2-item", "G-single-realtime beside"],
             Level::StrongSessionSnapshotIsolation,
         ),
     ] {
-        let found = found(&one_by_one(texts));
-        assert_eq!(names(&found), expected, "{texts:?}");
-        assert!(found.ruled.strongest().contains(&strongest), "{texts:?}: {:?}", found.ruled.strongest());
+        let report = check_default(&serial(texts));
+        assert_eq!(names(&report), expected, "{texts:?}");
+        assert!(report.ruled.strongest().contains(&strongest), "{texts:?}: {:?}", report.ruled.strongest());
     }
 }
 
 #[test]
 fn a_witness_is_the_shortest_cycle() {
-    // One way round has four transactions, the other one three.
-    let history = together(Object::List, &["a+1 b:1", "b+1 c:1 d:1", "c+1 d:1", "d+1 a:1"]);
-    let found = found(&history);
+    // One cycle has four transactions, and the other has three.
+    let history = concurrent(Object::List, &["a+1 b:1", "b+1 c:1 d:1", "c+1 d:1", "d+1 a:1"]);
+    let report = check_default(&history);
     let Some(Witness::Cycle(links)) =
-        found.anomalies.values().next().and_then(|cases| cases.witnesses.first())
+        report.anomalies.values().next().and_then(|cases| cases.witnesses.first())
     else {
-        panic!("{found:?}")
+        panic!("{report:?}")
     };
     assert_eq!(links.len(), 3, "{links:?}");
     for (link, next) in links.iter().zip(links.iter().cycle().skip(1)) {
@@ -172,24 +172,24 @@ fn a_witness_is_the_shortest_cycle() {
 }
 
 #[test]
-fn what_is_assumed_of_keys_tells_more() {
+fn key_assumptions_reveal_more_anomalies() {
     let mut history = Transactions::new(Object::Register);
-    // One after the other: x is written twice, and has its first value afterwards.
+    // x is written twice in sequence, and a later read returns the first value.
     for (process, text) in [(0, "x+1"), (1, "x+2"), (2, "x:1")] {
         let transaction = history.begin(Some(process), &Steps::default(), 1).expect("nothing is written");
         history.end(transaction, Outcome::Done, Some(&steps(text)), 2).expect("values are new");
     }
-    assert_eq!(names(&found(&history)), [""; 0]);
-    assert_eq!(names(&judge(&history, Keys::Linearizable, STEPS)), ["cyclic-versions"]);
-    assert_eq!(names(&judge(&history, Keys::Sequential, STEPS)), [""; 0]);
+    assert_eq!(names(&check_default(&history)), [""; 0]);
+    assert_eq!(names(&check(&history, KeyAssumption::Linearizable, STEPS)), ["cyclic-versions"]);
+    assert_eq!(names(&check(&history, KeyAssumption::Sequential, STEPS)), [""; 0]);
 }
 
 #[test]
-fn an_element_is_appended_once() {
+fn appending_an_element_twice_is_an_error() {
     let mut history = Transactions::new(Object::List);
     let first = history.begin(None, &steps("x+1"), 4).expect("it is new");
     history.end(first, Outcome::Done, Some(&steps("x+1")), 5).expect("it is the same");
-    let twice = history.begin(None, &steps("x+1"), 6).expect_err("it is not new");
-    assert_eq!((twice.key, twice.value, twice.line), (u32::from(b'x'), 1, 4));
+    let error = history.begin(None, &steps("x+1"), 6).expect_err("it is not new");
+    assert_eq!((error.key, error.value, error.line), (u32::from(b'x'), 1, 4));
     assert!(history.begin(None, &steps("y+2 y+2"), 7).is_err());
 }

@@ -1,93 +1,103 @@
-//! An order of nodes in which every edge leads forward, kept while edges are added (Pearce and Kelly, 2006): an edge that fits
-//! costs nothing more, and any other one moves only nodes between its ends.
+//! A topological order that is maintained while edges are added (Pearce and Kelly, 2006).
+//!
+//! An edge that already points forward takes constant time. Any other edge reorders only nodes that lie
+//! between its two ends.
 
 use std::collections::BTreeSet;
 
 use super::history::NONE;
 
-/// Edges by one of their ends: the last one of each node, and the one before each.
+/// The neighbors of each node, as linked lists that share one vector.
 #[derive(Clone, Debug, Default)]
-struct Ends {
-    last: Vec<u32>,
-    list: Vec<(u32, u32)>,
+struct AdjacencyLists {
+    /// For each node, the index of its newest entry, or [`NONE`].
+    heads: Vec<u32>,
+    entries: Vec<Entry>,
 }
 
-impl Ends {
-    fn add(&mut self, node: u32, other: u32) {
-        self.list.push((other, self.last[node as usize]));
-        self.last[node as usize] = self.list.len() as u32 - 1;
+#[derive(Clone, Copy, Debug)]
+struct Entry {
+    neighbor: u32,
+    next: u32,
+}
+
+impl AdjacencyLists {
+    fn add(&mut self, node: u32, neighbor: u32) {
+        self.entries.push(Entry { neighbor, next: self.heads[node as usize] });
+        self.heads[node as usize] = self.entries.len() as u32 - 1;
     }
 
-    fn of(&self, node: u32) -> impl Iterator<Item = u32> {
-        let mut at = self.last[node as usize];
+    fn neighbors(&self, node: u32) -> impl Iterator<Item = u32> {
+        let mut index = self.heads[node as usize];
         core::iter::from_fn(move || {
-            let (other, before) = *self.list.get(at as usize)?;
-            at = before;
-            Some(other)
+            let entry = self.entries.get(index as usize)?;
+            index = entry.next;
+            Some(entry.neighbor)
         })
     }
 }
 
-/// Nodes in an order that every edge follows.
+/// An acyclic graph with an order of its nodes in which every edge points forward.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Sorted {
-    /// The place of each node.
-    places: Vec<u32>,
-    outgoing: Ends,
-    incoming: Ends,
+pub(super) struct TopologicalOrder {
+    /// The position of each node in the order.
+    positions: Vec<u32>,
+    outgoing: AdjacencyLists,
+    incoming: AdjacencyLists,
 }
 
-impl Sorted {
-    /// A new node, after all others.
-    pub fn node(&mut self) -> u32 {
-        let node = self.places.len() as u32;
-        self.places.push(node);
-        self.outgoing.last.push(NONE);
-        self.incoming.last.push(NONE);
+impl TopologicalOrder {
+    /// Adds a node at the end of the order.
+    pub fn add_node(&mut self) -> u32 {
+        let node = self.positions.len() as u32;
+        self.positions.push(node);
+        self.outgoing.heads.push(NONE);
+        self.incoming.heads.push(NONE);
         node
     }
 
-    /// Adds an edge; whether it makes no cycle.
+    /// Adds an edge. Returns false, and changes nothing, if the edge would close a cycle.
     #[must_use]
     pub fn add(&mut self, from: u32, to: u32) -> bool {
-        let (first, last) = (self.places[to as usize], self.places[from as usize]);
+        let (first, last) = (self.positions[to as usize], self.positions[from as usize]);
         if first <= last {
-            let after = self.near(to, &self.outgoing, |place| place <= last);
+            let after = self.reachable(to, &self.outgoing, |position| position <= last);
             if from == to || after.contains(&from) {
                 return false;
             }
-            let before = self.near(from, &self.incoming, |place| place >= first);
-            self.arrange(before, after);
+            let before = self.reachable(from, &self.incoming, |position| position >= first);
+            self.reorder(before, after);
         }
         self.outgoing.add(from, to);
         self.incoming.add(to, from);
         true
     }
 
-    /// What can be reached from a node, as far as places are `within`.
-    fn near(&self, node: u32, edges: &Ends, within: impl Fn(u32) -> bool) -> Vec<u32> {
-        let (mut all, mut at) = (vec![node], 0);
-        let mut met = BTreeSet::from([node]);
-        while at < all.len() {
-            for other in edges.of(all[at]) {
-                if within(self.places[other as usize]) && met.insert(other) {
-                    all.push(other);
+    /// Returns the nodes that can be reached from `node` through positions that satisfy `within`.
+    fn reachable(&self, node: u32, edges: &AdjacencyLists, within: impl Fn(u32) -> bool) -> Vec<u32> {
+        let mut queue = vec![node];
+        let mut index = 0;
+        let mut visited = BTreeSet::from([node]);
+        while index < queue.len() {
+            for other in edges.neighbors(queue[index]) {
+                if within(self.positions[other as usize]) && visited.insert(other) {
+                    queue.push(other);
                 }
             }
-            at += 1;
+            index += 1;
         }
-        all
+        queue
     }
 
-    /// Puts the ones before the others, into the places that they have together.
-    fn arrange(&mut self, mut ones: Vec<u32>, mut others: Vec<u32>) {
-        ones.sort_unstable_by_key(|node| self.places[*node as usize]);
-        others.sort_unstable_by_key(|node| self.places[*node as usize]);
-        ones.append(&mut others);
-        let mut places: Vec<u32> = ones.iter().map(|node| self.places[*node as usize]).collect();
-        places.sort_unstable();
-        for (node, place) in ones.iter().zip(places) {
-            self.places[*node as usize] = place;
+    /// Moves all of `earlier` before all of `later`, reusing the positions that they occupy.
+    fn reorder(&mut self, mut earlier: Vec<u32>, mut later: Vec<u32>) {
+        earlier.sort_unstable_by_key(|node| self.positions[*node as usize]);
+        later.sort_unstable_by_key(|node| self.positions[*node as usize]);
+        earlier.append(&mut later);
+        let mut positions: Vec<u32> = earlier.iter().map(|node| self.positions[*node as usize]).collect();
+        positions.sort_unstable();
+        for (node, position) in earlier.iter().zip(positions) {
+            self.positions[*node as usize] = position;
         }
     }
 }
@@ -95,25 +105,25 @@ impl Sorted {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::Dice;
+    use crate::testing::Rng;
 
     #[test]
-    fn an_edge_is_refused_if_it_closes_a_cycle() {
-        let mut dice = Dice(7);
-        let mut refused = 0;
+    fn an_edge_is_rejected_if_it_closes_a_cycle() {
+        let mut rng = Rng(7);
+        let mut rejected = 0;
         for _ in 0..500 {
-            let count = 2 + dice.below(9) as u32;
-            let mut sorted = Sorted::default();
+            let count = 2 + rng.below(9) as u32;
+            let mut order = TopologicalOrder::default();
             for node in 0..count {
-                assert_eq!(sorted.node(), node);
+                assert_eq!(order.add_node(), node);
             }
-            // Whether one node is reached from another, by all edges so far.
+            // The transitive closure of the edges so far.
             let mut reached = vec![vec![false; count as usize]; count as usize];
             for _ in 0..30 {
-                let [from, to] = [(); 2].map(|()| dice.below(u64::from(count)) as usize);
+                let [from, to] = [(); 2].map(|()| rng.below(u64::from(count)) as usize);
                 let cycle = from == to || reached[to][from];
-                assert_eq!(sorted.add(from as u32, to as u32), !cycle);
-                refused += u32::from(cycle);
+                assert_eq!(order.add(from as u32, to as u32), !cycle);
+                rejected += u32::from(cycle);
                 if cycle {
                     continue;
                 }
@@ -124,11 +134,11 @@ mod tests {
                     row[to] = true;
                 }
                 for (from, row) in reached.iter().enumerate() {
-                    let forward = |to: usize| sorted.places[from] < sorted.places[to];
+                    let forward = |to: usize| order.positions[from] < order.positions[to];
                     assert!(row.iter().enumerate().all(|(to, reached)| !reached || forward(to)));
                 }
             }
         }
-        assert!(refused > 1_000);
+        assert!(rejected > 1_000);
     }
 }

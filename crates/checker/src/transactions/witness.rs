@@ -1,153 +1,154 @@
-//! Why an anomaly is one.
+//! The evidence for an anomaly. Transactions, keys and values have the numbers that they have in the history.
 
-/// Why one transaction comes before another. Keys and values are the numbers that the history was told.
+/// The reason why one transaction must precede another.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Why {
-    /// The first one wrote this value, and the second one read it.
+pub enum Dependency {
+    /// Write-read dependency: the second transaction read a value that the first wrote.
     Read {
-        /// The key.
+        /// The key that both accessed.
         key: u32,
-        /// The value.
+        /// The value that was written and read.
         value: u32,
     },
-    /// The second one wrote over, or behind, what the first one had written.
+    /// Write-write dependency: the second transaction overwrote, or appended after, a value that the first
+    /// wrote.
     Over {
-        /// The key.
+        /// The key that both wrote.
         key: u32,
-        /// The first one's value.
+        /// The value that the first transaction wrote.
         before: u32,
-        /// The second one's value.
+        /// The value that the second transaction wrote.
         after: u32,
     },
-    /// The first one saw this, and the second one then wrote over it, or behind it.
+    /// Anti-dependency: the second transaction overwrote, or appended to, a version that the first read.
     Missed {
-        /// The key.
+        /// The key that both accessed.
         key: u32,
-        /// What was seen.
+        /// The result of the first transaction's read.
         saw: Vec<u32>,
-        /// The second one's value.
+        /// The value that the second transaction wrote.
         after: u32,
     },
-    /// The process did one before the other.
+    /// One process ran the first transaction before the second.
     Session,
-    /// One ended before the other began.
+    /// The first transaction committed before the second was invoked.
     RealTime,
 }
 
-/// One transaction comes before another.
+/// One edge of a dependency cycle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// The first one.
+    /// The transaction that must come first.
     pub from: u32,
-    /// The second one.
+    /// The transaction that must come second.
     pub to: u32,
-    /// Why that is so.
-    pub why: Why,
+    /// The reason for that order.
+    pub why: Dependency,
 }
 
-/// What shows an anomaly.
+/// The transactions and values that demonstrate an anomaly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Witness {
-    /// Each comes before the next one, and the last one before the first.
+    /// A dependency cycle. Each link ends where the next starts, and the last ends where the first starts.
     Cycle(Vec<Link>),
-    /// A transaction read a value that another one wrote, which failed.
+    /// An aborted read (G1a).
     Failed {
-        /// Who read.
+        /// The transaction that read the value.
         reader: u32,
-        /// The key.
+        /// The key that was read.
         key: u32,
-        /// The value.
+        /// The value that was read.
         value: u32,
-        /// Who wrote it.
+        /// The failed transaction that wrote the value.
         writer: u32,
     },
-    /// A transaction read a value that another one had already written over.
+    /// An intermediate read (G1b).
     Intermediate {
-        /// Who read.
+        /// The transaction that read the value.
         reader: u32,
-        /// The key.
+        /// The key that was read.
         key: u32,
-        /// The value.
+        /// The intermediate value.
         value: u32,
-        /// Who wrote it, and then something else.
+        /// The transaction that wrote the value and then wrote the key again.
         writer: u32,
     },
-    /// A transaction read a value that nobody wrote.
+    /// A read of a value that no transaction wrote.
     Garbage {
-        /// Who read.
+        /// The transaction that read the value.
         reader: u32,
-        /// The key.
+        /// The key that was read.
         key: u32,
-        /// The value.
+        /// The value that was never written.
         value: u32,
     },
-    /// A transaction read a list in which an element stands twice.
+    /// A read of a list that contains an element twice.
     Duplicate {
-        /// Who read.
+        /// The transaction that read the list.
         reader: u32,
-        /// The key.
+        /// The key of the list.
         key: u32,
-        /// The element.
+        /// The repeated element.
         value: u32,
     },
-    /// A transaction read a value that it only wrote afterwards.
+    /// A read of a value that the same transaction wrote only afterward.
     Future {
-        /// Who did.
+        /// The transaction that read and later wrote the value.
         reader: u32,
-        /// The key.
+        /// The key that was read.
         key: u32,
-        /// The value.
+        /// The value that was read too early.
         value: u32,
     },
-    /// A transaction saw something else than its own earlier steps leave there.
+    /// A read that contradicts the same transaction's earlier operations.
     Internal {
-        /// Who did.
+        /// The transaction that contradicts itself.
         reader: u32,
-        /// The key.
+        /// The key that was read.
         key: u32,
-        /// What it saw.
+        /// The result of the read.
         saw: Vec<u32>,
-        /// What its steps leave there.
+        /// The result that the earlier operations imply.
         expected: Vec<u32>,
-        /// Whether that is all, or only the end of a list.
+        /// Whether `expected` is the whole result, as opposed to a suffix of the list.
         whole: bool,
     },
-    /// Two lists that were read, neither of which is a beginning of the other.
+    /// Two reads of a list, neither of which is a prefix of the other.
     Orders {
-        /// The key.
+        /// The key of the list.
         key: u32,
-        /// Who read what.
+        /// The two reads, as `(transaction, result)`.
         reads: [(u32, Vec<u32>); 2],
     },
-    /// An element that stayed stands behind one that failed.
+    /// A dirty update: a committed append follows a failed one.
     Dirty {
-        /// The key.
+        /// The key of the list.
         key: u32,
-        /// Who failed, and its element.
+        /// The failed append, as `(transaction, element)`.
         failed: (u32, u32),
-        /// Who stayed, and its element.
+        /// The committed append, as `(transaction, element)`.
         stayed: (u32, u32),
     },
-    /// Several transactions saw the same and wrote the key.
+    /// A lost update: several transactions read the same version and then wrote the key.
     Lost {
-        /// The key.
+        /// The key that they updated.
         key: u32,
-        /// What they saw.
+        /// The result that they all read.
         saw: Vec<u32>,
-        /// Who they are.
+        /// The transactions involved.
         writers: Vec<u32>,
     },
-    /// Values of a key that would each come before the next one, and the last one before the first.
+    /// A cycle in the version order of a register.
     Versions {
-        /// The key.
+        /// The key of the register.
         key: u32,
-        /// The values.
+        /// The values on the cycle.
         values: Vec<u32>,
     },
 }
 
 impl Witness {
-    /// The transactions that it is about, in the order in which it names them.
+    /// The transactions that the witness mentions, in the order in which it mentions them.
     #[must_use]
     pub fn transactions(&self) -> Vec<u32> {
         match self {

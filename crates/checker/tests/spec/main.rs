@@ -1,25 +1,27 @@
-//! Queues, logs, sets, counters and locks: the fast ways say what trying all orders says, on 100,000 random histories of
-//! each; so does the search alone.
+//! Compares the checker of each specification with brute force on 100,000 random histories, both with and
+//! without its direct check.
 
 #[path = "../common/mod.rs"]
 mod common;
-mod made;
-mod worlds;
+mod generate;
+mod workloads;
 
-use common::Draws;
-use made::{Shape, World, history, show};
+use common::Rng;
+use generate::{Params, Workload, format_history, history};
 use netsplit_checker::linear::Verdict;
-use netsplit_checker::spec::live::Live;
-use netsplit_checker::spec::{Call, Known, Part, Reason, Specification, brute, check, witness};
-use worlds::{Banks, Counters, Lists, Locks, Queues, Sets};
+use netsplit_checker::spec::live::LiveChecker;
+use netsplit_checker::spec::{
+    Call, Conflict, PrefixCall, RemovalGroup, Specification, brute, check, witness,
+};
+use workloads::{Banks, Counters, Locks, Logs, Queues, Sets};
 
 const STEPS: u64 = 25_000_000;
 const HISTORIES: u32 = 100_000;
 
-/// The same object without its direct ways.
-struct Searched<S>(S);
+/// Wraps a specification and hides its direct check, which forces a search.
+struct SearchOnly<S>(S);
 
-impl<S: Specification> Specification for Searched<S> {
+impl<S: Specification> Specification for SearchOnly<S> {
     type Action = S::Action;
     type State = S::State;
 
@@ -38,177 +40,195 @@ impl<S: Specification> Specification for Searched<S> {
     fn repeats(&self, action: &S::Action) -> bool {
         self.0.repeats(action)
     }
-    fn prune(&self, calls: &mut Vec<Known<S::Action>>) {
+    fn prune(&self, calls: &mut Vec<PrefixCall<S::Action>>) {
         self.0.prune(calls);
     }
-    fn parts(&self, calls: &[Known<S::Action>]) -> Vec<Part> {
+    fn parts(&self, calls: &[PrefixCall<S::Action>]) -> Vec<RemovalGroup> {
         self.0.parts(calls)
     }
-    fn alone(&self, calls: &[Known<S::Action>], reason: &Reason) -> Vec<Known<S::Action>> {
-        self.0.alone(calls, reason)
+    fn alone(&self, calls: &[PrefixCall<S::Action>], conflict: &Conflict) -> Vec<PrefixCall<S::Action>> {
+        self.0.alone(calls, conflict)
     }
 }
 
-fn agree<W: World>(world: &W, seed: u64) {
-    let mut draws = Draws(seed);
-    let (mut broken, mut sizes) = (0, [0; 12]);
-    let searched = Searched(world.spec());
-    for number in 0..HISTORIES {
-        let shape = Shape {
-            ops: 2 + draws.below(6),
-            clients: 2 + draws.below(3),
-            unknown: [0, 4, 8, 16][draws.below(4) as usize],
-            lies: 3 + draws.below(4),
+fn assert_agreement<W: Workload>(workload: &W, seed: u64) {
+    let mut rng = Rng(seed);
+    let (mut violated, mut sizes) = (0, [0; 12]);
+    let search_only = SearchOnly(workload.spec());
+    for round in 0..HISTORIES {
+        let params = Params {
+            ops: 2 + rng.below(6),
+            clients: 2 + rng.below(3),
+            unknown_one_in: [0, 4, 8, 16][rng.below(4) as usize],
+            corrupt_one_in: 3 + rng.below(4),
         };
-        let calls = history(world, &mut draws, shape);
-        let spec = world.spec();
+        let calls = history(workload, &mut rng, params);
+        let spec = workload.spec();
         let expected = brute::first_violation(&spec, &calls);
         let verdict = expected.map_or(Verdict::Linearizable, |op| Verdict::Violated { op });
-        assert_eq!(check(&spec, &calls, STEPS), verdict, "{number}: {}", show(&calls));
-        if number % 5 == 0 {
-            assert_eq!(check(&searched, &calls, STEPS), verdict, "{number}, searched: {}", show(&calls));
+        assert_eq!(check(&spec, &calls, STEPS), verdict, "{round}: {}", format_history(&calls));
+        if round % 5 == 0 {
+            assert_eq!(
+                check(&search_only, &calls, STEPS),
+                verdict,
+                "{round}, searched: {}",
+                format_history(&calls)
+            );
         }
         if let Some(op) = expected {
-            broken += 1;
-            let found = witness::witness(&spec, &calls, op, STEPS);
-            let found = found.unwrap_or_else(|| panic!("{number}: no witness: {}", show(&calls)));
+            violated += 1;
+            let witness = witness::witness(&spec, &calls, op, STEPS);
+            let witness =
+                witness.unwrap_or_else(|| panic!("{round}: no witness: {}", format_history(&calls)));
             assert!(
-                (found.certain || found.calls.len() > 10)
-                    && calls[found.calls[found.last]].end.at() <= calls[op].end.at()
+                (witness.certain || witness.calls.len() > 10)
+                    && calls[witness.calls[witness.last]].end.position() <= calls[op].end.position()
             );
-            sizes[found.calls.len().min(11)] += 1;
+            sizes[witness.calls.len().min(11)] += 1;
         }
     }
-    let share = broken * 100 / HISTORIES;
-    println!("{share} % of {HISTORIES} broken; operations of their witnesses: {sizes:?}");
-    assert!((10..=85).contains(&share), "{share} % of the histories are broken");
+    let share = violated * 100 / HISTORIES;
+    println!("{share} % of {HISTORIES} violated; witness sizes: {sizes:?}");
+    assert!((10..=85).contains(&share), "{share} % of the histories are not linearizable");
 }
 
 #[test]
 fn queues() {
-    agree(&Queues { ordered: true, values: 0 }, 1);
+    assert_agreement(&Queues { ordered: true, values: 0 }, 1);
 }
 
 #[test]
-fn queues_without_an_order() {
-    agree(&Queues { ordered: false, values: 0 }, 2);
+fn unordered_queues() {
+    assert_agreement(&Queues { ordered: false, values: 0 }, 2);
 }
 
 #[test]
 fn queues_with_equal_elements() {
-    agree(&Queues { ordered: true, values: 3 }, 3);
-    agree(&Queues { ordered: false, values: 3 }, 4);
+    assert_agreement(&Queues { ordered: true, values: 3 }, 3);
+    assert_agreement(&Queues { ordered: false, values: 3 }, 4);
 }
 
 #[test]
 fn logs() {
-    agree(&Lists { values: 0 }, 5);
-    agree(&Lists { values: 3 }, 6);
+    assert_agreement(&Logs { values: 0 }, 5);
+    assert_agreement(&Logs { values: 3 }, 6);
 }
 
 #[test]
 fn sets() {
-    agree(&Sets { values: 0, removes: false }, 7);
-    agree(&Sets { values: 3, removes: false }, 8);
-    agree(&Sets { values: 3, removes: true }, 17);
+    assert_agreement(&Sets { values: 0, removes: false }, 7);
+    assert_agreement(&Sets { values: 3, removes: false }, 8);
+    assert_agreement(&Sets { values: 3, removes: true }, 17);
 }
 
 #[test]
 fn counters() {
-    agree(&Counters { amounts: &[1] }, 9);
-    agree(&Counters { amounts: &[-2, 0] }, 10);
-    agree(&Counters { amounts: &[1, -1, 3] }, 11);
+    assert_agreement(&Counters { amounts: &[1] }, 9);
+    assert_agreement(&Counters { amounts: &[-2, 0] }, 10);
+    assert_agreement(&Counters { amounts: &[1, -1, 3] }, 11);
 }
 
 #[test]
 fn locks() {
-    agree(&Locks, 12);
+    assert_agreement(&Locks, 12);
 }
 
 #[test]
 fn accounts() {
-    agree(&Banks, 13);
+    assert_agreement(&Banks, 13);
 }
 
-/// Whoever goes along with a history finds the same first violation as who has all of it.
-fn goes_along<W: World>(world: &W, seed: u64) {
-    let mut draws = Draws(seed);
-    for number in 0..2_000 {
-        let shape = Shape { ops: 8 + draws.below(20), clients: 4, unknown: 9, lies: [0, 8][number % 2] };
-        let calls = history(world, &mut draws, shape);
-        let ends = calls.iter().enumerate().filter_map(|(call, it)| Some((it.end.at()?, call, true)));
-        let mut events: Vec<(u32, usize, bool)> =
-            calls.iter().enumerate().map(|(call, it)| (it.begin, call, false)).chain(ends).collect();
+/// Asserts that the incremental checker finds the same first violation as a check of the whole history.
+fn assert_incremental_agreement<W: Workload>(workload: &W, seed: u64) {
+    let mut rng = Rng(seed);
+    for round in 0..2_000 {
+        let params = Params {
+            ops: 8 + rng.below(20),
+            clients: 4,
+            unknown_one_in: 9,
+            corrupt_one_in: [0, 8][round % 2],
+        };
+        let calls = history(workload, &mut rng, params);
+        let ends = calls
+            .iter()
+            .enumerate()
+            .filter_map(|(call, original)| Some((original.end.position()?, call, true)));
+        let mut events: Vec<(u32, usize, bool)> = calls
+            .iter()
+            .enumerate()
+            .map(|(call, original)| (original.begin, call, false))
+            .chain(ends)
+            .collect();
         events.sort_unstable();
-        let spec = world.spec();
-        let mut live = Live::new(world.spec());
-        let mut places = vec![None; calls.len()];
-        for (at, call, ends) in events {
+        let spec = workload.spec();
+        let mut live = LiveChecker::new(workload.spec());
+        let mut ids = vec![None; calls.len()];
+        for (position, call, is_completion) in events {
             let Call { process, end, action, .. } = &calls[call];
-            if ends && let Some(place) = places[call] {
-                live.end(place, *end, action.clone());
-            } else if let Some(asked) = spec.unanswered(action) {
-                places[call] = Some(live.begin(7, *process, at, asked));
+            if is_completion && let Some(id) = ids[call] {
+                live.end(id, *end, action.clone());
+            } else if let Some(request) = spec.unanswered(action) {
+                ids[call] = Some(live.begin(7, *process, position, request));
             } else {
-                // What only looks is nothing before it is answered.
-                places[call] = Some(live.begin(7, *process, at, action.clone()));
+                // A read has no pending form, so its action is ignored until it completes.
+                ids[call] = Some(live.begin(7, *process, position, action.clone()));
             }
-            live.work(u64::from(draws.below(3_000)));
+            live.work(u64::from(rng.below(3_000)));
         }
         while !live.work(1_000) {}
-        // The elements of a drain come one by one here: which of them is odd says nothing, when it is does.
-        let found = live.found().first().map(|found| found.at);
-        let whole = match check(&spec, &calls, STEPS) {
-            Verdict::Violated { op } => calls[op].end.at(),
+        // The steps of a drain complete one at a time here, so compare positions instead of call indexes.
+        let violation = live.violations().first().map(|violation| violation.at);
+        let expected = match check(&spec, &calls, STEPS) {
+            Verdict::Violated { op } => calls[op].end.position(),
             _ => None,
         };
-        assert_eq!(found, whole, "{number}: {}", show(&calls));
+        assert_eq!(violation, expected, "{round}: {}", format_history(&calls));
     }
 }
 
 #[test]
 fn a_growing_history_has_the_same_verdict() {
-    goes_along(&Queues { ordered: true, values: 0 }, 41);
-    goes_along(&Locks, 42);
-    goes_along(&Banks, 43);
-    goes_along(&Counters { amounts: &[1] }, 44);
+    assert_incremental_agreement(&Queues { ordered: true, values: 0 }, 41);
+    assert_incremental_agreement(&Locks, 42);
+    assert_incremental_agreement(&Banks, 43);
+    assert_incremental_agreement(&Counters { amounts: &[1] }, 44);
 }
 
-/// So many histories of some hundred operations without lies; of these so many may be undecided.
-fn fine<W: World>(world: &W, seed: u64, histories: u32, most: u32) {
-    let mut draws = Draws(seed);
+/// Checks correct histories of a few hundred operations each.
+fn assert_no_violations<W: Workload>(workload: &W, seed: u64, histories: u32, max_undecided: u32) {
+    let mut rng = Rng(seed);
     let mut undecided = 0;
-    for number in 0..histories {
-        let shape = Shape {
-            ops: 20 + draws.below(500),
-            clients: 2 + draws.below(9),
-            unknown: [0, 10, 50][draws.below(3) as usize],
-            lies: 0,
+    for round in 0..histories {
+        let params = Params {
+            ops: 20 + rng.below(500),
+            clients: 2 + rng.below(9),
+            unknown_one_in: [0, 10, 50][rng.below(3) as usize],
+            corrupt_one_in: 0,
         };
-        let calls = history(world, &mut draws, shape);
-        let verdict = check(&world.spec(), &calls, STEPS / 10);
-        assert!(!matches!(verdict, Verdict::Violated { .. }), "{number} {shape:?}");
+        let calls = history(workload, &mut rng, params);
+        let verdict = check(&workload.spec(), &calls, STEPS / 10);
+        assert!(!matches!(verdict, Verdict::Violated { .. }), "{round} {params:?}");
         undecided += u32::from(verdict == Verdict::Undecided);
     }
     println!("{undecided} of {histories} are undecided");
-    assert!(undecided <= most, "{undecided} of {histories} are undecided");
+    assert!(undecided <= max_undecided, "{undecided} of {histories} are undecided");
 }
 
 #[test]
-fn explained_by_construction() {
-    fine(&Queues { ordered: true, values: 0 }, 21, 400, 0);
-    fine(&Queues { ordered: false, values: 0 }, 22, 400, 0);
-    fine(&Lists { values: 0 }, 23, 400, 0);
-    fine(&Sets { values: 50, removes: false }, 24, 400, 0);
-    fine(&Counters { amounts: &[1] }, 25, 400, 0);
-    fine(&Locks, 26, 400, 0);
-    fine(&Banks, 27, 400, 0);
+fn long_correct_histories_are_decided() {
+    assert_no_violations(&Queues { ordered: true, values: 0 }, 21, 400, 0);
+    assert_no_violations(&Queues { ordered: false, values: 0 }, 22, 400, 0);
+    assert_no_violations(&Logs { values: 0 }, 23, 400, 0);
+    assert_no_violations(&Sets { values: 50, removes: false }, 24, 400, 0);
+    assert_no_violations(&Counters { amounts: &[1] }, 25, 400, 0);
+    assert_no_violations(&Locks, 26, 400, 0);
+    assert_no_violations(&Banks, 27, 400, 0);
 }
 
-/// Where it takes a search, it may take too long.
+/// These objects need a search, which may run out of budget.
 #[test]
-fn explained_by_a_search() {
-    fine(&Counters { amounts: &[1, -1, 5, -4] }, 31, 40, 0);
-    fine(&Queues { ordered: false, values: 100 }, 32, 20, 15);
-    fine(&Queues { ordered: true, values: 100 }, 33, 20, 15);
+fn searches_report_no_false_violations() {
+    assert_no_violations(&Counters { amounts: &[1, -1, 5, -4] }, 31, 40, 0);
+    assert_no_violations(&Queues { ordered: false, values: 100 }, 32, 20, 15);
+    assert_no_violations(&Queues { ordered: true, values: 100 }, 33, 20, 15);
 }

@@ -1,28 +1,28 @@
-//! What explains a history, found by trying everything.
+//! Brute-force checkers for serializability and snapshot isolation.
 
 use netsplit_checker::transactions::{Object, Outcome};
 
-use super::drawn::{Op, Step};
+use super::generate::{Step, Txn};
 
 type Store = [Vec<u32>; 2];
 
-/// Which transactions must be over before others take effect.
-type Before<'a> = &'a dyn Fn(&Op, &Op) -> bool;
+/// Returns whether the first transaction must commit before the second starts.
+type MustPrecede<'a> = &'a dyn Fn(&Txn, &Txn) -> bool;
 
-/// Whether a transaction sees in this store what it saw; the store after it.
-fn run(op: &Op, store: &Store, object: Object) -> Option<Store> {
+/// Runs a transaction on `store`. Returns the new store, or `None` if a read does not match.
+fn run(txn: &Txn, store: &Store, object: Object) -> Option<Store> {
     let mut store = store.clone();
-    for step in &op.steps {
+    for step in &txn.steps {
         match step {
             Step::Write(key, value) => store[*key as usize].push(*value),
             Step::Read(key, seen) => {
                 let list = &store[*key as usize];
-                let fits = match object {
+                let matches = match object {
                     Object::List => list == seen,
                     Object::Register => list.last() == seen.last(),
                 };
-                // What was not answered says nothing.
-                if !fits && op.outcome == Outcome::Done {
+                // Only the reads of committed transactions have to match.
+                if !matches && txn.outcome == Outcome::Done {
                     return None;
                 }
             }
@@ -31,76 +31,79 @@ fn run(op: &Op, store: &Store, object: Object) -> Option<Store> {
     Some(store)
 }
 
-/// Whether the transactions can have run one after the other. One of unknown outcome may have, too.
-pub fn serial(ops: &[Op], object: Object, before: Before) -> bool {
-    fn from(ops: &[Op], object: Object, before: Before, ran: u32, store: &Store) -> bool {
-        let waits = |at: usize| ran >> at & 1 == 0 && ops[at].outcome == Outcome::Done;
-        if !(0..ops.len()).any(waits) {
+/// Returns whether some serial order explains the history. Transactions with an unknown outcome are optional.
+pub fn serial(txns: &[Txn], object: Object, must_precede: MustPrecede) -> bool {
+    // `ran` has one bit for each transaction that is already in the order.
+    fn extend(txns: &[Txn], object: Object, must_precede: MustPrecede, ran: u32, store: &Store) -> bool {
+        let is_outstanding = |index: usize| ran >> index & 1 == 0 && txns[index].outcome == Outcome::Done;
+        if !(0..txns.len()).any(is_outstanding) {
             return true;
         }
-        (0..ops.len()).any(|next| {
-            let op = &ops[next];
+        (0..txns.len()).any(|next| {
+            let txn = &txns[next];
             ran >> next & 1 == 0
-                && op.outcome != Outcome::Failed
-                && !(0..ops.len()).any(|at| waits(at) && before(&ops[at], op))
-                && run(op, store, object)
-                    .is_some_and(|store| from(ops, object, before, ran | 1 << next, &store))
+                && txn.outcome != Outcome::Failed
+                && !(0..txns.len()).any(|index| is_outstanding(index) && must_precede(&txns[index], txn))
+                && run(txn, store, object)
+                    .is_some_and(|store| extend(txns, object, must_precede, ran | 1 << next, &store))
         })
     }
-    from(ops, object, before, 0, &Store::default())
+    extend(txns, object, must_precede, 0, &Store::default())
 }
 
-/// How far a transaction is.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Phase {
-    Waits,
-    /// Has its snapshot, after so many commits.
-    Runs(usize),
+    NotStarted,
+    /// The transaction took its snapshot after this many commits.
+    Running(usize),
     Committed,
 }
 
-/// Whether each transaction on lists can have read from a snapshot, and no two have written the same key at a time.
-pub fn snapshots(ops: &[Op], before: Before) -> bool {
-    fn from(
-        ops: &[Op],
-        before: Before,
+/// Returns whether a history of lists satisfies snapshot isolation: each transaction reads from a snapshot,
+/// and no two concurrent transactions write the same key.
+pub fn snapshot_isolated(txns: &[Txn], must_precede: MustPrecede) -> bool {
+    fn extend(
+        txns: &[Txn],
+        must_precede: MustPrecede,
         phases: &mut Vec<Phase>,
         commits: &mut Vec<usize>,
         store: &Store,
     ) -> bool {
-        let open = |at: usize| phases[at] != Phase::Committed && ops[at].outcome == Outcome::Done;
-        if !(0..ops.len()).any(open) {
+        let open = |index: usize| phases[index] != Phase::Committed && txns[index].outcome == Outcome::Done;
+        if !(0..txns.len()).any(open) {
             return true;
         }
-        for next in 0..ops.len() {
-            let (op, phase) = (&ops[next], phases[next]);
+        for next in 0..txns.len() {
+            let (txn, phase) = (&txns[next], phases[next]);
             match phase {
-                Phase::Waits if op.outcome != Outcome::Failed => {
-                    let early = (0..ops.len()).any(|at| {
-                        phases[at] != Phase::Committed
-                            && ops[at].outcome == Outcome::Done
-                            && before(&ops[at], op)
+                Phase::NotStarted if txn.outcome != Outcome::Failed => {
+                    let is_blocked = (0..txns.len()).any(|index| {
+                        phases[index] != Phase::Committed
+                            && txns[index].outcome == Outcome::Done
+                            && must_precede(&txns[index], txn)
                     });
-                    if early || run(op, store, Object::List).is_none() {
+                    if is_blocked || run(txn, store, Object::List).is_none() {
                         continue;
                     }
-                    phases[next] = Phase::Runs(commits.len());
-                    if from(ops, before, phases, commits, store) {
+                    phases[next] = Phase::Running(commits.len());
+                    if extend(txns, must_precede, phases, commits, store) {
                         return true;
                     }
                 }
-                Phase::Runs(since) => {
-                    let wrote = |other: &usize| {
-                        ops[*other].writes().any(|(key, _)| op.writes().any(|(of, _)| of == key))
+                Phase::Running(since) => {
+                    let conflicts = |other: &usize| {
+                        txns[*other]
+                            .writes()
+                            .any(|(key, _)| txn.writes().any(|(other_key, _)| other_key == key))
                     };
-                    if commits[since..].iter().any(wrote) {
+                    if commits[since..].iter().any(conflicts) {
                         continue;
                     }
                     let mut store = store.clone();
-                    op.writes().for_each(|(key, value)| store[key as usize].push(value));
+                    txn.writes().for_each(|(key, value)| store[key as usize].push(value));
                     phases[next] = Phase::Committed;
                     commits.push(next);
-                    if from(ops, before, phases, commits, &store) {
+                    if extend(txns, must_precede, phases, commits, &store) {
                         return true;
                     }
                     commits.pop();
@@ -111,5 +114,5 @@ pub fn snapshots(ops: &[Op], before: Before) -> bool {
         }
         false
     }
-    from(ops, before, &mut vec![Phase::Waits; ops.len()], &mut Vec::new(), &Store::default())
+    extend(txns, must_precede, &mut vec![Phase::NotStarted; txns.len()], &mut Vec::new(), &Store::default())
 }

@@ -1,10 +1,11 @@
-//! Consistency models by their definitions: for some order of the versions there is none of the cycles that they forbid.
+//! Isolation levels by their definitions: a level allows a history if some version order has none of the
+//! cycles that the level forbids.
 
 use netsplit_checker::transactions::{Level, Outcome};
 
-use super::drawn::{Op, Step};
+use super::generate::{Step, Txn};
 
-/// An edge's kind.
+/// The kind of a dependency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Edge {
     Ww,
@@ -14,7 +15,7 @@ enum Edge {
     RealTime,
 }
 
-/// Whether a model forbids a cycle of these edges.
+/// Returns whether `level` forbids a cycle with these edges.
 fn forbids(level: Level, cycle: &[Edge]) -> bool {
     use Level::{
         ConsistentView, ReadCommitted, ReadUncommitted, RepeatableRead, Serializable, SnapshotIsolation,
@@ -23,7 +24,7 @@ fn forbids(level: Level, cycle: &[Edge]) -> bool {
         StrongSnapshotIsolation,
     };
     let has = |edge: Edge| cycle.contains(&edge);
-    let ordered = match level {
+    let order_applies = match level {
         ReadUncommitted | ReadCommitted | ConsistentView | RepeatableRead | SnapshotIsolation
         | Serializable => !has(Edge::Session) && !has(Edge::RealTime),
         StrongSessionReadUncommitted
@@ -32,21 +33,22 @@ fn forbids(level: Level, cycle: &[Edge]) -> bool {
         | StrongSessionSerializable => !has(Edge::RealTime),
         _ => true,
     };
-    let missed = cycle.iter().filter(|edge| **edge == Edge::Rw).count();
-    let adjacent = (0..cycle.len()).any(|at| [cycle[at], cycle[(at + 1) % cycle.len()]] == [Edge::Rw; 2]);
-    ordered
+    let anti_dependencies = cycle.iter().filter(|edge| **edge == Edge::Rw).count();
+    let adjacent =
+        (0..cycle.len()).any(|index| [cycle[index], cycle[(index + 1) % cycle.len()]] == [Edge::Rw; 2]);
+    order_applies
         && match level {
             ReadUncommitted | StrongSessionReadUncommitted | StrongReadUncommitted => {
-                missed == 0 && !has(Edge::Wr)
+                anti_dependencies == 0 && !has(Edge::Wr)
             }
-            ReadCommitted | StrongSessionReadCommitted | StrongReadCommitted => missed == 0,
-            ConsistentView => missed <= 1,
+            ReadCommitted | StrongSessionReadCommitted | StrongReadCommitted => anti_dependencies == 0,
+            ConsistentView => anti_dependencies <= 1,
             SnapshotIsolation | StrongSessionSnapshotIsolation | StrongSnapshotIsolation => !adjacent,
             RepeatableRead | Serializable | StrongSessionSerializable | StrictSerializable => true,
         }
 }
 
-/// The models that a graph violates, a bit each.
+/// Returns the levels that a graph of `(from, to, kind)` edges violates, with one bit for each level.
 fn violated(edges: &[(usize, usize, Edge)]) -> u32 {
     fn walk(edges: &[(usize, usize, Edge)], path: &mut Vec<usize>, kinds: &mut Vec<Edge>, bits: &mut u32) {
         let (first, last) = (path[0], path[path.len() - 1]);
@@ -71,59 +73,59 @@ fn violated(edges: &[(usize, usize, Edge)]) -> u32 {
     bits
 }
 
-/// All orders of these elements.
 fn permutations(list: &[(u32, usize)]) -> Vec<Vec<(u32, usize)>> {
     if list.is_empty() {
         return vec![Vec::new()];
     }
     let mut all = Vec::new();
-    for at in 0..list.len() {
+    for index in 0..list.len() {
         let mut rest = list.to_vec();
-        let first = rest.remove(at);
+        let first = rest.remove(index);
         all.extend(permutations(&rest).into_iter().map(|rest| [vec![first], rest].concat()));
     }
     all
 }
 
-/// Whether a model allows a history of lists that all follow one order.
-pub fn allowed(ops: &[Op]) -> impl Fn(Level) -> bool + use<> {
+/// Returns a predicate for the levels that allow a history of lists. All reads of a key must agree on one
+/// order.
+pub fn allowed(txns: &[Txn]) -> impl Fn(Level) -> bool + use<> {
     let reads = |key: u32| {
-        let done = ops.iter().enumerate().filter(|(_, op)| op.outcome == Outcome::Done);
-        done.flat_map(|(reader, op)| op.steps.iter().map(move |step| (reader, step))).filter_map(
+        let done = txns.iter().enumerate().filter(|(_, txn)| txn.outcome == Outcome::Done);
+        done.flat_map(|(reader, txn)| txn.steps.iter().map(move |step| (reader, step))).filter_map(
             move |(reader, step)| match step {
-                Step::Read(of, list) if *of == key => Some((reader, list.clone())),
+                Step::Read(other, list) if *other == key => Some((reader, list.clone())),
                 _ => None,
             },
         )
     };
-    let seen = |value: u32| (0..2).any(|key| reads(key).any(|(_, list)| list.contains(&value)));
+    let was_read = |value: u32| (0..2).any(|key| reads(key).any(|(_, list)| list.contains(&value)));
     let mut fixed: Vec<(usize, usize, Edge)> = Vec::new();
-    for (a, one) in ops.iter().enumerate() {
-        for (b, other) in ops.iter().enumerate().filter(|(b, other)| *b != a && one.before(other)) {
+    for (a, one) in txns.iter().enumerate() {
+        for (b, other) in txns.iter().enumerate().filter(|(b, other)| *b != a && one.precedes(other)) {
             fixed.push((a, b, if one.process == other.process { Edge::Session } else { Edge::RealTime }));
         }
     }
-    let orders = |key: u32| {
+    let version_orders = |key: u32| {
         let longest = reads(key).map(|(_, list)| list).max_by_key(Vec::len).unwrap_or_default();
-        // Whoever was never answered took effect only if somebody saw so.
-        let there = |op: &Op| match op.outcome {
+        // A transaction with an unknown outcome counts only if one of its writes was read.
+        let took_effect = |txn: &Txn| match txn.outcome {
             Outcome::Done => true,
-            Outcome::Unknown => op.writes().any(|(_, value)| seen(value)),
+            Outcome::Unknown => txn.writes().any(|(_, value)| was_read(value)),
             Outcome::Failed => false,
         };
-        let written: Vec<(u32, usize)> = ops
+        let written: Vec<(u32, usize)> = txns
             .iter()
             .enumerate()
-            .filter(|(_, op)| there(op))
-            .flat_map(|(writer, op)| op.writes().map(move |(of, value)| (of, value, writer)))
-            .filter(|(of, ..)| *of == key)
+            .filter(|(_, txn)| took_effect(txn))
+            .flat_map(|(writer, txn)| txn.writes().map(move |(other, value)| (other, value, writer)))
+            .filter(|(other, ..)| *other == key)
             .map(|(_, value, writer)| (value, writer))
             .collect();
-        let writer = |value: &u32| written.iter().find(|(of, _)| of == value).copied();
-        let begin: Vec<(u32, usize)> = longest.iter().filter_map(writer).collect();
+        let writer = |value: &u32| written.iter().find(|(other, _)| other == value).copied();
+        let read_prefix: Vec<(u32, usize)> = longest.iter().filter_map(writer).collect();
         let rest: Vec<(u32, usize)> =
             written.iter().filter(|(value, _)| !longest.contains(value)).copied().collect();
-        permutations(&rest).into_iter().map(|rest| [begin.clone(), rest].concat()).collect::<Vec<_>>()
+        permutations(&rest).into_iter().map(|rest| [read_prefix.clone(), rest].concat()).collect::<Vec<_>>()
     };
     let graph = |key: u32, order: &[(u32, usize)]| {
         let mut edges: Vec<(usize, usize, Edge)> =
@@ -136,8 +138,8 @@ pub fn allowed(ops: &[Op]) -> impl Fn(Level) -> bool + use<> {
         edges
     };
     let mut violations = Vec::new();
-    for x in orders(0) {
-        for y in orders(1) {
+    for x in version_orders(0) {
+        for y in version_orders(1) {
             let mut edges = [&fixed[..], &graph(0, &x), &graph(1, &y)].concat();
             edges.sort_unstable_by_key(|(from, to, kind)| (*from, *to, *kind as u8));
             edges.dedup();

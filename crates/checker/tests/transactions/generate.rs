@@ -1,17 +1,17 @@
-//! Small histories of transactions on a store that is more or less careless.
+//! Generates small random histories of transactions on a store with randomly chosen flaws.
 
-use netsplit_checker::transactions::{Keys, Live, Object, Outcome, Steps};
+use netsplit_checker::transactions::{KeyAssumption, LiveChecker, Object, Outcome, Steps};
 
-/// splitmix64.
-pub struct Draws(pub u64);
+/// The SplitMix64 generator.
+pub struct Rng(pub u64);
 
-impl Draws {
+impl Rng {
     pub fn below(&mut self, limit: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut word = self.0;
-        word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        word = (word ^ (word >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        ((word ^ (word >> 31)) % limit as u64) as usize
+        let mut bits = self.0;
+        bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        ((bits ^ (bits >> 31)) % limit as u64) as usize
     }
 
     pub fn one_in(&mut self, times: usize) -> bool {
@@ -25,20 +25,19 @@ pub enum Step {
     Read(u32, Vec<u32>),
 }
 
-/// A transaction.
 #[derive(Clone, Debug)]
-pub struct Op {
+pub struct Txn {
     pub process: u64,
     pub steps: Vec<Step>,
     pub begin: u32,
-    /// When it was answered, whatever the answer was; later than everything where it was not.
+    /// The time of the completion, or `u32::MAX` if there is none.
     pub end: u32,
     pub outcome: Outcome,
 }
 
-impl Op {
-    /// Whether it was over when the other one began.
-    pub fn before(&self, other: &Self) -> bool {
+impl Txn {
+    /// Returns whether this transaction committed before `other` was invoked.
+    pub fn precedes(&self, other: &Self) -> bool {
         self.outcome == Outcome::Done && self.end < other.begin
     }
 
@@ -51,19 +50,19 @@ impl Op {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Shape {
+pub struct Params {
     pub object: Object,
-    /// At most.
+    /// The maximum number of transactions.
     pub transactions: usize,
-    /// Whether everybody reads a key before he writes it.
+    /// Whether every transaction reads a key before writing it.
     pub reads_first: bool,
-    /// Whether outcomes may be unknown.
-    pub unknown: bool,
+    /// Whether outcomes can be unknown.
+    pub unknown_outcomes: bool,
 }
 
-impl Shape {
+impl Params {
     pub fn any(object: Object) -> Self {
-        Self { object, transactions: 5, reads_first: false, unknown: true }
+        Self { object, transactions: 5, reads_first: false, unknown_outcomes: true }
     }
 }
 
@@ -71,158 +70,175 @@ const KEYS: usize = 2;
 
 type Store = [Vec<u32>; KEYS];
 
-/// A transaction under way.
+/// A transaction in flight.
 struct Running {
-    op: usize,
-    /// What it is to do; the lists of reads are empty as yet.
+    txn: usize,
+    /// The remaining steps. Their reads have no results yet.
     plan: Vec<Step>,
     snapshot: Store,
-    /// Its own writes that nobody else sees.
-    own: Vec<(u32, u32)>,
+    /// Writes that other transactions cannot see yet.
+    buffered_writes: Vec<(u32, u32)>,
 }
 
-/// What transactions on a store saw that reads from snapshots or not, writes at the end or at once, and lies now and then.
-pub fn draw(draws: &mut Draws, shape: Shape) -> Vec<Op> {
-    let transactions = 2 + draws.below(shape.transactions - 1);
-    let (snapshots, at_once) = (draws.one_in(2), draws.one_in(4));
-    let stale = if draws.one_in(2) { 2 + draws.below(3) } else { usize::MAX };
-    let clients = 2 + draws.below(3);
+/// Generates a history. The store may read from snapshots or from the latest state, may apply writes
+/// immediately or at commit, and occasionally returns a wrong result.
+pub fn random_history(rng: &mut Rng, params: Params) -> Vec<Txn> {
+    let transactions = 2 + rng.below(params.transactions - 1);
+    let (reads_snapshots, writes_immediately) = (rng.one_in(2), rng.one_in(4));
+    let stale_one_in = if rng.one_in(2) { 2 + rng.below(3) } else { usize::MAX };
+    let clients = 2 + rng.below(3);
     let mut store: Store = Default::default();
     let mut past = vec![store.clone()];
-    let mut ops: Vec<Op> = Vec::new();
+    let mut txns: Vec<Txn> = Vec::new();
     let mut running: Vec<Option<Running>> = (0..clients).map(|_| None).collect();
-    let (mut at, mut fresh) = (0, 0);
-    while ops.len() < transactions || running.iter().any(Option::is_some) {
-        let client = draws.below(clients);
-        at += 1;
-        let Some(mut it) = running[client].take() else {
-            if ops.len() < transactions {
-                let snapshot =
-                    if draws.one_in(stale) { past[draws.below(past.len())].clone() } else { store.clone() };
-                let plan = plan(draws, shape, &mut fresh);
-                // A client whose last outcome is unknown goes on as another process.
-                let unknown = ops.iter().filter(|op| op.outcome == Outcome::Unknown).count();
-                let process = (client + clients * unknown) as u64;
-                let op = Op { process, steps: Vec::new(), begin: at, end: u32::MAX, outcome: Outcome::Done };
-                running[client] = Some(Running { op: ops.len(), plan, snapshot, own: Vec::new() });
-                ops.push(op);
+    let (mut time, mut unique_value) = (0, 0);
+    while txns.len() < transactions || running.iter().any(Option::is_some) {
+        let client = rng.below(clients);
+        time += 1;
+        let Some(mut current) = running[client].take() else {
+            if txns.len() < transactions {
+                let snapshot = if rng.one_in(stale_one_in) {
+                    past[rng.below(past.len())].clone()
+                } else {
+                    store.clone()
+                };
+                let plan = plan(rng, params, &mut unique_value);
+                // After an unknown outcome, a client continues as a new process.
+                let unknown_count = txns.iter().filter(|txn| txn.outcome == Outcome::Unknown).count();
+                let process = (client + clients * unknown_count) as u64;
+                let txn =
+                    Txn { process, steps: Vec::new(), begin: time, end: u32::MAX, outcome: Outcome::Done };
+                running[client] =
+                    Some(Running { txn: txns.len(), plan, snapshot, buffered_writes: Vec::new() });
+                txns.push(txn);
             }
             continue;
         };
-        if it.plan.is_empty() {
-            let outcome = match draws.below(16) {
-                0 | 1 if shape.unknown => Outcome::Unknown,
+        if current.plan.is_empty() {
+            let outcome = match rng.below(16) {
+                0 | 1 if params.unknown_outcomes => Outcome::Unknown,
                 2 => Outcome::Failed,
                 _ => Outcome::Done,
             };
-            if outcome == Outcome::Done || outcome == Outcome::Unknown && draws.one_in(2) {
-                it.own.iter().for_each(|(key, value)| store[*key as usize].push(*value));
+            if outcome == Outcome::Done || outcome == Outcome::Unknown && rng.one_in(2) {
+                current.buffered_writes.iter().for_each(|(key, value)| store[*key as usize].push(*value));
                 past.push(store.clone());
             }
-            let op = &mut ops[it.op];
-            (op.end, op.outcome) = (at, outcome);
+            let txn = &mut txns[current.txn];
+            (txn.end, txn.outcome) = (time, outcome);
             continue;
         }
-        let done = match it.plan.remove(0) {
+        let done = match current.plan.remove(0) {
             Step::Write(key, value) => {
-                if at_once {
+                if writes_immediately {
                     store[key as usize].push(value)
                 } else {
-                    it.own.push((key, value))
+                    current.buffered_writes.push((key, value))
                 }
                 Step::Write(key, value)
             }
             Step::Read(key, _) => {
-                let seen = if snapshots { &it.snapshot } else { &store };
-                let own = it.own.iter().filter(|(of, _)| *of == key).map(|(_, value)| *value);
-                let mut list: Vec<u32> = seen[key as usize].iter().copied().chain(own).collect();
-                if draws.one_in(100) {
+                let seen = if reads_snapshots { &current.snapshot } else { &store };
+                let buffered_writes = current
+                    .buffered_writes
+                    .iter()
+                    .filter(|(other, _)| *other == key)
+                    .map(|(_, value)| *value);
+                let mut list: Vec<u32> = seen[key as usize].iter().copied().chain(buffered_writes).collect();
+                if rng.one_in(100) {
                     list.pop();
                 }
-                if shape.object == Object::Register {
+                if params.object == Object::Register {
                     list = list.last().copied().into_iter().collect();
                 }
                 Step::Read(key, list)
             }
         };
-        ops[it.op].steps.push(done);
-        running[client] = Some(it);
+        txns[current.txn].steps.push(done);
+        running[client] = Some(current);
     }
-    ops
+    txns
 }
 
-fn plan(draws: &mut Draws, shape: Shape, fresh: &mut u32) -> Vec<Step> {
+fn plan(rng: &mut Rng, params: Params, unique_value: &mut u32) -> Vec<Step> {
     let mut plan = Vec::new();
-    for _ in 0..=draws.below(3) {
-        let key = draws.below(KEYS) as u32;
-        if draws.one_in(2) {
+    for _ in 0..=rng.below(3) {
+        let key = rng.below(KEYS) as u32;
+        if rng.one_in(2) {
             plan.push(Step::Read(key, Vec::new()));
             continue;
         }
-        let touched =
-            plan.iter().any(|step| matches!(step, Step::Write(of, _) | Step::Read(of, _) if *of == key));
-        if shape.reads_first && !touched {
+        let touched = plan
+            .iter()
+            .any(|step| matches!(step, Step::Write(other, _) | Step::Read(other, _) if *other == key));
+        if params.reads_first && !touched {
             plan.push(Step::Read(key, Vec::new()));
         }
-        *fresh += 1;
-        plan.push(Step::Write(key, *fresh));
+        *unique_value += 1;
+        plan.push(Step::Write(key, *unique_value));
     }
     plan
 }
 
-/// Tells a history record by record, and shows what it is after each one, beside what was told of it; all of it at the end.
-pub fn grow(ops: &[Op], object: Object, show: &mut dyn FnMut(&mut Live, &[Op])) -> Live {
+/// Feeds a history to a new checker. After each record, calls `on_record` with the checker and the history so
+/// far.
+pub fn replay(
+    txns: &[Txn],
+    object: Object,
+    on_record: &mut dyn FnMut(&mut LiveChecker, &[Txn]),
+) -> LiveChecker {
     let mut events: Vec<(u32, usize)> = Vec::new();
-    for (number, op) in ops.iter().enumerate() {
-        events.extend([(op.begin, number), (op.end, number)]);
+    for (number, txn) in txns.iter().enumerate() {
+        events.extend([(txn.begin, number), (txn.end, number)]);
     }
     events.sort_unstable();
-    let mut history = Live::new(object, Keys::Unknown, super::STEPS);
-    let mut told: Vec<Op> = Vec::new();
+    let mut history = LiveChecker::new(object, KeyAssumption::Unknown, super::STEPS);
+    let mut recorded: Vec<Txn> = Vec::new();
     let mut steps = Steps::default();
-    for (at, number) in events {
-        let op = &ops[number];
+    for (time, number) in events {
+        let txn = &txns[number];
         steps.clear();
-        for step in &op.steps {
+        for step in &txn.steps {
             match step {
                 Step::Write(key, value) => steps.write(*key, *value),
                 Step::Read(key, seen) => steps.read(*key, seen.iter().copied()),
             }
         }
-        let line = u64::from(at);
-        if at == op.begin {
-            // They begin in the order of their numbers.
-            let transaction = history.begin(Some(op.process), &steps, line).expect("values are new");
+        let line = u64::from(time);
+        if time == txn.begin {
+            // Transactions are numbered in invocation order.
+            let transaction = history.begin(Some(txn.process), &steps, line).expect("values are new");
             assert_eq!(transaction as usize, number);
-            told.push(Op { end: u32::MAX, outcome: Outcome::Unknown, ..op.clone() });
+            recorded.push(Txn { end: u32::MAX, outcome: Outcome::Unknown, ..txn.clone() });
         } else {
-            history.end(number as u32, op.outcome, Some(&steps), line).expect("values are new");
-            told[number] = op.clone();
+            history.end(number as u32, txn.outcome, Some(&steps), line).expect("values are new");
+            recorded[number] = txn.clone();
         }
-        show(&mut history, &told);
+        on_record(&mut history, &recorded);
     }
     history
 }
 
-/// How many appends to one key nobody saw, at most.
-pub fn unseen(ops: &[Op]) -> usize {
+/// Returns the largest number of appends to one key that no read returned.
+pub fn max_unread_appends(txns: &[Txn]) -> usize {
     let seen = |key: u32, value: u32| {
-        let reads = |step: &Step| matches!(step, Step::Read(of, list) if *of == key && list.contains(&value));
-        ops.iter().any(|op| op.outcome == Outcome::Done && op.steps.iter().any(reads))
+        let reads =
+            |step: &Step| matches!(step, Step::Read(other, list) if *other == key && list.contains(&value));
+        txns.iter().any(|txn| txn.outcome == Outcome::Done && txn.steps.iter().any(reads))
     };
-    let of = |key: u32| {
-        let written = ops.iter().filter(|op| op.outcome != Outcome::Failed).flat_map(Op::writes);
-        written.filter(|(of, value)| *of == key && !seen(key, *value)).count()
+    let unread_count = |key: u32| {
+        let written = txns.iter().filter(|txn| txn.outcome != Outcome::Failed).flat_map(Txn::writes);
+        written.filter(|(other, value)| *other == key && !seen(key, *value)).count()
     };
-    (0..KEYS as u32).map(of).max().unwrap_or(0)
+    (0..KEYS as u32).map(unread_count).max().unwrap_or(0)
 }
 
-/// In a few lines.
-pub fn show(ops: &[Op]) -> String {
-    ops.iter()
+/// Formats one transaction per line, for failure messages.
+pub fn format_history(txns: &[Txn]) -> String {
+    txns.iter()
         .enumerate()
-        .map(|(n, op)| {
-            format!("\n{n}: p{} {}-{} {:?} {:?}", op.process, op.begin, op.end, op.outcome, op.steps)
+        .map(|(index, txn)| {
+            format!("\n{index}: p{} {}-{} {:?} {:?}", txn.process, txn.begin, txn.end, txn.outcome, txn.steps)
         })
         .collect()
 }

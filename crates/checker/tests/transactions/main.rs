@@ -1,55 +1,59 @@
-//! The checker of transactions says what trying everything says, on many small histories.
+//! Compares the transaction checker with brute force on many small histories.
 
-mod drawn;
-mod orders;
-mod theory;
+mod brute_force;
+mod definitions;
+mod generate;
 
-use drawn::{Draws, Op, Shape, draw, grow, show};
+use generate::{Params, Rng, Txn, format_history, random_history, replay};
 use netsplit_checker::transactions::{
-    Found, Keys, Kind, Level, Live, Object, Order, Outcome, Steps, Witness, judge,
+    KeyAssumption, Kind, Level, LiveChecker, Object, Order, Outcome, Report, Steps, Witness, check,
 };
 
 const HISTORIES: u32 = 100_000;
 const STEPS: u64 = 1_000_000;
 
-/// What the checker finds. Each cycle that it shows must be whole, with a reason for every edge.
-fn judged(ops: &[Op], object: Object, keys: Keys) -> Found {
-    let found = judge(grow(ops, object, &mut |_, _| {}).history(), keys, STEPS);
-    for witness in found.anomalies.values().flat_map(|cases| &cases.witnesses) {
+/// Checks a history and asserts that every reported cycle is closed.
+fn check_and_validate(txns: &[Txn], object: Object, keys: KeyAssumption) -> Report {
+    let report = check(replay(txns, object, &mut |_, _| {}).history(), keys, STEPS);
+    for witness in report.anomalies.values().flat_map(|cases| &cases.witnesses) {
         if let Witness::Cycle(links) = witness {
             let mut pairs = links.iter().zip(links.iter().cycle().skip(1));
-            let whole = !links.is_empty() && pairs.all(|(link, next)| link.to == next.from);
-            assert!(whole, "{}\n{witness:#?}", show(ops));
+            let is_closed = !links.is_empty() && pairs.all(|(link, next)| link.to == next.from);
+            assert!(is_closed, "{}\n{witness:#?}", format_history(txns));
         }
     }
-    found
+    report
 }
 
-/// Whether some order of all transactions explains everything, without further order, with that of each process, and with
-/// real time.
-fn serial(ops: &[Op], object: Object) -> [(Level, bool); 3] {
-    let session = |a: &Op, b: &Op| a.process == b.process && a.before(b);
+/// Decides the three serializability levels by brute force.
+fn serial(txns: &[Txn], object: Object) -> [(Level, bool); 3] {
+    let session = |a: &Txn, b: &Txn| a.process == b.process && a.precedes(b);
     [
-        (Level::Serializable, orders::serial(ops, object, &|_, _| false)),
-        (Level::StrongSessionSerializable, orders::serial(ops, object, &session)),
-        (Level::StrictSerializable, orders::serial(ops, object, &Op::before)),
+        (Level::Serializable, brute_force::serial(txns, object, &|_, _| false)),
+        (Level::StrongSessionSerializable, brute_force::serial(txns, object, &session)),
+        (Level::StrictSerializable, brute_force::serial(txns, object, &Txn::precedes)),
     ]
 }
 
 #[test]
-fn lists_agree_with_every_order() {
-    let mut draws = Draws(11);
+fn lists_agree_with_brute_force_serializability() {
+    let mut rng = Rng(11);
     let mut allowed = [0; 3];
-    for number in 0..HISTORIES {
-        let ops = draw(&mut draws, Shape::any(Object::List));
-        let found = judged(&ops, Object::List, Keys::Unknown);
-        for (at, (level, expected)) in serial(&ops, Object::List).into_iter().enumerate() {
-            assert_eq!(found.ruled.allows(level), expected, "{number} {level:?}: {}\n{found:#?}", show(&ops));
-            allowed[at] += u32::from(expected);
+    for round in 0..HISTORIES {
+        let txns = random_history(&mut rng, Params::any(Object::List));
+        let report = check_and_validate(&txns, Object::List, KeyAssumption::Unknown);
+        for (index, (level, expected)) in serial(&txns, Object::List).into_iter().enumerate() {
+            assert_eq!(
+                report.ruled.allows(level),
+                expected,
+                "{round} {level:?}: {}\n{report:#?}",
+                format_history(&txns)
+            );
+            allowed[index] += u32::from(expected);
         }
     }
     println!("of {HISTORIES} histories, allowed: {allowed:?}");
-    // Each of them tells histories apart.
+    // The histories must be varied enough to tell the levels apart.
     assert!(
         allowed[2] > HISTORIES / 5 && allowed[0] < HISTORIES * 4 / 5 && allowed[2] < allowed[1],
         "{allowed:?}"
@@ -57,53 +61,65 @@ fn lists_agree_with_every_order() {
 }
 
 #[test]
-fn lists_agree_with_every_snapshot() {
-    let mut draws = Draws(12);
-    let mut broken = 0;
-    for number in 0..HISTORIES {
-        let ops = draw(&mut draws, Shape { transactions: 4, ..Shape::any(Object::List) });
-        let found = judged(&ops, Object::List, Keys::Unknown);
-        let session = |a: &Op, b: &Op| a.process == b.process && a.before(b);
+fn lists_agree_with_brute_force_snapshot_isolation() {
+    let mut rng = Rng(12);
+    let mut violated = 0;
+    for round in 0..HISTORIES {
+        let txns = random_history(&mut rng, Params { transactions: 4, ..Params::any(Object::List) });
+        let report = check_and_validate(&txns, Object::List, KeyAssumption::Unknown);
+        let session = |a: &Txn, b: &Txn| a.process == b.process && a.precedes(b);
         for (level, expected) in [
-            (Level::SnapshotIsolation, orders::snapshots(&ops, &|_, _| false)),
-            (Level::StrongSessionSnapshotIsolation, orders::snapshots(&ops, &session)),
-            (Level::StrongSnapshotIsolation, orders::snapshots(&ops, &Op::before)),
+            (Level::SnapshotIsolation, brute_force::snapshot_isolated(&txns, &|_, _| false)),
+            (Level::StrongSessionSnapshotIsolation, brute_force::snapshot_isolated(&txns, &session)),
+            (Level::StrongSnapshotIsolation, brute_force::snapshot_isolated(&txns, &Txn::precedes)),
         ] {
-            let allows = found.ruled.allows(level);
-            // Where appends were never read, there may be no order of them either: that is not looked for.
-            let same = if drawn::unseen(&ops) > 1 { allows || !expected } else { allows == expected };
-            assert!(same, "{number} {level:?}, expected {expected}: {}\n{found:#?}", show(&ops));
-            broken += u32::from(!expected);
+            let allows = report.ruled.allows(level);
+            // The checker does not try all orders of unread appends, so it can miss a violation if there are
+            // several.
+            let agrees = if generate::max_unread_appends(&txns) > 1 {
+                allows || !expected
+            } else {
+                allows == expected
+            };
+            assert!(agrees, "{round} {level:?}, expected {expected}: {}\n{report:#?}", format_history(&txns));
+            violated += u32::from(!expected);
         }
     }
-    assert!(broken > HISTORIES / 10, "{broken}");
+    assert!(violated > HISTORIES / 10, "{violated}");
 }
 
-/// By the definitions: some order of the versions has no cycle that the model forbids.
+/// A level is allowed if some version order has none of the cycles that the level forbids.
 #[test]
-fn each_model_is_ruled_out_by_its_own_cycles() {
-    let mut draws = Draws(13);
+fn each_level_agrees_with_its_definition() {
+    let mut rng = Rng(13);
     let (mut compared, mut ruled) = (0, [0_u32; 14]);
-    for number in 0..HISTORIES {
-        let ops = draw(&mut draws, Shape::any(Object::List));
-        let found = judged(&ops, Object::List, Keys::Unknown);
-        // What shows without a cycle is not in these definitions.
-        let plain = |kind| {
+    for round in 0..HISTORIES {
+        let txns = random_history(&mut rng, Params::any(Object::List));
+        let report = check_and_validate(&txns, Object::List, KeyAssumption::Unknown);
+        // The definitions only cover cycles.
+        let is_cycle_anomaly = |kind| {
             matches!(
                 kind,
                 Kind::G0 | Kind::G1c | Kind::GSingle | Kind::GNonadjacent | Kind::G2Item | Kind::LostUpdate
             )
         };
-        let cycles = found.anomalies.keys().all(|it| it.order != Order::Data || plain(it.kind));
-        if !cycles || drawn::unseen(&ops) > 2 {
+        let only_cycles = report
+            .anomalies
+            .keys()
+            .all(|original| original.order != Order::Data || is_cycle_anomaly(original.kind));
+        if !only_cycles || generate::max_unread_appends(&txns) > 2 {
             continue;
         }
         compared += 1;
-        let allowed = theory::allowed(&ops);
+        let allowed = definitions::allowed(&txns);
         for level in Level::all() {
-            let (allows, expected) = (found.ruled.allows(level), allowed(level));
-            let same = if drawn::unseen(&ops) > 1 { allows || !expected } else { allows == expected };
-            assert!(same, "{number} {level:?}, expected {expected}: {}\n{found:#?}", show(&ops));
+            let (allows, expected) = (report.ruled.allows(level), allowed(level));
+            let agrees = if generate::max_unread_appends(&txns) > 1 {
+                allows || !expected
+            } else {
+                allows == expected
+            };
+            assert!(agrees, "{round} {level:?}, expected {expected}: {}\n{report:#?}", format_history(&txns));
             ruled[level as usize] += u32::from(!expected);
         }
     }
@@ -112,93 +128,118 @@ fn each_model_is_ruled_out_by_its_own_cycles() {
 }
 
 #[test]
-fn registers_are_never_accused_wrongly() {
-    let mut draws = Draws(14);
-    let (mut allowed, mut found_out) = (0, 0);
-    for number in 0..HISTORIES {
-        let ops = draw(&mut draws, Shape::any(Object::Register));
-        let found = judged(&ops, Object::Register, Keys::Unknown);
-        let expected = serial(&ops, Object::Register);
+fn registers_have_no_false_positives() {
+    let mut rng = Rng(14);
+    let (mut allowed, mut detected) = (0, 0);
+    for round in 0..HISTORIES {
+        let txns = random_history(&mut rng, Params::any(Object::Register));
+        let report = check_and_validate(&txns, Object::Register, KeyAssumption::Unknown);
+        let expected = serial(&txns, Object::Register);
         for (level, expected) in expected {
-            assert!(found.ruled.allows(level) || !expected, "{number} {level:?}: {}\n{found:#?}", show(&ops));
+            assert!(
+                report.ruled.allows(level) || !expected,
+                "{round} {level:?}: {}\n{report:#?}",
+                format_history(&txns)
+            );
             allowed += u32::from(expected);
-            found_out += u32::from(!found.ruled.allows(level));
+            detected += u32::from(!report.ruled.allows(level));
         }
-        // What is assumed of each key holds in what is assumed.
+        // A key assumption must not cause false positives for a level that implies it.
         for (level, keys) in [
-            (Level::StrongSessionSerializable, Keys::Sequential),
-            (Level::StrictSerializable, Keys::Linearizable),
+            (Level::StrongSessionSerializable, KeyAssumption::Sequential),
+            (Level::StrictSerializable, KeyAssumption::Linearizable),
         ] {
-            let expected = expected.iter().any(|(of, holds)| *of == level && *holds);
-            let found = judged(&ops, Object::Register, keys);
-            assert!(found.ruled.allows(level) || !expected, "{number} {keys:?}: {}\n{found:#?}", show(&ops));
+            let expected = expected.iter().any(|(other, holds)| *other == level && *holds);
+            let report = check_and_validate(&txns, Object::Register, keys);
+            assert!(
+                report.ruled.allows(level) || !expected,
+                "{round} {keys:?}: {}\n{report:#?}",
+                format_history(&txns)
+            );
         }
     }
-    let broken = HISTORIES * 3 - allowed;
-    println!("found out: {found_out} of {broken}");
-    assert!(found_out > broken / 2, "{found_out} of {broken}");
+    let violated = HISTORIES * 3 - allowed;
+    println!("detected: {detected} of {violated}");
+    assert!(detected > violated / 2, "{detected} of {violated}");
 }
 
-/// Where everybody reads what he writes over, registers tell everything.
+/// If every write follows a read of the same key, the version order is fully known.
 #[test]
-fn registers_that_are_read_first_agree_with_every_order() {
-    let mut draws = Draws(15);
-    for number in 0..HISTORIES {
-        let ops =
-            draw(&mut draws, Shape { reads_first: true, unknown: false, ..Shape::any(Object::Register) });
-        let found = judged(&ops, Object::Register, Keys::Unknown);
-        for (level, expected) in serial(&ops, Object::Register) {
-            assert_eq!(found.ruled.allows(level), expected, "{number} {level:?}: {}\n{found:#?}", show(&ops));
+fn registers_without_blind_writes_agree_with_brute_force() {
+    let mut rng = Rng(15);
+    for round in 0..HISTORIES {
+        let txns = random_history(
+            &mut rng,
+            Params { reads_first: true, unknown_outcomes: false, ..Params::any(Object::Register) },
+        );
+        let report = check_and_validate(&txns, Object::Register, KeyAssumption::Unknown);
+        for (level, expected) in serial(&txns, Object::Register) {
+            assert_eq!(
+                report.ruled.allows(level),
+                expected,
+                "{round} {level:?}: {}\n{report:#?}",
+                format_history(&txns)
+            );
         }
     }
 }
 
-/// A history can be judged at any moment, and what follows makes nothing well again.
+/// Also checks that later records never undo a violation.
 #[test]
-fn a_history_that_grows_has_the_verdict_of_the_whole() {
-    let mut draws = Draws(16);
-    for number in 0..HISTORIES / 5 {
-        let object = if number % 4 == 0 { Object::Register } else { Object::List };
-        let ops = draw(&mut draws, Shape { transactions: 8, ..Shape::any(object) });
-        let mut before = true;
-        grow(&ops, object, &mut |live, so_far| {
-            let found = live.found().clone();
-            assert_eq!(found, judge(live.history(), Keys::Unknown, STEPS), "{number}: {}", show(so_far));
-            if number % 10 == 0 {
-                assert_eq!(found, judged(so_far, object, Keys::Unknown), "{number}: {}", show(so_far));
+fn the_incremental_checker_agrees_with_the_full_check() {
+    let mut rng = Rng(16);
+    for round in 0..HISTORIES / 5 {
+        let object = if round % 4 == 0 { Object::Register } else { Object::List };
+        let txns = random_history(&mut rng, Params { transactions: 8, ..Params::any(object) });
+        let mut was_allowed = true;
+        replay(&txns, object, &mut |live, so_far| {
+            let report = live.report().clone();
+            assert_eq!(
+                report,
+                check(live.history(), KeyAssumption::Unknown, STEPS),
+                "{round}: {}",
+                format_history(so_far)
+            );
+            if round % 10 == 0 {
+                assert_eq!(
+                    report,
+                    check_and_validate(so_far, object, KeyAssumption::Unknown),
+                    "{round}: {}",
+                    format_history(so_far)
+                );
             }
-            let now = found.ruled.allows(Level::StrictSerializable);
-            assert!(before || !now, "{number}: {}", show(so_far));
-            before = now;
+            let is_allowed = report.ruled.allows(Level::StrictSerializable);
+            assert!(was_allowed || !is_allowed, "{round}: {}", format_history(so_far));
+            was_allowed = is_allowed;
         });
     }
 }
 
-/// As long as all is well, a history of any length costs little more for each record.
+/// Without anomalies, each record is cheap however long the history is.
 #[test]
-fn a_long_history_is_judged_while_it_grows() {
-    let mut live = Live::new(Object::List, Keys::Unknown, STEPS);
+fn a_long_history_is_checked_incrementally() {
+    let mut live = LiveChecker::new(Object::List, KeyAssumption::Unknown, STEPS);
     let mut steps = Steps::default();
     let mut open = std::collections::VecDeque::new();
     for number in 0..200_000_u32 {
-        let (key, place) = (number / 64, number % 64);
+        let (key, element) = (number / 64, number % 64);
         steps.clear();
-        steps.write(key, place);
+        steps.write(key, element);
         let transaction = live.begin(Some(u64::from(number % 8)), &steps, 1).expect("values are new");
-        open.push_back((transaction, key, place));
-        // Eight are open at a time.
-        if let Some((transaction, key, place)) = (open.len() == 8).then(|| open.pop_front()).flatten() {
+        open.push_back((transaction, key, element));
+        // Keep eight transactions in flight.
+        if let Some((transaction, key, element)) = (open.len() == 8).then(|| open.pop_front()).flatten() {
             steps.clear();
-            steps.write(key, place);
-            steps.read(key, 0..=place);
+            steps.write(key, element);
+            steps.read(key, 0..=element);
             live.end(transaction, Outcome::Done, Some(&steps), 1).expect("values are new");
         }
-        assert!(live.found().ruled.allows(Level::StrictSerializable));
+        assert!(live.report().ruled.allows(Level::StrictSerializable));
     }
-    // Somebody sees the past.
+    // Add a stale read.
     steps.clear();
     steps.read(0, 0..9);
     let stale = live.begin(None, &Steps::default(), 1).expect("nothing is written");
     live.end(stale, Outcome::Done, Some(&steps), 1).expect("nothing is written");
-    assert_eq!(live.found().ruled.weakest(), [Level::StrongSnapshotIsolation]);
+    assert_eq!(live.report().ruled.weakest(), [Level::StrongSnapshotIsolation]);
 }

@@ -1,193 +1,240 @@
-//! Queues whose elements are all different, without a search: the ways in which such a history goes wrong are known
-//! (Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", 2013).
+//! Decides linearizability of a queue with distinct elements, without a search.
 //!
-//! Each element has a passage: a time in which it went in and one in which it came out.
+//! Such a history can go wrong in only a few ways (Henzinger, Sezgin and Vafeiadis, "Aspect-oriented
+//! linearizability proofs", 2013), so it is enough to check these conditions:
 //!
-//! - What came out went in before, and came out once.
-//! - Where a queue was found empty, there is a moment at which nothing was certainly in it.
-//! - The order in which elements certainly went in, that in which they certainly came out, and that of each drain contradict
-//!   each other nowhere.
+//! - Every dequeued element was enqueued before, and is dequeued only once.
+//! - A dequeue that finds the queue empty overlaps a moment at which no element is definitely in the queue.
+//! - For a FIFO queue, the real-time order of the enqueues, the real-time order of the dequeues, and the
+//!   order within each drain do not contradict each other.
 //!
-//! Dequeues that were not answered may have taken what is missing. Whatever has to be gone by some moment must find one that
-//! had begun by then; they are counted.
+//! Pending dequeues may have removed elements that no completed dequeue returned. Each element that must be
+//! gone by some position needs its own pending dequeue that was invoked before then, so these are counted.
 
-use super::super::{Direct, Known, OPEN, Reason};
-use super::{Action, equal};
+use super::super::{DirectVerdict, OPEN, PrefixCall};
+use super::{Action, duplicates};
 
-/// Operations that are worth a look where there are many.
-const SOME: usize = 8;
+/// The maximum number of elements to report as suspects for a wrong empty result.
+const MAX_SUSPECTS: usize = 8;
 
-/// An element's way through the queue.
+/// The intervals in which an element entered and left the queue.
 #[derive(Clone, Copy, Debug)]
-struct Passage {
-    /// When it went in: after this, and before that.
-    in_from: u32,
-    in_to: u32,
-    /// When it came out; [`OPEN`] if it did not.
-    out_from: u32,
-    out_to: u32,
-    put: usize,
-    took: Option<usize>,
-    /// The one that the same drain took before it.
-    after: Option<usize>,
+struct Element {
+    enqueue_begin: u32,
+    enqueue_end: u32,
+    /// [`OPEN`] if no completed dequeue returned the element.
+    dequeue_begin: u32,
+    dequeue_end: u32,
+    /// The index of the enqueue call.
+    enqueue: usize,
+    /// The index of the dequeue call.
+    dequeue: Option<usize>,
+    /// The index of the element that the same drain returned just before this one.
+    drained_after: Option<usize>,
 }
 
-impl Passage {
+impl Element {
     fn calls(&self) -> impl Iterator<Item = usize> {
-        core::iter::once(self.put).chain(self.took)
+        core::iter::once(self.enqueue).chain(self.dequeue)
     }
 }
 
-/// Somebody found the queue empty in this time.
-struct Look {
+/// A call that found the queue empty at some moment in `from..to`.
+struct EmptyResult {
     from: u32,
     to: u32,
     call: usize,
 }
 
-/// Whether an order explains these.
-pub(super) fn check(ordered: bool, calls: &[Known<Action>]) -> Direct {
-    let (mut passages, mut repeated) = (Vec::new(), false);
-    if let Err(wrong) = pair(calls, &mut passages, &mut repeated) {
-        return wrong;
+/// Checks the calls on a queue, which is FIFO if `ordered` is set.
+pub(super) fn check(ordered: bool, calls: &[PrefixCall<Action>]) -> DirectVerdict {
+    let mut elements = Vec::new();
+    let mut repeated = false;
+    if let Err(violation) = match_elements(calls, &mut elements, &mut repeated) {
+        return violation;
     }
-    let looks = drains(calls, &mut passages);
-    let wrong = match moments(calls, &passages, &looks) {
-        Err(near) => Some(near),
-        Ok(moments) if ordered => late(calls, &passages, &moments).or_else(|| tangled(&passages)),
+    let empty_results = order_drains(calls, &mut elements);
+    let violation = match empty_moments(calls, &elements, &empty_results) {
+        Err(suspects) => Some(suspects),
+        Ok(moments) if ordered => {
+            find_overtaken(calls, &elements, &moments).or_else(|| find_fifo_violation(&elements))
+        }
         Ok(_) => None,
     };
-    match wrong {
-        None => Direct::Fine,
-        // Another way of telling equal elements apart may explain it.
-        Some(_) if repeated => Direct::Unclear,
-        Some(near) => Reason::near(near),
+    match violation {
+        None => DirectVerdict::Fine,
+        // Another matching of equal elements may be linearizable.
+        Some(_) if repeated => DirectVerdict::Unclear,
+        Some(suspects) => DirectVerdict::involving(suspects),
     }
 }
 
-/// Finds out which dequeue took which element. Those of unknown outcome that nobody took never went in.
-fn pair(calls: &[Known<Action>], passages: &mut Vec<Passage>, repeated: &mut bool) -> Result<(), Direct> {
-    let (mut puts, mut takes) = (Vec::new(), Vec::new());
-    for (at, call) in calls.iter().enumerate() {
-        match call.action {
-            Action::Enqueue(element) => puts.push((element, call.begin, at)),
-            Action::Took(element) | Action::Drained(element) => takes.push((element, call.end, at)),
+/// An enqueue with its invocation position, or a dequeue with its completion position.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Access {
+    value: u32,
+    position: u32,
+    call: usize,
+}
+
+/// Matches each dequeue with an enqueue and fills `elements`. Sets `repeated` if a value is enqueued twice.
+fn match_elements(
+    calls: &[PrefixCall<Action>],
+    elements: &mut Vec<Element>,
+    repeated: &mut bool,
+) -> Result<(), DirectVerdict> {
+    let mut enqueues = Vec::new();
+    let mut dequeues = Vec::new();
+    for (call, PrefixCall { begin, end, action, .. }) in calls.iter().enumerate() {
+        match *action {
+            Action::Enqueue(value) => enqueues.push(Access { value, position: *begin, call }),
+            Action::Took(value) | Action::Drained(value) => {
+                dequeues.push(Access { value, position: *end, call })
+            }
             _ => {}
         }
     }
-    puts.sort_unstable();
-    takes.sort_unstable();
-    let (mut puts, mut takes) = (&puts[..], &takes[..]);
-    while let Some(element) =
-        puts.first().map(|put| put.0).into_iter().chain(takes.first().map(|it| it.0)).min()
+    enqueues.sort_unstable();
+    dequeues.sort_unstable();
+    let (mut enqueues, mut dequeues) = (&enqueues[..], &dequeues[..]);
+    while let Some(value) =
+        enqueues.first().into_iter().chain(dequeues.first()).map(|access| access.value).min()
     {
+        // Split off the accesses to the smallest remaining value.
         let (ins, outs);
-        (ins, puts) = puts.split_at(puts.partition_point(|put| put.0 == element));
-        (outs, takes) = takes.split_at(takes.partition_point(|take| take.0 == element));
-        let never = (0..outs.len()).find(|at| ins.get(*at).is_none_or(|put| put.1 > outs[*at].1));
-        if let Some(last) = never {
-            let (ins, outs) = (ins.iter().take(last + 1), outs.iter().take(last + 1));
-            return Err(Reason::near(ins.chain(outs).map(|it| it.2).collect()));
+        (ins, enqueues) = enqueues.split_at(enqueues.partition_point(|access| access.value == value));
+        (outs, dequeues) = dequeues.split_at(dequeues.partition_point(|access| access.value == value));
+        // The nth dequeue cannot complete before the nth enqueue is invoked.
+        let is_unmatched =
+            |nth: &usize| ins.get(*nth).is_none_or(|enqueue| enqueue.position > outs[*nth].position);
+        if let Some(last) = (0..outs.len()).find(is_unmatched) {
+            let suspects = ins.iter().take(last + 1).chain(outs.iter().take(last + 1));
+            return Err(DirectVerdict::involving(suspects.map(|access| access.call).collect()));
         }
         let pairs = if ins.len() > 1 {
             *repeated = true;
-            let of = |all: &[(u32, u32, usize)]| all.iter().map(|it| it.2).collect::<Vec<usize>>();
-            equal::pairs(calls, &of(ins), &of(outs)).ok_or(Direct::Unclear)?
+            let calls_of =
+                |accesses: &[Access]| accesses.iter().map(|access| access.call).collect::<Vec<_>>();
+            duplicates::match_operations(calls, &calls_of(ins), &calls_of(outs))
+                .ok_or(DirectVerdict::Unclear)?
         } else {
-            vec![(ins[0].2, outs.first().map(|it| it.2))]
+            vec![(ins[0].call, outs.first().map(|access| access.call))]
         };
-        for (put, took) in pairs {
-            let Known { begin: in_from, end: in_to, .. } = calls[put];
-            let (out_from, out_to) = took.map_or((OPEN, OPEN), |took| (calls[took].begin, calls[took].end));
-            // Whether it went in is not known, and nobody took it.
-            if in_to == OPEN && took.is_none() {
+        for (enqueue, dequeue) in pairs {
+            let PrefixCall { begin: enqueue_begin, end: enqueue_end, .. } = calls[enqueue];
+            let (dequeue_begin, dequeue_end) =
+                dequeue.map_or((OPEN, OPEN), |dequeue| (calls[dequeue].begin, calls[dequeue].end));
+            // A pending enqueue whose element is never dequeued can be assumed not to have happened.
+            if enqueue_end == OPEN && dequeue.is_none() {
                 continue;
             }
-            let (in_to, out_from) = (in_to.min(out_to), out_from.max(in_from));
-            passages.push(Passage { in_from, in_to, out_from, out_to, put, took, after: None });
+            let enqueue_end = enqueue_end.min(dequeue_end);
+            let dequeue_begin = dequeue_begin.max(enqueue_begin);
+            elements.push(Element {
+                enqueue_begin,
+                enqueue_end,
+                dequeue_begin,
+                dequeue_end,
+                enqueue,
+                dequeue,
+                drained_after: None,
+            });
         }
     }
     Ok(())
 }
 
-/// What a drain took came out in its order, so nothing of it before all that it took earlier had gone in.
-fn drains(calls: &[Known<Action>], passages: &mut [Passage]) -> Vec<Look> {
-    let mut of = vec![usize::MAX; calls.len()];
-    for (at, passage) in passages.iter().enumerate() {
-        if let Some(took) = passage.took {
-            of[took] = at;
+/// Applies the order within each drain, and returns the calls that found the queue empty.
+///
+/// A step of a drain cannot happen before the elements of all earlier steps were enqueued.
+fn order_drains(calls: &[PrefixCall<Action>], elements: &mut [Element]) -> Vec<EmptyResult> {
+    let mut element_of_call = vec![usize::MAX; calls.len()];
+    for (index, element) in elements.iter().enumerate() {
+        if let Some(dequeue) = element.dequeue {
+            element_of_call[dequeue] = index;
         }
     }
-    let mut looks = Vec::new();
-    let (mut drain, mut from, mut last) = (0, 0, None);
-    for (call, Known { begin, end, action, .. }) in calls.iter().enumerate() {
-        if drain != *begin {
-            (drain, from, last) = (*begin, *begin, None);
+    let mut empty_results = Vec::new();
+    let mut drain_begin = 0;
+    let mut from = 0;
+    let mut last = None;
+    for (call, PrefixCall { begin, end, action, .. }) in calls.iter().enumerate() {
+        if drain_begin != *begin {
+            (drain_begin, from, last) = (*begin, *begin, None);
         }
         match action {
             Action::Drained(_) => {
-                let passage = &mut passages[of[call]];
-                from = from.max(passage.in_from);
-                (passage.out_from, passage.after) = (from, last.replace(of[call]));
+                let element = &mut elements[element_of_call[call]];
+                from = from.max(element.enqueue_begin);
+                (element.dequeue_begin, element.drained_after) = (from, last.replace(element_of_call[call]));
             }
-            Action::Empty | Action::Exhausted => looks.push(Look { from, to: *end, call }),
+            Action::Empty | Action::Exhausted => empty_results.push(EmptyResult { from, to: *end, call }),
             _ => {}
         }
     }
-    looks
+    empty_results
 }
 
-/// The positions of dequeues that were not answered, in order, and of the first such drain.
-fn unanswered(calls: &[Known<Action>]) -> (Vec<u32>, u32) {
+/// Returns the invocation positions of the pending dequeues, in order, and that of the first pending drain
+/// (or [`OPEN`]).
+fn pending_dequeues(calls: &[PrefixCall<Action>]) -> (Vec<u32>, u32) {
     let begun =
         |wanted: Action| calls.iter().filter(move |call| call.action == wanted).map(|call| call.begin);
     (begun(Action::Take).collect(), begun(Action::Drain).min().unwrap_or(OPEN))
 }
 
-/// For everybody who found the queue empty, the first moment at which that may have been so, just after a position; or
-/// what was in the way.
-fn moments(calls: &[Known<Action>], passages: &[Passage], looks: &[Look]) -> Result<Vec<u32>, Vec<usize>> {
-    if looks.is_empty() {
+/// For each empty result, finds the first position just after which the queue can have been empty, and
+/// returns these positions sorted. If one has no such position, returns the suspect calls.
+fn empty_moments(
+    calls: &[PrefixCall<Action>],
+    elements: &[Element],
+    empty_results: &[EmptyResult],
+) -> Result<Vec<u32>, Vec<usize>> {
+    if empty_results.is_empty() {
         return Ok(Vec::new());
     }
-    let size =
+    let last_position =
         calls.iter().map(|call| if call.end == OPEN { call.begin } else { call.end }).max().unwrap_or(0);
-    // What changes at each position: elements that are certainly there, and spare dequeues for them.
-    let mut there = vec![0_i32; size as usize + 2];
-    let mut spare = vec![0_i32; size as usize + 2];
-    for passage in passages {
-        match passage.took {
-            None => spare[passage.in_to as usize] -= 1,
-            Some(_) if passage.in_to < passage.out_from => {
-                there[passage.in_to as usize] += 1;
-                there[passage.out_from as usize] -= 1;
+    // Difference arrays by position. `present` counts the elements that are definitely in the queue. `spare`
+    // counts the pending dequeues minus the elements that only a pending dequeue can have removed.
+    let mut present_delta = vec![0_i32; last_position as usize + 2];
+    let mut spare_delta = vec![0_i32; last_position as usize + 2];
+    for element in elements {
+        match element.dequeue {
+            None => spare_delta[element.enqueue_end as usize] -= 1,
+            Some(_) if element.enqueue_end < element.dequeue_begin => {
+                present_delta[element.enqueue_end as usize] += 1;
+                present_delta[element.dequeue_begin as usize] -= 1;
             }
             Some(_) => {}
         }
     }
-    let (takes, endless) = unanswered(calls);
-    for take in takes {
-        spare[take as usize] += 1;
+    let (dequeue_begins, first_pending_drain) = pending_dequeues(calls);
+    for begin in dequeue_begins {
+        spare_delta[begin as usize] += 1;
     }
-    let (mut inside, mut left) = (0, 0);
-    let mut free: Vec<bool> = Vec::with_capacity(there.len());
-    for (at, (more, spare)) in (0..).zip(there.iter().zip(&spare)) {
-        (inside, left) = (inside + more, left + spare);
-        free.push(inside == 0 && (left >= 0 || at >= endless));
+    let mut present = 0;
+    let mut spare = 0;
+    let mut can_be_empty: Vec<bool> = Vec::with_capacity(present_delta.len());
+    for position in 0..present_delta.len() {
+        present += present_delta[position];
+        spare += spare_delta[position];
+        can_be_empty.push(present == 0 && (spare >= 0 || position as u32 >= first_pending_drain));
     }
-    let mut next = vec![OPEN; free.len() + 1];
-    for at in (0..free.len()).rev() {
-        next[at] = if free[at] { at as u32 } else { next[at + 1] };
+    let mut next_empty = vec![OPEN; can_be_empty.len() + 1];
+    for index in (0..can_be_empty.len()).rev() {
+        next_empty[index] = if can_be_empty[index] { index as u32 } else { next_empty[index + 1] };
     }
-    let mut moments = Vec::with_capacity(looks.len());
-    for look in looks {
-        let moment = next[look.from as usize];
-        if moment >= look.to {
-            let inside = |passage: &&Passage| passage.in_to <= look.from && passage.out_from > look.from;
-            let mut inside: Vec<&Passage> = passages.iter().filter(inside).collect();
-            inside.sort_by_key(|passage| core::cmp::Reverse(passage.out_from));
-            let calls = inside.into_iter().take(SOME).flat_map(Passage::calls);
-            return Err(core::iter::once(look.call).chain(calls).collect());
+    let mut moments = Vec::with_capacity(empty_results.len());
+    for empty in empty_results {
+        let moment = next_empty[empty.from as usize];
+        if moment >= empty.to {
+            let is_inside =
+                |element: &&Element| element.enqueue_end <= empty.from && element.dequeue_begin > empty.from;
+            let mut inside: Vec<&Element> = elements.iter().filter(is_inside).collect();
+            inside.sort_by_key(|element| core::cmp::Reverse(element.dequeue_begin));
+            let calls = inside.into_iter().take(MAX_SUSPECTS).flat_map(Element::calls);
+            return Err(core::iter::once(empty.call).chain(calls).collect());
         }
         moments.push(moment);
     }
@@ -195,86 +242,92 @@ fn moments(calls: &[Known<Action>], passages: &[Passage], looks: &[Look]) -> Res
     Ok(moments)
 }
 
-/// What is still there must have been taken by dequeues that were not answered, where something that went in later came out.
-/// Gives what is too much for them.
-fn late(calls: &[Known<Action>], passages: &[Passage], moments: &[u32]) -> Option<Vec<usize>> {
-    // By their beginnings: the first end of any that went in then or later.
-    let mut taken: Vec<&Passage> = passages.iter().filter(|passage| passage.took.is_some()).collect();
-    taken.sort_unstable_by_key(|passage| passage.in_from);
-    let mut first: Vec<&Passage> = taken.clone();
-    for at in (1..first.len()).rev() {
-        if first[at].out_to < first[at - 1].out_to {
-            first[at - 1] = first[at];
+/// Checks the elements that no completed dequeue returned. Once a later element is dequeued or the queue is
+/// found empty, a pending dequeue must have removed them. Returns the suspect calls if there are too few
+/// pending dequeues.
+fn find_overtaken(calls: &[PrefixCall<Action>], elements: &[Element], moments: &[u32]) -> Option<Vec<usize>> {
+    // `first_out[i]` is the element of `dequeued[i..]` whose dequeue completes first.
+    let mut dequeued: Vec<&Element> = elements.iter().filter(|element| element.dequeue.is_some()).collect();
+    dequeued.sort_unstable_by_key(|element| element.enqueue_begin);
+    let mut first_out: Vec<&Element> = dequeued.clone();
+    for index in (1..first_out.len()).rev() {
+        if first_out[index].dequeue_end < first_out[index - 1].dequeue_end {
+            first_out[index - 1] = first_out[index];
         }
     }
-    let mut left: Vec<&Passage> = passages.iter().filter(|passage| passage.took.is_none()).collect();
-    left.sort_unstable_by_key(|passage| passage.in_to);
-    let next = |passage: &Passage| first.get(taken.partition_point(|it| it.in_from < passage.in_to)).copied();
-    let mut due: Vec<(u32, usize, &Passage)> = left
+    let mut leftovers: Vec<&Element> = elements.iter().filter(|element| element.dequeue.is_none()).collect();
+    leftovers.sort_unstable_by_key(|element| element.enqueue_end);
+    let overtaker_of = |element: &Element| {
+        first_out.get(dequeued.partition_point(|other| other.enqueue_begin < element.enqueue_end)).copied()
+    };
+    let mut deadlines: Vec<(usize, &Element)> = leftovers
         .iter()
         .enumerate()
-        .filter_map(|(at, passage)| next(passage).map(|next| (next.out_to, at, next)))
+        .filter_map(|(index, element)| Some((index, overtaker_of(element)?)))
         .collect();
-    due.sort_unstable_by_key(|due| (due.0, due.1));
-    let (takes, endless) = unanswered(calls);
-    let mut gone = vec![false; left.len()];
-    let (mut count, mut over, mut moment) = (0, 0, 0);
-    for (by, at, next) in due {
-        while moments.get(moment).is_some_and(|moment| *moment < by) {
-            while over < left.len() && left[over].in_to <= moments[moment] {
-                count += usize::from(!core::mem::replace(&mut gone[over], true));
-                over += 1;
+    deadlines.sort_unstable_by_key(|(index, overtaker)| (overtaker.dequeue_end, *index));
+    let (dequeue_begins, first_pending_drain) = pending_dequeues(calls);
+    let mut removed = vec![false; leftovers.len()];
+    let mut removed_count = 0;
+    let mut next_leftover = 0;
+    let mut moment = 0;
+    for (index, overtaker) in deadlines {
+        let deadline = overtaker.dequeue_end;
+        while moments.get(moment).is_some_and(|moment| *moment < deadline) {
+            while next_leftover < leftovers.len() && leftovers[next_leftover].enqueue_end <= moments[moment] {
+                removed_count += usize::from(!core::mem::replace(&mut removed[next_leftover], true));
+                next_leftover += 1;
             }
             moment += 1;
         }
-        count += usize::from(!core::mem::replace(&mut gone[at], true));
-        if by < endless && count > takes.partition_point(|take| *take < by) {
-            return Some(left[at].calls().chain(next.calls()).collect());
+        removed_count += usize::from(!core::mem::replace(&mut removed[index], true));
+        if deadline < first_pending_drain
+            && removed_count > dequeue_begins.partition_point(|begin| *begin < deadline)
+        {
+            return Some(leftovers[index].calls().chain(overtaker.calls()).collect());
         }
     }
     None
 }
 
-/// Looks for an order of the elements that agrees with all that is certain; gives some of those for which there is none.
-fn tangled(passages: &[Passage]) -> Option<Vec<usize>> {
-    let taken: Vec<usize> = (0..passages.len()).filter(|at| passages[*at].took.is_some()).collect();
-    let by = |key: &dyn Fn(&Passage) -> u32| {
-        let mut sorted = taken.clone();
-        sorted.sort_by_key(|at| key(&passages[*at]));
-        sorted
-    };
-    let mut ways = [
-        Way { begins: by(&|it| it.in_from), ends: by(&|it| it.in_to), begun: 0, ended: 0 },
-        Way { begins: by(&|it| it.out_from), ends: by(&|it| it.out_to), begun: 0, ended: 0 },
+/// Sorts the dequeued elements topologically by enqueue order, dequeue order and drain order. Returns the
+/// suspect calls if these orders form a cycle.
+fn find_fifo_violation(elements: &[Element]) -> Option<Vec<usize>> {
+    let dequeued: Vec<usize> =
+        (0..elements.len()).filter(|index| elements[*index].dequeue.is_some()).collect();
+    let mut orders = [
+        IntervalOrder::new(elements, &dequeued, |element| (element.enqueue_begin, element.enqueue_end)),
+        IntervalOrder::new(elements, &dequeued, |element| (element.dequeue_begin, element.dequeue_end)),
     ];
-    // What each one still waits for: its turn on the way in, on the way out, and in its drain.
-    let mut waits: Vec<u8> = passages.iter().map(|passage| 2 + u8::from(passage.after.is_some())).collect();
-    let mut follower = vec![None; passages.len()];
-    for at in &taken {
-        if let Some(before) = passages[*at].after {
-            follower[before] = Some(*at);
+    // For each element, the number of those three orders in which it still has an unplaced predecessor.
+    let mut blockers: Vec<u8> =
+        elements.iter().map(|element| 2 + u8::from(element.drained_after.is_some())).collect();
+    let mut next_in_drain = vec![None; elements.len()];
+    for index in &dequeued {
+        if let Some(before) = elements[*index].drained_after {
+            next_in_drain[before] = Some(*index);
         }
     }
-    let mut placed = vec![false; passages.len()];
+    let mut placed = vec![false; elements.len()];
     let mut ready: Vec<usize> = Vec::new();
-    for _ in 0..taken.len() {
-        for (way, out) in ways.iter_mut().zip([false, true]) {
-            way.go_on(passages, out, &placed, |at| {
-                waits[at] -= 1;
-                if waits[at] == 0 {
-                    ready.push(at);
+    for _ in 0..dequeued.len() {
+        for order in &mut orders {
+            order.advance(&placed, |index| {
+                blockers[index] -= 1;
+                if blockers[index] == 0 {
+                    ready.push(index);
                 }
             });
         }
-        let Some(at) = ready.pop() else {
-            let stuck = ways.iter().filter_map(|way| way.ends.get(way.ended)).copied();
-            let stuck = stuck.flat_map(|at| core::iter::once(at).chain(passages[at].after));
-            return Some(stuck.flat_map(|at| passages[at].calls()).collect());
+        let Some(index) = ready.pop() else {
+            let stuck = orders.iter().filter_map(|order| order.by_end.get(order.next_end)).copied();
+            let stuck = stuck.flat_map(|index| core::iter::once(index).chain(elements[index].drained_after));
+            return Some(stuck.flat_map(|index| elements[index].calls()).collect());
         };
-        placed[at] = true;
-        if let Some(next) = follower[at] {
-            waits[next] -= 1;
-            if waits[next] == 0 {
+        placed[index] = true;
+        if let Some(next) = next_in_drain[index] {
+            blockers[next] -= 1;
+            if blockers[next] == 0 {
                 ready.push(next);
             }
         }
@@ -282,28 +335,43 @@ fn tangled(passages: &[Passage]) -> Option<Vec<usize>> {
     None
 }
 
-/// The elements on their way in, or out: whoever begins after another one's end comes after it.
-struct Way {
-    begins: Vec<usize>,
-    ends: Vec<usize>,
-    begun: usize,
-    ended: usize,
+/// The real-time order of the elements' enqueues, or of their dequeues.
+struct IntervalOrder<'a> {
+    elements: &'a [Element],
+    /// Returns the beginning and the end of an element's interval.
+    interval: fn(&Element) -> (u32, u32),
+    by_begin: Vec<usize>,
+    by_end: Vec<usize>,
+    next_begin: usize,
+    next_end: usize,
 }
 
-impl Way {
-    /// Tells of all whose turn may come now: those that began before the first end that is left.
-    fn go_on(&mut self, passages: &[Passage], out: bool, placed: &[bool], mut tell: impl FnMut(usize)) {
-        let window = |at: usize| {
-            let Passage { in_from, in_to, out_from, out_to, .. } = passages[at];
-            if out { (out_from, out_to) } else { (in_from, in_to) }
+impl<'a> IntervalOrder<'a> {
+    fn new(elements: &'a [Element], indexes: &[usize], interval: fn(&Element) -> (u32, u32)) -> Self {
+        let sorted_by = |key: &dyn Fn(&Element) -> u32| {
+            let mut sorted = indexes.to_vec();
+            sorted.sort_by_key(|index| key(&elements[*index]));
+            sorted
         };
-        while self.ends.get(self.ended).is_some_and(|at| placed[*at]) {
-            self.ended += 1;
+        let by_begin = sorted_by(&|element| interval(element).0);
+        let by_end = sorted_by(&|element| interval(element).1);
+        Self { elements, interval, by_begin, by_end, next_begin: 0, next_end: 0 }
+    }
+
+    /// Reports each element that has just lost its last unplaced predecessor: its interval begins no later
+    /// than the earliest end among the unplaced elements.
+    fn advance(&mut self, placed: &[bool], mut on_unblocked: impl FnMut(usize)) {
+        let interval = |index: usize| (self.interval)(&self.elements[index]);
+        while self.by_end.get(self.next_end).is_some_and(|index| placed[*index]) {
+            self.next_end += 1;
         }
-        let Some(first) = self.ends.get(self.ended).map(|at| window(*at).1) else { return };
-        while let Some(at) = self.begins.get(self.begun).filter(|at| window(**at).0 <= first) {
-            tell(*at);
-            self.begun += 1;
+        let Some(&earliest) = self.by_end.get(self.next_end) else { return };
+        let (_, earliest_end) = interval(earliest);
+        while let Some(&index) = self.by_begin.get(self.next_begin)
+            && interval(index).0 <= earliest_end
+        {
+            on_unblocked(index);
+            self.next_begin += 1;
         }
     }
 }

@@ -1,50 +1,71 @@
-//! Which of several equal elements came out when: so that each was in the queue for as short a time as possible.
+//! Matches the enqueues and dequeues of an element that occurs several times.
+//!
+//! The matching is greedy and keeps each copy in the queue for as short a time as possible.
 
 use std::collections::{BTreeSet, VecDeque};
 
-use super::super::{Known, OPEN};
+use super::super::{OPEN, PrefixCall};
 use super::Action;
 
-/// Pairs operations that put equal elements in with those that took them out. What is left over was not taken, or never went
-/// in. Nothing if it does not come out.
-pub(super) fn pairs(
-    calls: &[Known<Action>],
-    puts: &[usize],
-    takes: &[usize],
+/// The invocation or completion of a call.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Event {
+    position: u32,
+    is_dequeue: bool,
+    call: usize,
+}
+
+/// Returns `(enqueue, dequeue)` pairs of call indexes. The dequeue is `None` for a copy that stays in the
+/// queue. Returns `None` if some dequeue has no match.
+pub(super) fn match_operations(
+    calls: &[PrefixCall<Action>],
+    enqueues: &[usize],
+    dequeues: &[usize],
 ) -> Option<Vec<(usize, Option<usize>)>> {
-    let mut events: Vec<(u32, bool, usize)> = Vec::new();
-    for (those, out) in [(puts, false), (takes, true)] {
-        for call in those {
-            events.push((calls[*call].begin, out, *call));
-            events.extend((calls[*call].end != OPEN).then_some((calls[*call].end, out, *call)));
+    let mut events = Vec::new();
+    for (group, is_dequeue) in [(enqueues, false), (dequeues, true)] {
+        for &call in group {
+            let PrefixCall { begin, end, .. } = calls[call];
+            events.push(Event { position: begin, is_dequeue, call });
+            if end != OPEN {
+                events.push(Event { position: end, is_dequeue, call });
+            }
         }
     }
     events.sort_unstable();
-    let mut pairs = Vec::with_capacity(puts.len());
-    // Elements that are certainly there, by age; those that may have gone in, by the end of that; those that may never have.
-    let (mut there, mut coming, mut doubtful) = (VecDeque::new(), BTreeSet::new(), Vec::new());
-    // Who takes one, by when they must have it.
-    let mut waiting = BTreeSet::new();
-    for (position, out, call) in events {
-        let Known { begin, end, .. } = calls[call];
-        match (out, position == begin) {
-            (false, true) if end == OPEN => doubtful.push(call),
-            (false, true) => drop(coming.insert((end, call))),
-            (false, false) if coming.remove(&(end, call)) => match waiting.pop_first() {
-                Some((_, took)) => pairs.push((call, Some(took))),
-                None => there.push_back(call),
+    let mut pairs = Vec::with_capacity(enqueues.len());
+    // Unmatched enqueues that have completed, oldest first.
+    let mut in_queue = VecDeque::new();
+    // Unmatched enqueues that are in flight, by completion.
+    let mut open_enqueues = BTreeSet::new();
+    // Unmatched enqueues that never complete.
+    let mut pending_enqueues = Vec::new();
+    // Unmatched dequeues that are in flight, by completion.
+    let mut open_dequeues = BTreeSet::new();
+    for Event { position, is_dequeue, call } in events {
+        let PrefixCall { begin, end, .. } = calls[call];
+        let is_invocation = position == begin;
+        match (is_dequeue, is_invocation) {
+            (false, true) if end == OPEN => pending_enqueues.push(call),
+            (false, true) => drop(open_enqueues.insert((end, call))),
+            (false, false) if open_enqueues.remove(&(end, call)) => match open_dequeues.pop_first() {
+                Some((_, dequeue)) => pairs.push((call, Some(dequeue))),
+                None => in_queue.push_back(call),
             },
-            (true, true) => match there.pop_front() {
-                Some(put) => pairs.push((put, Some(call))),
-                None => drop(waiting.insert((end, call))),
+            (true, true) => match in_queue.pop_front() {
+                Some(enqueue) => pairs.push((enqueue, Some(call))),
+                None => drop(open_dequeues.insert((end, call))),
             },
-            (true, false) if waiting.remove(&(end, call)) => {
-                let put = coming.pop_first().map(|(_, put)| put).or_else(|| doubtful.pop())?;
-                pairs.push((put, Some(call)));
+            (true, false) if open_dequeues.remove(&(end, call)) => {
+                let enqueue = open_enqueues
+                    .pop_first()
+                    .map(|(_, enqueue)| enqueue)
+                    .or_else(|| pending_enqueues.pop())?;
+                pairs.push((enqueue, Some(call)));
             }
             _ => {}
         }
     }
-    pairs.extend(there.into_iter().map(|put| (put, None)));
+    pairs.extend(in_queue.into_iter().map(|enqueue| (enqueue, None)));
     Some(pairs)
 }

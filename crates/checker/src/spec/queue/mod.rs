@@ -1,41 +1,41 @@
-//! A queue, first in, first out; or one that gives its elements out in any order.
+//! A FIFO queue, or an unordered queue that may return its elements in any order.
 //!
-//! Where all elements are different, no search is needed ([`passages`]). Where some come several times, one way of telling them
-//! apart is tried ([`equal`]): if that explains everything, it is explained.
+//! If all elements are distinct, `direct` decides linearizability without a search. If an element repeats,
+//! `duplicates` guesses which enqueue belongs to which dequeue. If that guess fails, the search decides.
 
-mod equal;
-mod passages;
+mod direct;
+mod duplicates;
 
-use super::{Direct, Known, OPEN, Part, Specification};
+use super::{DirectVerdict, OPEN, PrefixCall, RemovalGroup, Specification};
 
-/// A queue.
+/// The specification of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Queue {
-    /// Whether elements come out in the order in which they went in.
+    /// Whether elements are dequeued in FIFO order.
     pub ordered: bool,
 }
 
-/// What is done with a queue. Elements are numbers that the caller gives out.
+/// An operation on a queue. Elements are IDs that the caller assigns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// Puts an element in.
+    /// Enqueues this element.
     Enqueue(u32),
-    /// Takes one out.
+    /// A dequeue that returned this element.
     Took(u32),
-    /// Finds nothing.
+    /// A dequeue that found the queue empty.
     Empty,
-    /// A dequeue that was not answered: it may have taken any element.
+    /// A pending dequeue, which may have removed an element.
     Take,
-    /// One element of a drain, which is dequeue after dequeue until there is nothing.
+    /// One element returned by a drain. A drain dequeues repeatedly until the queue is empty.
     Drained(u32),
-    /// The end of a drain: there was nothing any more.
+    /// The last step of a drain, which found the queue empty.
     Exhausted,
-    /// A drain that was not answered: it may have taken any number of elements.
+    /// A pending drain, which may have removed any number of elements.
     Drain,
 }
 
 impl Action {
-    /// The element that goes in or out.
+    /// The element that is enqueued or dequeued, if it is known.
     #[must_use]
     pub fn element(self) -> Option<u32> {
         match self {
@@ -47,7 +47,7 @@ impl Action {
 
 impl Specification for Queue {
     type Action = Action;
-    /// The elements in their order, or sorted where there is none.
+    /// The elements from front to back, or sorted if the queue is unordered.
     type State = Vec<u32>;
 
     fn initial(&self) -> Vec<u32> {
@@ -55,31 +55,32 @@ impl Specification for Queue {
     }
 
     fn apply(&self, state: &Vec<u32>, action: &Action, next: &mut Vec<Vec<u32>>) {
-        let without = |place: usize| {
+        let without = |index: usize| {
             let mut rest = state.clone();
-            rest.remove(place);
+            rest.remove(index);
             rest
         };
         match action {
             Action::Enqueue(element) => {
-                let place = if self.ordered { state.len() } else { state.partition_point(|it| it < element) };
-                let mut more = state.clone();
-                more.insert(place, *element);
-                next.push(more);
+                let index =
+                    if self.ordered { state.len() } else { state.partition_point(|other| other < element) };
+                let mut enqueued = state.clone();
+                enqueued.insert(index, *element);
+                next.push(enqueued);
             }
             Action::Took(element) | Action::Drained(element) => {
-                let place = if self.ordered {
+                let index = if self.ordered {
                     (state.first() == Some(element)).then_some(0)
                 } else {
                     state.binary_search(element).ok()
                 };
-                next.extend(place.map(without));
+                next.extend(index.map(without));
             }
             Action::Empty | Action::Exhausted => next.extend(state.is_empty().then(Vec::new)),
             Action::Take | Action::Drain => {
                 let last = if self.ordered { state.len().min(1) } else { state.len() };
-                let fresh = |place: &usize| *place == 0 || state[place - 1] != state[*place];
-                next.extend((0..last).filter(fresh).map(without));
+                let is_distinct = |index: &usize| *index == 0 || state[index - 1] != state[*index];
+                next.extend((0..last).filter(is_distinct).map(without));
             }
         }
     }
@@ -101,30 +102,30 @@ impl Specification for Queue {
         *action == Action::Drain
     }
 
-    fn prune(&self, calls: &mut Vec<Known<Action>>) {
-        // What nobody took is only in the way.
-        let took = |call: &Known<Action>| match call.action {
+    fn prune(&self, calls: &mut Vec<PrefixCall<Action>>) {
+        // A pending enqueue whose element is never dequeued can be assumed not to have happened.
+        let dequeued_element = |call: &PrefixCall<Action>| match call.action {
             Action::Took(element) | Action::Drained(element) => Some(element),
             _ => None,
         };
-        let mut taken: Vec<u32> = calls.iter().filter_map(took).collect();
-        taken.sort_unstable();
+        let mut dequeued: Vec<u32> = calls.iter().filter_map(dequeued_element).collect();
+        dequeued.sort_unstable();
         calls.retain(|call| match call.action {
-            Action::Enqueue(element) => call.end != OPEN || taken.binary_search(&element).is_ok(),
+            Action::Enqueue(element) => call.end != OPEN || dequeued.binary_search(&element).is_ok(),
             _ => true,
         });
     }
 
-    fn direct(&self, calls: &[Known<Action>]) -> Direct {
-        passages::check(self.ordered, calls)
+    fn direct(&self, calls: &[PrefixCall<Action>]) -> DirectVerdict {
+        direct::check(self.ordered, calls)
     }
 
-    fn parts(&self, calls: &[Known<Action>]) -> Vec<Part> {
-        let part = |call: &Known<Action>| match call.action.element() {
-            Some(element) => Part::Of(u64::from(element)),
-            None if self.observes(&call.action) => Part::Alone,
-            None => Part::Helps,
+    fn parts(&self, calls: &[PrefixCall<Action>]) -> Vec<RemovalGroup> {
+        let group_of = |call: &PrefixCall<Action>| match call.action.element() {
+            Some(element) => RemovalGroup::Of(u64::from(element)),
+            None if self.observes(&call.action) => RemovalGroup::Alone,
+            None => RemovalGroup::Helps,
         };
-        calls.iter().map(part).collect()
+        calls.iter().map(group_of).collect()
     }
 }
