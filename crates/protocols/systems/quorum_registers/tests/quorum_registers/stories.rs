@@ -35,7 +35,7 @@ fn latencies_are_those_of_the_paper() {
                 "{param} = {needed}: {:.3} ms, published {published}, {} operations",
                 latency.p999, latency.count
             );
-            if (latency.p999 / published - 1.0).abs() > quick_or_soak(0.05, 0.03) {
+            if (latency.p999 / published - 1.0).abs() > 0.03 {
                 wrong.push((param, needed, latency.p999, published));
             }
         }
