@@ -1,15 +1,29 @@
-//! From bytes to text in UTF-8, as they come: gzip is unpacked, UTF-16 decoded, the mark of an encoding dropped.
+//! Turns the bytes of a text file into a stream of UTF-8.
+//!
+//! [`decode`] decompresses gzip, converts UTF-16, drops a byte order mark (BOM) and handles files whose lines end
+//! in a bare carriage return. Nothing here is specific to histories: the `netsplit` command reads scenarios and
+//! sweep results the same way.
 
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::bufread::MultiGzDecoder;
 
-/// Bytes that are read at once, and that are looked at first: a log says much before the first operation.
-const BUFFER: usize = 1 << 16;
+use crate::Error;
 
-/// What other programs' files begin with, and what to do with such a file.
-const OTHERS: [(&[u8], &str); 7] = [
+const BUFFER_BYTES: usize = 1 << 16;
+
+/// The length of the preview that is used to detect a history's format. It is large because Jepsen's log can have
+/// many other lines before the first operation.
+const PREVIEW_BYTES: u64 = 1 << 16;
+
+/// Enough bytes to recognize a file by its magic number.
+const MAGIC_BYTES: u64 = 8;
+
+const GZIP_MAGIC: &[u8] = b"\x1f\x8b";
+
+/// The magic numbers of unsupported file types, each with a description for the error message.
+const UNSUPPORTED_FILE_TYPES: [(&[u8], &str); 7] = [
     (b"PK\x03\x04", "a zip archive: unpack it first"),
     (b"BZh", "packed with bzip2: unpack it first"),
     (b"\xfd7zXZ", "packed with xz: unpack it first"),
@@ -19,65 +33,99 @@ const OTHERS: [(&[u8], &str); 7] = [
     (b"\0\0\xfe\xff", "text in UTF-32: UTF-8 and UTF-16 are read"),
 ];
 
-/// How a text begins, and all of it.
-pub(crate) type Text = (String, Box<dyn BufRead>);
+type Reader<'a> = Box<dyn BufRead + 'a>;
 
-/// The text of these bytes, however they are packed and encoded; why not, otherwise.
-pub(crate) fn text(bytes: impl Read + 'static) -> Result<Text, String> {
-    let (mut head, mut input) = peek(Box::new(BufReader::with_capacity(BUFFER, bytes)), 8)?;
-    if head.starts_with(b"\x1f\x8b") {
-        let unpacked = BufReader::with_capacity(BUFFER, MultiGzDecoder::new(input));
-        (head, input) = peek(Box::new(unpacked), 8)?;
+/// The output of [`decode`].
+pub struct DecodedText<'a> {
+    /// A copy of the first [`PREVIEW_BYTES`] of the text.
+    pub(crate) preview: String,
+    reader: Reader<'a>,
+}
+
+impl<'a> DecodedText<'a> {
+    /// Returns a reader for the whole text. Input that was not UTF-16 is passed through without validation, so
+    /// the reader can yield invalid UTF-8.
+    #[must_use]
+    pub fn into_reader(self) -> impl BufRead + 'a {
+        self.reader
     }
-    if let Some((_, what)) = OTHERS.iter().find(|(mark, _)| head.starts_with(mark)) {
-        return Err(format!("this is {what}"));
+}
+
+/// Detects the compression and encoding of `input` and decodes it as it is read.
+///
+/// # Errors
+///
+/// Fails if the start of the input cannot be read, or if it is a known but unsupported file type such as a zip
+/// archive.
+pub fn decode<'a>(input: impl Read + 'a) -> Result<DecodedText<'a>, Error> {
+    let (mut magic, mut reader) = peek(input, MAGIC_BYTES)?;
+    if magic.starts_with(GZIP_MAGIC) {
+        (magic, reader) = peek(MultiGzDecoder::new(reader), MAGIC_BYTES)?;
     }
-    // Without a mark, UTF-16 shows itself by the zeros of its first characters, which are brackets, digits or spaces.
-    let encoding = match head[..] {
-        [a, 0, b, 0, ..] if a != 0 && b != 0 => Some(encoding_rs::UTF_16LE),
-        [0, a, 0, b, ..] if a != 0 && b != 0 => Some(encoding_rs::UTF_16BE),
-        _ => None,
-    };
-    let decoded = DecodeReaderBytesBuilder::new()
-        .encoding(encoding)
+    if let Some((_, file_type)) = UNSUPPORTED_FILE_TYPES.iter().find(|(prefix, _)| magic.starts_with(prefix))
+    {
+        return Err(Error::new(format!("this is {file_type}")));
+    }
+
+    let decoder = DecodeReaderBytesBuilder::new()
+        .encoding(detect_utf16_without_bom(&magic))
         .bom_override(true)
         .strip_bom(true)
         .utf8_passthru(true)
-        .build(input);
-    (head, input) = peek(Box::new(BufReader::with_capacity(BUFFER, decoded)), BUFFER as u64)?;
-    let mut begin = String::from_utf8_lossy(&head).into_owned();
-    if begin.trim_end().contains('\r') && !begin.contains('\n') {
-        begin = begin.replace('\r', "\n");
-        input = Box::new(BufReader::with_capacity(BUFFER, Returns(input)));
+        .build(reader);
+    let (preview, mut reader) = peek(decoder, PREVIEW_BYTES)?;
+
+    let mut preview = String::from_utf8_lossy(&preview).into_owned();
+    let lines_end_in_cr = preview.trim_end().contains('\r') && !preview.contains('\n');
+    if lines_end_in_cr {
+        preview = preview.replace('\r', "\n");
+        reader = Box::new(BufReader::with_capacity(BUFFER_BYTES, CrToLf(reader)));
     }
-    Ok((begin, input))
+    Ok(DecodedText { preview, reader })
 }
 
-/// A text whose lines end with carriage returns alone, with line feeds in their place.
-struct Returns(Box<dyn BufRead>);
-
-impl Read for Returns {
-    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
-        let count = self.0.read(into)?;
-        into[..count].iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
-        Ok(count)
-    }
-}
-
-/// The first bytes, at most so many, and an input that still has them.
-fn peek(mut input: Box<dyn BufRead>, most: u64) -> Result<(Vec<u8>, Box<dyn BufRead>), String> {
-    let mut head = Vec::new();
-    (&mut input).take(most).read_to_end(&mut head).map_err(|error| trouble(&error))?;
-    Ok((head.clone(), Box::new(Cursor::new(head).chain(input))))
-}
-
-/// Why nothing more can be read.
-pub(crate) fn trouble(error: &io::Error) -> String {
+/// Describes an error from the reader of a [`DecodedText`] for the user. Truncated or corrupt gzip data gets its
+/// own message.
+#[must_use]
+pub fn describe_read_error(error: &io::Error) -> String {
     match error.kind() {
         io::ErrorKind::UnexpectedEof => "the packed data ends too early (cut short?)".to_owned(),
         io::ErrorKind::InvalidInput | io::ErrorKind::InvalidData => {
             format!("the packed data is broken: {error}")
         }
         _ => error.to_string(),
+    }
+}
+
+/// Recognizes UTF-16 by its zero bytes. This works because the input starts with ASCII, such as a bracket.
+fn detect_utf16_without_bom(first_bytes: &[u8]) -> Option<&'static encoding_rs::Encoding> {
+    match first_bytes {
+        [1..=255, 0, 1..=255, 0, ..] => Some(encoding_rs::UTF_16LE),
+        [0, 1..=255, 0, 1..=255, ..] => Some(encoding_rs::UTF_16BE),
+        _ => None,
+    }
+}
+
+/// Returns the first `max_bytes` of `input`, and a buffered reader that still yields all of `input`.
+fn peek<'a>(input: impl Read + 'a, max_bytes: u64) -> Result<(Vec<u8>, Reader<'a>), Error> {
+    let mut reader = BufReader::with_capacity(BUFFER_BYTES, input);
+    let mut prefix = Vec::new();
+    let result = reader.by_ref().take(max_bytes).read_to_end(&mut prefix);
+    result.map_err(|error| Error::new(describe_read_error(&error)))?;
+    Ok((prefix.clone(), Box::new(Cursor::new(prefix).chain(reader))))
+}
+
+/// A reader that replaces carriage returns with line feeds.
+struct CrToLf<R>(R);
+
+impl<R: Read> Read for CrToLf<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let count = self.0.read(buffer)?;
+        for byte in &mut buffer[..count] {
+            if *byte == b'\r' {
+                *byte = b'\n';
+            }
+        }
+        Ok(count)
     }
 }

@@ -1,81 +1,209 @@
-//! The verdict on a bank, in words, as JSON and as a page.
+//! Renders the result of a bank check as text, JSON and HTML.
 
 use std::fmt::Write as _;
 
 use netsplit_checker::bank::Wrong;
-use serde_json::json;
+use serde_json::{Map, Value, json};
 
-use super::super::Tells;
-use super::super::hints::{self, Hint};
-use super::super::picture::{escape, frame};
-use super::amount::shown;
-use super::{Bad, Books};
+use super::amount::format_amount;
+use super::collector::{BankCollector, Counts, InvalidRead, Snapshot, Transfer};
+use crate::Model;
+use crate::hints::{Hint, write_hints};
+use crate::html::{escape, page};
+use crate::record::{Clients, Symbols};
+use crate::report::{ModelReport, Verdict};
 
-/// The verdict on a bank.
-pub(in super::super) struct Report<'a> {
-    of: &'a Books,
-    lines: u64,
+/// The content of a table cell that has no value.
+const EMPTY_CELL: &str = "–";
+
+/// The report of the `bank` model.
+pub(super) struct BankReport {
+    clients: Clients,
+    symbols: Symbols,
+    counts: Counts,
+    expected_total: Option<i128>,
+    invalid_reads: Vec<InvalidRead>,
+    line_count: u64,
     hints: Vec<Hint>,
 }
 
-impl<'a> Report<'a> {
-    /// Of a history of so many lines.
-    pub(in super::super) fn new(of: &'a Books, lines: u64) -> Self {
-        let mut hints: Vec<Hint> = hints::times(&of.clients.times).into_iter().collect();
-        if of.reads == 0 {
-            hints.push(hints::nothing_seen());
+impl BankReport {
+    pub(super) fn new(collector: BankCollector, line_count: u64) -> Self {
+        let BankCollector { clients, symbols, checker, counts, invalid_reads, .. } = collector;
+        let mut hints = Vec::from_iter(Hint::time_goes_back(&clients.time_order));
+        if counts.successful_reads == 0 {
+            hints.push(Hint::nothing_observed());
         }
-        Self { of, lines, hints }
+        Self { clients, symbols, counts, expected_total: checker.total(), invalid_reads, line_count, hints }
     }
 
+    /// The one-line summary.
     fn title(&self) -> String {
-        let Books { reads, wrong, accounts, bank, .. } = self.of;
-        let total = bank.total().map_or_else(String::new, |total| format!(", {} together", shown(total)));
-        let about = format!("{reads} reads of {accounts} accounts{total}");
-        if *wrong == 0 {
-            format!("balanced: {about}")
+        let Counts { successful_reads, invalid_reads, accounts, .. } = self.counts;
+        let total = self
+            .expected_total
+            .map_or_else(String::new, |total| format!(", {} together", format_amount(total)));
+        let size = format!("{successful_reads} reads of {accounts} accounts{total}");
+        if invalid_reads == 0 {
+            format!("balanced: {size}")
         } else {
-            format!("not balanced: {wrong} reads are wrong; {about}")
+            format!("not balanced: {invalid_reads} reads are wrong; {size}")
         }
     }
 
-    fn account(&self, account: u32) -> String {
-        self.of.words.plain(account)
-    }
-
-    /// What is wrong with a read.
-    fn sentence(&self, bad: &Bad) -> String {
-        let accounts =
-            |all: &[u32]| all.iter().map(|account| self.account(*account)).collect::<Vec<_>>().join(", ");
-        match &bad.wrong {
-            Wrong::Accounts(all) => {
-                format!("it has accounts that the first read did not have: {}", accounts(all))
+    /// Explains what is wrong with a read.
+    fn explain(&self, read: &InvalidRead) -> String {
+        let list = |accounts: &[u32]| {
+            accounts.iter().map(|&account| self.symbols.display(account)).collect::<Vec<_>>().join(", ")
+        };
+        match &read.violation {
+            Wrong::Accounts(accounts) => {
+                format!("it has accounts that the first read did not have: {}", list(accounts))
             }
-            Wrong::Missing(all) => format!("there is no balance of {}", accounts(all)),
-            Wrong::Negative(all) => format!("below zero: {} (--allow-negative allows that)", accounts(all)),
-            Wrong::Total(sum) => {
-                let total = self.of.bank.total().unwrap_or(0);
-                let (off, more) = ((sum - total).abs(), if *sum > total { "more" } else { "less" });
-                let half = bad.half.map_or_else(String::new, |half| {
-                    let (from, to) = (self.account(half.from), self.account(half.to));
-                    let (line, amount) = (half.line, shown(half.amount));
-                    format!("; as if one half had been seen of the transfer of {amount} from {from} to {to} (line {line})")
-                });
-                format!("together {}, {} {more} than {}{half}", shown(*sum), shown(off), shown(total))
+            Wrong::Missing(accounts) => format!("there is no balance of {}", list(accounts)),
+            Wrong::Negative(accounts) => {
+                format!("below zero: {} (--allow-negative allows that)", list(accounts))
             }
+            Wrong::Total(observed_total) => self.explain_wrong_total(*observed_total, read.suspect_transfer),
         }
     }
 
-    fn process(&self, bad: &Bad) -> String {
-        bad.process.map_or_else(String::new, |process| {
-            format!(" (process {})", self.of.clients.processes.name(process))
+    fn explain_wrong_total(&self, observed_total: i128, suspect_transfer: Option<Transfer>) -> String {
+        let expected_total = self.expected_total.unwrap_or(0);
+        let mut text = format!(
+            "together {}, {} {} than {}",
+            format_amount(observed_total),
+            format_amount((observed_total - expected_total).abs()),
+            if observed_total > expected_total { "more" } else { "less" },
+            format_amount(expected_total)
+        );
+        if let Some(transfer) = suspect_transfer {
+            let _ = write!(
+                text,
+                "; as if one half had been seen of the transfer of {} from {} to {} (line {})",
+                format_amount(transfer.amount),
+                self.symbols.display(transfer.from),
+                self.symbols.display(transfer.to),
+                transfer.line
+            );
+        }
+        text
+    }
+
+    /// Returns a suffix such as ` (process 3)`, which is empty if the read has no process.
+    fn process_suffix(&self, read: &InvalidRead) -> String {
+        read.process
+            .map_or_else(String::new, |process| format!(" (process {})", self.clients.names.name(process)))
+    }
+
+    fn balances_text(&self, snapshot: &Snapshot) -> String {
+        let entries = snapshot.balances.iter().map(|&(account, balance)| {
+            let balance = balance.map_or_else(|| "null".to_owned(), format_amount);
+            format!("{} {balance}", self.symbols.display(account))
+        });
+        entries.collect::<Vec<_>>().join(", ")
+    }
+
+    fn read_json(&self, read: &InvalidRead) -> Value {
+        let mut balances = Map::new();
+        for &(account, balance) in &read.snapshot.balances {
+            balances.insert(self.symbols.display(account), balance.map_or(Value::Null, amount_json));
+        }
+        json!({
+            "line": read.snapshot.line,
+            "process": read.process.map(|process| self.clients.names.to_json(process)),
+            "kind": violation_id(&read.violation),
+            "balances": balances,
+            "sentence": self.explain(read),
         })
+    }
+
+    /// Writes a table that compares an invalid read with the last valid one, and highlights the differences.
+    fn write_read_html(&self, read: &InvalidRead, out: &mut String) {
+        let line = read.snapshot.line;
+        let last_valid = read.last_valid.as_ref();
+        let cell = |amount: Option<i128>| amount.map_or_else(|| EMPTY_CELL.to_owned(), format_amount);
+        let _ = writeln!(
+            out,
+            "<h2>Line {line}{}</h2>\n<p>{}</p>\n<table><tr><th>Account<th>Before, in line {}<th>In line {line}</tr>",
+            escape(&self.process_suffix(read)),
+            escape(&self.explain(read)),
+            last_valid.map_or_else(|| EMPTY_CELL.to_owned(), |snapshot| snapshot.line.to_string())
+        );
+        for &(account, balance) in &read.snapshot.balances {
+            let previous_balance = last_valid.and_then(|snapshot| balance_of(snapshot, account));
+            let class = if previous_balance == balance { "" } else { " class=\"last\"" };
+            let _ = writeln!(
+                out,
+                "<tr><td>{}<td>{}<td{class}>{}</tr>",
+                escape(&self.symbols.display(account)),
+                cell(previous_balance),
+                cell(balance)
+            );
+        }
+        let _ = writeln!(
+            out,
+            "<tr><th>Together<th>{}<th>{}</tr></table>",
+            cell(last_valid.map(total_of)),
+            format_amount(total_of(&read.snapshot))
+        );
     }
 }
 
-/// Elle's and Jepsen's name for what is wrong.
-fn kind(wrong: &Wrong) -> &'static str {
-    match wrong {
+impl ModelReport for BankReport {
+    fn verdict(&self) -> Verdict {
+        if self.counts.invalid_reads > 0 { Verdict::Violated } else { Verdict::Holds }
+    }
+
+    fn to_text(&self) -> String {
+        let mut out = self.title() + "\n";
+        self.clients.write_skipped_note(&mut out);
+        write_hints(&self.hints, &mut out);
+        for read in &self.invalid_reads {
+            let line = read.snapshot.line;
+            let _ = writeln!(out, "\nline {line}{}: {}", self.process_suffix(read), self.explain(read));
+            if let Some(last_valid) = &read.last_valid {
+                let _ =
+                    writeln!(out, "  line {} was right: {}", last_valid.line, self.balances_text(last_valid));
+            }
+            let _ = writeln!(out, "  line {line} is not: {}", self.balances_text(&read.snapshot));
+        }
+        let omitted = self.counts.invalid_reads - self.invalid_reads.len() as u64;
+        if omitted > 0 {
+            let _ = writeln!(out, "\n({omitted} more)");
+        }
+        out
+    }
+
+    fn to_json(&self) -> Value {
+        let Counts { invoked, ok, failed, unknown, .. } = self.counts;
+        json!({
+            "verdict": self.verdict().label("balanced"),
+            "model": Model::Bank.name(),
+            "lines": self.line_count,
+            "operations": { "invoked": invoked, "ok": ok, "failed": failed, "unknown": unknown },
+            "records_skipped": self.clients.skipped_records,
+            "reads": self.counts.successful_reads,
+            "accounts": self.counts.accounts,
+            "total": self.expected_total.map(amount_json),
+            "reads_violated": self.counts.invalid_reads,
+            "violations": self.invalid_reads.iter().map(|read| self.read_json(read)).collect::<Value>(),
+            "hints": self.hints.iter().map(Hint::to_json).collect::<Value>(),
+        })
+    }
+
+    fn to_html(&self, history_name: &str) -> String {
+        let mut body = String::new();
+        for read in &self.invalid_reads {
+            self.write_read_html(read, &mut body);
+        }
+        page(&self.title(), history_name, &self.hints, &body)
+    }
+}
+
+/// The name that Jepsen and Elle use for this kind of violation.
+fn violation_id(violation: &Wrong) -> &'static str {
+    match violation {
         Wrong::Accounts(_) => "unexpected-key",
         Wrong::Missing(_) => "nil-balance",
         Wrong::Total(_) => "wrong-total",
@@ -83,107 +211,14 @@ fn kind(wrong: &Wrong) -> &'static str {
     }
 }
 
-impl Tells for Report<'_> {
-    fn verdict(&self) -> &str {
-        if self.of.wrong > 0 { "violated" } else { "balanced" }
-    }
+fn amount_json(amount: i128) -> Value {
+    serde_json::from_str(&format_amount(amount)).unwrap_or(Value::Null)
+}
 
-    fn words(&self) -> String {
-        let mut out = self.title() + "\n";
-        if self.of.clients.skipped > 0 {
-            let _ =
-                writeln!(out, "  {} records are no client's and were passed over", self.of.clients.skipped);
-        }
-        for hint in &self.hints {
-            let _ = writeln!(out, "  hint: {}", hint.sentence);
-        }
-        for bad in &self.of.bad {
-            let _ = writeln!(out, "\nline {}{}: {}", bad.line, self.process(bad), self.sentence(bad));
-            let balance = |(account, balance): &(u32, Option<i128>)| {
-                format!("{} {}", self.account(*account), balance.map_or_else(|| "null".to_owned(), shown))
-            };
-            let all = |balances: &[_]| balances.iter().map(balance).collect::<Vec<_>>().join(", ");
-            if let Some((line, before)) = &bad.before {
-                let _ = writeln!(out, "  line {line} was right: {}", all(before));
-            }
-            let _ = writeln!(out, "  line {} is not: {}", bad.line, all(&bad.balances));
-        }
-        if self.of.wrong > self.of.bad.len() as u64 {
-            let _ = writeln!(out, "\n({} more)", self.of.wrong - self.of.bad.len() as u64);
-        }
-        out
-    }
+fn balance_of(snapshot: &Snapshot, account: u32) -> Option<i128> {
+    snapshot.balances.iter().find(|(other, _)| *other == account).and_then(|(_, balance)| *balance)
+}
 
-    fn json(&self) -> serde_json::Value {
-        let number = |amount: i128| serde_json::from_str(&shown(amount)).unwrap_or(serde_json::Value::Null);
-        let violation = |bad: &Bad| {
-            let balances: serde_json::Map<String, serde_json::Value> = bad
-                .balances
-                .iter()
-                .map(|(account, balance)| {
-                    (self.account(*account), balance.map_or(serde_json::Value::Null, number))
-                })
-                .collect();
-            json!({
-                "line": bad.line,
-                "process": bad.process.map(|process| self.of.clients.processes.json(process)),
-                "kind": kind(&bad.wrong),
-                "balances": balances,
-                "sentence": self.sentence(bad),
-            })
-        };
-        let [invoked, ok, failed, unknown] = self.of.counts;
-        json!({
-            "verdict": Tells::verdict(self),
-            "model": "bank",
-            "lines": self.lines,
-            "operations": {
-                "invoked": invoked.max(ok + failed + unknown), "ok": ok, "failed": failed, "unknown": unknown + self.of.open.len() as u64,
-            },
-            "records_skipped": self.of.clients.skipped,
-            "reads": self.of.reads,
-            "accounts": self.of.accounts,
-            "total": self.of.bank.total().map(number),
-            "reads_violated": self.of.wrong,
-            "violations": self.of.bad.iter().map(violation).collect::<Vec<_>>(),
-            "hints": self.hints.iter().map(Hint::json).collect::<Vec<_>>(),
-        })
-    }
-
-    fn page(&self, name: &str) -> String {
-        let mut out = String::new();
-        for bad in &self.of.bad {
-            let _ = writeln!(
-                out,
-                "<h2>Line {}{}</h2>\n<p>{}</p>\n<table><tr><th>Account<th>Before, in line {}<th>In line {}</tr>",
-                bad.line,
-                escape(&self.process(bad)),
-                escape(&self.sentence(bad)),
-                bad.before.as_ref().map_or_else(|| "–".to_owned(), |(line, _)| line.to_string()),
-                bad.line
-            );
-            for (account, balance) in &bad.balances {
-                let before = bad
-                    .before
-                    .iter()
-                    .flat_map(|(_, all)| all)
-                    .find(|(of, _)| of == account)
-                    .and_then(|(_, it)| *it);
-                let text = |balance: Option<i128>| balance.map_or_else(|| "–".to_owned(), shown);
-                let class = if before == *balance { "" } else { " class=\"last\"" };
-                let _ = writeln!(
-                    out,
-                    "<tr><td>{}<td>{}<td{class}>{}</tr>",
-                    escape(&self.account(*account)),
-                    text(before),
-                    text(*balance)
-                );
-            }
-            let sum =
-                |all: &[(u32, Option<i128>)]| shown(all.iter().filter_map(|(_, balance)| *balance).sum());
-            let before = bad.before.as_ref().map_or_else(|| "–".to_owned(), |(_, all)| sum(all));
-            let _ = writeln!(out, "<tr><th>Together<th>{before}<th>{}</tr></table>", sum(&bad.balances));
-        }
-        frame(&self.title(), name, &self.hints, &out)
-    }
+fn total_of(snapshot: &Snapshot) -> i128 {
+    snapshot.balances.iter().filter_map(|(_, balance)| *balance).sum()
 }

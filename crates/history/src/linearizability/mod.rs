@@ -1,269 +1,312 @@
-//! The verdict on each key of a history, in words and as JSON.
+//! The report of a linearizability check, which `registers` and `objects` both produce.
+//!
+//! A history is *linearizable* if each operation can be given a point in time between its invocation and its
+//! completion so that the resulting order is a valid sequential execution. Keys are independent, so each one is
+//! checked separately. Keys are stored as canonical text, or as `None` if the history has a single unnamed object.
+
+mod html;
 
 use std::fmt::Write as _;
 
 use serde_json::{Value, json};
 
-use super::hints::Hint;
-use super::judge::Counts;
-use super::process::{FIRST_NAMED, Processes};
-use super::{Tells, picture};
+use crate::Model;
+use crate::hints::{Hint, write_hints};
+use crate::record::{Clients, RecordType};
+use crate::report::{ModelReport, Verdict, json_or_string};
 
-/// Violations and undecided keys that are named one by one.
-const NAMED: usize = 1_000;
+/// The number of violated keys for which a witness is computed.
+pub(crate) const MAX_WITNESSES: usize = 10;
 
-/// The verdict.
-pub(super) struct Report<'a> {
-    pub model: &'static str,
-    pub counts: Counts,
-    pub processes: &'a Processes,
-    pub keys: usize,
-    pub steps: u64,
-    pub lines: u64,
-    /// What may lie behind the verdict.
+/// The number of violated keys, and of undecided keys, that the report lists.
+const MAX_LISTED_KEYS: usize = 1_000;
+
+/// The verdicts on all keys of a history.
+pub(crate) struct LinearizabilityReport {
+    pub model: Model,
+    pub counts: OperationCounts,
+    pub clients: Clients,
+    pub key_count: usize,
+    pub max_steps: u64,
+    pub line_count: u64,
     pub hints: Vec<Hint>,
-    /// Keys that are broken, by the line with which they became so.
-    pub violations: Vec<Violated>,
-    pub undecided: Vec<Undecided>,
+    /// Sorted by line.
+    pub violations: Vec<ViolatedKey>,
+    pub undecided: Vec<UndecidedKey>,
 }
 
-/// A key that nothing explains.
-pub(super) struct Violated {
-    /// As JSON; nothing where there is one object in all.
+/// The number of operations in a history, by outcome.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct OperationCounts {
+    pub invoked: u64,
+    pub ok: u64,
+    pub failed: u64,
+    pub unknown: u64,
+    /// Successful operations whose result reveals something about the state.
+    pub observations: u64,
+    /// Invocations by a process whose previous operation has an unknown outcome.
+    pub process_reuses: u64,
+}
+
+impl OperationCounts {
+    pub(crate) fn add_completion(&mut self, record_type: RecordType, observes_state: bool) {
+        match record_type {
+            RecordType::Ok => {
+                self.ok += 1;
+                self.observations += u64::from(observes_state);
+            }
+            RecordType::Fail => self.failed += 1,
+            RecordType::Info | RecordType::Invoke => self.unknown += 1,
+        }
+    }
+}
+
+/// A key whose operations are not linearizable.
+pub(crate) struct ViolatedKey {
     pub key: Option<String>,
-    /// Where it became so, and by whom.
+    /// The line of the completion that made the key's history non-linearizable.
     pub line: u64,
+    /// The process whose operation completed on that line.
     pub process: u64,
-    /// What they did.
-    pub words: String,
+    /// A description of that operation.
+    pub operation: String,
     pub witness: Option<Witness>,
 }
 
-/// The fewest operations that no order explains.
-pub(super) struct Witness {
-    pub operations: Vec<Shown>,
-    /// An order that explains all but the last, by their places.
-    pub explained: Vec<usize>,
-    /// What may have been there at the time of the last, as JSON.
-    pub possible: Vec<String>,
-    /// Whether every order was tried.
-    pub certain: bool,
-}
-
-/// A key of which nothing is known.
-pub(super) struct Undecided {
+/// A key for which the check gave up.
+pub(crate) struct UndecidedKey {
     pub key: Option<String>,
-    /// Why, for scripts and for people.
-    pub id: &'static str,
-    pub sentence: String,
+    /// A stable identifier for scripts.
+    pub reason: &'static str,
+    pub message: String,
 }
 
-/// What an operation did.
-pub(super) struct Did {
-    pub f: &'static str,
-    pub value: Value,
-    /// Whether a comparison held, if it did not.
-    pub result: Option<bool>,
-    pub words: String,
-    /// Only looks.
-    pub reads: bool,
+impl UndecidedKey {
+    pub(crate) fn out_of_steps(key: Option<String>, max_steps: u64) -> Self {
+        Self { key, reason: "budget", message: format!("{max_steps} steps did not do (--steps)") }
+    }
 }
 
-/// An operation of a witness.
-pub(super) struct Shown {
-    pub number: usize,
-    /// For the order of processes: its number, which comes before all names.
+/// A minimal set of operations that has no linearization. Reports number the operations from 1.
+pub(crate) struct Witness {
+    pub operations: Vec<WitnessOperation>,
+    /// A linearization of all operations except the last, as indices into `operations`.
+    pub valid_order: Vec<usize>,
+    /// The values that the key could have had when the last operation ran, as canonical text.
+    pub possible_values: Vec<String>,
+    /// Whether the witness was confirmed by trying every order.
+    pub brute_forced: bool,
+}
+
+impl Witness {
+    /// [`Self::valid_order`] as the numbers that reports use.
+    fn valid_order_numbers(&self) -> impl Iterator<Item = usize> {
+        self.valid_order.iter().map(|index| index + 1)
+    }
+
+    fn brute_force_note(&self) -> &'static str {
+        if self.brute_forced { " (every order was tried)" } else { "" }
+    }
+}
+
+/// One operation of a [`Witness`].
+pub(crate) struct WitnessOperation {
     pub process: u64,
-    /// What the history calls it.
-    pub name: String,
-    pub begin: u64,
-    pub end: Option<u64>,
-    /// What it did, in words.
-    pub words: String,
-    /// It stands for all that came before.
-    pub start: bool,
-    /// With its end nothing explains them any more.
-    pub last: bool,
-    /// Only looks.
-    pub reads: bool,
-    json: Value,
+    pub invocation_line: u64,
+    pub completion_line: Option<u64>,
+    pub description: Description,
+    /// Whether this is a read that stands in for all earlier operations by fixing the starting value.
+    pub is_start: bool,
+    /// Whether this operation's completion makes the witness non-linearizable.
+    pub is_last: bool,
 }
 
-impl Shown {
-    /// The operation of this place in a witness, which began and ended in these lines.
-    pub(super) fn new(
-        place: usize,
-        process: u64,
-        processes: &Processes,
-        (begin, end): (u64, Option<u64>),
-        did: Did,
-        (start, last): (bool, bool),
-    ) -> Self {
-        let mut json = json!({ "process": processes.json(process), "f": did.f, "value": did.value, "invoked": begin, "completed": end });
-        if let Some(result) = did.result {
-            json["result"] = json!(result);
-        }
-        for (name, is) in [("start", start), ("last", last)] {
-            if is {
-                json[name] = json!(true);
-            }
-        }
-        Self {
-            number: place + 1,
-            process: process.min(FIRST_NAMED),
-            name: processes.name(process),
-            begin,
-            end,
-            words: did.words,
-            start,
-            last,
-            reads: did.reads,
-            json,
-        }
+/// What an operation did, as reports show it.
+pub(crate) struct Description {
+    pub function: &'static str,
+    pub value: Value,
+    /// The operation as text, such as `read -> 5`.
+    pub text: String,
+    /// Whether the diagram draws the operation in the color for reads.
+    pub is_read: bool,
+    /// Whether this is a compare-and-set that completed but found a different value.
+    pub comparison_failed: bool,
+}
+
+impl Description {
+    pub(crate) fn write(function: &'static str, value: Value, text: String) -> Self {
+        Self { function, value, text, is_read: false, comparison_failed: false }
+    }
+
+    pub(crate) fn read(function: &'static str, value: Value, text: String) -> Self {
+        Self { function, value, text, is_read: true, comparison_failed: false }
     }
 }
 
-impl Report<'_> {
-    /// "linearizable", "violated" or "undecided".
-    fn verdict(&self) -> &'static str {
-        if !self.violations.is_empty() {
-            "violated"
-        } else if !self.undecided.is_empty() {
-            "undecided"
-        } else {
-            "linearizable"
-        }
-    }
-
-    /// The first line: what is the matter, and with how much.
-    pub(super) fn title(&self) -> String {
-        let count = self.keys;
-        let keys = match count {
-            1 => String::new(),
-            keys => format!(" on {keys} keys"),
-        };
-        let Counts { invoked, unknown, .. } = self.counts;
-        let about = format!("{invoked} operations{keys}, {unknown} of unknown outcome");
+impl LinearizabilityReport {
+    /// The one-line summary.
+    fn title(&self) -> String {
+        let key_count = self.key_count;
+        let on_keys = if key_count == 1 { String::new() } else { format!(" on {key_count} keys") };
+        let OperationCounts { invoked, unknown, .. } = self.counts;
+        let size = format!("{invoked} operations{on_keys}, {unknown} of unknown outcome");
         match self.verdict() {
-            "violated" => {
-                format!("not linearizable: {} of {count} keys; {about}", self.violations.len())
+            Verdict::Violated => {
+                format!("not linearizable: {} of {key_count} keys; {size}", self.violations.len())
             }
-            "undecided" => format!("undecided: {} of {count} keys; {about}", self.undecided.len()),
-            _ => format!("linearizable: {about}"),
+            Verdict::Undecided => format!("undecided: {} of {key_count} keys; {size}", self.undecided.len()),
+            Verdict::Holds => format!("linearizable: {size}"),
         }
     }
-}
 
-fn explain(witness: Option<&Witness>, out: &mut String) {
-    let Some(witness) = witness else {
-        out.push_str("  (what it contradicts is not kept, or --steps did not do to find it)\n");
-        return;
-    };
-    let what = if witness.operations.len() == 1 {
-        "this needs no other to be wrong"
-    } else {
-        "these contradict each other"
-    };
-    let _ = writeln!(out, "  {what}{}:", checked(witness.certain));
-    for shown in &witness.operations {
-        let end = shown.end.map_or_else(|| "no answer".to_owned(), |line| format!("answered in line {line}"));
-        let what = if shown.start {
-            format!("{} in line {}", shown.words, shown.end.unwrap_or(0))
+    fn write_witness(&self, witness: &Witness, out: &mut String) {
+        let heading = if witness.operations.len() == 1 {
+            "this needs no other to be wrong"
         } else {
-            format!("process {}, line {}: {}, {end}", shown.name, shown.begin, shown.words)
+            "these contradict each other"
         };
-        let mark = if shown.last { "  <-- from its end on, nothing explains them" } else { "" };
-        let _ = writeln!(out, "    ({}) {what}{mark}", shown.number);
+        let _ = writeln!(out, "  {heading}{}:", witness.brute_force_note());
+        for (number, operation) in (1..).zip(&witness.operations) {
+            let marker = if operation.is_last { "  <-- from its end on, nothing explains them" } else { "" };
+            let _ = writeln!(out, "    ({number}) {}{marker}", self.operation_text(operation));
+        }
+        let order: Vec<String> = witness.valid_order_numbers().map(|number| format!("({number})")).collect();
+        if !order.is_empty() {
+            let _ = writeln!(out, "  an order that explains all but the last: {}", order.join(" "));
+        }
+        if !witness.possible_values.is_empty() {
+            let values = witness.possible_values.join(", ");
+            let _ = writeln!(out, "  what was there at that time, in some order: {values}");
+        }
     }
-    let order: Vec<String> = witness.explained.iter().map(|place| format!("({})", place + 1)).collect();
-    if !order.is_empty() {
-        let _ = writeln!(out, "  an order that explains all but the last: {}", order.join(" "));
+
+    fn operation_text(&self, operation: &WitnessOperation) -> String {
+        let text = &operation.description.text;
+        if operation.is_start {
+            return format!("{text} in line {}", operation.completion_line.unwrap_or(0));
+        }
+        let completion = match operation.completion_line {
+            Some(line) => format!("answered in line {line}"),
+            None => "no answer".to_owned(),
+        };
+        let process = self.clients.names.name(operation.process);
+        format!("process {process}, line {}: {text}, {completion}", operation.invocation_line)
     }
-    if !witness.possible.is_empty() {
-        let _ =
-            writeln!(out, "  what was there at that time, in some order: {}", witness.possible.join(", "));
+
+    fn violation_json(&self, violation: &ViolatedKey) -> Value {
+        json!({
+            "key": violation.key.as_deref().map(json_or_string),
+            "line": violation.line,
+            "process": self.clients.names.to_json(violation.process),
+            "witness": violation.witness.as_ref().map(|witness| self.witness_json(witness)),
+        })
+    }
+
+    fn witness_json(&self, witness: &Witness) -> Value {
+        json!({
+            "operations": witness.operations.iter().map(|operation| self.operation_json(operation)).collect::<Value>(),
+            "explained": witness.valid_order_numbers().collect::<Value>(),
+            "possible": witness.possible_values.iter().map(|text| json_or_string(text)).collect::<Value>(),
+            "checked_by_brute_force": witness.brute_forced,
+        })
+    }
+
+    fn operation_json(&self, operation: &WitnessOperation) -> Value {
+        let mut json = json!({
+            "process": self.clients.names.to_json(operation.process),
+            "f": operation.description.function,
+            "value": operation.description.value,
+            "invoked": operation.invocation_line,
+            "completed": operation.completion_line,
+        });
+        if operation.description.comparison_failed {
+            json["result"] = json!(false);
+        }
+        if operation.is_start {
+            json["start"] = json!(true);
+        }
+        if operation.is_last {
+            json["last"] = json!(true);
+        }
+        json
     }
 }
 
-impl Tells for Report<'_> {
-    fn verdict(&self) -> &str {
-        Self::verdict(self)
+impl ModelReport for LinearizabilityReport {
+    fn verdict(&self) -> Verdict {
+        if !self.violations.is_empty() {
+            Verdict::Violated
+        } else if !self.undecided.is_empty() {
+            Verdict::Undecided
+        } else {
+            Verdict::Holds
+        }
     }
 
-    fn words(&self) -> String {
+    fn to_text(&self) -> String {
         let mut out = self.title() + "\n";
-        let Counts { reused, skipped, .. } = self.counts;
-        if reused > 0 {
+        let reuses = self.counts.process_reuses;
+        if reuses > 0 {
             let _ = writeln!(
                 out,
-                "  {reused} times a process went on after an operation of unknown outcome, which stays in doubt"
+                "  {reuses} times a process went on after an operation of unknown outcome, which stays in doubt"
             );
         }
-        if skipped > 0 {
-            let _ = writeln!(out, "  {skipped} records are no client's and were passed over");
+        self.clients.write_skipped_note(&mut out);
+        write_hints(&self.hints, &mut out);
+        for UndecidedKey { key, message, .. } in self.undecided.iter().take(MAX_LISTED_KEYS) {
+            let _ = writeln!(out, "\n{}: undecided: {message}", key_label(key.as_deref()));
         }
-        for hint in &self.hints {
-            let _ = writeln!(out, "  hint: {}", hint.sentence);
-        }
-        for Undecided { key, sentence, .. } in self.undecided.iter().take(NAMED) {
-            let _ = writeln!(out, "\n{}: undecided: {sentence}", named(key));
-        }
-        for Violated { key, line, process, words, witness } in self.violations.iter().take(NAMED) {
-            let process = self.processes.name(*process);
+        for ViolatedKey { key, line, process, operation, witness } in
+            self.violations.iter().take(MAX_LISTED_KEYS)
+        {
+            let process = self.clients.names.name(*process);
             let _ = writeln!(
                 out,
-                "\n{}: no order explains the operations from line {line} on: process {process}, {words}",
-                named(key)
+                "\n{}: no order explains the operations from line {line} on: process {process}, {operation}",
+                key_label(key.as_deref())
             );
-            explain(witness.as_ref(), &mut out);
+            match witness {
+                Some(witness) => self.write_witness(witness, &mut out),
+                None => {
+                    out.push_str("  (what it contradicts is not kept, or --steps did not do to find it)\n")
+                }
+            }
         }
         out
     }
 
-    fn json(&self) -> Value {
-        let parsed =
-            |text: &String| serde_json::from_str(text).unwrap_or_else(|_| Value::from(text.as_str()));
-        let key = |key: &Option<String>| key.as_ref().map_or(Value::Null, parsed);
-        let violation = |violated: &Violated| {
-            let witness = violated.witness.as_ref().map(|witness| {
-                json!({
-                    "operations": witness.operations.iter().map(|shown| &shown.json).collect::<Vec<_>>(),
-                    "explained": witness.explained.iter().map(|place| place + 1).collect::<Vec<_>>(),
-                    "possible": witness.possible.iter().map(parsed).collect::<Vec<_>>(),
-                    "checked_by_brute_force": witness.certain,
-                })
-            });
-            json!({ "key": key(&violated.key), "line": violated.line, "process": self.processes.json(violated.process), "witness": witness })
-        };
-        let undecided = |undecided: &Undecided| json!({ "key": key(&undecided.key), "reason": undecided.id, "sentence": undecided.sentence });
-        let Counts { invoked, ok, failed, unknown, reused, skipped, .. } = self.counts;
+    fn to_json(&self) -> Value {
+        let violations = self.violations.iter().take(MAX_LISTED_KEYS);
+        let violations: Value = violations.map(|violation| self.violation_json(violation)).collect();
+        let undecided: Value = self.undecided.iter().take(MAX_LISTED_KEYS).map(undecided_json).collect();
+        let OperationCounts { invoked, ok, failed, unknown, process_reuses, .. } = self.counts;
         json!({
-            "verdict": self.verdict(),
-            "model": self.model,
-            "lines": self.lines,
+            "verdict": self.verdict().label("linearizable"),
+            "model": self.model.name(),
+            "lines": self.line_count,
             "operations": { "invoked": invoked, "ok": ok, "failed": failed, "unknown": unknown },
-            "processes_reused": reused,
-            "records_skipped": skipped,
-            "keys": self.keys,
+            "processes_reused": process_reuses,
+            "records_skipped": self.clients.skipped_records,
+            "keys": self.key_count,
             "keys_violated": self.violations.len(),
             "keys_undecided": self.undecided.len(),
-            "steps": self.steps,
-            "violations": self.violations.iter().take(NAMED).map(violation).collect::<Vec<_>>(),
-            "hints": self.hints.iter().map(Hint::json).collect::<Vec<_>>(),
-            "undecided": self.undecided.iter().take(NAMED).map(undecided).collect::<Vec<_>>(),
+            "steps": self.max_steps,
+            "violations": violations,
+            "hints": self.hints.iter().map(Hint::to_json).collect::<Value>(),
+            "undecided": undecided,
         })
     }
 
-    fn page(&self, name: &str) -> String {
-        picture::page(name, self)
+    fn to_html(&self, history_name: &str) -> String {
+        html::render(self, history_name)
     }
 }
 
-/// A key for a sentence.
-pub(super) fn named(key: &Option<String>) -> String {
-    key.as_ref().map_or_else(|| "the one object".to_owned(), |key| format!("key {key}"))
+fn undecided_json(UndecidedKey { key, reason, message }: &UndecidedKey) -> Value {
+    json!({ "key": key.as_deref().map(json_or_string), "reason": reason, "sentence": message })
 }
 
-pub(super) fn checked(certain: bool) -> &'static str {
-    if certain { " (every order was tried)" } else { "" }
+fn key_label(key: Option<&str>) -> String {
+    key.map_or_else(|| "the one object".to_owned(), |key| format!("key {key}"))
 }

@@ -1,296 +1,344 @@
-//! The operations on each object as they come in.
+//! Pairs the invocations and completions of operations on objects, and groups the resulting calls by key.
+//!
+//! # Inline keys
+//!
+//! A record can give its key in the `key` field, or *inline* as `"value": [key, value]`. The inline form is
+//! ambiguous, because `add [1, 2]` could also add the pair `[1, 2]` to a single unnamed object. The collector
+//! assumes inline keys until an invocation without a `key` field settles the question:
+//!
+//! - If its value is not a pair, the history does not use inline keys, and the earlier pairs are reinterpreted as
+//!   elements.
+//! - If its value is a pair and it is not a blind write, such as `read [1, null]`, the history does use them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checker::linear::End;
 use netsplit_checker::spec::Call;
 
-use super::super::Takes;
-use super::super::clients::Clients;
-use super::super::judge::Counts;
-use super::super::process::Process;
-use super::super::record::{Type, time_of, type_of};
-use super::super::value::Value;
-use super::super::words::Words;
-use super::{Action, Form};
+use super::{Action, BLIND_WRITES, ObjectModel, report};
+use crate::linearizability::OperationCounts;
+use crate::parse::Value;
+use crate::record::{self, Clients, Collector, Process, RecordType, Symbols};
+use crate::{Options, Report};
 
-/// Operations on one object that are kept at most.
-pub(super) const MOST: usize = 2_000_000;
+/// The number of calls that are stored per object. An object with more is reported as undecided.
+pub(super) const MAX_CALLS: usize = 2_000_000;
 
-/// Where an operation is told: its lines, the second one 0 if it was not answered.
-pub(super) type Lines = (u64, u64);
-
-/// An object.
-pub(super) struct Key<A> {
-    /// As JSON; nothing where there is one object in all.
-    pub name: Option<String>,
-    pub calls: Vec<(Call<A>, Lines)>,
-    /// There were more than are kept.
-    pub over: bool,
-    /// Somebody named it in a field of its own.
-    named: bool,
+/// The [`Collector`] for queues, logs, sets, counters and locks.
+pub(crate) struct ObjectCollector<M: ObjectModel> {
+    pub(super) model: M,
+    pub(super) clients: Clients,
+    pub(super) symbols: Symbols,
+    /// The objects in order of first use.
+    pub(super) objects: Vec<Object<Action<M>>>,
+    pub(super) counts: OperationCounts,
+    /// Maps a key to its index in `objects`.
+    object_indices: BTreeMap<Option<String>, usize>,
+    /// The pending operation of each process.
+    pending: BTreeMap<u64, PendingOperation>,
+    /// Processes whose last operation has an unknown outcome.
+    processes_in_doubt: BTreeSet<u64>,
+    /// The number of client records so far. The checker uses these positions as its clock.
+    position: u32,
+    /// Whether the history uses inline keys, or `None` if that is not settled yet.
+    uses_inline_keys: Option<bool>,
 }
 
-/// An operation that has not ended.
-struct Open {
-    key: usize,
-    call: usize,
-    /// Whether its value was a key and a value.
-    pair: bool,
-    f: &'static str,
+/// The calls on one key.
+pub(super) struct Object<A> {
+    /// The key's canonical text, or `None` for the unnamed object.
+    pub key: Option<String>,
+    pub calls: Vec<(Call<A>, SourceLines)>,
+    /// Whether the object exceeded [`MAX_CALLS`]. If so, its calls were dropped.
+    pub overflowed: bool,
+    /// Whether any record named this object in its `key` field.
+    has_key_field: bool,
+}
+
+/// The lines of the history on which a call was recorded.
+#[derive(Clone, Copy)]
+pub(super) struct SourceLines {
+    pub invocation: u64,
+    /// This is 0 if the outcome is unknown.
+    pub completion: u64,
+}
+
+/// An operation that has been invoked but has not completed.
+struct PendingOperation {
+    object_index: usize,
+    call_index: usize,
+    has_inline_key: bool,
+    function: &'static str,
     line: u64,
 }
 
-/// A history as it comes in.
-pub(in super::super) struct Judge<F: Form> {
-    pub(super) form: F,
-    pub(super) clients: Clients,
-    pub(super) words: Words,
-    pub(super) keys: Vec<Key<Action<F>>>,
-    pub(super) counts: Counts,
-    places: BTreeMap<Option<String>, usize>,
-    open: BTreeMap<u64, Open>,
-    in_doubt: BTreeSet<u64>,
-    /// Position of the last record.
-    at: u32,
-    /// Whether the value of a record may be a key and a value; not known before somebody asks without one.
-    pairs: Option<bool>,
+/// The key and the argument of an invocation.
+struct Invocation<'a> {
+    key: Option<String>,
+    value: &'a Value,
+    has_inline_key: bool,
 }
 
-impl<F: Form> Judge<F> {
-    /// One that knows nothing yet.
-    pub(in super::super) fn new(form: F) -> Self {
+impl<M: ObjectModel> ObjectCollector<M> {
+    pub(crate) fn new(model: M) -> Self {
         Self {
-            form,
+            model,
             clients: Clients::default(),
-            words: Words::default(),
-            keys: Vec::new(),
-            counts: Counts::default(),
-            places: BTreeMap::new(),
-            open: BTreeMap::new(),
-            in_doubt: BTreeSet::new(),
-            at: 0,
-            pairs: None,
+            symbols: Symbols::default(),
+            objects: Vec::new(),
+            counts: OperationCounts::default(),
+            object_indices: BTreeMap::new(),
+            pending: BTreeMap::new(),
+            processes_in_doubt: BTreeSet::new(),
+            position: 0,
+            uses_inline_keys: None,
         }
     }
 
-    /// What is still open has an unknown outcome.
-    pub(super) fn close(&mut self) {
-        self.counts.unknown += self.open.len() as u64;
-        self.counts.skipped = self.clients.skipped;
-        self.open.clear();
-        for Key { calls, .. } in &mut self.keys {
-            calls.sort_by_key(|(call, _)| call.begin);
-            number(calls);
-        }
+    fn parse_function(record: &Value) -> Result<&'static str, String> {
+        let name = record::function_name(record).ok_or("f is missing")?;
+        let function = M::FUNCTIONS.iter().copied().find(|function| *function == name);
+        function
+            .ok_or_else(|| format!("f is {name:?}; a {} has {}", M::MODEL.name(), M::FUNCTIONS.join(" and ")))
     }
 
-    fn place(&mut self, name: Option<String>) -> usize {
-        let fresh = self.keys.len();
-        let place = *self.places.entry(name.clone()).or_insert(fresh);
-        if place == fresh {
-            self.keys.push(Key { name, calls: Vec::new(), over: false, named: false });
-        }
-        place
-    }
-
-    /// The key and the value of an invocation, and whether they stood there as `[key, value]`: so it is unless somebody asks
-    /// for the one object that there is.
-    fn split(&mut self, form: &Value, f: &str) -> (Option<String>, Value, bool) {
-        let value = form.get("value").cloned().unwrap_or(Value::Null);
-        if let Some(key) = form.get("key").filter(|key| **key != Value::Null) {
-            return (Some(key.text()), value, false);
-        }
-        let asks = !F::PUTS.contains(&f);
-        let pair = value.pair().map(|(key, value)| (Some(key.text()), value.clone(), true));
-        if self.pairs.is_none() && (asks || pair.is_none()) {
-            self.pairs = Some(pair.is_some());
-            if pair.is_none() {
-                self.join();
-            }
-        }
-        match pair {
-            Some(pair) if self.pairs != Some(false) => pair,
-            _ => (None, value, false),
-        }
-    }
-
-    /// What was taken for keys and values were elements of the one object.
-    fn join(&mut self) {
-        self.places.clear();
-        // Where each object is now, and where its operations begin there.
-        let mut moved: Vec<(usize, usize)> = Vec::new();
-        for key in core::mem::take(&mut self.keys) {
-            if key.named {
-                let place = self.place(key.name.clone());
-                self.keys[place] = key;
-                moved.push((place, 0));
-                continue;
-            }
-            let one = self.place(None);
-            moved.push((one, self.keys[one].calls.len()));
-            self.keys[one].over |= key.over;
-            for (mut call, lines) in key.calls {
-                if let (Some(element), Some(name)) = (F::element(&mut call.action), &key.name) {
-                    // As such a list is written.
-                    let pair = format!("[{name},{}]", self.words.text(*element));
-                    *element = self.words.number(&Value::Number(pair));
-                }
-                self.keys[one].calls.push((call, lines));
-            }
-        }
-        for open in self.open.values_mut() {
-            let (place, from) = moved[open.key];
-            (open.key, open.call) = (place, open.call + from);
-        }
-    }
-
-    fn invoke(&mut self, process: u64, f: &'static str, form: &Value, line: u64) -> Result<(), String> {
-        if let Some(open) = self.open.get(&process) {
-            let name = self.clients.processes.name(process);
+    fn invoke(
+        &mut self,
+        process: u64,
+        function: &'static str,
+        record: &Value,
+        line: u64,
+    ) -> Result<(), String> {
+        if let Some(pending) = self.pending.get(&process) {
             return Err(format!(
-                "process {name} begins an operation while its {} of line {} is open",
-                open.f, open.line
+                "process {} begins an operation while its {} of line {} is open",
+                self.clients.names.name(process),
+                pending.function,
+                pending.line
             ));
         }
-        let (name, value, pair) = self.split(form, f);
-        let action = self.form.asked(f, process, &value, &mut self.words)?;
-        let named = name.is_some() && !pair;
-        let key = self.place(name);
+        let Invocation { key, value, has_inline_key } = self.split_invocation(record, function);
+        let action = M::parse_invocation(function, process, value, &mut self.symbols)?;
         self.counts.invoked += 1;
-        // A process that goes on after an unknown outcome is read as a new one: the operation stays in doubt.
-        self.counts.reused += u64::from(self.in_doubt.remove(&process));
-        self.keys[key].named |= named;
-        let Key { calls, over, .. } = &mut self.keys[key];
-        if calls.len() >= MOST {
-            (*calls, *over) = (Vec::new(), true);
+        // A process may continue after an unknown outcome. It is then treated like a new process, and its earlier
+        // operation can still take effect at any time.
+        self.counts.process_reuses += u64::from(self.processes_in_doubt.remove(&process));
+
+        let object_index = self.object_index(key);
+        let object = &mut self.objects[object_index];
+        object.has_key_field |= object.key.is_some() && !has_inline_key;
+        if object.calls.len() >= MAX_CALLS {
+            object.calls = Vec::new();
+            object.overflowed = true;
         }
-        let call = calls.len();
-        if !*over {
-            calls.push((Call { process, begin: self.at, end: End::Unknown, action }, (line, 0)));
+        let call_index = object.calls.len();
+        if !object.overflowed {
+            let call = Call { process, begin: self.position, end: End::Unknown, action };
+            object.calls.push((call, SourceLines { invocation: line, completion: 0 }));
         }
-        self.open.insert(process, Open { key, call, pair, f, line });
+        self.pending
+            .insert(process, PendingOperation { object_index, call_index, has_inline_key, function, line });
         Ok(())
     }
 
     fn complete(
         &mut self,
         process: u64,
-        kind: Type,
-        f: &'static str,
-        form: &Value,
+        record_type: RecordType,
+        function: &'static str,
+        record: &Value,
         line: u64,
     ) -> Result<(), String> {
-        let name = || self.clients.processes.name(process);
-        let Some(open) = self.open.remove(&process) else {
-            return Err(format!("an operation of process {} ends, but none is open", name()));
-        };
-        // Older tests of Jepsen's answer a drain with one dequeue after another.
-        if open.f != f && (open.f, f) != ("drain", "dequeue") {
-            return Err(format!(
-                "process {} is answered a {f}, but its operation of line {} is a {}",
-                name(),
-                open.line,
-                open.f
-            ));
-        }
-        let key = &mut self.keys[open.key];
-        let said = form.get("key").filter(|key| **key != Value::Null).map(Value::text);
-        if said.is_some() && said != key.name {
-            return Err(format!(
-                "the key is {}, but that of the invocation in line {} is {}",
-                said.as_deref().unwrap_or("absent"),
-                open.line,
-                key.name.as_deref().unwrap_or("absent")
-            ));
-        }
-        match kind {
-            Type::Ok => {}
-            Type::Fail => self.counts.failed += 1,
-            Type::Info | Type::Invoke => {
-                self.counts.unknown += 1;
-                self.in_doubt.insert(process);
-            }
-        }
-        if kind == Type::Ok {
-            self.counts.ok += 1;
-            self.counts.saw += u64::from(!F::PUTS.contains(&f));
-        }
-        if key.over {
+        let pending = self.take_pending(process, function)?;
+        let object = &mut self.objects[pending.object_index];
+        let key_field = record::key(record);
+        record::check_completion_key(key_field.as_deref(), object.key.as_deref(), pending.line)?;
+
+        self.counts.add_completion(record_type, !BLIND_WRITES.contains(&function));
+        if record_type == RecordType::Info {
+            self.processes_in_doubt.insert(process);
             return Ok(());
         }
-        let (call, lines) = &mut key.calls[open.call];
-        if kind == Type::Fail {
-            (call.end, lines.1) = (End::Failed(self.at), line);
-        }
-        if kind != Type::Ok {
+        if object.overflowed {
             return Ok(());
         }
-        let value = form.get("value").unwrap_or(&Value::Null);
-        let value = match value.pair() {
-            Some((first, value)) if open.pair && said.is_none() && key.name == Some(first.text()) => value,
-            _ => value,
-        };
-        let asked = if open.f == f {
+        let (call, lines) = &mut object.calls[pending.call_index];
+        if record_type == RecordType::Fail {
+            call.end = End::Failed(self.position);
+            lines.completion = line;
+            return Ok(());
+        }
+
+        // The completion may repeat the invocation's inline key.
+        let mut result = record::value(record);
+        if pending.has_inline_key
+            && key_field.is_none()
+            && let Some((inline_key, value)) = result.as_pair()
+            && object.key == Some(inline_key.to_text())
+        {
+            result = value;
+        }
+        let invoked = if pending.function == function {
             call.action.clone()
         } else {
-            self.form.asked(f, process, value, &mut self.words)?
+            // This is a drain that completed as a dequeue.
+            M::parse_invocation(function, process, result, &mut self.symbols)?
         };
-        let mut did = self.form.answered(&asked, value, &mut self.words)?.into_iter();
-        // An answer that says nothing leaves it in doubt.
-        let Some(action) = did.next() else { return Ok(()) };
-        (call.action, call.end, lines.1) = (action, End::Done(self.at), line);
-        let (call, lines) = (call.clone(), *lines);
-        key.calls.extend(did.map(|action| (Call { action, ..call.clone() }, lines)));
+
+        // The first action replaces the placeholder. Any others become new calls with the same start and end.
+        let mut actions = M::parse_completion(&invoked, result, &mut self.symbols)?.into_iter();
+        let Some(first_action) = actions.next() else { return Ok(()) };
+        call.action = first_action;
+        call.end = End::Done(self.position);
+        lines.completion = line;
+        let Call { begin, end, .. } = *call;
+        let lines = *lines;
+        object.calls.extend(actions.map(|action| (Call { process, begin, end, action }, lines)));
         Ok(())
     }
-}
 
-/// Numbers the positions of an object's operations anew, as if there were no other objects.
-fn number<A>(calls: &mut [(Call<A>, Lines)]) {
-    let both = |(call, _): &(Call<A>, Lines)| [Some(call.begin), call.end.at()];
-    let mut places: Vec<u32> = calls.iter().flat_map(both).flatten().collect();
-    places.sort_unstable();
-    places.dedup();
-    let place = |at: u32| places.partition_point(|other| *other < at) as u32 + 1;
-    for (call, _) in calls {
-        call.begin = place(call.begin);
-        call.end = match call.end {
-            End::Done(at) => End::Done(place(at)),
-            End::Failed(at) => End::Failed(place(at)),
-            End::Unknown => End::Unknown,
+    /// Removes the pending operation of `process`. Fails if there is none, or if it calls another function.
+    fn take_pending(&mut self, process: u64, function: &str) -> Result<PendingOperation, String> {
+        let process_name = || self.clients.names.name(process);
+        let Some(pending) = self.pending.remove(&process) else {
+            return Err(format!("an operation of process {} ends, but none is open", process_name()));
         };
+        // Older Jepsen tests record a drain as a series of drains that each complete as a dequeue.
+        let is_legacy_drain = pending.function == "drain" && function == "dequeue";
+        if pending.function != function && !is_legacy_drain {
+            return Err(format!(
+                "process {} is answered a {function}, but its operation of line {} is a {}",
+                process_name(),
+                pending.line,
+                pending.function
+            ));
+        }
+        Ok(pending)
+    }
+
+    /// Returns the index of `key` in `self.objects`, adding an object if the key is new.
+    fn object_index(&mut self, key: Option<String>) -> usize {
+        *self.object_indices.entry(key).or_insert_with_key(|key| {
+            self.objects.push(Object {
+                key: key.clone(),
+                calls: Vec::new(),
+                overflowed: false,
+                has_key_field: false,
+            });
+            self.objects.len() - 1
+        })
+    }
+
+    /// Separates an invocation's key from its argument, by the rules in the module documentation.
+    fn split_invocation<'a>(&mut self, record: &'a Value, function: &str) -> Invocation<'a> {
+        let value = record::value(record);
+        if let Some(key) = record::key(record) {
+            return Invocation { key: Some(key), value, has_inline_key: false };
+        }
+        let pair = value.as_pair();
+        if self.uses_inline_keys.is_none() {
+            if pair.is_none() {
+                self.uses_inline_keys = Some(false);
+                self.undo_inline_keys();
+            } else if !BLIND_WRITES.contains(&function) {
+                self.uses_inline_keys = Some(true);
+            }
+        }
+        match pair {
+            Some((key, value)) if self.uses_inline_keys != Some(false) => {
+                Invocation { key: Some(key.to_text()), value, has_inline_key: true }
+            }
+            _ => Invocation { key: None, value, has_inline_key: false },
+        }
+    }
+
+    /// Reinterprets every `[key, value]` so far as an element, and moves those calls to the unnamed object.
+    fn undo_inline_keys(&mut self) {
+        /// The new location of an object's calls.
+        struct Relocation {
+            object_index: usize,
+            call_offset: usize,
+        }
+
+        self.object_indices.clear();
+        let mut relocations = Vec::new();
+        for object in std::mem::take(&mut self.objects) {
+            if object.has_key_field {
+                let object_index = self.object_index(object.key.clone());
+                self.objects[object_index] = object;
+                relocations.push(Relocation { object_index, call_offset: 0 });
+                continue;
+            }
+            let object_index = self.object_index(None);
+            let unnamed = &mut self.objects[object_index];
+            relocations.push(Relocation { object_index, call_offset: unnamed.calls.len() });
+            unnamed.overflowed |= object.overflowed;
+            for (mut call, lines) in object.calls {
+                if let (Some(element), Some(key)) = (M::inserted_element_mut(&mut call.action), &object.key) {
+                    // Values are interned by their canonical text, and a `Value::Number` is written verbatim. So
+                    // this gives the id of the pair without parsing it again.
+                    let pair_text = format!("[{key},{}]", self.symbols.text(*element));
+                    *element = self.symbols.intern(&Value::Number(pair_text));
+                }
+                unnamed.calls.push((call, lines));
+            }
+        }
+        for pending in self.pending.values_mut() {
+            let relocation = &relocations[pending.object_index];
+            pending.object_index = relocation.object_index;
+            pending.call_index += relocation.call_offset;
+        }
     }
 }
 
-impl<F: Form> Takes for Judge<F> {
-    fn take(&mut self, form: Option<&Value>, line: u64) -> Result<(), String> {
-        let Some(form) = form else {
-            self.clients.skipped += 1;
+impl<M: ObjectModel> Collector for ObjectCollector<M> {
+    fn add_record(&mut self, record: &Value, line: u64) -> Result<(), String> {
+        let process = Process::required(record)?;
+        let function = Self::parse_function(record);
+        let Some(function) = self.clients.filter_operation(Some(&process), function, line)? else {
             return Ok(());
         };
-        if !matches!(form, Value::Map(_)) {
-            return Err("a record is an object".to_owned());
-        }
-        let process = Process::of(form.get("process"))?;
-        let known = |name| F::FUNCTIONS.iter().copied().find(|f| *f == name);
-        let f = match form.get("f").and_then(Value::name) {
-            None => Err("f is missing".to_owned()),
-            Some(name) => known(name)
-                .ok_or_else(|| format!("f is {name:?}; a {} has {}", F::MODEL, F::FUNCTIONS.join(" and "))),
-        };
-        let Some(f) = self.clients.said(Some(&process), f, line)? else { return Ok(()) };
-        let kind = type_of(form.get("type"))?;
-        let process = self.clients.client(&process, time_of(form), line)?;
-        self.at += 1;
-        if kind == Type::Invoke {
-            self.invoke(process, f, form, line)
+        let record_type = RecordType::from_record(record)?;
+        let process = self.clients.register(&process, record::time(record), line)?;
+        self.position += 1;
+        if record_type == RecordType::Invoke {
+            self.invoke(process, function, record, line)
         } else {
-            self.complete(process, kind, f, form, line)
+            self.complete(process, record_type, function, record, line)
         }
     }
 
-    fn nothing(&self) -> Option<String> {
-        (self.counts.invoked == 0).then(|| self.clients.nobody())
+    fn clients(&mut self) -> &mut Clients {
+        &mut self.clients
+    }
+
+    fn is_empty(&self) -> bool {
+        self.counts.invoked == 0
+    }
+
+    fn finish(mut self, options: &Options, line_count: u64) -> Report {
+        self.counts.unknown += self.pending.len() as u64;
+        for object in &mut self.objects {
+            object.calls.sort_by_key(|(call, _)| call.begin);
+            compact_positions(&mut object.calls);
+        }
+        Report::new(report::check_objects(self, options.max_steps, line_count))
+    }
+}
+
+/// Renumbers an object's positions as 1, 2, 3 and so on, closing the gaps left by the records of other objects.
+fn compact_positions<A>(calls: &mut [(Call<A>, SourceLines)]) {
+    let mut positions: Vec<u32> =
+        calls.iter().flat_map(|(call, _)| [Some(call.begin), call.end.at()]).flatten().collect();
+    positions.sort_unstable();
+    positions.dedup();
+    let rank = |position: u32| positions.partition_point(|&other| other < position) as u32 + 1;
+    for (call, _) in calls {
+        call.begin = rank(call.begin);
+        call.end = match call.end {
+            End::Done(position) => End::Done(rank(position)),
+            End::Failed(position) => End::Failed(rank(position)),
+            End::Unknown => End::Unknown,
+        };
     }
 }

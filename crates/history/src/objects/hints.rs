@@ -1,146 +1,198 @@
-//! What may lie behind a violation: elements that got lost, that vanish, or that were never there in this form.
+//! Hints that say what went wrong with a queue, log or set: elements were reordered, were lost, vanished between
+//! two reads, or appeared without having been inserted.
 
 use netsplit_checker::linear::{End, Verdict};
-use netsplit_checker::spec::{Call, Specification, check};
+use netsplit_checker::spec::{self, Specification};
 
-use super::super::hints::{self as common, Hint};
-use super::super::reader;
-use super::super::value::Value;
-use super::super::words::Words;
-use super::report::Object;
-use super::{Action, Form};
+use super::ObjectModel;
+use super::report::Violation;
+use crate::hints::{Hint, lookalikes};
+use crate::parse::{Value, parse_json};
+use crate::record::Symbols;
 
-/// Elements that are named.
-const NAMED: usize = 10;
+/// The number of elements that a hint lists.
+const MAX_LISTED_ELEMENTS: usize = 10;
 
-/// All for the operation with whose end an object became inexplicable.
-pub(super) fn all<F: Form>(of: &Object<F>, op: usize, steps: u64, words: &mut Words) -> Vec<Hint> {
-    let hints = [order(of, op, steps), lost(of, words), vanished(of, words), unknown(of, op, words)];
-    hints.into_iter().flatten().collect()
+pub(super) fn find_hints<M: ObjectModel>(
+    violation: &Violation<M>,
+    max_steps: u64,
+    symbols: &mut Symbols,
+) -> Vec<Hint> {
+    let candidates = [
+        wrong_order(violation, max_steps),
+        lost_elements(violation, symbols),
+        vanished_element(violation, symbols),
+        unexpected_element(violation, symbols),
+    ];
+    candidates.into_iter().flatten().collect()
 }
 
-/// Only the order of the elements is wrong.
-fn order<F: Form>(of: &Object<F>, op: usize, steps: u64) -> Option<Hint> {
-    let fine = check(&of.form.looser()?, of.calls, steps) == Verdict::Linearizable;
-    let sentence = format!(
+/// Detects a history that would be linearizable if the order of elements did not matter.
+fn wrong_order<M: ObjectModel>(violation: &Violation<M>, max_steps: u64) -> Option<Hint> {
+    if spec::check(&violation.model.unordered_spec()?, violation.calls, max_steps) != Verdict::Linearizable {
+        return None;
+    }
+    let message = format!(
         "only the order is broken: if elements may come out of this {} in any order, all is explained (--unordered)",
-        F::MODEL
+        M::MODEL.name()
     );
-    fine.then_some(Hint { id: "order", line: Some(of.lines[op].1), sentence })
+    Some(Hint { id: "order", line: Some(violation.line()), message })
 }
 
-/// The first elements of these, and how many more there are.
-fn names(elements: &[u32], words: &Words) -> String {
-    let named: Vec<String> = elements.iter().take(NAMED).map(|element| words.plain(*element)).collect();
-    match elements.len().saturating_sub(NAMED) {
-        0 => named.join(", "),
-        more => format!("{} and {more} more", named.join(", ")),
-    }
-}
-
-/// What was acknowledged and is not there in the end.
-fn lost<F: Form>(of: &Object<F>, words: &Words) -> Option<Hint> {
-    let spec = of.form.spec();
-    let done = |call: usize| matches!(of.calls[call].end, End::Done(_));
-    let looks = |call: &usize| done(*call) && spec.observes(&of.calls[*call].action);
-    let look = (0..of.calls.len()).rev().find(looks)?;
-    let mut there: Vec<u32> = if F::WHOLE {
-        F::found(&of.calls[look].action)
+/// Detects elements whose insertion was acknowledged before the final read, but that are missing at the end.
+///
+/// For a log or set, such an element is missing if the final read does not include it. For a queue, the final read
+/// is the last call that found it empty, and an element is missing if no call dequeued it.
+fn lost_elements<M: ObjectModel>(violation: &Violation<M>, symbols: &Symbols) -> Option<Hint> {
+    let calls = violation.calls;
+    let final_read = *successful_reads(violation).last()?;
+    let mut observed: Vec<u32> = if M::READS_ALL_ELEMENTS {
+        M::observed_elements(&calls[final_read].action)
     } else {
-        of.calls.iter().flat_map(|call| F::found(&call.action)).collect()
+        calls.iter().flat_map(|call| M::observed_elements(&call.action)).collect()
     };
-    there.sort_unstable();
-    let mut lost: Vec<u32> = Vec::new();
-    for call in of.calls {
-        if let End::Done(end) = call.end
-            && end < of.calls[look].begin
-            && let Some(element) = F::element(&mut call.action.clone())
-            && there.binary_search(element).is_err()
-        {
-            lost.push(*element);
-        }
-    }
+    observed.sort_unstable();
+
+    let mut lost: Vec<u32> = calls
+        .iter()
+        .filter(|call| matches!(call.end, End::Done(end) if end < calls[final_read].begin))
+        .filter_map(|call| M::inserted_element(&call.action))
+        .filter(|element| observed.binary_search(element).is_err())
+        .collect();
     lost.sort_unstable();
     lost.dedup();
-    let line = of.lines[look].1;
-    // Whoever was not answered may have taken one of them.
-    let takes =
-        |call: &&Call<Action<F>>| call.end == End::Unknown && F::element(&mut call.action.clone()).is_none();
-    let (place, doubt) = if F::WHOLE {
-        (format!("not there in line {line}, where this {} was read for the last time", F::MODEL), 0)
+
+    // Each dequeue with an unknown outcome can account for one missing element.
+    let unknown_dequeues = if M::READS_ALL_ELEMENTS {
+        0
     } else {
-        let count = of.calls.iter().filter(takes).count();
-        if lost.len() <= count {
-            return None;
-        }
-        (format!("never taken, though this {} was empty in line {line}", F::MODEL), count)
+        calls
+            .iter()
+            .filter(|call| call.end == End::Unknown && M::inserted_element(&call.action).is_none())
+            .count()
     };
-    let doubt = match doubt {
+    if lost.len() <= unknown_dequeues {
+        return None;
+    }
+
+    let line = violation.lines[final_read].completion;
+    let model = M::MODEL.name();
+    let evidence = if M::READS_ALL_ELEMENTS {
+        format!("not there in line {line}, where this {model} was read for the last time")
+    } else {
+        format!("never taken, though this {model} was empty in line {line}")
+    };
+    let caveat = match unknown_dequeues {
         0 => String::new(),
         1 => "; one operation that was not answered may have taken some of them".to_owned(),
         count => format!("; {count} operations that were not answered may have taken some of them"),
     };
-    let sentence = format!("lost: acknowledged and {place}: {}{doubt}", names(&lost, words));
-    (!lost.is_empty()).then_some(Hint { id: "lost", line: Some(line), sentence })
+    let message = format!("lost: acknowledged and {evidence}: {}{caveat}", list_elements(&lost, symbols));
+    Some(Hint { id: "lost", line: Some(line), message })
 }
 
-/// What was there, and then was not.
-fn vanished<F: Form>(of: &Object<F>, words: &Words) -> Option<Hint> {
-    let end = |call: usize| if let End::Done(end) = of.calls[call].end { Some(end) } else { None };
-    let reads =
-        |call: &usize| F::WHOLE && end(*call).is_some() && of.form.spec().observes(&of.calls[*call].action);
-    let reads: Vec<usize> = (0..of.calls.len()).filter(reads).collect();
-    let mut ended = reads.clone();
-    ended.sort_by_key(|read| end(*read));
-    let mut ended = ended.into_iter().peekable();
-    // What was seen before, by its number, and by whom.
-    let mut known: Vec<(u32, usize)> = Vec::new();
-    for (at, read) in reads.iter().enumerate() {
-        while let Some(before) = ended.next_if(|before| end(*before) < Some(of.calls[*read].begin)) {
-            known.extend(F::found(&of.calls[before].action).into_iter().map(|element| (element, before)));
-            known.sort_by_key(|known| known.0);
-            known.dedup_by_key(|known| known.0);
+/// Detects an element of a log or set that one read observed and a later, non-overlapping read did not.
+fn vanished_element<M: ObjectModel>(violation: &Violation<M>, symbols: &Symbols) -> Option<Hint> {
+    /// An element and the first read to complete that observed it.
+    struct Sighting {
+        element: u32,
+        read: usize,
+    }
+
+    if !M::READS_ALL_ELEMENTS {
+        return None;
+    }
+    let Violation { calls, lines, .. } = violation;
+    let elements_of = |read: usize| M::observed_elements(&calls[read].action);
+    let reads = successful_reads(violation);
+    let mut reads_by_completion = reads.clone();
+    reads_by_completion.sort_by_key(|&read| calls[read].end.at());
+    let mut reads_by_completion = reads_by_completion.into_iter().peekable();
+
+    // The elements observed by reads that completed before the current read began, sorted by element.
+    let mut sightings: Vec<Sighting> = Vec::new();
+    for (index, &read) in reads.iter().enumerate() {
+        let precedes_read = |&other: &usize| calls[other].end.at() < Some(calls[read].begin);
+        while let Some(earlier_read) = reads_by_completion.next_if(precedes_read) {
+            sightings.extend(
+                elements_of(earlier_read).into_iter().map(|element| Sighting { element, read: earlier_read }),
+            );
+            sightings.sort_by_key(|sighting| sighting.element);
+            sightings.dedup_by_key(|sighting| sighting.element);
         }
-        let there = F::found(&of.calls[*read].action);
-        let gone = |known: &&(u32, usize)| there.binary_search(&known.0).is_err();
-        let Some((element, before)) = known.iter().find(gone) else { continue };
-        let more = known.iter().filter(gone).count() - 1;
-        let again = reads[at + 1..].iter().find(|read| F::found(&of.calls[**read].action).contains(element));
-        let again =
-            again.map_or_else(String::new, |read| format!(", and there again in line {}", of.lines[*read].1));
-        let more = if more == 0 { String::new() } else { format!(" ({more} more are gone there)") };
-        let (seen, line) = (of.lines[*before].1, of.lines[*read].1);
-        let element = words.plain(*element);
-        let sentence =
-            format!("vanished: {element} is there in line {seen}, gone in line {line}{again}{more}");
-        return Some(Hint { id: "vanished", line: Some(line), sentence });
+        let present = elements_of(read);
+        let mut vanished =
+            sightings.iter().filter(|sighting| present.binary_search(&sighting.element).is_err());
+        let Some(first) = vanished.next() else { continue };
+
+        let line = lines[read].completion;
+        let mut message = format!(
+            "vanished: {} is there in line {}, gone in line {line}",
+            symbols.display(first.element),
+            lines[first.read].completion
+        );
+        let later_reads = &reads[index + 1..];
+        if let Some(&later_read) =
+            later_reads.iter().find(|&&read| elements_of(read).contains(&first.element))
+        {
+            message += &format!(", and there again in line {}", lines[later_read].completion);
+        }
+        let other_count = vanished.count();
+        if other_count > 0 {
+            message += &format!(" ({other_count} more are gone there)");
+        }
+        return Some(Hint { id: "vanished", line: Some(line), message });
     }
     None
 }
 
-/// What was found and never went in; or it did, and failed, or is of another kind.
-fn unknown<F: Form>(of: &Object<F>, op: usize, words: &mut Words) -> Option<Hint> {
-    let mut puts: Vec<(u32, usize)> = Vec::new();
-    for (at, call) in of.calls.iter().enumerate() {
-        puts.extend(F::element(&mut call.action.clone()).map(|element| (*element, at)));
-    }
-    puts.sort_unstable();
-    let of_element = |element: u32| {
-        let from = puts.partition_point(|put| put.0 < element);
-        puts[from..].iter().take_while(move |put| put.0 == element).map(|put| put.1)
+/// Detects that the violating operation observed an element that cannot have been inserted. There is a hint if
+/// an insertion of the element was recorded as failed, or if the same value was inserted with another type.
+fn unexpected_element<M: ObjectModel>(violation: &Violation<M>, symbols: &mut Symbols) -> Option<Hint> {
+    let calls = violation.calls;
+    // Pairs of an element and a call that inserts it, sorted for binary search.
+    let mut insertions: Vec<(u32, usize)> = calls
+        .iter()
+        .enumerate()
+        .filter_map(|(index, call)| Some((M::inserted_element(&call.action)?, index)))
+        .collect();
+    insertions.sort_unstable();
+    let calls_inserting = |element: u32| {
+        let start = insertions.partition_point(|&(other, _)| other < element);
+        insertions[start..].iter().take_while(move |&&(other, _)| other == element).map(|&(_, call)| call)
     };
-    let failed = |call: usize| matches!(of.calls[call].end, End::Failed(_));
-    let strange = |element: &u32| of_element(*element).all(failed);
-    let request = of.calls.iter().enumerate().filter(|(_, call)| call.begin == of.calls[op].begin);
-    let found: Vec<u32> = request.flat_map(|(_, call)| F::found(&call.action)).collect();
-    let element = found.into_iter().find(strange)?;
-    let line = of.lines[op].1;
-    if let Some(call) = of_element(element).next() {
-        return Some(common::failed_was_seen(line, of.lines[call].1));
+
+    let has_failed = |call: usize| matches!(calls[call].end, End::Failed(_));
+    let element = calls[violation.operation_calls(violation.violating_call)]
+        .iter()
+        .flat_map(|call| M::observed_elements(&call.action))
+        .find(|&element| calls_inserting(element).all(has_failed))?;
+    if let Some(failed_call) = calls_inserting(element).next() {
+        return Some(Hint::failed_write_observed(violation.line(), violation.lines[failed_call].completion));
     }
-    let text = words.text(element);
-    let read = reader::json(&text).unwrap_or(Value::Text(text));
-    let twin =
-        common::twins(&read).into_iter().find(|twin| of_element(words.number(twin)).next().is_some())?;
-    Some(common::other_kind_of(line, &read, &twin))
+
+    let text = symbols.text(element);
+    let observed = parse_json(&text).unwrap_or(Value::String(text));
+    let was_inserted = |value: &Value| calls_inserting(symbols.intern(value)).next().is_some();
+    let lookalike = lookalikes(&observed).into_iter().find(was_inserted)?;
+    Some(Hint::type_mismatch(violation.line(), &observed, &lookalike))
+}
+
+/// Returns the calls that succeeded and did not modify the object, in order of invocation.
+fn successful_reads<M: ObjectModel>(violation: &Violation<M>) -> Vec<usize> {
+    let specification = violation.model.spec();
+    let is_successful_read = |&index: &usize| {
+        let call = &violation.calls[index];
+        matches!(call.end, End::Done(_)) && specification.observes(&call.action)
+    };
+    (0..violation.calls.len()).filter(is_successful_read).collect()
+}
+
+fn list_elements(elements: &[u32], symbols: &Symbols) -> String {
+    let listed: Vec<String> =
+        elements.iter().take(MAX_LISTED_ELEMENTS).map(|&element| symbols.display(element)).collect();
+    match elements.len() - listed.len() {
+        0 => listed.join(", "),
+        omitted => format!("{} and {omitted} more", listed.join(", ")),
+    }
 }

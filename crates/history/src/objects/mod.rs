@@ -1,67 +1,83 @@
-//! Queues, logs, sets, counters and locks, with Jepsen's names.
+//! Checks queues, logs, sets, counters and locks for linearizability.
 //!
-//! - [`forms`]: how the operations on each of them are written;
-//! - [`judge`]: the operations on each object as they come in;
-//! - [`report`]: what came of them;
-//! - [`hints`]: what may lie behind it.
+//! The checker has a sequential [`Specification`] for each of these objects, and works on *calls*, each of which
+//! performs one *action* of the specification. An operation in the history usually becomes one call. The exception
+//! is a queue's `drain`, which becomes one call per element and a final one that finds the queue empty.
+//!
+//! - [`models`] translates between records and actions, with one [`ObjectModel`] per kind of object.
+//! - [`collector`] groups the calls by key.
+//! - [`report`] runs the checker, and [`hints`] looks for the likely cause of a violation.
 
-mod forms;
+mod collector;
 mod hints;
-mod judge;
+pub(crate) mod models;
 mod report;
 
 use netsplit_checker::spec::Specification;
 
-use super::report::Did;
-use super::value::Value;
-use super::words::Words;
+pub(crate) use collector::ObjectCollector;
 
-pub(super) use forms::{Counter, Log, Mutex, Queue, Set};
-pub(super) use judge::Judge;
+use crate::Model;
+use crate::linearizability::Description;
+use crate::parse::Value;
+use crate::record::Symbols;
 
-type Action<F> = <<F as Form>::Spec as Specification>::Action;
+/// The functions, across all models, that only modify an object and reveal nothing about its state.
+const BLIND_WRITES: [&str; 4] = ["enqueue", "append", "add", "remove"];
 
-/// How the operations on an object are written.
-pub(super) trait Form {
+type Action<M> = <<M as ObjectModel>::Spec as Specification>::Action;
+
+/// Connects the records of one kind of object to its specification in the checker.
+pub(crate) trait ObjectModel {
     type Spec: Specification;
 
-    /// Its name, and what clients do with it.
-    const MODEL: &'static str;
+    const MODEL: Model;
+
+    /// The valid values of a record's `f` field.
     const FUNCTIONS: &'static [&'static str];
-    /// Those of them that say nothing of what was there.
-    const PUTS: &'static [&'static str] = &["enqueue", "append", "add", "remove"];
+
+    /// Whether every read returns all of the object's elements.
+    const READS_ALL_ELEMENTS: bool = false;
 
     fn spec(&self) -> Self::Spec;
 
-    /// What this function of a process is about, before it is answered; nothing where a value is needed.
-    fn asked(&self, f: &str, process: u64, value: &Value, words: &mut Words) -> Result<Action<Self>, String>;
+    /// The specification with its ordering requirement removed, if it has one that can be removed.
+    fn unordered_spec(&self) -> Option<Self::Spec> {
+        None
+    }
 
-    /// What it did, as its answer says: a drain is many operations. Nothing where the answer may mean several things.
-    fn answered(
-        &self,
-        asked: &Action<Self>,
+    /// Converts an invocation to an action. `function` is one of [`Self::FUNCTIONS`]. The result of a read is not
+    /// known yet, so its action holds a placeholder.
+    fn parse_invocation(
+        function: &str,
+        process: u64,
         value: &Value,
-        words: &mut Words,
+        symbols: &mut Symbols,
+    ) -> Result<Action<Self>, String>;
+
+    /// Returns the actions that a successful operation performed, given the value of its completion. An empty
+    /// list means that the value is ambiguous, so the outcome remains unknown.
+    fn parse_completion(
+        invoked: &Action<Self>,
+        value: &Value,
+        symbols: &mut Symbols,
     ) -> Result<Vec<Action<Self>>, String>;
 
-    /// The same for a report, of all operations of one request.
-    fn told(&self, did: &[&Action<Self>], words: &Words) -> Did;
+    /// Describes an operation for a report, given its actions. There is at least one.
+    fn describe(actions: &[&Action<Self>], symbols: &Symbols) -> Description;
 
-    /// The element that goes in with an operation.
-    fn element(_action: &mut Action<Self>) -> Option<&mut u32> {
+    /// The id of the element that `action` inserts, if it inserts one.
+    fn inserted_element_mut(_action: &mut Action<Self>) -> Option<&mut u32> {
         None
     }
 
-    /// The elements that an operation finds, in the order of their numbers.
-    fn found(_action: &Action<Self>) -> Vec<u32> {
+    /// Like [`Self::inserted_element_mut`], but by value.
+    fn inserted_element(action: &Action<Self>) -> Option<u32> {
+        Self::inserted_element_mut(&mut action.clone()).copied()
+    }
+
+    /// The ids of the elements that `action` observed, in ascending order.
+    fn observed_elements(_action: &Action<Self>) -> Vec<u32> {
         Vec::new()
-    }
-
-    /// Whether it finds all there are.
-    const WHOLE: bool = false;
-
-    /// The same object where only the order of its elements does not matter, if that is another one.
-    fn looser(&self) -> Option<Self::Spec> {
-        None
     }
 }

@@ -1,336 +1,366 @@
-//! How the operations on each object are written.
+//! The [`ObjectModel`] of each kind of object. The function names are those of Jepsen's tests.
 
 use std::sync::Arc;
 
 use netsplit_checker::spec::{counter, log, mutex, queue, set};
 use serde_json::json;
 
-use super::super::report::Did;
-use super::super::value::Value;
-use super::super::words::Words;
-use super::Form;
+use super::ObjectModel;
+use crate::Model;
+use crate::linearizability::Description;
+use crate::parse::Value;
+use crate::record::Symbols;
 
-/// `enqueue`, `dequeue`, `drain`.
-pub(in super::super) struct Queue {
-    /// Whether elements come out in the order in which they went in.
+/// A queue. A `drain` dequeues elements until the queue is empty, and returns them all.
+pub(crate) struct Queue {
+    /// Whether the queue is first in, first out.
     pub ordered: bool,
 }
 
-/// `append`, `poll`.
-pub(in super::super) struct Log;
-
-/// `add`, `read`.
-pub(in super::super) struct Set;
-
-/// `add`, `read`.
-pub(in super::super) struct Counter;
-
-/// `acquire`, `release`.
-pub(in super::super) struct Mutex;
-
-fn did(f: &'static str, value: serde_json::Value, words: String, reads: bool) -> Did {
-    Did { f, value, result: None, words, reads }
-}
-
-/// What went in must be what is acknowledged, if that is said.
-fn same(f: &str, element: u32, value: &Value, words: &mut Words) -> Result<(), String> {
-    if *value == Value::Null || words.number(value) == element {
-        return Ok(());
-    }
-    Err(format!("this {f} was of {}, and is answered as one of {}", words.text(element), value.text()))
-}
-
-/// All elements that an answer has; null is none.
-fn elements(f: &str, value: &Value, words: &mut Words) -> Result<Vec<u32>, String> {
-    match value {
-        Value::Null => Ok(Vec::new()),
-        Value::List(list) => Ok(list.iter().map(|element| words.number(element)).collect()),
-        other => Err(format!("a {f} was answered with {}; a list is needed", other.text())),
-    }
-}
-
-fn list(seen: &[u32], words: &Words) -> serde_json::Value {
-    seen.iter().map(|element| words.json(*element)).collect()
-}
-
-impl Form for Queue {
+impl ObjectModel for Queue {
     type Spec = queue::Queue;
-    const MODEL: &'static str = "queue";
+    const MODEL: Model = Model::Queue;
     const FUNCTIONS: &'static [&'static str] = &["enqueue", "dequeue", "drain"];
 
     fn spec(&self) -> queue::Queue {
         queue::Queue { ordered: self.ordered }
     }
 
-    fn asked(&self, f: &str, _: u64, value: &Value, words: &mut Words) -> Result<queue::Action, String> {
-        Ok(match f {
-            "enqueue" => queue::Action::Enqueue(words.number(value)),
+    fn unordered_spec(&self) -> Option<queue::Queue> {
+        self.ordered.then_some(queue::Queue { ordered: false })
+    }
+
+    fn parse_invocation(
+        function: &str,
+        _: u64,
+        value: &Value,
+        symbols: &mut Symbols,
+    ) -> Result<queue::Action, String> {
+        Ok(match function {
+            "enqueue" => queue::Action::Enqueue(symbols.intern(value)),
             "dequeue" => queue::Action::Take,
             _ => queue::Action::Drain,
         })
     }
 
-    fn answered(
-        &self,
-        asked: &queue::Action,
+    fn parse_completion(
+        invoked: &queue::Action,
         value: &Value,
-        words: &mut Words,
+        symbols: &mut Symbols,
     ) -> Result<Vec<queue::Action>, String> {
-        Ok(match asked {
+        Ok(match invoked {
             queue::Action::Enqueue(element) => {
-                same("enqueue", *element, value, words)?;
-                vec![*asked]
+                check_acknowledgment("enqueue", *element, value, symbols)?;
+                vec![*invoked]
             }
+            // Older Jepsen tests log each drained element as a separate dequeue, and finish with `:exhausted`.
+            queue::Action::Drain if value.as_name() == Some("exhausted") => vec![queue::Action::Exhausted],
             queue::Action::Drain => {
-                // Older tests log each element as a dequeue of its own, and then this.
-                let all = if value.name() == Some("exhausted") {
-                    Vec::new()
-                } else {
-                    elements("drain", value, words)?
-                };
-                all.into_iter().map(queue::Action::Drained).chain([queue::Action::Exhausted]).collect()
+                let elements = parse_elements("drain", value, symbols)?;
+                elements.into_iter().map(queue::Action::Drained).chain([queue::Action::Exhausted]).collect()
             }
-            // It took null, or there was nothing.
-            _ if *value == Value::Null && words.knows(value) => Vec::new(),
-            _ if *value == Value::Null => vec![queue::Action::Empty],
-            _ => vec![queue::Action::Took(words.number(value))],
+            // The remaining cases are dequeues. Null means that the queue was empty, unless null is also used as
+            // an element. Then it could mean either.
+            _ if value.is_null() && symbols.contains_null() => Vec::new(),
+            _ if value.is_null() => vec![queue::Action::Empty],
+            _ => vec![queue::Action::Took(symbols.intern(value))],
         })
     }
 
-    fn told(&self, all: &[&queue::Action], words: &Words) -> Did {
-        let drained = |action: &&queue::Action| match **action {
-            queue::Action::Drained(element) => Some(element),
-            _ => None,
-        };
-        let null = serde_json::Value::Null;
-        match all[0] {
-            queue::Action::Enqueue(element) => {
-                did("enqueue", words.json(*element), format!("enqueue {}", words.text(*element)), false)
+    fn describe(actions: &[&queue::Action], symbols: &Symbols) -> Description {
+        match *actions[0] {
+            queue::Action::Enqueue(element) => describe_write("enqueue", element, symbols),
+            queue::Action::Took(element) => Description::read(
+                "dequeue",
+                symbols.json(element),
+                format!("dequeue -> {}", symbols.text(element)),
+            ),
+            queue::Action::Empty => {
+                Description::read("dequeue", json!(null), "dequeue -> null (it was empty)".to_owned())
             }
-            queue::Action::Took(element) => {
-                did("dequeue", words.json(*element), format!("dequeue -> {}", words.text(*element)), true)
-            }
-            queue::Action::Empty => did("dequeue", null, "dequeue -> null (it was empty)".to_owned(), true),
-            queue::Action::Take => did("dequeue", null, "dequeue".to_owned(), true),
-            queue::Action::Drain => did("drain", null, "drain".to_owned(), true),
+            queue::Action::Take => Description::read("dequeue", json!(null), "dequeue".to_owned()),
+            queue::Action::Drain => Description::read("drain", json!(null), "drain".to_owned()),
             queue::Action::Drained(_) | queue::Action::Exhausted => {
-                let all: Vec<u32> = all.iter().filter_map(drained).collect();
-                did("drain", list(&all, words), format!("drain -> {}", words.list(&all)), true)
+                let elements: Vec<u32> =
+                    actions.iter().flat_map(|action| Self::observed_elements(action)).collect();
+                describe_list_read("drain", &elements, symbols)
             }
         }
     }
 
-    fn element(action: &mut queue::Action) -> Option<&mut u32> {
+    fn inserted_element_mut(action: &mut queue::Action) -> Option<&mut u32> {
         if let queue::Action::Enqueue(element) = action { Some(element) } else { None }
     }
 
-    fn found(action: &queue::Action) -> Vec<u32> {
+    fn observed_elements(action: &queue::Action) -> Vec<u32> {
         match action {
             queue::Action::Took(element) | queue::Action::Drained(element) => vec![*element],
             _ => Vec::new(),
         }
     }
-
-    fn looser(&self) -> Option<queue::Queue> {
-        self.ordered.then_some(queue::Queue { ordered: false })
-    }
 }
 
-impl Form for Log {
+/// An append-only log. A `poll` returns all entries in order.
+pub(crate) struct Log;
+
+impl ObjectModel for Log {
     type Spec = log::Log;
-    const MODEL: &'static str = "log";
+    const MODEL: Model = Model::Log;
     const FUNCTIONS: &'static [&'static str] = &["append", "poll"];
-    const WHOLE: bool = true;
+    const READS_ALL_ELEMENTS: bool = true;
 
     fn spec(&self) -> log::Log {
         log::Log
     }
 
-    fn asked(&self, f: &str, _: u64, value: &Value, words: &mut Words) -> Result<log::Action, String> {
-        Ok(match f {
-            "append" => log::Action::Append(words.number(value)),
+    fn parse_invocation(
+        function: &str,
+        _: u64,
+        value: &Value,
+        symbols: &mut Symbols,
+    ) -> Result<log::Action, String> {
+        Ok(match function {
+            "append" => log::Action::Append(symbols.intern(value)),
             _ => log::Action::Poll(Arc::new([])),
         })
     }
 
-    fn answered(
-        &self,
-        asked: &log::Action,
+    fn parse_completion(
+        invoked: &log::Action,
         value: &Value,
-        words: &mut Words,
+        symbols: &mut Symbols,
     ) -> Result<Vec<log::Action>, String> {
-        Ok(vec![match asked {
+        let action = match invoked {
             log::Action::Append(entry) => {
-                same("append", *entry, value, words)?;
-                asked.clone()
+                check_acknowledgment("append", *entry, value, symbols)?;
+                invoked.clone()
             }
-            log::Action::Poll(_) => log::Action::Poll(elements("poll", value, words)?.into()),
-        }])
+            log::Action::Poll(_) => log::Action::Poll(parse_elements("poll", value, symbols)?.into()),
+        };
+        Ok(vec![action])
     }
 
-    fn told(&self, all: &[&log::Action], words: &Words) -> Did {
-        match all[0] {
-            log::Action::Append(entry) => {
-                did("append", words.json(*entry), format!("append {}", words.text(*entry)), false)
-            }
-            log::Action::Poll(seen) => {
-                did("poll", list(seen, words), format!("poll -> {}", words.list(seen)), true)
-            }
+    fn describe(actions: &[&log::Action], symbols: &Symbols) -> Description {
+        match actions[0] {
+            log::Action::Append(entry) => describe_write("append", *entry, symbols),
+            log::Action::Poll(entries) => describe_list_read("poll", entries, symbols),
         }
     }
 
-    fn element(action: &mut log::Action) -> Option<&mut u32> {
+    fn inserted_element_mut(action: &mut log::Action) -> Option<&mut u32> {
         if let log::Action::Append(entry) = action { Some(entry) } else { None }
     }
 
-    fn found(action: &log::Action) -> Vec<u32> {
-        let log::Action::Poll(seen) = action else { return Vec::new() };
-        let mut seen = seen.to_vec();
-        seen.sort_unstable();
-        seen
+    fn observed_elements(action: &log::Action) -> Vec<u32> {
+        let log::Action::Poll(entries) = action else { return Vec::new() };
+        let mut entries = entries.to_vec();
+        entries.sort_unstable();
+        entries
     }
 }
 
-impl Form for Set {
+/// A set. A `read` returns all elements in any order.
+pub(crate) struct Set;
+
+impl ObjectModel for Set {
     type Spec = set::Set;
-    const MODEL: &'static str = "set";
+    const MODEL: Model = Model::Set;
     const FUNCTIONS: &'static [&'static str] = &["add", "remove", "read"];
-    const WHOLE: bool = true;
+    const READS_ALL_ELEMENTS: bool = true;
 
     fn spec(&self) -> set::Set {
         set::Set
     }
 
-    fn asked(&self, f: &str, _: u64, value: &Value, words: &mut Words) -> Result<set::Action, String> {
-        Ok(match f {
-            "add" => set::Action::Add(words.number(value)),
-            "remove" => set::Action::Remove(words.number(value)),
+    fn parse_invocation(
+        function: &str,
+        _: u64,
+        value: &Value,
+        symbols: &mut Symbols,
+    ) -> Result<set::Action, String> {
+        Ok(match function {
+            "add" => set::Action::Add(symbols.intern(value)),
+            "remove" => set::Action::Remove(symbols.intern(value)),
             _ => set::Action::Read(Arc::new([])),
         })
     }
 
-    fn answered(
-        &self,
-        asked: &set::Action,
+    fn parse_completion(
+        invoked: &set::Action,
         value: &Value,
-        words: &mut Words,
+        symbols: &mut Symbols,
     ) -> Result<Vec<set::Action>, String> {
-        Ok(vec![match asked {
+        let action = match invoked {
             set::Action::Add(element) => {
-                same("add", *element, value, words)?;
-                asked.clone()
+                check_acknowledgment("add", *element, value, symbols)?;
+                invoked.clone()
             }
             set::Action::Remove(element) => {
-                same("remove", *element, value, words)?;
-                asked.clone()
+                check_acknowledgment("remove", *element, value, symbols)?;
+                invoked.clone()
             }
             set::Action::Read(_) => {
-                let mut seen = elements("read", value, words)?;
-                seen.sort_unstable();
-                set::Action::Read(seen.into())
+                let mut elements = parse_elements("read", value, symbols)?;
+                elements.sort_unstable();
+                set::Action::Read(elements.into())
             }
-        }])
+        };
+        Ok(vec![action])
     }
 
-    fn told(&self, all: &[&set::Action], words: &Words) -> Did {
-        match all[0] {
-            set::Action::Add(element) => {
-                did("add", words.json(*element), format!("add {}", words.text(*element)), false)
-            }
-            set::Action::Remove(element) => {
-                did("remove", words.json(*element), format!("remove {}", words.text(*element)), false)
-            }
-            set::Action::Read(seen) => {
-                did("read", list(seen, words), format!("read -> {}", words.list(seen)), true)
-            }
+    fn describe(actions: &[&set::Action], symbols: &Symbols) -> Description {
+        match actions[0] {
+            set::Action::Add(element) => describe_write("add", *element, symbols),
+            set::Action::Remove(element) => describe_write("remove", *element, symbols),
+            set::Action::Read(elements) => describe_list_read("read", elements, symbols),
         }
     }
 
-    fn element(action: &mut set::Action) -> Option<&mut u32> {
+    fn inserted_element_mut(action: &mut set::Action) -> Option<&mut u32> {
         if let set::Action::Add(element) = action { Some(element) } else { None }
     }
 
-    fn found(action: &set::Action) -> Vec<u32> {
-        if let set::Action::Read(seen) = action { seen.to_vec() } else { Vec::new() }
+    fn observed_elements(action: &set::Action) -> Vec<u32> {
+        if let set::Action::Read(elements) = action { elements.to_vec() } else { Vec::new() }
     }
 }
 
-/// A whole number; null is none.
-fn amount(f: &str, value: &Value) -> Result<i64, String> {
-    match value {
-        Value::Null => Ok(0),
-        Value::Whole(number) => Ok(i64::from(*number)),
-        Value::Number(text) if text.parse::<i64>().is_ok() => Ok(text.parse().unwrap_or(0)),
-        other => Err(format!("the value of {f} is {}; a whole number of 64 bits is needed", other.text())),
-    }
-}
+/// A signed 64-bit counter that starts at zero.
+pub(crate) struct Counter;
 
-impl Form for Counter {
+impl ObjectModel for Counter {
     type Spec = counter::Counter;
-    const MODEL: &'static str = "counter";
+    const MODEL: Model = Model::Counter;
     const FUNCTIONS: &'static [&'static str] = &["add", "read"];
 
     fn spec(&self) -> counter::Counter {
         counter::Counter
     }
 
-    fn asked(&self, f: &str, _: u64, value: &Value, _: &mut Words) -> Result<counter::Action, String> {
-        Ok(match f {
-            "add" => counter::Action::Add(amount("an add", value)?),
+    fn parse_invocation(
+        function: &str,
+        _: u64,
+        value: &Value,
+        _: &mut Symbols,
+    ) -> Result<counter::Action, String> {
+        Ok(match function {
+            "add" => counter::Action::Add(parse_integer("an add", value)?),
             _ => counter::Action::Read(0),
         })
     }
 
-    fn answered(
-        &self,
-        asked: &counter::Action,
+    fn parse_completion(
+        invoked: &counter::Action,
         value: &Value,
-        _: &mut Words,
+        _: &mut Symbols,
     ) -> Result<Vec<counter::Action>, String> {
-        Ok(vec![match asked {
-            counter::Action::Add(more) if *value == Value::Null || amount("an add", value)? == *more => {
-                *asked
+        let action = match *invoked {
+            counter::Action::Add(delta) => {
+                if !value.is_null() && parse_integer("an add", value)? != delta {
+                    return Err(format!(
+                        "this add was of {delta}, and is answered as one of {}",
+                        value.to_text()
+                    ));
+                }
+                *invoked
             }
-            counter::Action::Add(more) => {
-                return Err(format!("this add was of {more}, and is answered as one of {}", value.text()));
-            }
-            counter::Action::Read(_) => counter::Action::Read(amount("a read", value)?),
-        }])
+            counter::Action::Read(_) => counter::Action::Read(parse_integer("a read", value)?),
+        };
+        Ok(vec![action])
     }
 
-    fn told(&self, all: &[&counter::Action], _: &Words) -> Did {
-        match all[0] {
-            counter::Action::Add(more) => did("add", json!(more), format!("add {more}"), false),
-            counter::Action::Read(seen) => did("read", json!(seen), format!("read -> {seen}"), true),
+    fn describe(actions: &[&counter::Action], _: &Symbols) -> Description {
+        match actions[0] {
+            counter::Action::Add(delta) => Description::write("add", json!(delta), format!("add {delta}")),
+            counter::Action::Read(count) => {
+                Description::read("read", json!(count), format!("read -> {count}"))
+            }
         }
     }
 }
 
-impl Form for Mutex {
+/// A non-reentrant lock that only its holder can release. Values in its records, such as tokens, are ignored.
+pub(crate) struct Mutex;
+
+impl ObjectModel for Mutex {
     type Spec = mutex::Mutex;
-    const MODEL: &'static str = "mutex";
+    const MODEL: Model = Model::Mutex;
     const FUNCTIONS: &'static [&'static str] = &["acquire", "release"];
 
     fn spec(&self) -> mutex::Mutex {
         mutex::Mutex
     }
 
-    fn asked(&self, f: &str, process: u64, _: &Value, _: &mut Words) -> Result<mutex::Action, String> {
-        Ok(if f == "acquire" { mutex::Action::Acquire(process) } else { mutex::Action::Release(process) })
-    }
-
-    /// Whatever tokens it is answered with.
-    fn answered(
-        &self,
-        asked: &mutex::Action,
+    fn parse_invocation(
+        function: &str,
+        process: u64,
         _: &Value,
-        _: &mut Words,
-    ) -> Result<Vec<mutex::Action>, String> {
-        Ok(vec![*asked])
+        _: &mut Symbols,
+    ) -> Result<mutex::Action, String> {
+        Ok(match function {
+            "acquire" => mutex::Action::Acquire(process),
+            _ => mutex::Action::Release(process),
+        })
     }
 
-    fn told(&self, all: &[&mutex::Action], _: &Words) -> Did {
-        let f = if matches!(all[0], mutex::Action::Acquire(_)) { "acquire" } else { "release" };
-        did(f, serde_json::Value::Null, f.to_owned(), false)
+    fn parse_completion(
+        invoked: &mutex::Action,
+        _: &Value,
+        _: &mut Symbols,
+    ) -> Result<Vec<mutex::Action>, String> {
+        Ok(vec![*invoked])
     }
+
+    fn describe(actions: &[&mutex::Action], _: &Symbols) -> Description {
+        let function = if matches!(actions[0], mutex::Action::Acquire(_)) { "acquire" } else { "release" };
+        Description::write(function, json!(null), function.to_owned())
+    }
+}
+
+/// Fails unless the `value` of a write's completion is null or repeats the `element` of its invocation.
+fn check_acknowledgment(
+    function: &str,
+    element: u32,
+    value: &Value,
+    symbols: &mut Symbols,
+) -> Result<(), String> {
+    if value.is_null() || symbols.intern(value) == element {
+        return Ok(());
+    }
+    Err(format!(
+        "this {function} was of {}, and is answered as one of {}",
+        symbols.text(element),
+        value.to_text()
+    ))
+}
+
+/// Interns the list that a read returned. Null counts as an empty list.
+fn parse_elements(function: &str, value: &Value, symbols: &mut Symbols) -> Result<Vec<u32>, String> {
+    match value {
+        Value::Null => Ok(Vec::new()),
+        Value::List(elements) => Ok(elements.iter().map(|element| symbols.intern(element)).collect()),
+        other => Err(format!("a {function} was answered with {}; a list is needed", other.to_text())),
+    }
+}
+
+/// Reads a counter's value. Null counts as zero. `operation` is used in the error message.
+fn parse_integer(operation: &str, value: &Value) -> Result<i64, String> {
+    let integer = match value {
+        Value::Null => Some(0),
+        Value::SmallInt(number) => Some(i64::from(*number)),
+        Value::Number(text) => text.parse().ok(),
+        _ => None,
+    };
+    integer.ok_or_else(|| {
+        format!("the value of {operation} is {}; a whole number of 64 bits is needed", value.to_text())
+    })
+}
+
+fn describe_write(function: &'static str, element: u32, symbols: &Symbols) -> Description {
+    Description::write(function, symbols.json(element), format!("{function} {}", symbols.text(element)))
+}
+
+fn describe_list_read(function: &'static str, elements: &[u32], symbols: &Symbols) -> Description {
+    let text = format!("{function} -> {}", symbols.display_list(elements));
+    Description::read(function, symbols.json_list(elements), text)
 }

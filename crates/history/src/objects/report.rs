@@ -1,149 +1,185 @@
-//! What came of objects, for the report.
+//! Checks each object's calls and converts the results into a [`LinearizabilityReport`].
+
+use std::ops::Range;
 
 use netsplit_checker::linear::{End, Verdict};
-use netsplit_checker::spec::witness::{self, witness};
-use netsplit_checker::spec::{Call, OPEN, Specification, check};
+use netsplit_checker::spec::{self, Call, OPEN, Specification};
 
-use super::super::hints::{self as common, Hint};
-use super::super::process::Processes;
-use super::super::report::{Did, Report, Shown, Undecided, Violated, Witness};
-use super::super::words::Words;
-use super::judge::{Lines, MOST};
-use super::{Action, Form, Judge, hints};
+use super::collector::{MAX_CALLS, SourceLines};
+use super::hints::find_hints;
+use super::{Action, ObjectCollector, ObjectModel};
+use crate::hints::{Hint, extend_unique};
+use crate::linearizability::{
+    Description, LinearizabilityReport, MAX_WITNESSES, UndecidedKey, ViolatedKey, Witness, WitnessOperation,
+};
+use crate::record::{ProcessNames, Symbols};
 
-/// Objects whose violation is explained; the others are named.
-const EXPLAINED: usize = 10;
+/// A witness shows a drain in full if it has at most this many calls. Of a longer drain, it shows only the
+/// elements that take part in the contradiction.
+const MAX_UNABRIDGED_CALLS: usize = 10;
 
-/// So many elements of a drain are shown as they are.
-const LONG: usize = 10;
-
-/// The operations on an object, and where they are told.
-pub(super) struct Object<'a, F: Form> {
-    pub form: &'a F,
-    pub calls: &'a [Call<Action<F>>],
-    pub lines: &'a [Lines],
-}
-
-impl<F: Form> Judge<F> {
-    /// The report on so many lines.
-    pub(in super::super) fn report(&mut self, steps: u64, lines: u64) -> Report<'_> {
-        self.close();
-        let (mut violations, mut undecided, mut found) = (Vec::new(), Vec::new(), Vec::new());
-        let spec = self.form.spec();
-        let keys = self.keys.len();
-        for key in core::mem::take(&mut self.keys) {
-            if key.over {
-                let sentence = format!("more than {MOST} operations");
-                undecided.push(Undecided { key: key.name, id: "too_many", sentence });
+/// Checks every object that `collector` has collected.
+pub(super) fn check_objects<M: ObjectModel>(
+    collector: ObjectCollector<M>,
+    max_steps: u64,
+    line_count: u64,
+) -> LinearizabilityReport {
+    let ObjectCollector { model, clients, mut symbols, objects, counts, .. } = collector;
+    let specification = model.spec();
+    let key_count = objects.len();
+    let mut violations = Vec::new();
+    let mut undecided = Vec::new();
+    let mut violation_hints = Vec::new();
+    for object in objects {
+        if object.overflowed {
+            let message = format!("more than {MAX_CALLS} operations");
+            undecided.push(UndecidedKey { key: object.key, reason: "too_many", message });
+            continue;
+        }
+        let (calls, lines): (Vec<_>, Vec<_>) = object.calls.into_iter().unzip();
+        let violating_call = match spec::check(&specification, &calls, max_steps) {
+            Verdict::Linearizable => continue,
+            Verdict::Undecided => {
+                undecided.push(UndecidedKey::out_of_steps(object.key, max_steps));
                 continue;
             }
-            let (calls, lines): (Vec<Call<Action<F>>>, Vec<Lines>) = key.calls.into_iter().unzip();
-            let op = match check(&spec, &calls, steps) {
-                Verdict::Linearizable => continue,
-                Verdict::Undecided => {
-                    let sentence = format!("{steps} steps did not do (--steps)");
-                    undecided.push(Undecided { key: key.name, id: "budget", sentence });
-                    continue;
-                }
-                Verdict::Violated { op } => op,
-            };
-            let object = Object { form: &self.form, calls: &calls, lines: &lines };
-            let mut why = None;
-            if violations.len() < EXPLAINED {
-                let fewest = witness(&spec, &calls, op, steps);
-                found.extend(hints::all(&object, op, steps, &mut self.words));
-                why = fewest.map(|fewest| object.witness(&fewest, op, &self.clients.processes, &self.words));
-            }
-            violations.push(Violated {
-                key: key.name,
-                line: lines[op].1,
-                process: calls[op].process,
-                words: object.did(op, OPEN, &self.words).words,
-                witness: why,
-            });
+            Verdict::Violated { op } => op,
+        };
+        let violation = Violation { model: &model, calls: &calls, lines: &lines, violating_call };
+        let mut witness = None;
+        if violations.len() < MAX_WITNESSES {
+            violation_hints.extend(find_hints(&violation, max_steps, &mut symbols));
+            witness = violation.find_witness(max_steps, &clients.names, &symbols);
         }
-        violations.sort_by_key(|violation| violation.line);
-        found.sort_by_key(|hint| hint.line);
-        let mut hints: Vec<Hint> = common::times(&self.clients.times).into_iter().collect();
-        hints.extend((self.counts.saw == 0).then(common::nothing_seen));
-        for hint in found {
-            if hints.iter().all(|other| other.id != hint.id) {
-                hints.push(hint);
-            }
-        }
-        Report {
-            model: F::MODEL,
-            counts: self.counts,
-            processes: &self.clients.processes,
-            keys,
-            steps,
-            lines,
-            hints,
-            violations,
-            undecided,
-        }
+        violations.push(ViolatedKey {
+            key: object.key,
+            line: violation.line(),
+            process: calls[violating_call].process,
+            operation: violation.describe_operation(violating_call, OPEN, &symbols).text,
+            witness,
+        });
+    }
+    violations.sort_by_key(|violation| violation.line);
+
+    let mut hints = Vec::from_iter(Hint::time_goes_back(&clients.time_order));
+    if counts.observations == 0 {
+        hints.push(Hint::nothing_observed());
+    }
+    violation_hints.sort_by_key(|hint| hint.line);
+    extend_unique(&mut hints, violation_hints);
+
+    LinearizabilityReport {
+        model: M::MODEL,
+        counts,
+        clients,
+        key_count,
+        max_steps,
+        line_count,
+        hints,
+        violations,
+        undecided,
     }
 }
 
-impl<F: Form> Object<'_, F> {
-    /// All operations that the same request stands for.
-    fn request(&self, call: usize) -> core::ops::Range<usize> {
+/// An object whose calls are not linearizable. Calls are identified by their index in `calls`.
+pub(super) struct Violation<'a, M: ObjectModel> {
+    pub model: &'a M,
+    /// All calls on the object, in order of invocation.
+    pub calls: &'a [Call<Action<M>>],
+    /// The lines of each call in `calls`.
+    pub lines: &'a [SourceLines],
+    /// The call whose completion made the history non-linearizable.
+    pub violating_call: usize,
+}
+
+impl<M: ObjectModel> Violation<'_, M> {
+    /// The line on which the violating call completed.
+    pub(super) fn line(&self) -> u64 {
+        self.lines[self.violating_call].completion
+    }
+
+    /// Returns all calls that belong to the same operation as `call`. They share their start position.
+    pub(super) fn operation_calls(&self, call: usize) -> Range<usize> {
         let begin = self.calls[call].begin;
-        let from = self.calls.partition_point(|other| other.begin < begin);
-        from..from + self.calls[from..].partition_point(|other| other.begin == begin)
+        let start = self.calls.partition_point(|other| other.begin < begin);
+        let end = self.calls.partition_point(|other| other.begin <= begin);
+        start..end
     }
 
-    /// What the request of an operation did, as far as it was known at a position.
-    fn did(&self, call: usize, at: u32, words: &Words) -> Did {
-        let all: Vec<&Action<F>> = self.calls[self.request(call)].iter().map(|call| &call.action).collect();
-        let answered = matches!(self.calls[call].end, End::Done(end) if end <= at);
-        let spec = self.form.spec();
-        match all.last().and_then(|last| spec.unanswered(last)).filter(|_| !answered) {
-            Some(open) => self.form.told(&[&open], words),
-            None => self.form.told(&all, words),
-        }
+    fn succeeded_by(&self, call: usize, position: u32) -> bool {
+        matches!(self.calls[call].end, End::Done(end) if end <= position)
     }
 
-    /// The witness of what became inexplicable with the end of an operation; a request is one operation of it.
-    fn witness(&self, of: &witness::Witness, op: usize, processes: &Processes, words: &Words) -> Witness {
-        let at = self.calls[op].end.at().unwrap_or(OPEN);
-        let mut requests: Vec<usize> = of.calls.iter().map(|call| self.request(*call).start).collect();
-        requests.dedup();
-        let place = |place: usize| {
-            let first = self.request(of.calls[place]).start;
-            requests.iter().position(|request| *request == first).unwrap_or(0)
+    /// Describes the operation that `call` belongs to. Its result is left out if it was not known at `position`.
+    fn describe_operation(&self, call: usize, position: u32, symbols: &Symbols) -> Description {
+        let actions: Vec<&Action<M>> =
+            self.calls[self.operation_calls(call)].iter().map(|call| &call.action).collect();
+        if !self.succeeded_by(call, position)
+            && let Some(last_action) = actions.last()
+            && let Some(without_result) = self.model.spec().unanswered(last_action)
+        {
+            return M::describe(&[&without_result], symbols);
+        }
+        M::describe(&actions, symbols)
+    }
+
+    /// Asks the checker for a witness, and merges the calls in it back into operations.
+    fn find_witness(&self, max_steps: u64, names: &ProcessNames, symbols: &Symbols) -> Option<Witness> {
+        let witness = spec::witness::witness(&self.model.spec(), self.calls, self.violating_call, max_steps)?;
+        let violation_position = self.calls[self.violating_call].end.at().unwrap_or(OPEN);
+
+        // Each operation is represented by its first call.
+        let mut first_calls: Vec<usize> =
+            witness.calls.iter().map(|&call| self.operation_calls(call).start).collect();
+        first_calls.dedup();
+        // Converts an index into `witness.calls` to an index into `first_calls`.
+        let operation_index = |witness_index: usize| {
+            let first_call = self.operation_calls(witness.calls[witness_index]).start;
+            first_calls.iter().position(|&call| call == first_call).unwrap_or(0)
         };
-        let (last, start) = (place(of.last), of.start.map(place));
-        let shown = |(number, call): (usize, &usize)| {
-            let Call { process, end, .. } = self.calls[*call];
-            let (begin, line) = self.lines[*call];
-            let end = matches!(end, End::Done(end) if end <= at).then_some(line);
-            let mut did = self.did(*call, at, words);
-            // Of a long drain, what the others contradict.
-            let request = self.request(*call);
-            let kept = of.calls.iter().filter(|call| request.contains(call));
-            let kept: Vec<&Action<F>> = kept.map(|call| &self.calls[*call].action).collect();
-            if end.is_some() && request.len() > LONG && kept.len() < request.len() {
-                let others = request.len() - kept.len();
-                did.words = format!("{} among {others} others", self.form.told(&kept, words).words);
+        let start_index = witness.start.map(operation_index);
+        let last_index = operation_index(witness.last);
+
+        let mut operations = Vec::new();
+        for (index, &call) in first_calls.iter().enumerate() {
+            let process = self.calls[call].process;
+            let succeeded = self.succeeded_by(call, violation_position);
+            let is_start = start_index == Some(index);
+            let mut description = self.describe_operation(call, violation_position, symbols);
+            if is_start {
+                description.text =
+                    format!("held {}, as process {} saw", description.value, names.name(process));
+            } else if succeeded && let Some(text) = self.abridge_drain(call, &witness.calls, symbols) {
+                description.text = text;
             }
-            if start == Some(number) {
-                did.words = format!("held {}, as process {} saw", did.value, processes.name(process));
-            }
-            Shown::new(number, process, processes, (begin, end), did, (start == Some(number), last == number))
-        };
-        let mut explained: Vec<usize> = Vec::new();
-        for turn in &of.explained {
-            let turn = place(*turn);
-            if !explained.contains(&turn) {
-                explained.push(turn);
+            operations.push(WitnessOperation {
+                process,
+                invocation_line: self.lines[call].invocation,
+                completion_line: succeeded.then_some(self.lines[call].completion),
+                description,
+                is_start,
+                is_last: index == last_index,
+            });
+        }
+
+        let mut valid_order = Vec::new();
+        for index in witness.explained.iter().copied().map(operation_index) {
+            if !valid_order.contains(&index) {
+                valid_order.push(index);
             }
         }
-        Witness {
-            operations: requests.iter().enumerate().map(shown).collect(),
-            explained,
-            possible: Vec::new(),
-            certain: of.certain,
-        }
+        Some(Witness { operations, valid_order, possible_values: Vec::new(), brute_forced: witness.certain })
+    }
+
+    /// Describes a long drain by those of its calls that are in the witness. Returns `None` if the operation
+    /// should be shown in full.
+    fn abridge_drain(&self, call: usize, witness_calls: &[usize], symbols: &Symbols) -> Option<String> {
+        let drain_calls = self.operation_calls(call);
+        let relevant_calls = witness_calls.iter().filter(|call| drain_calls.contains(call));
+        let relevant_actions: Vec<&Action<M>> =
+            relevant_calls.map(|&call| &self.calls[call].action).collect();
+        let omitted = drain_calls.len().saturating_sub(relevant_actions.len());
+        (drain_calls.len() > MAX_UNABRIDGED_CALLS && omitted > 0)
+            .then(|| format!("{} among {omitted} others", M::describe(&relevant_actions, symbols).text))
     }
 }

@@ -1,65 +1,63 @@
-//! In which form a history is written, told by how it begins.
+//! The file formats of a history, and how to detect them.
 
-use clap::ValueEnum;
+use super::splitter::FormScanner;
+use super::{Syntax, find_closing_quote, jepsen_log};
 
-use super::{log, source::Inside};
-
-#[derive(Clone, Copy, Debug, ValueEnum, PartialEq, Eq)]
-pub(super) enum Format {
-    /// One JSON object a line.
+/// The file format of a history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Format {
+    /// JSON Lines: one object per line.
     Jsonl,
-    /// JSON objects in an array or one after another, over as many lines as they like.
+    /// JSON objects in an array or one after another. An object may span several lines.
     Json,
-    /// Jepsen's history.edn: maps one after another, or a vector of them.
+    /// Jepsen's `history.edn`: EDN maps in a vector or one after another.
     Edn,
-    /// Jepsen's log, with lines such as `INFO  jepsen.util - 3 :invoke :read nil`, or its history.txt; all else is passed
-    /// over.
+    /// Jepsen's `history.txt`, or its log with lines such as `INFO  jepsen.util - 3 :invoke :read nil`. Lines
+    /// that do not describe an operation are skipped.
     JepsenLog,
 }
 
 impl Format {
-    /// Of a history that begins so; nothing where it is none.
-    pub(super) fn of(head: &str) -> Option<Self> {
-        let open = |c: char| c.is_whitespace() || matches!(c, '[' | '(' | ',');
-        let first = head.trim_start_matches(open);
-        match first.chars().next() {
-            Some('{') if !json(first[1..].trim_start()) => Some(Self::Edn),
-            Some('{') if head.trim_start().starts_with('{') && one_a_line(first) => Some(Self::Jsonl),
+    /// Detects the format from the start of a history. Returns `None` if no format matches.
+    pub(super) fn detect(preview: &str) -> Option<Self> {
+        let content = preview.trim_start_matches(|c: char| c.is_whitespace() || matches!(c, '[' | '(' | ','));
+        let starts_with_record = preview.trim_start().starts_with('{');
+        match content.chars().next() {
+            Some('{') if !is_json_object(content[1..].trim_start()) => Some(Self::Edn),
+            Some('{') if starts_with_record && is_json_lines(content) => Some(Self::Jsonl),
             Some('{') => Some(Self::Json),
-            Some('#' | '^' | ';') if !first[1..].starts_with(' ') || first.starts_with(';') => {
-                Some(Self::Edn)
-            }
-            // Nothing but brackets and spaces.
+            // An EDN comment.
+            Some(';') => Some(Self::Edn),
+            // An EDN tag or metadata. With a space after it, `#` is more likely a comment in a log.
+            Some('#' | '^') if !content[1..].starts_with(' ') => Some(Self::Edn),
+            // An empty file or an empty list.
             None | Some(']' | ')') => Some(Self::Json),
-            Some(_) => head.lines().any(log::is_log).then_some(Self::JepsenLog),
+            Some(_) => preview.lines().any(jepsen_log::is_jepsen_line).then_some(Self::JepsenLog),
         }
     }
 }
 
-/// Whether a map that goes on so is one of JSON's: its first key is a text with a colon after it.
-fn json(inside: &str) -> bool {
-    let Some(key) = inside.strip_prefix('"') else { return inside.starts_with('}') || inside.is_empty() };
-    let mut escaped = false;
-    let end = key.find(|c: char| {
-        let ends = c == '"' && !escaped;
-        escaped = c == '\\' && !escaped;
-        ends
-    });
-    // EDN has keywords there, whose colon has a name behind it.
-    let Some(after) = end.and_then(|end| key[end + 1..].trim_start().strip_prefix(':')) else {
-        return end.is_none();
-    };
-    let literal = ["true", "false", "null"].iter().any(|name| after.starts_with(name));
-    literal || !after.starts_with(|c: char| c.is_alphabetic())
+/// Tells a JSON object from an EDN map, given the text after the opening brace. In JSON, the first key is a string
+/// followed by a colon.
+fn is_json_object(body: &str) -> bool {
+    let Some(key_and_rest) = body.strip_prefix('"') else { return body.starts_with('}') || body.is_empty() };
+    let Some(key_end) = find_closing_quote(key_and_rest) else { return true };
+    let Some(after_colon) = key_and_rest[key_end + 1..].trim_start().strip_prefix(':') else { return false };
+    // In EDN, the colon could be the start of a keyword, as in `{"process" :nemesis}`.
+    let is_json_literal = ["true", "false", "null"].iter().any(|literal| after_colon.starts_with(literal));
+    is_json_literal || !after_colon.starts_with(char::is_alphabetic)
 }
 
-/// Whether the first line has all of its object and nothing else, or breaks off within a text: no printer of JSON does that.
-fn one_a_line(text: &str) -> bool {
-    let line = text.split_once('\n').map_or(text, |(line, _)| line);
-    let mut inside = Inside::json();
-    match line.bytes().position(|byte| inside.takes(byte)) {
-        Some(end) => line[end + 1..].trim().is_empty(),
-        None => inside.string() || line.len() == text.len(),
+/// Whether the first line of `text` holds exactly one object. A line that ends inside a string counts too: no
+/// pretty-printer breaks a line there, so it must be a truncated record.
+fn is_json_lines(text: &str) -> bool {
+    let first_line = text.split_once('\n').map_or(text, |(line, _)| line);
+    let is_only_line = first_line.len() == text.len();
+    let mut scanner = FormScanner::new(Syntax::Json);
+    match first_line.bytes().position(|byte| scanner.feed(byte)) {
+        Some(object_end) => first_line[object_end + 1..].trim().is_empty(),
+        None => scanner.in_string || is_only_line,
     }
 }
 
@@ -68,8 +66,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_form_is_told_by_the_content() {
-        for (head, format) in [
+    fn detects_the_format_from_the_content() {
+        for (preview, format) in [
             ("{\"process\": 0, \"f\": \"read\"}\n{", Some(Format::Jsonl)),
             ("\n\n{\"process\":0", Some(Format::Jsonl)),
             ("{\"process\": 0, \"f\": \"re\n{\"process\": 0}", Some(Format::Jsonl)),
@@ -84,14 +82,14 @@ mod tests {
             ("[{:process 0, :f :read}", Some(Format::Edn)),
             ("({\"process\" 0}", Some(Format::Edn)),
             ("{\"process\" :nemesis}", Some(Format::Edn)),
-            ("; said\n{:process 0}", Some(Format::Edn)),
+            ("; comment\n{:process 0}", Some(Format::Edn)),
             ("#jepsen.history.Op{:process 0}", Some(Format::Edn)),
             ("0\t:invoke\t:read\tnil\n", Some(Format::JepsenLog)),
             ("INFO  jepsen.core - Worker 0 starting\n", Some(Format::JepsenLog)),
             ("process,type,f,value\n0,invoke,read,\n", None),
             ("hello", None),
         ] {
-            assert_eq!(Format::of(head), format, "{head}");
+            assert_eq!(Format::detect(preview), format, "{preview}");
         }
     }
 }

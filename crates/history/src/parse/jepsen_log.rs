@@ -1,95 +1,121 @@
-//! Lines of Jepsen's log and of its history.txt: process, type, function, value and perhaps an error, with tabs or spaces
-//! between them.
+//! Parses the lines of Jepsen's log and of its `history.txt`.
+//!
+//! An operation's line has a process, a type, a function, a value and optionally an error, separated by tabs or
+//! spaces. In the log, a prefix comes first, and its layout depends on Jepsen's version:
+//!
+//! ```text
+//! 3 :ok :cas [1 4]
+//! INFO  jepsen.util - 3 :ok :cas [1 4]
+//! ```
 
-use super::reader::edn_first;
+use super::parser::parse_edn_prefix;
 use super::value::Value;
 
-/// Who logs operations: older versions, and newer ones.
-const LOGGERS: [&str; 2] = ["jepsen.util", "jepsen.print"];
-const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
+/// The loggers that log operations, in older and in newer versions of Jepsen.
+const OPERATION_LOGGERS: [&str; 2] = ["jepsen.util", "jepsen.print"];
 
-/// What a line says of an operation.
-struct Parts<'a> {
+const RECORD_TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
+
+/// The unparsed fields of an operation's line.
+struct Fields<'a> {
     process: &'a str,
-    kind: &'a str,
+    record_type: &'a str,
     function: &'a str,
-    /// The value, and whatever comes after it.
+    /// The value and anything that follows it.
     rest: &'a str,
 }
 
-/// Whether this is a line of Jepsen's: one of an operation, or of any of its loggers.
-pub(super) fn is_log(line: &str) -> bool {
-    parts(line).is_some() || line.contains(" jepsen.")
+/// Whether `line` describes an operation or comes from any of Jepsen's loggers.
+pub(super) fn is_jepsen_line(line: &str) -> bool {
+    split_fields(line).is_some() || line.contains(" jepsen.")
 }
 
-/// The record that a line is; nothing where it is about anything else than an operation.
-pub(super) fn form(line: &str) -> Result<Option<Value>, String> {
-    let Some(Parts { process, kind, function, rest }) = parts(line) else { return Ok(None) };
-    let value = match edn_first(rest) {
+/// Converts a line to a record with the same fields as in JSON. Returns `None` if it is not an operation.
+pub(super) fn parse_line(line: &str) -> Result<Option<Value>, String> {
+    let Some(Fields { process, record_type, function, rest }) = split_fields(line) else { return Ok(None) };
+    let value = match parse_edn_prefix(rest) {
         Ok(value) => value,
-        // With an operation that was not answered stands a reason, which may be any text.
-        Err(_) if matches!(kind, ":fail" | ":info") => Value::Null,
-        Err(why) => return Err(format!("the value: {why}")),
+        // An unsuccessful operation can have a free-form error message in place of its value.
+        Err(_) if matches!(record_type, ":fail" | ":info") => Value::Null,
+        Err(message) => return Err(format!("the value: {message}")),
     };
-    let text = |text: &str| Value::Text(text.to_owned());
-    let function = if function == "nil" { Value::Null } else { text(function) };
-    let fields = [("process", text(process)), ("type", text(kind)), ("f", function), ("value", value)];
-    Ok(Some(Value::Map(fields.into_iter().map(|(name, value)| (text(name), value)).collect())))
+    let string = |text: &str| Value::String(text.to_owned());
+    let function = if function == "nil" { Value::Null } else { string(function) };
+    Ok(Some(Value::Map(vec![
+        (string("process"), string(process)),
+        (string("type"), string(record_type)),
+        (string("f"), function),
+        (string("value"), value),
+    ])))
 }
 
-fn parts(line: &str) -> Option<Parts<'_>> {
-    let logged = LOGGERS.iter().find_map(|logger| Some(line.split_once(logger)?.1));
-    let line = logged.map_or(line, |line| line.trim_start_matches([' ', '\t', '-', ':']));
-    let word = |at: usize, name: &str| {
-        let spaced = |c: Option<char>| c.is_none_or(char::is_whitespace);
-        at > 0 && spaced(line[..at].chars().next_back()) && spaced(line[at + name.len()..].chars().next())
-    };
-    let found = |kind: &&'static str| line.match_indices(*kind).map(|(at, _)| at).find(|at| word(*at, kind));
-    let (at, kind) = TYPES.iter().filter_map(|kind| Some((found(kind)?, *kind))).min()?;
-    let after = line[at + kind.len()..].trim_start();
-    let function = &after[..after.find(char::is_whitespace).unwrap_or(after.len())];
-    let process = process(&line[..at])?;
-    (function.starts_with(':') || function == "nil").then(|| Parts {
+/// Splits a line around its type, which is the only field that has a fixed set of values.
+fn split_fields(line: &str) -> Option<Fields<'_>> {
+    let line = strip_log_prefix(line);
+    let (type_start, record_type) = RECORD_TYPES
+        .into_iter()
+        .filter_map(|record_type| Some((find_word(line, record_type)?, record_type)))
+        .min()?;
+    let process = extract_process(&line[..type_start])?;
+    let after_type = line[type_start + record_type.len()..].trim_start();
+    let function_end = after_type.find(char::is_whitespace).unwrap_or(after_type.len());
+    let (function, rest) = after_type.split_at(function_end);
+    (function.starts_with(':') || function == "nil").then_some(Fields {
         process,
-        kind,
+        record_type,
         function,
-        rest: &after[function.len()..],
+        rest,
     })
 }
 
-/// The process at the end of what stands before the type: some versions write the time before it.
-fn process(before: &str) -> Option<&str> {
-    let text = before.trim();
-    // As Clojure prints a text, a name may have spaces.
-    let quoted = || Some(text.split_at(text.strip_suffix('"')?.rfind('"')?));
-    let (time, name) = quoted().or_else(|| text.rsplit_once(char::is_whitespace)).unwrap_or(("", text));
-    let times = |word: &str| word.starts_with(|c: char| c.is_ascii_digit() || c == '[');
-    if !name.is_empty() && time.split_whitespace().all(times) {
+/// Removes everything up to the logger's name, and the separator after it.
+fn strip_log_prefix(line: &str) -> &str {
+    match OPERATION_LOGGERS.iter().find_map(|logger| line.split_once(logger)) {
+        Some((_, message)) => message.trim_start_matches([' ', '\t', '-', ':']),
+        None => line,
+    }
+}
+
+/// Finds the first occurrence of `word` that follows whitespace and is followed by whitespace or the line's end.
+fn find_word(line: &str, word: &str) -> Option<usize> {
+    line.match_indices(word).map(|(start, _)| start).find(|&start| {
+        let after = &line[start + word.len()..];
+        line[..start].ends_with(char::is_whitespace) && after.chars().next().is_none_or(char::is_whitespace)
+    })
+}
+
+/// Extracts the process from the text before the type. Some versions of Jepsen put a timestamp first.
+fn extract_process(before_type: &str) -> Option<&str> {
+    let text = before_type.trim();
+    // A name in quotes can contain spaces.
+    let opening_quote = text.strip_suffix('"').and_then(|text| text.rfind('"'));
+    let (timestamp, name) = match opening_quote {
+        Some(index) => text.split_at(index),
+        None => text.rsplit_once(char::is_whitespace).unwrap_or(("", text)),
+    };
+    let looks_like_time = |word: &str| word.starts_with(|c: char| c.is_ascii_digit() || c == '[');
+    if !name.is_empty() && timestamp.split_whitespace().all(looks_like_time) {
         return Some(name.trim_matches('"'));
     }
-    // So it may where tabs stand between the fields.
-    before.ends_with('\t').then(|| text.rsplit('\t').next()).flatten()
+    // If tabs separate the fields, a name can contain spaces even without quotes.
+    if before_type.ends_with('\t') { text.rsplit('\t').next() } else { None }
 }
 
 #[cfg(test)]
 mod tests {
-    use netsplit_checker::stream::Kind;
-
-    use super::super::record::{self, Function, Said, Type};
     use super::*;
 
-    /// Process, type, function and value.
-    fn told(line: &str) -> Option<(String, Type, Function, String)> {
-        match record::of(&form(line).expect(line)?, Kind::Register).expect(line) {
-            Said::Client(record) => {
-                Some((record.process.to_string(), record.kind, record.function, record.value.text()))
-            }
-            Said::Other(..) => None,
-        }
+    /// Parses an operation's line and returns its process, type, function and value.
+    fn fields(line: &str) -> [String; 4] {
+        let record = parse_line(line).expect(line).expect(line);
+        ["process", "type", "f", "value"].map(|name| {
+            let field = record.get(name).expect(name);
+            field.as_name().map_or_else(|| field.to_text(), str::to_owned)
+        })
     }
 
     #[test]
-    fn every_versions_lines_are_read() {
+    fn parses_the_lines_of_every_jepsen_version() {
         for line in [
             "INFO  jepsen.util - 3\t:ok\t:cas\t[1 4]",
             "INFO  jepsen.util - 3 :ok     :cas    [1 4]   sql: OK \" 1 row} val",
@@ -102,30 +128,39 @@ mod tests {
             "12.5\t3\t:ok\t:cas\t[1 4]",
             "\"3\"\t:ok\t:cas\t[1 4]\t:late",
         ] {
-            assert_eq!(told(line), Some(("3".into(), Type::Ok, Function::Cas, "[1,4]".into())), "{line}");
+            assert_eq!(fields(line), ["3", "ok", "cas", "[1,4]"], "{line}");
         }
+    }
+
+    #[test]
+    fn parses_named_processes_and_ignores_error_messages() {
         for (line, name) in [
             ("INFO  jepsen.util - client-0 :fail :read {unclosed", "client-0"),
             ("client 0\t:fail\t:read\t#object[a 0x1 \"cut", "client 0"),
             ("\"client 0\" :fail :read", "client 0"),
         ] {
-            assert_eq!(told(line), Some((name.into(), Type::Fail, Function::Read, "null".into())), "{line}");
+            assert_eq!(fields(line), [name, "fail", "read", "null"], "{line}");
+        }
+        for line in ["INFO  jepsen.util - :nemesis :info :start nil", ":nemesis\t:info\t:start\tnil"] {
+            assert_eq!(fields(line), ["nemesis", "info", "start", "null"], "{line}");
         }
     }
 
     #[test]
-    fn all_else_is_passed_over() {
+    fn skips_lines_that_are_not_operations() {
         for line in [
-            "INFO  jepsen.util - :nemesis :info :start nil",
-            ":nemesis\t:info\t:start\tnil",
             "INFO  jepsen.core - 3 nodes",
             "INFO  jepsen.util - waiting for 3 :ok from all",
             "it said 3 :ok :read 4",
             ":ok :read 3",
             "",
         ] {
-            assert_eq!(told(line), None, "{line}");
+            assert_eq!(parse_line(line), Ok(None), "{line}");
         }
-        assert!(form("0\t:ok\t:read\t[1").is_err());
+    }
+
+    #[test]
+    fn rejects_a_successful_operation_with_an_invalid_value() {
+        assert!(parse_line("0\t:ok\t:read\t[1").is_err());
     }
 }

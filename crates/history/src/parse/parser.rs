@@ -1,337 +1,352 @@
-//! Reads JSON, and with [`super::clojure`] EDN.
+//! A recursive-descent parser for JSON and EDN.
+//!
+//! The two notations are similar enough to share one parser. The forms that only EDN has are in [`super::edn`].
+//! Errors are messages for the user, and most of them give a column. The caller adds the line.
 
+use super::Syntax;
 use super::value::Value;
 
-/// Deepest nesting of lists and maps.
-const DEEPEST: u32 = 64;
-/// Most digits of a number.
-const DIGITS: usize = 400;
+/// The maximum nesting depth. It keeps the recursion from overflowing the stack.
+const MAX_DEPTH: u32 = 64;
 
-/// Reads the one value of a line of JSON.
-pub(super) fn json(text: &str) -> Result<Value, String> {
-    read(text, false)
+const MAX_NUMBER_LENGTH: usize = 400;
+
+/// Parses `text` as exactly one JSON value.
+pub(crate) fn parse_json(text: &str) -> Result<Value, String> {
+    parse(text, Syntax::Json)
 }
 
-/// Reads one EDN form.
-pub(super) fn edn(text: &str) -> Result<Value, String> {
-    read(text, true)
+/// Parses `text` as exactly one EDN value.
+pub(crate) fn parse_edn(text: &str) -> Result<Value, String> {
+    parse(text, Syntax::Edn)
 }
 
-/// Reads the EDN form with which a text begins, whatever comes after it and a space; null where there is none.
-pub(super) fn edn_first(text: &str) -> Result<Value, String> {
-    let mut reader = Reader { text, at: 0, edn: true };
-    reader.space(0)?;
-    if reader.peek().is_none() {
+/// Parses the EDN value at the start of `text`. Anything can follow it after whitespace. Blank text gives null.
+pub(super) fn parse_edn_prefix(text: &str) -> Result<Value, String> {
+    let mut parser = Parser { text, position: 0, syntax: Syntax::Edn };
+    parser.skip_whitespace(0)?;
+    if parser.peek().is_none() {
         return Ok(Value::Null);
     }
-    let value = reader.value(0)?;
-    match reader.peek() {
-        Some(byte) if !byte.is_ascii_whitespace() => reader.expected("a space"),
+    let value = parser.parse_value(0)?;
+    match parser.peek() {
+        Some(byte) if !byte.is_ascii_whitespace() => parser.expected("a space"),
         _ => Ok(value),
     }
 }
 
-fn read(text: &str, edn: bool) -> Result<Value, String> {
-    let mut reader = Reader { text, at: 0, edn };
-    reader.space(0)?;
-    let value = reader.value(0)?;
-    reader.space(0)?;
-    match reader.peek() {
+fn parse(text: &str, syntax: Syntax) -> Result<Value, String> {
+    let mut parser = Parser { text, position: 0, syntax };
+    parser.skip_whitespace(0)?;
+    let value = parser.parse_value(0)?;
+    parser.skip_whitespace(0)?;
+    match parser.peek() {
         None => Ok(value),
-        Some(more) => Err(format!("column {}: {} after the end", reader.column(), shown(more))),
+        Some(byte) => Err(format!("column {}: {} after the end", parser.column(), describe_byte(byte))),
     }
 }
 
-/// A byte for a message.
-fn shown(byte: u8) -> String {
-    if byte.is_ascii_graphic() { format!("'{}'", char::from(byte)) } else { format!("byte {byte}") }
-}
-
-pub(super) struct Reader<'a> {
+/// A cursor in the text of one record.
+///
+/// Each `parse_*` method starts at the first byte of its construct and stops just past the last one. The `depth`
+/// parameters give the current nesting depth.
+pub(super) struct Parser<'a> {
     pub text: &'a str,
-    /// The next byte.
-    pub at: usize,
-    edn: bool,
+    /// The index of the next unread byte.
+    pub position: usize,
+    syntax: Syntax,
 }
 
-impl Reader<'_> {
-    pub fn peek(&self) -> Option<u8> {
-        self.text.as_bytes().get(self.at).copied()
+impl Parser<'_> {
+    fn is_edn(&self) -> bool {
+        self.syntax == Syntax::Edn
+    }
+
+    fn is_json(&self) -> bool {
+        self.syntax == Syntax::Json
+    }
+
+    pub(super) fn peek(&self) -> Option<u8> {
+        self.text.as_bytes().get(self.position).copied()
+    }
+
+    /// Consumes the next byte if it is one of `bytes`, and returns whether it was.
+    fn eat(&mut self, bytes: &[u8]) -> bool {
+        let found = self.peek().is_some_and(|byte| bytes.contains(&byte));
+        self.position += usize::from(found);
+        found
     }
 
     fn column(&self) -> usize {
-        self.at + 1
+        self.position + 1
     }
 
-    pub fn expected<T>(&self, what: &str) -> Result<T, String> {
+    /// Returns the error for input that does not continue with `expectation`.
+    pub(super) fn expected<T>(&self, expectation: &str) -> Result<T, String> {
         Err(match self.peek() {
-            None => format!("it ends where {what} should be (cut short?)"),
-            Some(byte) => format!("column {}: {} where {what} should be", self.column(), shown(byte)),
+            None => format!("it ends where {expectation} should be (cut short?)"),
+            Some(byte) => {
+                format!("column {}: {} where {expectation} should be", self.column(), describe_byte(byte))
+            }
         })
     }
 
-    /// Skips what stands between values.
-    pub fn space(&mut self, depth: u32) -> Result<(), String> {
+    fn check_depth(&self, depth: u32) -> Result<(), String> {
+        if depth > MAX_DEPTH {
+            return Err(format!("column {}: nested deeper than {MAX_DEPTH}", self.column()));
+        }
+        Ok(())
+    }
+
+    /// Skips whitespace. In EDN, that includes commas, comments and forms that are discarded with `#_`.
+    pub(super) fn skip_whitespace(&mut self, depth: u32) -> Result<(), String> {
         loop {
             match self.peek() {
-                Some(b' ' | b'\t' | b'\r' | b'\n') => self.at += 1,
-                Some(b',') if self.edn => self.at += 1,
-                Some(b';') if self.edn => {
+                Some(b' ' | b'\t' | b'\r' | b'\n') => self.position += 1,
+                Some(b',') if self.is_edn() => self.position += 1,
+                Some(b';') if self.is_edn() => {
                     while self.peek().is_some_and(|byte| byte != b'\n') {
-                        self.at += 1;
+                        self.position += 1;
                     }
                 }
-                Some(b'#') if self.edn && self.text[self.at..].starts_with("#_") => {
-                    self.at += 2;
-                    self.inner(depth)?;
+                Some(b'#') if self.is_edn() && self.text[self.position..].starts_with("#_") => {
+                    self.position += 2;
+                    self.parse_nested(depth)?;
                 }
                 _ => return Ok(()),
             }
         }
     }
 
-    pub fn value(&mut self, depth: u32) -> Result<Value, String> {
-        self.shallow(depth)?;
-        if let Some(number) = self.short() {
-            return Ok(Value::Whole(number));
+    /// Skips JSON's `,` or `:` and the whitespace after it.
+    fn skip_separator(&mut self, separator: u8, depth: u32) -> Result<(), String> {
+        if !self.eat(&[separator]) {
+            return self.expected(&describe_byte(separator));
+        }
+        self.skip_whitespace(depth)
+    }
+
+    /// Skips decimal digits and returns how many there were.
+    fn skip_digits(&mut self) -> usize {
+        let start = self.position;
+        while self.peek().is_some_and(|byte| byte.is_ascii_digit()) {
+            self.position += 1;
+        }
+        self.position - start
+    }
+
+    /// Consumes and returns everything up to the next whitespace or delimiter.
+    pub(super) fn take_token(&mut self) -> String {
+        let rest = &self.text[self.position..];
+        let is_delimiter =
+            |c: char| c.is_whitespace() || matches!(c, '(' | ')' | '[' | ']' | '{' | '}' | '"' | ',' | ';');
+        let token = &rest[..rest.find(is_delimiter).unwrap_or(rest.len())];
+        self.position += token.len();
+        token.to_owned()
+    }
+
+    fn parse_value(&mut self, depth: u32) -> Result<Value, String> {
+        self.check_depth(depth)?;
+        if let Some(number) = self.try_parse_small_int() {
+            return Ok(Value::SmallInt(number));
         }
         match self.peek() {
-            Some(b'{') => self.map(depth, b'}'),
-            Some(b'[') => self.list(depth, b']'),
-            Some(b'(') if self.edn => self.list(depth, b')'),
-            Some(b'"') => Ok(Value::Text(self.string()?)),
-            Some(b'#') if self.edn => self.tagged(depth),
-            Some(b'^') if self.edn => {
-                // What is said about a value is no part of it.
-                self.at += 1;
-                self.inner(depth)?;
-                self.inner(depth)
+            Some(b'{') => self.parse_map(depth).map(Value::Map),
+            Some(b'[') => self.parse_list(depth, b']').map(Value::List),
+            Some(b'(') if self.is_edn() => self.parse_list(depth, b')').map(Value::List),
+            Some(b'"') => self.parse_string().map(Value::String),
+            Some(b'#') if self.is_edn() => self.parse_dispatch(depth),
+            Some(b'^') if self.is_edn() => {
+                self.position += 1;
+                let _metadata = self.parse_nested(depth)?;
+                self.parse_nested(depth)
             }
-            Some(b':') if self.edn => {
-                self.at += 1;
-                let name = self.word();
+            Some(b':') if self.is_edn() => {
+                self.position += 1;
+                let name = self.take_token();
                 if name.is_empty() { self.expected("a keyword's name") } else { Ok(Value::Keyword(name)) }
             }
-            Some(byte) if byte == b'-' || byte.is_ascii_digit() || (self.edn && byte == b'+') => {
-                self.number()
-            }
-            Some(b'\\') if self.edn => self.character(),
-            Some(_) => self.named(),
+            Some(b'-' | b'0'..=b'9') => self.parse_number(),
+            Some(b'+') if self.is_edn() => self.parse_number(),
+            Some(b'\\') if self.is_edn() => self.parse_character(),
+            Some(_) => self.parse_literal_or_symbol(),
             None => self.expected("a value"),
         }
     }
 
-    /// The value that comes next, one level deeper.
-    pub fn inner(&mut self, depth: u32) -> Result<Value, String> {
-        // Before the space: what is discarded there may hold what is discarded, and so on.
-        self.shallow(depth + 1)?;
-        self.space(depth + 1)?;
-        self.value(depth + 1)
+    /// Skips whitespace and parses the next value, one level deeper than `depth`.
+    pub(super) fn parse_nested(&mut self, depth: u32) -> Result<Value, String> {
+        // The depth is checked first because `skip_whitespace` calls this method again for each `#_`.
+        self.check_depth(depth + 1)?;
+        self.skip_whitespace(depth + 1)?;
+        self.parse_value(depth + 1)
     }
 
-    fn shallow(&self, depth: u32) -> Result<(), String> {
-        if depth > DEEPEST {
-            return Err(format!("column {}: nested deeper than {DEEPEST}", self.column()));
-        }
-        Ok(())
-    }
-
-    pub fn list(&mut self, depth: u32, close: u8) -> Result<Value, String> {
-        self.at += 1;
-        let mut list = Vec::new();
+    pub(super) fn parse_list(&mut self, depth: u32, closing_bracket: u8) -> Result<Vec<Value>, String> {
+        self.position += 1;
+        let mut elements = Vec::new();
         loop {
-            self.space(depth)?;
-            if self.peek() == Some(close) {
-                self.at += 1;
-                return Ok(Value::List(list));
+            self.skip_whitespace(depth)?;
+            if self.peek() == Some(closing_bracket) {
+                self.position += 1;
+                return Ok(elements);
             }
-            if !self.edn && !list.is_empty() {
-                self.comma(depth)?;
+            if self.is_json() && !elements.is_empty() {
+                self.skip_separator(b',', depth)?;
             }
-            list.push(self.value(depth + 1)?);
+            elements.push(self.parse_value(depth + 1)?);
         }
     }
 
-    pub fn map(&mut self, depth: u32, close: u8) -> Result<Value, String> {
-        self.at += 1;
-        let mut fields: Vec<(Value, Value)> = Vec::new();
+    pub(super) fn parse_map(&mut self, depth: u32) -> Result<Vec<(Value, Value)>, String> {
+        self.position += 1;
+        let mut entries = Vec::new();
         loop {
-            self.space(depth)?;
-            if self.peek() == Some(close) {
-                self.at += 1;
-                return match twice(&fields) {
-                    Some(key) => Err(format!("column {}: {} is there twice", self.at, key.text())),
-                    None => Ok(Value::Map(fields)),
+            self.skip_whitespace(depth)?;
+            if self.eat(b"}") {
+                return match find_duplicate_key(&entries) {
+                    Some(key) => Err(format!("column {}: {} is there twice", self.position, key.to_text())),
+                    None => Ok(entries),
                 };
             }
-            if !self.edn {
-                if !fields.is_empty() {
-                    self.comma(depth)?;
+            if self.is_json() {
+                if !entries.is_empty() {
+                    self.skip_separator(b',', depth)?;
                 }
                 if self.peek() != Some(b'"') {
                     return self.expected("a field's name");
                 }
             }
-            let key = self.value(depth + 1)?;
-            self.space(depth)?;
-            if !self.edn {
-                if self.peek() != Some(b':') {
-                    return self.expected("':'");
-                }
-                self.at += 1;
-                self.space(depth)?;
+            let key = self.parse_value(depth + 1)?;
+            self.skip_whitespace(depth)?;
+            if self.is_json() {
+                self.skip_separator(b':', depth)?;
             }
-            let value = self.value(depth + 1)?;
-            fields.push((key, value));
+            let value = self.parse_value(depth + 1)?;
+            entries.push((key, value));
         }
     }
 
-    fn comma(&mut self, depth: u32) -> Result<(), String> {
-        if self.peek() != Some(b',') {
-            return self.expected("','");
-        }
-        self.at += 1;
-        self.space(depth)
-    }
-
-    /// What goes on until a bracket, a quote or a space.
-    pub fn word(&mut self) -> String {
-        let rest = &self.text[self.at..];
-        let ends =
-            |c: char| c.is_whitespace() || matches!(c, '(' | ')' | '[' | ']' | '{' | '}' | '"' | ',' | ';');
-        let word = &rest[..rest.find(ends).unwrap_or(rest.len())];
-        self.at += word.len();
-        word.to_owned()
-    }
-
-    fn named(&mut self) -> Result<Value, String> {
-        let start = self.at;
-        let word = self.word();
-        match word.as_str() {
-            "null" if !self.edn => Ok(Value::Null),
-            "nil" if self.edn => Ok(Value::Null),
+    /// Parses null, a boolean or an EDN symbol. A symbol becomes a string.
+    fn parse_literal_or_symbol(&mut self) -> Result<Value, String> {
+        let start = self.position;
+        let token = self.take_token();
+        match token.as_str() {
+            "null" if self.is_json() => Ok(Value::Null),
+            "nil" if self.is_edn() => Ok(Value::Null),
             "true" => Ok(Value::Bool(true)),
             "false" => Ok(Value::Bool(false)),
-            // A symbol.
-            name if self.edn && !name.is_empty() => Ok(Value::Text(word)),
+            symbol if self.is_edn() && !symbol.is_empty() => Ok(Value::String(token)),
             _ => {
-                self.at = start;
+                self.position = start;
                 self.expected("a value")
             }
         }
     }
 
-    pub fn digits(&mut self) -> usize {
-        let from = self.at;
-        while self.peek().is_some_and(|byte| byte.is_ascii_digit()) {
-            self.at += 1;
+    /// A fast path for integers of up to nine digits, which make up most of a long history. For anything else,
+    /// it returns `None` and consumes nothing.
+    fn try_parse_small_int(&mut self) -> Option<u32> {
+        let rest = &self.text.as_bytes()[self.position..];
+        let mut number = 0;
+        let mut length = 0;
+        while length < 9 && rest.get(length)?.is_ascii_digit() {
+            number = number * 10 + u32::from(rest[length] - b'0');
+            length += 1;
         }
-        self.at - from
+        let has_leading_zero = length > 1 && rest[0] == b'0';
+        let ends_at_delimiter = matches!(rest.get(length)?, b',' | b' ' | b']' | b')' | b'}');
+        if length == 0 || has_leading_zero || !ends_at_delimiter {
+            return None;
+        }
+        self.position += length;
+        Some(number)
     }
 
-    /// A whole number of a few digits, if there is one: most values of long lists are.
-    fn short(&mut self) -> Option<u32> {
-        let rest = &self.text.as_bytes()[self.at..];
-        let (mut number, mut count) = (0, 0);
-        while count < 9 && rest.get(count)?.is_ascii_digit() {
-            number = number * 10 + u32::from(rest[count] - b'0');
-            count += 1;
-        }
-        let whole = count == 1 || count > 1 && rest[0] != b'0';
-        let ends = matches!(rest.get(count)?, b',' | b' ' | b']' | b')' | b'}');
-        (whole && ends).then(|| {
-            self.at += count;
-            number
-        })
-    }
-
-    pub fn number(&mut self) -> Result<Value, String> {
-        let start = self.at;
-        if matches!(self.peek(), Some(b'-' | b'+')) {
-            self.at += 1;
-        }
-        let whole = self.at;
-        let count = self.digits();
-        if count == 0 {
-            if self.edn {
-                // A symbol that begins with a sign.
-                self.at = start;
-                return Ok(Value::Text(self.word()));
+    fn parse_number(&mut self) -> Result<Value, String> {
+        let start = self.position;
+        self.eat(b"+-");
+        let digits_start = self.position;
+        let digit_count = self.skip_digits();
+        if digit_count == 0 {
+            if self.is_edn() {
+                // This is a symbol that starts with a sign, such as `->`.
+                self.position = start;
+                return Ok(Value::String(self.take_token()));
             }
             return self.expected("a digit");
         }
-        if !self.edn && count > 1 && self.text.as_bytes()[whole] == b'0' {
-            return Err(format!("column {}: a number does not begin with 0", whole + 1));
+        if self.is_json() && digit_count > 1 && self.text.as_bytes()[digits_start] == b'0' {
+            return Err(format!("column {}: a number does not begin with 0", digits_start + 1));
         }
-        if self.edn && matches!(self.peek(), Some(b'/' | b'x')) {
-            return self.odd_number(start);
+        if self.is_edn() && matches!(self.peek(), Some(b'/' | b'x')) {
+            return self.parse_ratio_or_hex(start);
         }
-        let mut fraction = false;
-        if self.peek() == Some(b'.') {
-            self.at += 1;
-            fraction = true;
-            if self.digits() == 0 && !self.edn {
-                return self.expected("a digit");
+        let is_float = self.skip_fraction_and_exponent()?;
+
+        let text = &self.text[start..self.position];
+        let column = start + 1;
+        if text.len() > MAX_NUMBER_LENGTH {
+            return Err(format!("column {column}: a number of more than {MAX_NUMBER_LENGTH} digits"));
+        }
+        let canonical = if is_float {
+            canonical_float(text).ok_or_else(|| format!("column {column}: {text} is out of range"))?
+        } else {
+            canonical_integer(text)
+        };
+        if self.is_edn() {
+            // Clojure marks big integers with `N` and big decimals with `M`.
+            self.eat(b"NM");
+            if !self.take_token().is_empty() {
+                return Err(format!("column {column}: this is no number"));
             }
         }
-        if matches!(self.peek(), Some(b'e' | b'E')) {
-            self.at += 1;
-            fraction = true;
-            if matches!(self.peek(), Some(b'-' | b'+')) {
-                self.at += 1;
-            }
-            if self.digits() == 0 {
-                return self.expected("a digit");
-            }
-        }
-        let text = &self.text[start..self.at];
-        if text.len() > DIGITS {
-            return Err(format!("column {}: a number of more than {DIGITS} digits", start + 1));
-        }
-        let number = canonical(text, fraction);
-        let number =
-            Value::number(number.ok_or_else(|| format!("column {}: {text} is out of range", start + 1))?);
-        if self.edn {
-            // Bignums and decimals of Clojure's.
-            if matches!(self.peek(), Some(b'N' | b'M')) {
-                self.at += 1;
-            }
-            if !self.word().is_empty() {
-                return Err(format!("column {}: this is no number", start + 1));
-            }
-        }
-        Ok(number)
+        Ok(Value::number(canonical))
     }
 
-    pub fn string(&mut self) -> Result<String, String> {
-        self.at += 1;
-        let mut out = String::new();
+    /// Skips a number's fraction and exponent, and returns whether it had either.
+    fn skip_fraction_and_exponent(&mut self) -> Result<bool, String> {
+        let has_fraction = self.eat(b".");
+        if has_fraction && self.skip_digits() == 0 && self.is_json() {
+            return self.expected("a digit");
+        }
+        let has_exponent = self.eat(b"eE");
+        if has_exponent {
+            self.eat(b"+-");
+            if self.skip_digits() == 0 {
+                return self.expected("a digit");
+            }
+        }
+        Ok(has_fraction || has_exponent)
+    }
+
+    fn parse_string(&mut self) -> Result<String, String> {
+        self.position += 1;
+        let mut string = String::new();
         loop {
-            let rest = &self.text[self.at..];
-            let plain = rest.find(|c: char| c == '"' || c == '\\' || (!self.edn && c < ' '));
-            let Some(plain) = plain else {
-                self.at = self.text.len();
+            let rest = &self.text[self.position..];
+            // JSON does not allow unescaped control characters.
+            let is_special = |c: char| c == '"' || c == '\\' || (self.is_json() && c < ' ');
+            let Some(plain_length) = rest.find(is_special) else {
+                self.position = self.text.len();
                 return self.expected("the end of a text");
             };
-            out.push_str(&rest[..plain]);
-            self.at += plain;
-            match self.peek() {
-                Some(b'"') => {
-                    self.at += 1;
-                    return Ok(out);
-                }
-                Some(b'\\') => {
-                    self.at += 1;
-                    out.push(self.escaped()?);
-                }
-                _ => return self.expected("an escaped character"),
+            string.push_str(&rest[..plain_length]);
+            self.position += plain_length;
+            if self.eat(b"\"") {
+                return Ok(string);
             }
+            if !self.eat(b"\\") {
+                return self.expected("an escaped character");
+            }
+            string.push(self.parse_escape()?);
         }
     }
 
-    fn escaped(&mut self) -> Result<char, String> {
+    /// Parses the part of an escape sequence that follows the backslash.
+    fn parse_escape(&mut self) -> Result<char, String> {
         let Some(byte) = self.peek() else { return self.expected("an escaped character") };
-        self.at += 1;
+        self.position += 1;
         Ok(match byte {
             b'"' => '"',
             b'\\' => '\\',
@@ -341,73 +356,82 @@ impl Reader<'_> {
             b'n' => '\n',
             b'r' => '\r',
             b't' => '\t',
-            b'u' => {
-                let first = self.hex()?;
-                let code = if (0xd800..0xdc00).contains(&first) && self.text[self.at..].starts_with("\\u") {
-                    self.at += 2;
-                    let second = self.hex()?;
-                    0x10000 + ((first - 0xd800) << 10) + (second.wrapping_sub(0xdc00) & 0x3ff)
-                } else {
-                    first
-                };
-                // Half of a pair is no character.
-                char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER)
-            }
+            b'u' => self.parse_unicode_escape()?,
             _ => {
-                self.at -= 1;
+                self.position -= 1;
                 return self.expected("an escape");
             }
         })
     }
 
-    pub fn hex(&mut self) -> Result<u32, String> {
-        let digits =
-            self.text.get(self.at..self.at + 4).filter(|text| text.bytes().all(|b| b.is_ascii_hexdigit()));
-        let Some(code) = digits.and_then(|text| u32::from_str_radix(text, 16).ok()) else {
+    /// Parses the digits after `\u`, and a second escape if the two form a UTF-16 surrogate pair. An unpaired
+    /// surrogate becomes the replacement character.
+    fn parse_unicode_escape(&mut self) -> Result<char, String> {
+        let unit = self.parse_code_unit()?;
+        let is_high_surrogate = (0xd800..0xdc00).contains(&unit);
+        let code_point = if is_high_surrogate && self.text[self.position..].starts_with("\\u") {
+            self.position += 2;
+            let low_surrogate = self.parse_code_unit()?;
+            0x10000 + ((unit - 0xd800) << 10) + (low_surrogate.wrapping_sub(0xdc00) & 0x3ff)
+        } else {
+            unit
+        };
+        Ok(char::from_u32(code_point).unwrap_or(char::REPLACEMENT_CHARACTER))
+    }
+
+    fn parse_code_unit(&mut self) -> Result<u32, String> {
+        let digits = self.text.get(self.position..self.position + 4);
+        let digits = digits.filter(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()));
+        let Some(unit) = digits.and_then(|digits| u32::from_str_radix(digits, 16).ok()) else {
             return self.expected("four hexadecimal digits");
         };
-        self.at += 4;
-        Ok(code)
+        self.position += 4;
+        Ok(unit)
     }
 }
 
-/// A key that is there twice.
-fn twice(fields: &[(Value, Value)]) -> Option<&Value> {
-    // Few fields are compared with each other, for there are many records; many are sorted.
-    if fields.len() <= 16 {
-        let known = |at: usize| fields[..at].iter().any(|(key, _)| *key == fields[at].0);
-        return (1..fields.len()).find(|at| known(*at)).map(|at| &fields[at].0);
-    }
-    let mut keys: Vec<(String, &Value)> = fields.iter().map(|(key, _)| (key.text(), key)).collect();
-    keys.sort_by(|a, b| a.0.cmp(&b.0));
-    keys.windows(2).find(|pair| pair[0].0 == pair[1].0).map(|pair| pair[1].1)
+/// Formats a byte for an error message.
+fn describe_byte(byte: u8) -> String {
+    if byte.is_ascii_graphic() { format!("'{}'", char::from(byte)) } else { format!("byte {byte}") }
 }
 
-/// The one way of writing a number: whole numbers by their digits, however long; others as the nearest double.
-fn canonical(text: &str, fraction: bool) -> Option<String> {
-    let text = text.strip_prefix('+').unwrap_or(text);
-    if fraction {
-        let number: f64 = text.parse().ok().filter(|number: &f64| number.is_finite())?;
-        let whole = number.fract().abs() < f64::MIN_POSITIVE && number.abs() < 9e15;
-        return Some(if whole { (number as i64).to_string() } else { number.to_string() });
+fn find_duplicate_key(entries: &[(Value, Value)]) -> Option<&Value> {
+    let keys = entries.iter().map(|(key, _)| key);
+    // Nearly all maps are records with a few fields. For those, comparing every pair is faster than sorting.
+    if entries.len() <= 16 {
+        let occurs_before =
+            |index: usize, key: &Value| entries[..index].iter().any(|(other, _)| other == key);
+        return keys.enumerate().find(|&(index, key)| occurs_before(index, key)).map(|(_, key)| key);
     }
-    let (sign, digits) = text.strip_prefix('-').map_or(("", text), |digits| ("-", digits));
-    let digits = digits.trim_start_matches('0');
-    Some(if digits.is_empty() { "0".to_owned() } else { format!("{sign}{digits}") })
+    let mut keys_by_text: Vec<(String, &Value)> = keys.map(|key| (key.to_text(), key)).collect();
+    keys_by_text.sort_by(|(left, _), (right, _)| left.cmp(right));
+    keys_by_text.windows(2).find(|pair| pair[0].0 == pair[1].0).map(|pair| pair[1].1)
+}
+
+/// Removes an integer's plus sign and leading zeros. All other digits are kept, however many there are.
+fn canonical_integer(text: &str) -> String {
+    let sign = if text.starts_with('-') { "-" } else { "" };
+    let digits = text.trim_start_matches(['+', '-', '0']);
+    if digits.is_empty() { "0".to_owned() } else { format!("{sign}{digits}") }
+}
+
+/// Rounds a number to the nearest `f64` and formats it so that `1.0` equals `1`. Returns `None` on overflow.
+fn canonical_float(text: &str) -> Option<String> {
+    /// An `f64` represents every integer below this bound exactly. It is slightly less than 2^53.
+    const EXACT_INTEGER_LIMIT: f64 = 9e15;
+
+    let number: f64 = text.parse().ok().filter(|number: &f64| number.is_finite())?;
+    let is_integer = number.fract().abs() < f64::MIN_POSITIVE && number.abs() < EXACT_INTEGER_LIMIT;
+    Some(if is_integer { (number as i64).to_string() } else { number.to_string() })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn both(text: &str) -> String {
-        let (json, edn) = (json(text).expect(text), edn(text).expect(text));
-        assert_eq!(json, edn, "{text}");
-        json.text()
-    }
+    use crate::parse::splitter::Splitter;
 
     #[test]
-    fn what_is_equal_is_written_the_same() {
+    fn equal_values_have_the_same_canonical_text() {
         for (text, expected) in [
             ("1", "1"),
             ("[0, 999999999, 1000000000, 4294967296]", "[0,999999999,1000000000,4294967296]"),
@@ -421,66 +445,65 @@ mod tests {
             ("true", "true"),
             ("[1, [2, \"x\"]]", "[1,[2,\"x\"]]"),
         ] {
-            assert_eq!(both(text), expected);
+            let value = parse_json(text).expect(text);
+            assert_eq!(value.to_text(), expected);
+            assert_eq!(parse_edn(text), Ok(value), "{text}");
         }
-        assert_eq!(json(r#"{"b":1,"a":null}"#).expect("fine").text(), r#"{"a":null,"b":1}"#);
+        assert_eq!(parse_json(r#"{"b":1,"a":null}"#).expect("valid JSON").to_text(), r#"{"a":null,"b":1}"#);
     }
 
     #[test]
-    fn clojures_notation() {
-        let form = edn(
-            "#jepsen.history.Op{:process 3, :type :ok ; said\n :f :cas #_ (1 2) :value [1 nil] :c \\] :n 5N}",
-        );
-        let form = form.expect("fine");
-        assert_eq!(form.get("process"), Some(&Value::Whole(3)));
-        assert_eq!(form.get("type").and_then(Value::name), Some("ok"));
-        assert_eq!(form.get("value").map(Value::text), Some("[1,null]".into()));
-        assert_eq!(form.get("n").map(Value::text), Some("5".into()));
-        assert_eq!(edn_first(" [1 2]\tit's {").map(|first| first.text()), Ok("[1,2]".into()));
+    fn parses_an_edn_record() {
+        let text = "#jepsen.history.Op{:process 3, :type :ok ; comment\n :f :cas #_ (1 2) :value [1 nil] :c \\] :n 5N}";
+        let record = parse_edn(text).expect("valid EDN");
+        assert_eq!(record.get("process"), Some(&Value::SmallInt(3)));
+        assert_eq!(record.get("type").and_then(Value::as_name), Some("ok"));
+        assert_eq!(record.get("value").map(Value::to_text), Some("[1,null]".into()));
+        assert_eq!(record.get("n").map(Value::to_text), Some("5".into()));
+        assert_eq!(parse_edn_prefix(" [1 2]\tit's {").map(|value| value.to_text()), Ok("[1,2]".into()));
     }
 
-    /// Whatever the bytes, there is a value or a reason.
     #[test]
-    fn nothing_is_too_strange() {
-        let seeds = [
+    fn randomly_corrupted_records_never_cause_a_panic() {
+        let originals = [
             r##"{"process":0,"type":"ok","f":"cas","value":[1,2.5e3],"key":"a\u00e9é😀\\"}"##,
             "#a.b{:process 0, :value [:x #{1 2} (nil \\a) \\é] ; c\n #_ 5 :t #inst \"2\" :n -1.5M}",
         ];
-        let mut word = 9_u64;
-        let mut below = |limit: usize| {
-            word = word.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-            (word >> 33) as usize % limit
+        let special_chars = ['{', '"', '\\', 'é', '#', '[', ']', '}', ':', '-', 'e', '\n'];
+        // A linear congruential generator.
+        let mut state = 9_u64;
+        let mut random_below = |limit: usize| {
+            state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            (state >> 33) as usize % limit
         };
-        let mut fine = 0;
+        let mut accepted = 0;
         for _ in 0..40_000 {
-            let mut text: Vec<char> = seeds[below(2)].chars().collect();
-            for _ in 0..1 + below(4) {
-                let at = below(text.len());
-                match below(3) {
-                    0 if text.len() > 1 => drop(text.remove(at)),
-                    1 => {
-                        let odd = ['{', '"', '\\', 'é', '#', '[', ']', '}', ':', '-', 'e', '\n'];
-                        text.insert(at, odd[below(12)]);
-                    }
-                    _ => text.truncate(at.max(1)),
+            let mut chars: Vec<char> = originals[random_below(originals.len())].chars().collect();
+            for _ in 0..1 + random_below(4) {
+                let index = random_below(chars.len());
+                match random_below(3) {
+                    0 if chars.len() > 1 => drop(chars.remove(index)),
+                    1 => chars.insert(index, special_chars[random_below(special_chars.len())]),
+                    _ => chars.truncate(index.max(1)),
                 }
             }
-            let text: String = text.into_iter().collect();
-            let all = [json(&text), edn(&text), edn_first(&text)];
-            fine +=
-                all.iter().filter(|read| read.as_ref().is_ok_and(|value| !value.text().is_empty())).count();
-            for edn in [false, true] {
-                let bytes = std::io::Cursor::new(text.clone().into_bytes());
-                let mut source = super::super::source::Source::new(Box::new(bytes));
-                while let Ok(Some(_)) = source.form(edn) {}
+            let text: String = chars.into_iter().collect();
+            for value in [parse_json(&text), parse_edn(&text), parse_edn_prefix(&text)].into_iter().flatten()
+            {
+                assert!(!value.to_text().is_empty());
+                accepted += 1;
+            }
+            for syntax in [Syntax::Json, Syntax::Edn] {
+                let mut splitter = Splitter::new(text.as_bytes());
+                while let Ok(Some(_)) = splitter.next_form(syntax) {}
             }
         }
-        assert!(fine > 5_000, "{fine}");
+        assert!(accepted > 5_000, "only {accepted} corrupted records were still valid");
     }
 
     #[test]
-    fn what_is_wrong_is_named_with_its_column() {
-        for (text, part) in [
+    fn errors_describe_the_problem() {
+        for (text, expected) in [
             ("", "ends where a value"),
             ("{\"a\":1", "cut short"),
             ("{\"a\" 1}", "column 6"),
@@ -493,11 +516,11 @@ mod tests {
             ("{\"a\":1,\"a\":2}", "twice"),
             ("\"\\x\"", "escape"),
         ] {
-            let why = json(text).expect_err(text);
-            assert!(why.contains(part), "{text}: {why}");
+            let message = parse_json(text).expect_err(text);
+            assert!(message.contains(expected), "{text}: {message}");
         }
-        assert!(json(&"[".repeat(100_000)).expect_err("deep").contains("deeper"));
-        assert!(edn("{:a}").is_err() && edn("1x").is_err());
-        assert!(json(&"9".repeat(500)).expect_err("long").contains("digits"));
+        assert!(parse_json(&"[".repeat(100_000)).expect_err("too deep").contains("deeper"));
+        assert!(parse_edn("{:a}").is_err() && parse_edn("1x").is_err());
+        assert!(parse_json(&"9".repeat(500)).expect_err("too long").contains("digits"));
     }
 }

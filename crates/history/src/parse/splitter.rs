@@ -1,219 +1,234 @@
-//! A history piece by piece, with the number of the line where each begins. Nothing is read whole: a piece has a most, and
-//! so has what stands between two of them.
+//! Splits a stream into the text of its records, without parsing them.
+//!
+//! A record is either a line or a *form*, Clojure's term for one complete value such as a map. Only one record is
+//! in memory at a time. Records and the gaps between them have a size limit, so that a small gzip file cannot
+//! expand into a huge allocation or an endless run of whitespace.
 
-use std::io::{BufRead, Read as _};
+use std::io::{self, BufRead, Read as _};
 
-use crate::encoding::trouble;
+use super::Syntax;
+use crate::Error;
+use crate::encoding::describe_read_error;
 
-/// Most bytes of one record, and between two of them.
-pub(super) const LONGEST: usize = 1 << 20;
+/// The maximum size of a record, and of the gap between two records.
+const MAX_RECORD_BYTES: usize = 1 << 20;
 
-const CUT: &str = "it ends in the midst of a record (cut short?)";
+const TRUNCATED_MESSAGE: &str = "it ends in the midst of a record (cut short?)";
 
-/// Why a history is refused, and where.
-#[derive(Debug)]
-pub(super) struct Refused {
+/// The unparsed text of a record.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct RawRecord<'a> {
+    /// The line on which the record starts, counting from 1.
     pub line: u64,
-    pub why: String,
+    pub text: &'a str,
 }
 
-impl Refused {
-    pub(super) fn new(line: u64, why: impl Into<String>) -> Self {
-        Self { line, why: why.into() }
-    }
+/// The result of [`Splitter::read_item`].
+enum Item {
+    Form,
+    /// EDN's `#_` (discard) or `^` (metadata). Either way, the next form is not a record.
+    SkipMarker,
 }
 
-/// What is read.
-pub(super) struct Source {
-    input: Box<dyn BufRead>,
-    /// The line that is read next, from 1.
+/// Reads one [`RawRecord`] at a time from a stream.
+pub(super) struct Splitter<'a> {
+    input: Box<dyn BufRead + 'a>,
+    /// The line of the next unread byte, counting from 1.
     line: u64,
-    piece: Vec<u8>,
+    /// The bytes of the current record.
+    buffer: Vec<u8>,
 }
 
-impl Source {
-    pub(super) fn new(input: Box<dyn BufRead>) -> Self {
-        Self { input, line: 1, piece: Vec::new() }
+impl<'a> Splitter<'a> {
+    pub(super) fn new(input: impl BufRead + 'a) -> Self {
+        Self { input: Box::new(input), line: 1, buffer: Vec::new() }
     }
 
-    /// Lines read so far.
-    pub(super) fn lines(&self) -> u64 {
+    pub(super) fn lines_read(&self) -> u64 {
         self.line - 1
     }
 
-    /// The next line that is not empty, and its number.
-    pub(super) fn line(&mut self) -> Result<Option<(u64, &str)>, Refused> {
-        let mut blank = 0;
+    /// Returns the next line that is not blank.
+    pub(super) fn next_line(&mut self) -> Result<Option<RawRecord<'_>>, Error> {
+        let mut blank_bytes = 0;
         loop {
-            self.piece.clear();
+            self.buffer.clear();
             let line = self.line;
-            let most = LONGEST as u64 + 1;
-            let read = (&mut self.input).take(most).read_until(b'\n', &mut self.piece);
-            let read = read.map_err(|error| Refused::new(line, trouble(&error)))?;
-            if read == 0 {
+            let mut limited_input = self.input.by_ref().take(MAX_RECORD_BYTES as u64 + 1);
+            let length = limited_input
+                .read_until(b'\n', &mut self.buffer)
+                .map_err(|error| read_error(line, &error))?;
+            if length == 0 {
                 return Ok(None);
             }
             self.line += 1;
-            if self.piece.last() == Some(&b'\n') {
-                self.piece.pop();
-            } else if read > LONGEST {
-                return Err(Refused::new(line, format!("a line of more than {LONGEST} bytes")));
+            if self.buffer.last() == Some(&b'\n') {
+                self.buffer.pop();
+            } else if length > MAX_RECORD_BYTES {
+                return Err(Error::at_line(line, format!("a line of more than {MAX_RECORD_BYTES} bytes")));
             }
-            if !self.piece.trim_ascii().is_empty() {
-                break;
+            if !self.buffer.trim_ascii().is_empty() {
+                return self.current_record(line).map(Some);
             }
-            blank += read;
-            if blank > LONGEST {
-                return Err(nothing(line));
+            blank_bytes += length;
+            if blank_bytes > MAX_RECORD_BYTES {
+                return Err(gap_too_long(line));
             }
         }
-        text(&self.piece, self.line - 1)
     }
 
-    /// The next map of EDN, or object of JSON, and the number of the line on which it begins. Lists around all of them are
-    /// looked through; what EDN discards (`#_`) or says about a form (`^{…}`) is passed over.
-    pub(super) fn form(&mut self, edn: bool) -> Result<Option<(u64, &str)>, Refused> {
-        let mut aside = 0_u64;
+    /// Returns the next JSON object or EDN map. Lists that enclose the records are ignored, and so are EDN's
+    /// discarded forms (`#_ form`) and metadata (`^form`).
+    pub(super) fn next_form(&mut self, syntax: Syntax) -> Result<Option<RawRecord<'_>>, Error> {
+        // Markers can be stacked: `#_ #_ a b` discards two forms.
+        let mut forms_to_skip = 0_u64;
         loop {
-            let Some(begin) = self.between(edn)? else {
-                return if aside == 0 { Ok(None) } else { Err(Refused::new(self.line, CUT)) };
+            let Some(line) = self.skip_gap(syntax)? else {
+                return if forms_to_skip == 0 {
+                    Ok(None)
+                } else {
+                    Err(Error::at_line(self.line, TRUNCATED_MESSAGE))
+                };
             };
-            match (self.one(edn, aside > 0, begin)?, aside) {
-                (false, _) => aside += 1,
-                (true, 0) => return text(&self.piece, begin),
-                (true, _) => aside -= 1,
+            let is_skipping = forms_to_skip > 0;
+            match self.read_item(syntax, is_skipping)? {
+                Item::SkipMarker => forms_to_skip += 1,
+                Item::Form if is_skipping => forms_to_skip -= 1,
+                Item::Form => return self.current_record(line).map(Some),
             }
         }
     }
 
-    fn next(&mut self) -> Result<Option<u8>, Refused> {
-        let buffer = self.input.fill_buf().map_err(|error| Refused::new(self.line, trouble(&error)))?;
-        Ok(buffer.first().copied())
-    }
-
-    fn take(&mut self, byte: u8) {
-        self.input.consume(1);
-        self.line += u64::from(byte == b'\n');
-    }
-
-    /// Goes to where the next form begins, and says on which line that is.
-    fn between(&mut self, edn: bool) -> Result<Option<u64>, Refused> {
-        let mut comment = false;
-        for _ in 0..=LONGEST {
-            let Some(byte) = self.next()? else { return Ok(None) };
-            comment = if comment { byte != b'\n' } else { edn && byte == b';' };
-            if !(comment || byte.is_ascii_whitespace() || b",[]()".contains(&byte)) {
+    /// Skips whitespace, commas, list brackets and comments. Returns the line on which the next item starts, or
+    /// `None` at the end of the input.
+    fn skip_gap(&mut self, syntax: Syntax) -> Result<Option<u64>, Error> {
+        let mut in_comment = false;
+        for _ in 0..=MAX_RECORD_BYTES {
+            let available = self.input.fill_buf().map_err(|error| read_error(self.line, &error))?;
+            let Some(&byte) = available.first() else { return Ok(None) };
+            in_comment = if in_comment { byte != b'\n' } else { syntax == Syntax::Edn && byte == b';' };
+            if !(in_comment || byte.is_ascii_whitespace() || b",[]()".contains(&byte)) {
                 return Ok(Some(self.line));
             }
-            self.take(byte);
+            self.input.consume(1);
+            self.line += u64::from(byte == b'\n');
         }
-        Err(nothing(self.line))
+        Err(gap_too_long(self.line))
     }
 
-    /// Reads a form, which may be any value where it is put `aside`; or false, if it was a mark that puts one aside.
-    fn one(&mut self, edn: bool, aside: bool, begin: u64) -> Result<bool, Refused> {
-        self.piece.clear();
-        let (mut inside, mut length, mut first) = (Inside { edn, ..Inside::default() }, 0, 0);
+    /// Reads one item into the buffer. A record always ends with a closing bracket, but a skipped form can also
+    /// be an atom such as `:fast`. If `allow_atom` is set, whitespace outside of brackets ends the form too.
+    fn read_item(&mut self, syntax: Syntax, allow_atom: bool) -> Result<Item, Error> {
+        self.buffer.clear();
+        let first_line = self.line;
+        let mut scanner = FormScanner::new(syntax);
         loop {
-            let buffer = self.input.fill_buf().map_err(|error| Refused::new(self.line, trouble(&error)))?;
-            if buffer.is_empty() {
-                return Err(Refused::new(begin, CUT));
+            let chunk = self.input.fill_buf().map_err(|error| read_error(self.line, &error))?;
+            if chunk.is_empty() {
+                return Err(Error::at_line(first_line, TRUNCATED_MESSAGE));
             }
-            let (mut taken, mut end) = (0, None);
-            for byte in buffer {
-                taken += 1;
-                self.line += u64::from(*byte == b'\n');
-                let ended = inside.takes(*byte);
-                length += 1;
-                first = if length == 1 { *byte } else { first };
-                let mark =
-                    edn && (length == 1 && first == b'^' || length == 2 && first == b'#' && *byte == b'_');
-                let atom = aside && inside.plain() && byte.is_ascii_whitespace() && first != b'#';
-                end = if mark || ended || atom {
-                    Some(Ok(!mark))
-                } else if !edn && inside.string && *byte == b'\n' {
+            let mut consumed = 0;
+            let mut outcome = None;
+            for &byte in chunk {
+                consumed += 1;
+                self.buffer.push(byte);
+                self.line += u64::from(byte == b'\n');
+                let closes_form = scanner.feed(byte);
+                // A tag such as `#inst` is not an atom, because the value after it is part of the same form.
+                let ends_atom = allow_atom
+                    && scanner.is_at_top_level()
+                    && byte.is_ascii_whitespace()
+                    && self.buffer[0] != b'#';
+                outcome = if syntax == Syntax::Edn && matches!(&self.buffer[..], b"^" | b"#_") {
+                    Some(Ok(Item::SkipMarker))
+                } else if closes_form || ends_atom {
+                    Some(Ok(Item::Form))
+                } else if syntax == Syntax::Json && scanner.in_string && byte == b'\n' {
                     Some(Err("a text does not end on its line (cut short?)".to_owned()))
-                } else if length > LONGEST {
-                    Some(Err(format!("a record of more than {LONGEST} bytes")))
+                } else if self.buffer.len() > MAX_RECORD_BYTES {
+                    Some(Err(format!("a record of more than {MAX_RECORD_BYTES} bytes")))
                 } else {
                     continue;
                 };
                 break;
             }
-            self.piece.extend_from_slice(&buffer[..taken]);
-            self.input.consume(taken);
-            if let Some(end) = end {
-                return end.map_err(|why| Refused::new(begin, why));
+            self.input.consume(consumed);
+            if let Some(outcome) = outcome {
+                return outcome.map_err(|message| Error::at_line(first_line, message));
+            }
+        }
+    }
+
+    /// Validates the buffer as UTF-8 and returns it as a record that starts on `line`.
+    fn current_record(&self, line: u64) -> Result<RawRecord<'_>, Error> {
+        match std::str::from_utf8(&self.buffer) {
+            // Some editors put a byte order mark at the start of a file.
+            Ok(text) => Ok(RawRecord { line, text: text.trim_start_matches('\u{feff}') }),
+            Err(error) => {
+                let byte_number = error.valid_up_to() + 1;
+                Err(Error::at_line(line, format!("byte {byte_number} is no text in UTF-8: save it as that")))
             }
         }
     }
 }
 
-fn nothing(line: u64) -> Refused {
-    Refused::new(line, format!("more than {LONGEST} bytes without a record"))
+fn read_error(line: u64, error: &io::Error) -> Error {
+    Error::at_line(line, describe_read_error(error))
 }
 
-fn text(piece: &[u8], line: u64) -> Result<Option<(u64, &str)>, Refused> {
-    match std::str::from_utf8(piece) {
-        // Some editors begin a file with a mark of its encoding.
-        Ok(text) => Ok(Some((line, text.trim_start_matches('\u{feff}')))),
-        Err(error) => {
-            let at = error.valid_up_to() + 1;
-            Err(Refused::new(line, format!("byte {at} is no text in UTF-8: save it as that")))
-        }
-    }
+fn gap_too_long(line: u64) -> Error {
+    Error::at_line(line, format!("more than {MAX_RECORD_BYTES} bytes without a record"))
 }
 
-/// Where in a form a byte is.
+/// Finds the end of a form by counting brackets, one byte at a time. It ignores brackets in strings, comments,
+/// character literals and Clojure's unreadable objects (`#<…>`).
 #[derive(Default)]
-pub(super) struct Inside {
-    edn: bool,
-    depth: u32,
-    string: bool,
-    escaped: bool,
-    comment: bool,
-    /// Open brackets of what Clojure cannot print: `#<…>`.
-    angles: u32,
-    tag: bool,
+pub(super) struct FormScanner {
+    is_edn: bool,
+    bracket_depth: u32,
+    /// The number of open angle brackets in an unreadable object.
+    angle_depth: u32,
+    pub in_string: bool,
+    in_comment: bool,
+    after_backslash: bool,
+    after_hash: bool,
 }
 
-impl Inside {
-    /// At the beginning of JSON.
-    pub(super) fn json() -> Self {
-        Self::default()
+impl FormScanner {
+    pub(super) fn new(syntax: Syntax) -> Self {
+        Self { is_edn: syntax == Syntax::Edn, ..Self::default() }
     }
 
-    /// Between forms.
-    pub(super) fn plain(&self) -> bool {
-        self.depth == 0 && !self.string && !self.comment && !self.escaped
+    fn is_at_top_level(&self) -> bool {
+        self.bracket_depth == 0 && !self.in_string && !self.in_comment && !self.after_backslash
     }
 
-    /// Within a text.
-    pub(super) fn string(&self) -> bool {
-        self.string
-    }
-
-    /// Takes a byte; whether a map of the outermost level ends with it.
-    pub(super) fn takes(&mut self, byte: u8) -> bool {
-        let tag = core::mem::replace(&mut self.tag, self.edn && byte == b'#');
-        if self.comment {
-            self.comment = byte != b'\n';
-        } else if self.escaped {
-            self.escaped = false;
-        } else if self.angles > 0 || tag && byte == b'<' {
-            self.angles = (self.angles + u32::from(byte == b'<')).saturating_sub(u32::from(byte == b'>'));
-        } else if byte == b'\\' && (self.edn || self.string) {
-            self.escaped = true;
-        } else if self.string {
-            self.string = byte != b'"';
+    /// Processes the next byte and returns whether it closes the outermost bracket.
+    pub(super) fn feed(&mut self, byte: u8) -> bool {
+        let starts_unreadable_object = self.after_hash && byte == b'<';
+        self.after_hash = self.is_edn && byte == b'#';
+        if self.in_comment {
+            self.in_comment = byte != b'\n';
+        } else if self.after_backslash {
+            self.after_backslash = false;
+        } else if self.angle_depth > 0 || starts_unreadable_object {
+            match byte {
+                b'<' => self.angle_depth += 1,
+                b'>' => self.angle_depth -= 1,
+                _ => {}
+            }
+        } else if byte == b'\\' && (self.is_edn || self.in_string) {
+            self.after_backslash = true;
+        } else if self.in_string {
+            self.in_string = byte != b'"';
         } else {
             match byte {
-                b'"' => self.string = true,
-                b';' if self.edn => self.comment = true,
-                b'{' | b'[' | b'(' => self.depth += 1,
+                b'"' => self.in_string = true,
+                b';' if self.is_edn => self.in_comment = true,
+                b'{' | b'[' | b'(' => self.bracket_depth += 1,
                 b'}' | b']' | b')' => {
-                    self.depth = self.depth.saturating_sub(1);
-                    return self.depth == 0;
+                    self.bracket_depth = self.bracket_depth.saturating_sub(1);
+                    return self.bracket_depth == 0;
                 }
                 _ => {}
             }
@@ -226,61 +241,62 @@ impl Inside {
 mod tests {
     use super::*;
 
-    fn forms(text: &'static str) -> Vec<Result<(u64, String), (u64, String)>> {
-        let mut source = Source::new(Box::new(text.as_bytes()));
-        let mut all = Vec::new();
-        loop {
-            match source.form(true) {
-                Ok(Some((line, form))) => all.push(Ok((line, form.to_owned()))),
-                Ok(None) => return all,
-                Err(refused) => {
-                    all.push(Err((refused.line, refused.why)));
-                    return all;
-                }
-            }
+    /// Returns the line and text of each EDN form in `text`.
+    fn split_edn(text: &str) -> Result<Vec<(u64, String)>, Error> {
+        let mut splitter = Splitter::new(text.as_bytes());
+        let mut forms = Vec::new();
+        while let Some(record) = splitter.next_form(Syntax::Edn)? {
+            forms.push((record.line, record.text.to_owned()));
         }
+        Ok(forms)
     }
 
     #[test]
-    fn forms_are_found_wherever_they_stand() {
+    fn finds_forms_regardless_of_line_breaks() {
         let text =
             "[ ; all of it }\n{:a \"}\"}, {:b\n [1 {2 3}] ; not }\n :c \\}}\n#jepsen.history.Op{:d 4}]\n";
-        let found: Vec<(u64, String)> = forms(text).into_iter().map(|form| form.expect("fine")).collect();
-        let lines: Vec<u64> = found.iter().map(|(line, _)| *line).collect();
+        let (lines, forms): (Vec<u64>, Vec<String>) = split_edn(text).expect("valid EDN").into_iter().unzip();
         assert_eq!(lines, [2, 2, 5]);
-        assert_eq!(found[0].1, "{:a \"}\"}");
-        assert!(found[1].1.ends_with("\\}}"));
-        assert_eq!(found[2].1, "#jepsen.history.Op{:d 4}");
+        assert_eq!(forms[0], "{:a \"}\"}");
+        assert!(forms[1].ends_with("\\}}"));
+        assert_eq!(forms[2], "#jepsen.history.Op{:d 4}");
     }
 
     #[test]
-    fn what_is_cut_short_is_refused() {
-        let all = forms("{:a 1}\n{:b [2");
-        assert!(matches!(&all[1], Err((2, why)) if why.contains("cut short")), "{all:?}");
-        assert!(matches!(&forms("hello")[0], Err((1, _))));
+    fn rejects_a_truncated_form() {
+        assert_eq!(split_edn("{:a 1}\n{:b [2"), Err(Error::at_line(2, TRUNCATED_MESSAGE)));
+        assert_eq!(split_edn("hello"), Err(Error::at_line(1, TRUNCATED_MESSAGE)));
     }
 
     #[test]
-    fn what_is_no_record_is_passed_over() {
-        let text = "#_{:a 1} ^{:line 2} {:b 1}\n#_ #_ {:c 1} foo ^:said {:d #<A: it's {> }\n#_#x{:e 1}";
-        let found: Vec<String> = forms(text).into_iter().map(|form| form.expect("fine").1).collect();
-        assert_eq!(found, ["{:b 1}", "{:d #<A: it's {> }"]);
+    fn skips_discarded_forms_and_metadata() {
+        let text = "#_{:a 1} ^{:line 2} {:b 1}\n#_ #_ {:c 1} foo ^:meta {:d #<A: it's {> }\n#_#x{:e 1}";
+        let forms: Vec<String> =
+            split_edn(text).expect("valid EDN").into_iter().map(|(_, form)| form).collect();
+        assert_eq!(forms, ["{:b 1}", "{:d #<A: it's {> }"]);
     }
 
     #[test]
-    fn a_line_has_a_most() {
-        let mut long = vec![b'\n'; 2];
-        long.resize(LONGEST + 10, b'x');
-        let mut source = Source::new(Box::new(std::io::Cursor::new(long)));
-        let refused = source.line().expect_err("too long");
-        assert!(refused.line == 3 && refused.why.contains("more than"), "{refused:?}");
-        let mut source = Source::new(Box::new(&b"{}\n\n\xff{}\n"[..]));
-        assert!(matches!(source.line(), Ok(Some((1, "{}")))));
-        assert_eq!(source.line().expect_err("no text").line, 3);
-        let mut source = Source::new(Box::new("\u{feff}{}\r\n".as_bytes()));
-        assert!(matches!(source.line(), Ok(Some((1, "{}\r")))));
-        let mut source = Source::new(Box::new(&b"\n  \n1"[..]));
-        assert!(matches!(source.line(), Ok(Some((3, "1")))));
-        assert!(matches!(source.line(), Ok(None)));
+    fn rejects_a_line_that_is_too_long() {
+        let mut input = vec![b'\n'; 2];
+        input.resize(MAX_RECORD_BYTES + 10, b'x');
+        let error = Splitter::new(&input[..]).next_line().expect_err("the line is too long");
+        assert!(error.line() == Some(3) && error.message().contains("more than"), "{error}");
+    }
+
+    #[test]
+    fn rejects_invalid_utf8() {
+        let mut splitter = Splitter::new(&b"{}\n\n\xff{}\n"[..]);
+        assert_eq!(splitter.next_line(), Ok(Some(RawRecord { line: 1, text: "{}" })));
+        assert_eq!(splitter.next_line().expect_err("0xff is not UTF-8").line(), Some(3));
+    }
+
+    #[test]
+    fn skips_a_byte_order_mark_and_blank_lines() {
+        let mut splitter = Splitter::new("\u{feff}{}\r\n".as_bytes());
+        assert_eq!(splitter.next_line(), Ok(Some(RawRecord { line: 1, text: "{}\r" })));
+        let mut splitter = Splitter::new(&b"\n  \n1"[..]);
+        assert_eq!(splitter.next_line(), Ok(Some(RawRecord { line: 3, text: "1" })));
+        assert_eq!(splitter.next_line(), Ok(None));
     }
 }

@@ -1,100 +1,113 @@
-//! The values of a history. Numbers stay what they are, digit by digit, so that two of them are equal only if they are.
+//! The data model that JSON and EDN are parsed into.
+//!
+//! The checker compares values for equality, so integers keep all their digits. Rounding them to `f64` could make
+//! two different values equal and hide a violation.
 
 use std::fmt::Write as _;
 
-/// Whole numbers below this are [`Value::Whole`].
-pub(super) const WHOLE: u32 = 1_000_000_000;
+/// Non-negative integers below this limit are stored as [`Value::SmallInt`].
+pub(crate) const SMALL_INT_LIMIT: u32 = 1_000_000_000;
 
-/// A value.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Value {
+/// A JSON or EDN value.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Value {
+    #[default]
     Null,
     Bool(bool),
-    /// A whole number below [`WHOLE`]: most are, and these take no memory of their own.
-    Whole(u32),
-    /// Any other number, in the one way of writing it; also EDN's `1/2` and `##Inf`, which JSON does not have.
+    /// An integer in `0..SMALL_INT_LIMIT`. Most numbers in a history are, and this variant needs no allocation.
+    SmallInt(u32),
+    /// Any other number, in canonical notation. This includes EDN's `1/2` and `##Inf`.
     Number(String),
-    Text(String),
-    /// EDN's `:name`.
+    String(String),
+    /// An EDN keyword such as `:read`, stored without the colon.
     Keyword(String),
     List(Vec<Value>),
+    /// Key-value pairs in the order in which they were written.
     Map(Vec<(Value, Value)>),
 }
 
 impl Value {
-    /// A number that is written in the one way of writing it.
-    pub(super) fn number(text: String) -> Self {
-        let small = text.len() < 10 && text.bytes().all(|byte| byte.is_ascii_digit());
-        text.parse().ok().filter(|_| small).map_or(Self::Number(text), Self::Whole)
+    /// Creates a number from its canonical notation, as a [`Value::SmallInt`] if possible.
+    pub(crate) fn number(canonical: String) -> Self {
+        let is_small = canonical.len() < 10 && canonical.bytes().all(|byte| byte.is_ascii_digit());
+        match canonical.parse() {
+            Ok(number) if is_small => Self::SmallInt(number),
+            _ => Self::Number(canonical),
+        }
     }
 
-    /// The field of this name, also where the name stands in a namespace (`:op/process`).
-    pub(super) fn get(&self, name: &str) -> Option<&Self> {
-        let Self::Map(fields) = self else { return None };
-        let find = |is: &dyn Fn(&str) -> bool| {
-            let is = |key: &Self| matches!(key, Self::Text(text) | Self::Keyword(text) if is(text));
-            fields.iter().find(|(key, _)| is(key)).map(|(_, value)| value)
-        };
-        let within = |text: &str| text.rsplit_once('/').is_some_and(|(_, text)| text == name);
-        find(&|text| text == name).or_else(|| find(&within))
+    /// Looks up a field of a map. If no key is exactly `name`, a namespaced key such as `:op/name` matches too.
+    pub(crate) fn get(&self, name: &str) -> Option<&Self> {
+        let Self::Map(entries) = self else { return None };
+        let mut fields = entries.iter().filter_map(|(key, value)| match key {
+            Self::String(key) | Self::Keyword(key) => Some((key.as_str(), value)),
+            _ => None,
+        });
+        let matches_in_namespace = |key: &str| key.rsplit_once('/').is_some_and(|(_, local)| local == name);
+        let exact_match = fields.clone().find(|(key, _)| *key == name);
+        exact_match.or_else(|| fields.find(|(key, _)| matches_in_namespace(key))).map(|(_, value)| value)
     }
 
-    /// A name: text or keyword, also a text that looks like a keyword.
-    pub(super) fn name(&self) -> Option<&str> {
+    /// Interprets a string or keyword as a name: `:read`, `"read"` and `":read"` all give `read`.
+    pub(crate) fn as_name(&self) -> Option<&str> {
         match self {
-            Self::Text(text) => Some(text.strip_prefix(':').unwrap_or(text)),
-            Self::Keyword(text) => Some(text),
+            Self::String(text) => Some(text.strip_prefix(':').unwrap_or(text)),
+            Self::Keyword(name) => Some(name),
             _ => None,
         }
     }
 
-    /// A list of two.
-    pub(super) fn pair(&self) -> Option<(&Self, &Self)> {
+    /// Returns the elements of a two-element list.
+    pub(crate) fn as_pair(&self) -> Option<(&Self, &Self)> {
         match self {
             Self::List(list) if list.len() == 2 => Some((&list[0], &list[1])),
             _ => None,
         }
     }
 
-    /// As JSON, as far as that has it; what is equal is written the same.
-    pub(super) fn text(&self) -> String {
+    pub(crate) fn is_null(&self) -> bool {
+        matches!(self, Self::Null)
+    }
+
+    /// Returns the value's *canonical text*, which is the same for equal values: compact JSON with sorted map
+    /// keys. Keywords become strings that start with a colon. The result is not valid JSON if the value contains
+    /// something that only EDN has, such as a ratio or a numeric map key.
+    pub(crate) fn to_text(&self) -> String {
         let mut out = String::new();
-        self.write(&mut out);
+        self.write_text(&mut out);
         out
     }
 
-    fn write(&self, out: &mut String) {
+    fn write_text(&self, out: &mut String) {
         match self {
             Self::Null => out.push_str("null"),
             Self::Bool(value) => out.push_str(if *value { "true" } else { "false" }),
-            Self::Whole(number) => {
+            Self::SmallInt(number) => {
                 let _ = write!(out, "{number}");
             }
             Self::Number(text) => out.push_str(text),
-            Self::Text(text) => quote(text, out),
-            Self::Keyword(text) => quote(&format!(":{text}"), out),
+            Self::String(text) => write_quoted(text, out),
+            Self::Keyword(name) => write_quoted(&format!(":{name}"), out),
             Self::List(list) => {
                 out.push('[');
-                for (at, value) in list.iter().enumerate() {
-                    if at > 0 {
+                for (index, value) in list.iter().enumerate() {
+                    if index > 0 {
                         out.push(',');
                     }
-                    value.write(out);
+                    value.write_text(out);
                 }
                 out.push(']');
             }
-            Self::Map(fields) => {
-                let mut all: Vec<(String, String)> =
-                    fields.iter().map(|(key, value)| (key.text(), value.text())).collect();
-                all.sort();
+            Self::Map(entries) => {
+                let mut sorted_entries: Vec<(String, String)> =
+                    entries.iter().map(|(key, value)| (key.to_text(), value.to_text())).collect();
+                sorted_entries.sort();
                 out.push('{');
-                for (at, (key, value)) in all.iter().enumerate() {
-                    if at > 0 {
+                for (index, (key, value)) in sorted_entries.iter().enumerate() {
+                    if index > 0 {
                         out.push(',');
                     }
-                    out.push_str(key);
-                    out.push(':');
-                    out.push_str(value);
+                    out.extend([key, ":", value]);
                 }
                 out.push('}');
             }
@@ -102,8 +115,10 @@ impl Value {
     }
 }
 
-fn quote(text: &str, out: &mut String) {
-    if text.bytes().any(|byte| byte < b' ' || matches!(byte, b'"' | b'\\')) {
+/// Appends `text` as a JSON string.
+fn write_quoted(text: &str, out: &mut String) {
+    let needs_escaping = text.bytes().any(|byte| byte < b' ' || matches!(byte, b'"' | b'\\'));
+    if needs_escaping {
         out.push_str(&serde_json::Value::from(text).to_string());
     } else {
         out.extend(["\"", text, "\""]);

@@ -1,108 +1,141 @@
-//! Who takes part in a history and who does not, and whether its times follow its order.
+//! Separates the clients in a history from other processes, and notices timestamps that are out of order.
+//!
+//! Histories also contain records of processes that are not clients, such as Jepsen's fault injector, the
+//! *nemesis*. Those records are skipped. A numbered process is always a client. A named process is a client if
+//! its records are valid operations of the model. A process with both valid and invalid records is an error,
+//! because checking only some of a client's operations could give a wrong verdict.
 
 use std::collections::BTreeMap;
+use std::fmt::Write as _;
 
-use super::process::{Process, Processes};
+use super::process::{Process, ProcessNames};
 
-/// Names that are remembered of those who are no clients.
-const OTHERS: usize = 1_000;
+/// The number of non-client processes that are tracked by name.
+const MAX_TRACKED_NON_CLIENTS: usize = 1_000;
 
-/// Whether the times of the records follow their order.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Times {
-    /// The last time, and its line.
-    last: Option<(f64, u64)>,
-    /// Lines whose time is before that of the line before them.
-    pub back: u64,
-    /// The first of these, and the line before it.
-    pub first: Option<(u64, u64)>,
-}
-
-impl Times {
-    fn take(&mut self, time: f64, line: u64) {
-        if let Some((last, before)) = self.last.replace((time, line))
-            && time < last
-        {
-            self.back += 1;
-            self.first.get_or_insert((line, before));
-        }
-    }
-}
-
-/// Everybody in a history.
+/// The processes of a history.
 #[derive(Default)]
-pub(super) struct Clients {
-    pub processes: Processes,
-    pub times: Times,
-    /// Records of others than clients.
-    pub skipped: u64,
-    /// Who did something else than operations, where first, and what.
-    others: BTreeMap<String, (u64, String)>,
+pub(crate) struct Clients {
+    pub names: ProcessNames,
+    pub time_order: TimeOrder,
+    /// The number of records and log lines that were skipped because they are not client operations.
+    pub skipped_records: u64,
+    /// The first record of each process that is not a client, by process name.
+    non_clients: BTreeMap<String, SkippedRecord>,
+}
+
+struct SkippedRecord {
+    line: u64,
+    reason: String,
 }
 
 impl Clients {
-    /// A record of somebody who is no client, and why; unless he was one before.
-    pub(super) fn other(&mut self, name: String, why: String, line: u64) -> Result<(), String> {
-        if self.processes.knows(&name) {
-            return Err(format!("process {name}: {why}"));
-        }
-        self.skipped += 1;
-        if self.others.len() < OTHERS {
-            self.others.entry(name).or_insert((line, why));
-        }
-        Ok(())
-    }
-
-    /// What a record says, if it is a client's. Who has a name may be a client or not: that is told by what it does.
-    pub(super) fn said<T>(
+    /// Decides what to do with a record, given the result of parsing its `operation`. Returns the operation if
+    /// the record is a client's, and `None` if it should be skipped.
+    pub(crate) fn filter_operation<T>(
         &mut self,
         process: Option<&Process>,
-        said: Result<T, String>,
+        operation: Result<T, String>,
         line: u64,
     ) -> Result<Option<T>, String> {
-        let (name, why) = match (process, said) {
-            // Jepsen's fault injector, whatever it does.
+        let (name, reason) = match (process, operation) {
+            // The nemesis is skipped even if its record looks like a valid operation.
             (Some(Process::Name(name)), _) if name == "nemesis" => {
                 (name, "the nemesis is no client".to_owned())
             }
-            (Some(Process::Name(name)), Err(why)) => (name, why),
-            (_, said) => return said.map(Some),
+            (Some(Process::Name(name)), Err(reason)) => (name, reason),
+            (_, operation) => return operation.map(Some),
         };
-        self.other(name.clone(), why, line)?;
+        if self.names.contains(name) {
+            return Err(format!("process {name}: {reason}"));
+        }
+        self.skipped_records += 1;
+        if self.non_clients.len() < MAX_TRACKED_NON_CLIENTS {
+            self.non_clients.entry(name.clone()).or_insert(SkippedRecord { line, reason });
+        }
         Ok(None)
     }
 
-    /// A client's record; the number of its process.
-    pub(super) fn client(&mut self, process: &Process, time: Option<f64>, line: u64) -> Result<u64, String> {
-        // Somebody whose operations would be read in part is no bystander.
+    /// Registers a client's record and returns the id of its process.
+    pub(crate) fn register(
+        &mut self,
+        process: &Process,
+        time: Option<f64>,
+        line: u64,
+    ) -> Result<u64, String> {
         if let Process::Name(name) = process
-            && let Some((line, why)) = self.others.get(name)
+            && let Some(skipped) = self.non_clients.get(name)
         {
-            return Err(format!("process {name} is a client, but in line {line}: {why}"));
+            return Err(format!(
+                "process {name} is a client, but in line {}: {}",
+                skipped.line, skipped.reason
+            ));
         }
-        self.time(time, line);
-        Ok(self.processes.number(process))
+        self.time_order.observe(time, line);
+        Ok(self.names.register(process))
     }
 
-    /// When a record was, if it says so.
-    pub(super) fn time(&mut self, time: Option<f64>, line: u64) {
-        if let Some(time) = time {
-            self.times.take(time, line);
-        }
+    /// Like [`Self::register`], for models whose records do not need a process.
+    pub(crate) fn register_optional(
+        &mut self,
+        process: Option<&Process>,
+        time: Option<f64>,
+        line: u64,
+    ) -> Result<Option<u64>, String> {
+        let Some(process) = process else {
+            self.time_order.observe(time, line);
+            return Ok(None);
+        };
+        self.register(process, time, line).map(Some)
     }
 
-    /// Why there is no operation of a client.
-    pub(super) fn nobody(&self) -> String {
-        let first = self.others.iter().min_by_key(|(_, (line, _))| *line);
-        match first {
-            Some((name, (line, why))) => format!(
-                "no operation of a client was read: {} records are of others, the first in line {line} of {name} ({why})",
-                self.skipped
+    /// Returns the error message for a history that has no client operations.
+    pub(crate) fn explain_empty_history(&self) -> String {
+        let first_skipped = self.non_clients.iter().min_by_key(|(_, record)| record.line);
+        let cause = match first_skipped {
+            Some((name, SkippedRecord { line, reason })) => format!(
+                "{} records are of others, the first in line {line} of {name} ({reason})",
+                self.skipped_records
             ),
-            None if self.skipped > 0 => {
-                "no operation of a client was read: no line has process, type and function".to_owned()
-            }
-            None => "no operation of a client was read: there is no record".to_owned(),
+            None if self.skipped_records > 0 => "no line has process, type and function".to_owned(),
+            None => "there is no record".to_owned(),
+        };
+        format!("no operation of a client was read: {cause}")
+    }
+
+    /// Appends a line about skipped records to a text report, if there were any.
+    pub(crate) fn write_skipped_note(&self, out: &mut String) {
+        if self.skipped_records > 0 {
+            let _ = writeln!(out, "  {} records are no client's and were passed over", self.skipped_records);
         }
+    }
+}
+
+/// Counts *inversions*: records whose timestamp is earlier than that of the previous record.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct TimeOrder {
+    /// The timestamp and line of the last record that had a timestamp.
+    previous: Option<(f64, u64)>,
+    pub inversion_count: u64,
+    pub first_inversion: Option<Inversion>,
+}
+
+/// The record on `line` has an earlier timestamp than the one on `previous_line`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Inversion {
+    pub line: u64,
+    pub previous_line: u64,
+}
+
+impl TimeOrder {
+    fn observe(&mut self, time: Option<f64>, line: u64) {
+        let Some(time) = time else { return };
+        if let Some((previous_time, previous_line)) = self.previous
+            && time < previous_time
+        {
+            self.inversion_count += 1;
+            self.first_inversion.get_or_insert(Inversion { line, previous_line });
+        }
+        self.previous = Some((time, line));
     }
 }

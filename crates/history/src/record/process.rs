@@ -1,43 +1,56 @@
-//! Who did something: most histories number their processes, some name them.
+//! Process identifiers. Histories identify a process by a number or a name, but the checker needs a `u64` id.
+//!
+//! A number is its own id. A name's id is a hash of the name, so no lookup table is needed to assign it. This
+//! keeps memory bounded even if a history uses a new name for every request.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
 use serde_json::json;
 
-use super::value::Value;
+use crate::parse::Value;
 
-/// Names have numbers from here on.
-pub(super) const FIRST_NAMED: u64 = 1 << 63;
-/// Names that are remembered.
-const REMEMBERED: usize = 100_000;
+/// The ids of named processes have the top bit set, so they never collide with numbered processes.
+pub(crate) const FIRST_NAMED_ID: u64 = 1 << 63;
 
-/// A process as a record calls it. A number that is written as a text is that number.
+/// The number of names that are stored for reports. Later processes are reported by their id.
+const MAX_STORED_NAMES: usize = 100_000;
+
+/// The `process` field of a record.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Process {
-    /// Below [`FIRST_NAMED`].
+pub(crate) enum Process {
+    /// A number below [`FIRST_NAMED_ID`]. It may have been written as a string: `"7"` is the same process as `7`.
     Number(u64),
     Name(String),
 }
 
 impl Process {
-    /// Of a record's field.
-    pub(super) fn of(value: Option<&Value>) -> Result<Self, String> {
-        // "07" is a name like any other.
-        let same = |number: &u64, text: &str| *number < FIRST_NAMED && number.to_string() == text;
-        let number = |text: &str| text.parse().ok().filter(|number| same(number, text)).map(Self::Number);
+    /// Reads the field for a model that requires it.
+    pub(crate) fn required(record: &Value) -> Result<Self, String> {
+        Self::from_value(record.get("process").ok_or("there is no process")?)
+    }
+
+    /// Reads the field for a model that allows it to be missing or null.
+    pub(crate) fn optional(record: &Value) -> Result<Option<Self>, String> {
+        record.get("process").filter(|value| !value.is_null()).map(Self::from_value).transpose()
+    }
+
+    fn from_value(value: &Value) -> Result<Self, String> {
         match value {
-            Some(Value::Whole(number)) => Ok(Self::Number(u64::from(*number))),
-            Some(Value::Number(text)) if text.parse::<u64>().is_err() => {
+            Value::SmallInt(number) => Ok(Self::Number(u64::from(*number))),
+            Value::Number(text) if text.parse::<u64>().is_err() => {
                 Err(format!("process is {text}; a whole number from 0 on, or a name, is needed"))
             }
-            Some(Value::Number(text)) => Ok(number(text).unwrap_or_else(|| Self::Name(text.clone()))),
-            Some(value @ (Value::Text(_) | Value::Keyword(_))) => {
-                let name = value.name().unwrap_or_default();
-                Ok(number(name).unwrap_or_else(|| Self::Name(name.to_owned())))
-            }
-            Some(other) => Err(format!("process is {}; a whole number or a name is needed", other.text())),
-            None => Err("there is no process".to_owned()),
+            Value::Number(text) => Ok(Self::from_text(text)),
+            Value::String(_) | Value::Keyword(_) => Ok(Self::from_text(value.as_name().unwrap_or_default())),
+            other => Err(format!("process is {}; a whole number or a name is needed", other.to_text())),
+        }
+    }
+
+    fn from_text(text: &str) -> Self {
+        match parse_canonical_u64(text) {
+            Some(number) if number < FIRST_NAMED_ID => Self::Number(number),
+            _ => Self::Name(text.to_owned()),
         }
     }
 }
@@ -51,55 +64,58 @@ impl fmt::Display for Process {
     }
 }
 
-/// The numbers by which the checker knows processes: their own, or one made of the name, so that a name for each of many
-/// requests costs no memory.
+/// Maps process ids back to the names that the history uses.
 #[derive(Default)]
-pub(super) struct Processes {
-    /// The first names that came, by number.
-    names: BTreeMap<u64, String>,
+pub(crate) struct ProcessNames {
+    names_by_id: BTreeMap<u64, String>,
 }
 
-impl Processes {
-    /// The number of a process.
-    pub(super) fn number(&mut self, process: &Process) -> u64 {
+impl ProcessNames {
+    /// Returns the id of `process`, and stores its name if there is room.
+    pub(crate) fn register(&mut self, process: &Process) -> u64 {
         match process {
             Process::Number(number) => *number,
             Process::Name(name) => {
-                let number = number(name);
-                if self.names.len() < REMEMBERED {
-                    self.names.entry(number).or_insert_with(|| name.clone());
+                let id = id_for_name(name);
+                if self.names_by_id.len() < MAX_STORED_NAMES {
+                    self.names_by_id.entry(id).or_insert_with(|| name.clone());
                 }
-                number
+                id
             }
         }
     }
 
-    /// Whether somebody of this name is known.
-    pub(super) fn knows(&self, name: &str) -> bool {
-        self.names.contains_key(&number(name))
+    pub(crate) fn contains(&self, name: &str) -> bool {
+        self.names_by_id.contains_key(&id_for_name(name))
     }
 
-    /// What the history calls the process of this number.
-    pub(super) fn name(&self, number: u64) -> String {
-        match self.names.get(&number) {
+    /// Returns the name or number under which a process appears in the history.
+    pub(crate) fn name(&self, id: u64) -> String {
+        match self.names_by_id.get(&id) {
             Some(name) => name.clone(),
-            None if number < FIRST_NAMED => number.to_string(),
-            None => format!("#{number:x} (its name is forgotten)"),
+            None if id < FIRST_NAMED_ID => id.to_string(),
+            None => format!("#{id:x} (its name is forgotten)"),
         }
     }
 
-    /// The same for JSON: a number, or a text.
-    pub(super) fn json(&self, number: u64) -> serde_json::Value {
-        let name = self.name(number);
-        match name.parse::<u64>() {
-            Ok(number) if number.to_string() == name => json!(number),
-            _ => json!(name),
-        }
+    /// Returns [`Self::name`] as a JSON number if it is numeric, and as a string otherwise.
+    pub(crate) fn to_json(&self, id: u64) -> serde_json::Value {
+        let name = self.name(id);
+        parse_canonical_u64(&name).map_or_else(|| json!(name), |number| json!(number))
     }
 }
 
-/// The number of a name (FNV-1a).
-fn number(name: &str) -> u64 {
-    let step = |word: u64, byte: u8| (word ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    FIRST_NAMED | name.bytes().fold(0xcbf2_9ce4_8422_2325, step)
+/// Parses a number that has no sign or leading zeros. Text such as `07` is a name, not a number.
+fn parse_canonical_u64(text: &str) -> Option<u64> {
+    text.parse().ok().filter(|number: &u64| number.to_string() == text)
+}
+
+/// Hashes a name with 64-bit FNV-1a and sets the top bit.
+fn id_for_name(name: &str) -> u64 {
+    const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
+    const FNV_PRIME: u64 = 0x0100_0000_01b3;
+
+    let hash =
+        name.bytes().fold(FNV_OFFSET_BASIS, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(FNV_PRIME));
+    FIRST_NAMED_ID | hash
 }

@@ -1,87 +1,97 @@
-//! Keys and values of a history by numbers, which is what the checker knows them by.
+//! Interns the keys and values of a history as `u32` ids, which is how the checker refers to them.
 
 use netsplit_checker::model::Interner;
 
-use super::value::{Value, WHOLE};
+use crate::parse::{SMALL_INT_LIMIT, Value};
+use crate::report::json_or_string;
 
-/// Elements of a list that a sentence has: the last ones say what it was.
-const SHOWN: usize = 10;
+/// The number of list elements that reports show. They show the last ones, because those identify the version of
+/// an append-only list.
+const MAX_DISPLAYED_ELEMENTS: usize = 10;
 
-/// Numbers for values, and values for numbers.
+/// A two-way mapping between values and ids. Equal values have equal ids.
+///
+/// A small integer is its own id and takes no memory. All other values get ids from [`SMALL_INT_LIMIT`] upward.
 #[derive(Default)]
-pub(super) struct Words {
-    others: Interner,
+pub(crate) struct Symbols {
+    interner: Interner,
 }
 
-impl Words {
-    /// The number of a value: of a small whole number itself.
-    pub fn number(&mut self, value: &Value) -> u32 {
+impl Symbols {
+    /// Returns the id of `value`, assigning one if necessary.
+    pub(crate) fn intern(&mut self, value: &Value) -> u32 {
         match value {
-            Value::Whole(number) => *number,
-            other => WHOLE + self.others.value(&other.text()),
+            Value::SmallInt(number) => *number,
+            other => SMALL_INT_LIMIT + self.interner.value(&other.to_text()),
         }
     }
 
-    /// Whether a value that is no small whole number has a number.
-    pub fn knows(&self, value: &Value) -> bool {
-        self.others.find(&value.text()).is_some()
+    /// Whether null has been interned.
+    pub(crate) fn contains_null(&self) -> bool {
+        self.interner.find(&Value::Null.to_text()).is_some()
     }
 
-    /// A value as JSON.
-    pub fn text(&self, number: u32) -> String {
-        match number.checked_sub(WHOLE) {
-            None => number.to_string(),
-            Some(number) => self.others.text(number).to_owned(),
+    /// Returns a value's canonical text (see [`Value::to_text`]).
+    pub(crate) fn text(&self, id: u32) -> String {
+        match id.checked_sub(SMALL_INT_LIMIT) {
+            None => id.to_string(),
+            Some(index) => self.interner.text(index).to_owned(),
         }
     }
 
-    /// A value as JSON.
-    pub fn json(&self, number: u32) -> serde_json::Value {
-        let text = self.text(number);
-        serde_json::from_str(&text).unwrap_or(serde_json::Value::String(text))
+    pub(crate) fn json(&self, id: u32) -> serde_json::Value {
+        json_or_string(&self.text(id))
     }
 
-    /// A value for a sentence: names without quotes and colons.
-    pub fn plain(&self, number: u32) -> String {
-        match self.json(number) {
-            serde_json::Value::String(text) => {
-                let name = text.strip_prefix(':').unwrap_or(&text);
-                let clear = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.' | '/');
-                let word = name.starts_with(char::is_alphabetic) && name.chars().all(clear);
-                if word { name.to_owned() } else { self.text(number) }
+    pub(crate) fn json_list(&self, ids: &[u32]) -> serde_json::Value {
+        ids.iter().map(|&id| self.json(id)).collect()
+    }
+
+    /// Formats a value for use in a sentence. Strings and keywords that look like identifiers lose their quotes
+    /// and colon.
+    pub(crate) fn display(&self, id: u32) -> String {
+        if let serde_json::Value::String(text) = self.json(id) {
+            let name = text.strip_prefix(':').unwrap_or(&text);
+            let is_identifier_char = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.' | '/');
+            if name.starts_with(char::is_alphabetic) && name.chars().all(is_identifier_char) {
+                return name.to_owned();
             }
-            _ => self.text(number),
         }
+        self.text(id)
     }
 
-    /// The elements of a list for a sentence.
-    pub fn list(&self, seen: &[u32]) -> String {
-        let last = &seen[seen.len().saturating_sub(SHOWN)..];
-        let mut all: Vec<String> = last.iter().map(|value| self.plain(*value)).collect();
-        if last.len() < seen.len() {
-            all.insert(0, format!("… {} more …", seen.len() - last.len()));
+    /// Formats a list for use in a sentence, omitting the start of a long one.
+    pub(crate) fn display_list(&self, ids: &[u32]) -> String {
+        let omitted = ids.len().saturating_sub(MAX_DISPLAYED_ELEMENTS);
+        let mut items: Vec<String> = ids[omitted..].iter().map(|&id| self.display(id)).collect();
+        if omitted > 0 {
+            items.insert(0, format!("… {omitted} more …"));
         }
-        format!("[{}]", all.join(" "))
+        format!("[{}]", items.join(" "))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::reader::edn;
     use super::*;
+    use crate::parse::parse_edn;
 
     #[test]
-    fn equal_values_have_equal_numbers() {
-        let mut words = Words::default();
-        let mut number = |text: &str| words.number(&edn(text).expect(text));
-        assert_eq!((number("5"), number("5.0"), number("0")), (5, 5, 0));
-        let others: Vec<u32> =
-            ["-5", "1000000000", "\"5\"", ":x", "\"x\"", "nil", "[1 2]", "5.5"].map(&mut number).into();
-        for (at, other) in others.iter().enumerate() {
-            assert!(*other >= WHOLE && !others[..at].contains(other));
+    fn only_equal_values_have_equal_ids() {
+        let mut symbols = Symbols::default();
+        let mut intern = |text: &str| symbols.intern(&parse_edn(text).expect(text));
+        assert_eq!(["5", "5.0", "0"].map(&mut intern), [5, 5, 0]);
+        let ids = ["-5", "1000000000", "\"5\"", ":x", "\"x\"", "nil", "[1 2]", "5.5"].map(&mut intern);
+        for (index, id) in ids.iter().enumerate() {
+            assert!(*id >= SMALL_INT_LIMIT && !ids[..index].contains(id));
         }
-        let shown: Vec<String> = others.iter().map(|other| words.plain(*other)).collect();
-        assert_eq!(shown, ["-5", "1000000000", "\"5\"", "x", "x", "null", "[1,2]", "5.5"]);
-        assert_eq!(words.list(&(0..13).collect::<Vec<u32>>()), "[… 3 more … 3 4 5 6 7 8 9 10 11 12]");
+        let displayed = ids.map(|id| symbols.display(id));
+        assert_eq!(displayed, ["-5", "1000000000", "\"5\"", "x", "x", "null", "[1,2]", "5.5"]);
+    }
+
+    #[test]
+    fn a_long_list_shows_only_its_end() {
+        let ids: Vec<u32> = (0..13).collect();
+        assert_eq!(Symbols::default().display_list(&ids), "[… 3 more … 3 4 5 6 7 8 9 10 11 12]");
     }
 }

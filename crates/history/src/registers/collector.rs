@@ -1,251 +1,215 @@
-//! From records to the operations on each key, and to what came of them.
+//! Pairs the invocations and completions of register operations, and streams them to one checker per key.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checker::stream::{Ask, Ended, Finding, Kind, Limits, Stream};
 
-use super::Takes;
-use super::clients::{Clients, Times};
-use super::process::Processes;
-use super::record::{self, Function, Record, Said, Type};
-use super::value::Value;
+use super::operation::{Function, OperationRecord};
+use super::report::{Findings, KeyFinding};
+use crate::linearizability::{MAX_WITNESSES, OperationCounts};
+use crate::parse::Value;
+use crate::record::{self, Clients, Collector, RecordType};
+use crate::{Options, Report};
 
-/// Keys whose violation is explained; the others are named.
-const EXPLAINED: usize = 10;
+/// The [`Collector`] for the `register` and `kv` models.
+pub(crate) struct RegisterCollector {
+    kind: Kind,
+    /// The canonical text of a register's initial value.
+    initial: String,
+    limits: Limits,
+    /// The keys in order of first use.
+    keys: Vec<KeyChecker>,
+    /// Maps a key to its index in `keys`.
+    key_indices: BTreeMap<Option<String>, usize>,
+    clients: Clients,
+    /// The pending operation of each process.
+    pending: BTreeMap<u64, PendingOperation>,
+    /// Processes whose last operation has an unknown outcome.
+    processes_in_doubt: BTreeSet<u64>,
+    counts: OperationCounts,
+}
 
-/// An operation that has not ended.
-struct Open {
-    key: usize,
-    op: u32,
+struct KeyChecker {
+    key: Option<String>,
+    stream: Stream,
+}
+
+/// An operation that has been invoked but has not completed.
+struct PendingOperation {
+    key_index: usize,
+    /// The id that the key's stream gave the operation.
+    id: u32,
     function: Function,
     value: Value,
     line: u64,
 }
 
-/// How many operations there are.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Counts {
-    pub invoked: u64,
-    pub ok: u64,
-    /// Of those, the ones that say what was there.
-    pub saw: u64,
-    pub failed: u64,
-    pub unknown: u64,
-    /// Invoked by a process that already had an operation of unknown outcome.
-    pub reused: u64,
-    /// Records of others than clients.
-    pub skipped: u64,
-}
-
-/// What came of a key.
-pub(super) struct Judged {
-    /// As JSON; nothing where there is one object in all.
-    pub key: Option<String>,
-    pub finding: Finding,
-}
-
-/// What came of a history.
-pub(super) struct Judgement {
-    pub model: Kind,
-    /// What registers hold initially, as JSON.
-    pub initial: String,
-    pub counts: Counts,
-    pub times: Times,
-    pub processes: Processes,
-    /// Of each key, in the order of their first operations.
-    pub keys: Vec<Judged>,
-}
-
-/// A history as it comes in.
-pub(super) struct Judge {
-    pub model: Kind,
-    initial: String,
-    limits: Limits,
-    keys: Vec<(Option<String>, Stream)>,
-    places: BTreeMap<Option<String>, usize>,
-    clients: Clients,
-    open: BTreeMap<u64, Open>,
-    in_doubt: BTreeSet<u64>,
-    pub counts: Counts,
-}
-
-impl Judge {
-    /// One that knows nothing yet; `initial` is what registers hold initially.
-    pub(super) fn new(model: Kind, initial: &Value, limits: Limits) -> Self {
+impl RegisterCollector {
+    pub(crate) fn new(kind: Kind, options: &Options) -> Self {
+        let initial = if kind == Kind::Register { &options.initial.0 } else { &Value::Null };
         Self {
-            model,
-            initial: initial.text(),
-            limits,
+            kind,
+            initial: initial.to_text(),
+            limits: Limits { steps: options.max_steps, ..Limits::default() },
             keys: Vec::new(),
-            places: BTreeMap::new(),
+            key_indices: BTreeMap::new(),
             clients: Clients::default(),
-            open: BTreeMap::new(),
-            in_doubt: BTreeSet::new(),
-            counts: Counts::default(),
+            pending: BTreeMap::new(),
+            processes_in_doubt: BTreeSet::new(),
+            counts: OperationCounts::default(),
         }
     }
 
-    fn client(&mut self, record: Record, line: u64) -> Result<(), String> {
-        let process = self.clients.client(&record.process, record.time, line)?;
-        if record.kind == Type::Invoke {
-            self.invoke(process, record, line)
-        } else {
-            self.complete(process, &record, line)
-        }
-    }
-
-    fn invoke(&mut self, process: u64, record: Record, line: u64) -> Result<(), String> {
-        let Record { process: name, function, key, value, .. } = record;
-        if let Some(open) = self.open.get(&process) {
+    fn invoke(&mut self, process: u64, record: OperationRecord, line: u64) -> Result<(), String> {
+        if let Some(pending) = self.pending.get(&process) {
             return Err(format!(
-                "process {name} begins an operation while its {} of line {} is open",
-                open.function.name(self.model),
-                open.line
+                "process {} begins an operation while its {} of line {} is open",
+                record.process,
+                pending.function.name(self.kind),
+                pending.line
             ));
         }
-        let texts = self.texts(function, &value)?;
-        let ask = match (function, &texts) {
-            (Function::Read, _) => Ask::Read,
-            (Function::Write, (text, _)) => Ask::Write(text.as_deref()),
-            (Function::Cas, (old, new)) => Ask::Cas(old.as_deref(), new.as_deref()),
-            (Function::Append, (text, _)) => Ask::Append(text.as_deref().unwrap_or("")),
-        };
-        let fresh = self.keys.len();
-        let place = match self.places.get(&key) {
-            Some(place) => *place,
-            None => {
-                self.places.insert(key.clone(), fresh);
-                self.keys.push((key, Stream::new(self.model, self.limits)));
-                fresh
+        let OperationRecord { function, key, value, .. } = record;
+
+        // The request borrows these strings, so they are declared outside the match.
+        let expected;
+        let argument;
+        let request = match function {
+            Function::Read => Ask::Read,
+            Function::Write => {
+                argument = self.encode_value(&value, function)?;
+                Ask::Write(argument.as_deref())
+            }
+            Function::Append => {
+                argument = self.encode_value(&value, function)?;
+                Ask::Append(argument.as_deref().unwrap_or(""))
+            }
+            Function::Cas => {
+                let (old, new) = value.as_pair().ok_or_else(|| {
+                    format!("the value of a cas is {}; [old, new] is needed", value.to_text())
+                })?;
+                expected = self.encode_value(old, function)?;
+                argument = self.encode_value(new, function)?;
+                Ask::Cas(expected.as_deref(), argument.as_deref())
             }
         };
+
         self.counts.invoked += 1;
-        // A process that goes on after an unknown outcome is read as a new one: the operation stays in doubt.
-        self.counts.reused += u64::from(self.in_doubt.remove(&process));
-        let op = self.keys[place].1.invoke(process, ask, line);
-        self.open.insert(process, Open { key: place, op, function, value, line });
+        // A process may continue after an unknown outcome. It is then treated like a new process, and its earlier
+        // operation can still take effect at any time.
+        self.counts.process_reuses += u64::from(self.processes_in_doubt.remove(&process));
+        let key_index = self.key_index(key);
+        let id = self.keys[key_index].stream.invoke(process, request, line);
+        self.pending.insert(process, PendingOperation { key_index, id, function, value, line });
         Ok(())
     }
 
-    /// What a write, a comparison or an append is about.
-    fn texts(&self, function: Function, value: &Value) -> Result<(Option<String>, Option<String>), String> {
-        let name = function.name(self.model);
-        Ok(match function {
-            Function::Read => (None, None),
-            Function::Write | Function::Append => (self.text(value, name)?, None),
-            Function::Cas => {
-                let pair = value
-                    .pair()
-                    .ok_or_else(|| format!("the value of a cas is {}; [old, new] is needed", value.text()))?;
-                (self.text(pair.0, name)?, self.text(pair.1, name)?)
+    fn complete(&mut self, process: u64, record: &OperationRecord, line: u64) -> Result<(), String> {
+        let Some(pending) = self.pending.remove(&process) else {
+            return Err(format!("an operation of process {} ends, but none is open", record.process));
+        };
+        let function_name = pending.function.name(self.kind);
+        if pending.function != record.function {
+            return Err(format!(
+                "process {} is answered a {}, but its operation of line {} is a {function_name}",
+                record.process,
+                record.function.name(self.kind),
+                pending.line
+            ));
+        }
+        let invocation_key = self.keys[pending.key_index].key.as_deref();
+        record::check_completion_key(record.key.as_deref(), invocation_key, pending.line)?;
+
+        let observed;
+        let outcome = match (record.record_type, pending.function) {
+            (RecordType::Ok, Function::Read) => {
+                observed = self.encode_value(&record.value, Function::Read)?;
+                Ended::Saw(observed.as_deref())
             }
+            (RecordType::Ok, Function::Cas) if record.cas_matched == Some(false) => Ended::Differed,
+            (RecordType::Ok, _) if acknowledges(&record.value, &pending.value) => Ended::Done,
+            (RecordType::Ok, _) => {
+                return Err(format!(
+                    "the {function_name} of line {} was of {}, and is answered as one of {}",
+                    pending.line,
+                    pending.value.to_text(),
+                    record.value.to_text()
+                ));
+            }
+            (RecordType::Fail, _) => Ended::Failed,
+            (RecordType::Info | RecordType::Invoke, _) => {
+                self.processes_in_doubt.insert(process);
+                Ended::Unknown
+            }
+        };
+        let observes_state = matches!(pending.function, Function::Read | Function::Cas);
+        self.counts.add_completion(record.record_type, observes_state);
+        self.keys[pending.key_index].stream.complete(pending.id, outcome, line);
+        Ok(())
+    }
+
+    /// Returns the index of `key` in `self.keys`, adding the key if it is new.
+    fn key_index(&mut self, key: Option<String>) -> usize {
+        *self.key_indices.entry(key).or_insert_with_key(|key| {
+            self.keys.push(KeyChecker { key: key.clone(), stream: Stream::new(self.kind, self.limits) });
+            self.keys.len() - 1
         })
     }
 
-    /// A value as a text; nothing for what a register holds initially.
-    fn text(&self, value: &Value, name: &str) -> Result<Option<String>, String> {
-        match (self.model, value) {
-            (Kind::Register, value) => Ok(Some(value.text()).filter(|text| *text != self.initial)),
-            (Kind::Kv, Value::Text(text)) => Ok(Some(text.clone())),
-            (Kind::Kv, Value::Null) if name == "get" => Ok(Some(String::new())),
-            (Kind::Kv, other) => Err(format!("the value of a {name} is {}; a text is needed", other.text())),
-        }
-    }
-
-    fn complete(&mut self, process: u64, record: &Record, line: u64) -> Result<(), String> {
-        let Some(open) = self.open.remove(&process) else {
-            return Err(format!("an operation of process {} ends, but none is open", record.process));
-        };
-        let name = open.function.name(self.model);
-        if open.function != record.function {
-            return Err(format!(
-                "process {} is answered a {}, but its operation of line {} is a {name}",
-                record.process,
-                record.function.name(self.model),
-                open.line
-            ));
-        }
-        let key = &self.keys[open.key].0;
-        // A completion that leaves the key out means the key of its invocation.
-        if record.key.is_some() && *key != record.key {
-            return Err(format!(
-                "the key is {}, but that of the invocation in line {} is {}",
-                record.key.as_deref().unwrap_or("absent"),
-                open.line,
-                key.as_deref().unwrap_or("absent")
-            ));
-        }
-        let seen;
-        let ended = match (record.kind, open.function) {
-            (Type::Ok, Function::Read) => {
-                seen = self.text(&record.value, name)?;
-                Ended::Saw(seen.as_deref())
-            }
-            (Type::Ok, Function::Cas) if record.result == Some(false) => Ended::Differed,
-            (Type::Ok, _) => {
-                let same = || record.value == open.value || record.value.text() == open.value.text();
-                if record.value != Value::Null && !same() {
-                    return Err(format!(
-                        "the {name} of line {} was of {}, and is answered as one of {}",
-                        open.line,
-                        open.value.text(),
-                        record.value.text()
-                    ));
-                }
-                Ended::Done
-            }
-            (Type::Fail, _) => Ended::Failed,
-            (Type::Info | Type::Invoke, _) => Ended::Unknown,
-        };
-        match record.kind {
-            Type::Ok => {
-                self.counts.ok += 1;
-                self.counts.saw += u64::from(matches!(open.function, Function::Read | Function::Cas));
-            }
-            Type::Fail => self.counts.failed += 1,
-            Type::Info | Type::Invoke => {
-                self.counts.unknown += 1;
-                self.in_doubt.insert(process);
-            }
-        }
-        self.keys[open.key].1.complete(open.op, ended, line);
-        Ok(())
-    }
-
-    /// What came of it. What is still open has an unknown outcome.
-    pub(super) fn finish(mut self) -> Judgement {
-        self.counts.unknown += self.open.len() as u64;
-        self.counts.skipped = self.clients.skipped;
-        let mut explained = 0;
-        let judge = |(key, stream): (Option<String>, Stream)| {
-            let finding = stream.finish(explained < EXPLAINED);
-            explained += usize::from(matches!(finding, Finding::Violated(_)));
-            Judged { key, finding }
-        };
-        Judgement {
-            keys: self.keys.into_iter().map(judge).collect(),
-            model: self.model,
-            initial: self.initial,
-            counts: self.counts,
-            times: self.clients.times,
-            processes: self.clients.processes,
+    /// Converts a value to the checker's representation: a string, or `None` for a register's initial value.
+    fn encode_value(&self, value: &Value, function: Function) -> Result<Option<String>, String> {
+        match (self.kind, value) {
+            (Kind::Register, value) => Ok(Some(value.to_text()).filter(|text| *text != self.initial)),
+            (Kind::Kv, Value::String(text)) => Ok(Some(text.clone())),
+            (Kind::Kv, Value::Null) if function == Function::Read => Ok(Some(String::new())),
+            (Kind::Kv, other) => Err(format!(
+                "the value of a {} is {}; a text is needed",
+                function.name(self.kind),
+                other.to_text()
+            )),
         }
     }
 }
 
-impl Takes for Judge {
-    fn take(&mut self, form: Option<&Value>, line: u64) -> Result<(), String> {
-        match form.map(|form| record::of(form, self.model)).transpose()? {
-            Some(Said::Client(record)) => self.client(record, line),
-            Some(Said::Other(name, why)) => self.clients.other(name, why, line),
-            None => {
-                self.clients.skipped += 1;
-                Ok(())
-            }
+/// Whether a write's completion fits its invocation: it must either repeat the value or omit it.
+fn acknowledges(completion_value: &Value, invocation_value: &Value) -> bool {
+    completion_value.is_null()
+        || completion_value == invocation_value
+        || completion_value.to_text() == invocation_value.to_text()
+}
+
+impl Collector for RegisterCollector {
+    fn add_record(&mut self, record: &Value, line: u64) -> Result<(), String> {
+        let Some(operation) = OperationRecord::parse(record, self.kind, &mut self.clients, line)? else {
+            return Ok(());
+        };
+        let process = self.clients.register(&operation.process, record::time(record), line)?;
+        if operation.record_type == RecordType::Invoke {
+            self.invoke(process, operation, line)
+        } else {
+            self.complete(process, &operation, line)
         }
     }
 
-    fn nothing(&self) -> Option<String> {
-        (self.counts.invoked == 0).then(|| self.clients.nobody())
+    fn clients(&mut self) -> &mut Clients {
+        &mut self.clients
+    }
+
+    fn is_empty(&self) -> bool {
+        self.counts.invoked == 0
+    }
+
+    fn finish(self, _: &Options, line_count: u64) -> Report {
+        let Self { kind, initial, limits, keys, clients, pending, mut counts, .. } = self;
+        counts.unknown += pending.len() as u64;
+        let mut violation_count = 0;
+        let finish_key = |KeyChecker { key, stream }| {
+            let wants_witness = violation_count < MAX_WITNESSES;
+            let finding = stream.finish(wants_witness);
+            violation_count += usize::from(matches!(finding, Finding::Violated(_)));
+            KeyFinding { key, finding }
+        };
+        let keys = keys.into_iter().map(finish_key).collect();
+        Report::new(Findings { kind, initial, limits, counts, clients, keys }.into_report(line_count))
     }
 }

@@ -1,68 +1,35 @@
-//! One record of a history: who asked or was answered what. The convention is Jepsen's and Maelstrom's.
+//! Parses a record of the `register` or `kv` model.
 
 use netsplit_checker::stream::Kind;
 
-use super::process::Process;
-use super::value::Value;
+use crate::parse::Value;
+use crate::record::{self, Clients, Process, RecordType};
 
-/// What a record says of an operation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Type {
-    Invoke,
-    Ok,
-    Fail,
-    Info,
-}
-
-/// What is asked.
+/// The `f` field of a record. The `kv` model calls reads `get` and writes `put`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Function {
     Read,
     Write,
+    /// Compare-and-set. Its value is `[expected, new]`.
     Cas,
     Append,
 }
 
-/// What a record is about.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) enum Said {
-    /// An operation of a client.
-    Client(Record),
-    /// Something else, done by somebody of this name; and why that is no operation.
-    Other(String, String),
-}
-
-/// A client's record.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Record {
-    pub process: Process,
-    pub kind: Type,
-    pub function: Function,
-    /// The key as JSON; nothing where there is one object in all. Of a completion only what its `key` says.
-    pub key: Option<String>,
-    /// What belongs to the function, without the key.
-    pub value: Value,
-    /// Whether a completed comparison held, if that is said.
-    pub result: Option<bool>,
-    /// When it was, in whatever unit, if that is said.
-    pub time: Option<f64>,
-}
-
 impl Function {
-    fn of(name: &str, model: Kind) -> Result<Self, String> {
-        Ok(match (model, name) {
-            (Kind::Register, "read") | (Kind::Kv, "get") => Self::Read,
-            (Kind::Register, "write") | (Kind::Kv, "put") => Self::Write,
-            (Kind::Register, "cas") => Self::Cas,
-            (Kind::Kv, "append") => Self::Append,
-            (Kind::Register, _) => return Err(format!("f is {name:?}; a register has read, write and cas")),
-            (Kind::Kv, _) => return Err(format!("f is {name:?}; a kv has get, put and append")),
-        })
+    fn from_record(record: &Value, kind: Kind) -> Result<Self, String> {
+        let name = record::function_name(record).ok_or("f is missing")?;
+        match (kind, name) {
+            (Kind::Register, "read") | (Kind::Kv, "get") => Ok(Self::Read),
+            (Kind::Register, "write") | (Kind::Kv, "put") => Ok(Self::Write),
+            (Kind::Register, "cas") => Ok(Self::Cas),
+            (Kind::Kv, "append") => Ok(Self::Append),
+            (Kind::Register, _) => Err(format!("f is {name:?}; a register has read, write and cas")),
+            (Kind::Kv, _) => Err(format!("f is {name:?}; a kv has get, put and append")),
+        }
     }
 
-    /// Its name in this model.
-    pub(super) fn name(self, model: Kind) -> &'static str {
-        match (self, model) {
+    pub(super) fn name(self, kind: Kind) -> &'static str {
+        match (self, kind) {
             (Self::Read, Kind::Register) => "read",
             (Self::Write, Kind::Register) => "write",
             (Self::Read, Kind::Kv) => "get",
@@ -73,124 +40,102 @@ impl Function {
     }
 }
 
-/// What the field `type` says.
-pub(super) fn type_of(value: Option<&Value>) -> Result<Type, String> {
-    let name = value.and_then(Value::name);
-    Ok(match name {
-        Some("invoke") => Type::Invoke,
-        Some("ok") => Type::Ok,
-        Some("fail") => Type::Fail,
-        Some("info") => Type::Info,
-        _ => {
-            let said = value.map_or_else(|| "missing".to_owned(), Value::text);
-            return Err(format!("type is {said}; one of invoke, ok, fail, info is needed"));
+/// The invocation or completion of a client's operation.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct OperationRecord {
+    pub process: Process,
+    pub record_type: RecordType,
+    pub function: Function,
+    /// The key's canonical text, or `None` if the record has no key.
+    pub key: Option<String>,
+    /// The argument or result, without the key.
+    pub value: Value,
+    /// The `result` field, which says whether a completed compare-and-set found the expected value.
+    pub cas_matched: Option<bool>,
+}
+
+impl OperationRecord {
+    /// Parses a record. Returns `None` if it does not belong to a client.
+    pub(super) fn parse(
+        record: &Value,
+        kind: Kind,
+        clients: &mut Clients,
+        line: u64,
+    ) -> Result<Option<Self>, String> {
+        let process = Process::required(record)?;
+        let function = Function::from_record(record, kind);
+        let Some(function) = clients.filter_operation(Some(&process), function, line)? else {
+            return Ok(None);
+        };
+        let record_type = RecordType::from_record(record)?;
+        let cas_matched = match record.get("result") {
+            None | Some(Value::Null) => None,
+            Some(Value::Bool(matched)) => Some(*matched),
+            Some(other) => return Err(format!("result is {}; true or false is needed", other.to_text())),
+        };
+        let mut key = record::key(record);
+        let mut value = record::value(record);
+        // The value of a `fail` or `info` record may be an error message, so it is never split.
+        if key.is_none()
+            && matches!(record_type, RecordType::Invoke | RecordType::Ok)
+            && let Some((inline_key, inline_value)) = split_inline_key(value, function)
+        {
+            key = Some(inline_key.to_text());
+            value = inline_value;
         }
-    })
-}
-
-/// When a record was, in whatever unit, if it says so.
-pub(super) fn time_of(form: &Value) -> Option<f64> {
-    match form.get("time") {
-        Some(Value::Whole(number)) => Some(f64::from(*number)),
-        Some(Value::Number(text)) => text.parse().ok(),
-        _ => None,
+        Ok(Some(Self { process, record_type, function, key, value: value.clone(), cas_matched }))
     }
 }
 
-/// Of a map.
-pub(super) fn of(form: &Value, model: Kind) -> Result<Said, String> {
-    if !matches!(form, Value::Map(_)) {
-        return Err("a record is an object".to_owned());
-    }
-    let process = Process::of(form.get("process"))?;
-    let function = form.get("f").and_then(Value::name).ok_or("f is missing").map_err(str::to_owned);
-    let function = match (function.and_then(|name| Function::of(name, model)), &process) {
-        // Jepsen's fault injector, whatever it does.
-        (_, Process::Name(name)) if name == "nemesis" => {
-            return Ok(Said::Other(name.clone(), "the nemesis is no client".to_owned()));
-        }
-        // Who has a name may be a client or not: that is told by what it does.
-        (Err(why), Process::Name(name)) => return Ok(Said::Other(name.clone(), why)),
-        (function, _) => function?,
-    };
-    let kind = type_of(form.get("type"))?;
-    let key = form.get("key").filter(|key| **key != Value::Null).map(Value::text);
-    let value = form.get("value").cloned().unwrap_or(Value::Null);
-    let result = match form.get("result") {
-        None | Some(Value::Null) => None,
-        Some(Value::Bool(held)) => Some(*held),
-        Some(other) => return Err(format!("result is {}; true or false is needed", other.text())),
-    };
-    let time = time_of(form);
-    let mut record = Record { process, kind, function, key, value, result, time };
-    // What an operation that was not answered carries is a reason, not a value.
-    if record.key.is_none() && matches!(kind, Type::Invoke | Type::Ok) {
-        split(&mut record);
-    }
-    Ok(Said::Client(record))
-}
-
-/// `value: [key, v]`, where there is no key. A comparison's own two values are no key and value.
-fn split(record: &mut Record) {
-    let Some((key, value)) = record.value.pair() else { return };
-    if record.function != Function::Cas || value.pair().is_some() {
-        (record.key, record.value) = (Some(key.text()), value.clone());
-    }
+/// Splits a value of the form `[key, value]`. The value of a compare-and-set is a pair anyway, so it includes a
+/// key only if it has the form `[key, [expected, new]]`.
+fn split_inline_key(pair: &Value, function: Function) -> Option<(&Value, &Value)> {
+    pair.as_pair().filter(|(_, value)| function != Function::Cas || value.as_pair().is_some())
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::reader;
     use super::*;
+    use crate::parse::parse_json;
 
-    fn json(text: &str, model: Kind) -> Result<Said, String> {
-        of(&reader::json(text).expect(text), model)
+    fn parse(text: &str) -> Result<Option<OperationRecord>, String> {
+        OperationRecord::parse(&parse_json(text).expect(text), Kind::Register, &mut Clients::default(), 1)
     }
 
-    fn client(said: Result<Said, String>) -> Record {
-        match said {
-            Ok(Said::Client(record)) => record,
-            other => panic!("{other:?}"),
-        }
-    }
-
-    #[test]
-    fn keys_stand_apart_or_before_the_value() {
-        let apart =
-            json(r#"{"process":1,"type":"invoke","f":"cas","key":"x","value":[1,2]}"#, Kind::Register);
-        let before = json(r#"{"process":1,"type":":invoke","f":"cas","value":["x",[1,2]]}"#, Kind::Register);
-        assert_eq!(apart, before);
-        let record = client(apart);
-        assert_eq!((record.key.as_deref(), record.value.text().as_str()), (Some("\"x\""), "[1,2]"));
-        let alone = json(r#"{"process":1,"type":"invoke","f":"cas","value":[1,2]}"#, Kind::Register);
-        let alone = client(alone);
-        assert_eq!((alone.key, alone.value.text().as_str()), (None, "[1,2]"));
-        // A reason is no key and value.
-        let failed =
-            json(r#"{"process":1,"type":"fail","f":"read","value":["timed","out"]}"#, Kind::Register);
-        assert_eq!(client(failed).key, None);
+    fn parse_client(text: &str) -> OperationRecord {
+        parse(text).expect(text).expect("the record is a client's")
     }
 
     #[test]
-    fn who_has_a_name_is_a_client_by_what_it_does() {
-        let said = |process: &str, f: &str| {
-            json(&format!(r#"{{"process":{process},"type":"info","f":"{f}"}}"#), Kind::Register)
-                .expect("fine")
+    fn the_key_is_a_field_or_part_of_the_value() {
+        let separate = parse_client(r#"{"process":1,"type":"invoke","f":"cas","key":"x","value":[1,2]}"#);
+        let inline = parse_client(r#"{"process":1,"type":":invoke","f":"cas","value":["x",[1,2]]}"#);
+        assert_eq!(separate, inline);
+        assert_eq!((inline.key.as_deref(), inline.value.to_text().as_str()), (Some("\"x\""), "[1,2]"));
+
+        let keyless = parse_client(r#"{"process":1,"type":"invoke","f":"cas","value":[1,2]}"#);
+        assert_eq!((keyless.key, keyless.value.to_text().as_str()), (None, "[1,2]"));
+
+        let failed = parse_client(r#"{"process":1,"type":"fail","f":"read","value":["timed","out"]}"#);
+        assert_eq!(failed.key, None);
+    }
+
+    #[test]
+    fn a_named_process_is_a_client_if_its_function_fits_the_model() {
+        let record = |process: &str, function: &str| {
+            format!(r#"{{"process":{process},"type":"info","f":"{function}"}}"#)
         };
         for (process, name) in [("7", "7"), (r#""7""#, "7"), (r#""client-0""#, "client-0"), (r#"":c""#, "c")]
         {
-            let Said::Client(record) = said(process, "read") else { panic!("{process}") };
-            assert_eq!(record.process.to_string(), name);
+            assert_eq!(parse_client(&record(process, "read")).process.to_string(), name);
         }
-        assert!(matches!(said(r#""nemesis""#, "write"), Said::Other(..)));
-        assert!(
-            matches!(said(r#""chaos""#, "kill"), Said::Other(name, why) if name == "chaos" && why.contains("kill"))
-        );
+        assert_eq!(parse(&record(r#""nemesis""#, "write")), Ok(None));
+        assert_eq!(parse(&record(r#""chaos""#, "kill")), Ok(None));
     }
 
     #[test]
-    fn what_is_missing_is_named() {
-        for (text, part) in [
+    fn errors_name_the_invalid_field() {
+        for (text, expected) in [
             (r#"{"type":"ok","f":"read"}"#, "process"),
             (r#"{"process":-1,"type":"ok","f":"read"}"#, "process is -1"),
             (r#"{"process":1.5,"type":"ok","f":"read"}"#, "whole number"),
@@ -199,10 +144,9 @@ mod tests {
             (r#"{"process":1,"type":"ok"}"#, "f is missing"),
             (r#"{"process":1,"type":"ok","f":"get"}"#, "read, write and cas"),
             (r#"{"process":1,"type":"ok","f":"cas","result":1}"#, "true or false"),
-            ("[1]", "object"),
         ] {
-            let why = json(text, Kind::Register).expect_err(text);
-            assert!(why.contains(part), "{text}: {why}");
+            let message = parse(text).expect_err(text);
+            assert!(message.contains(expected), "{text}: {message}");
         }
     }
 }

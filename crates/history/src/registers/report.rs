@@ -1,119 +1,158 @@
-//! What came of registers and texts, for the report.
+//! Converts the checker's findings about registers into a [`LinearizabilityReport`].
 
-use netsplit_checker::linear::{End, Op};
+use netsplit_checker::linear::End;
 use netsplit_checker::model::{Action, Interner};
 use netsplit_checker::stream::{Finding, Kind, Limits, Violation, Why};
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::hints;
-use super::judge::{Judged, Judgement};
-use super::report::{Did, Report, Shown, Undecided, Violated, Witness};
+use super::hints::find_hints;
+use super::operation::Function;
+use crate::Model;
+use crate::linearizability::{
+    Description, LinearizabilityReport, OperationCounts, UndecidedKey, ViolatedKey, Witness, WitnessOperation,
+};
+use crate::record::Clients;
+use crate::report::json_or_string;
 
-/// The report on what came of so many lines, with these limits.
-pub(super) fn report(of: &Judgement, limits: Limits, lines: u64) -> Report<'_> {
-    let (mut violations, mut undecided) = (Vec::new(), Vec::new());
-    for Judged { key, finding } in &of.keys {
-        match finding {
-            Finding::Linearizable => {}
-            Finding::Violated(violation) => violations.push(violated(of, key, violation)),
-            Finding::Undecided(why) => undecided.push(unknown(key, *why, limits)),
-        }
-    }
-    violations.sort_by_key(|violation| violation.line);
-    Report {
-        model: if of.model == Kind::Kv { "kv" } else { "register" },
-        counts: of.counts,
-        processes: &of.processes,
-        keys: of.keys.len(),
-        steps: limits.steps,
-        lines,
-        hints: hints::all(of),
-        violations,
-        undecided,
-    }
+/// The id that the checker uses for a register's initial value.
+pub(super) const INITIAL_VALUE_ID: u32 = 0;
+
+/// The checker's results for all keys, with the context that is needed to explain them.
+pub(super) struct Findings {
+    pub kind: Kind,
+    /// The canonical text of a register's initial value.
+    pub initial: String,
+    pub limits: Limits,
+    pub counts: OperationCounts,
+    pub clients: Clients,
+    /// The keys in order of first use.
+    pub keys: Vec<KeyFinding>,
 }
 
-fn unknown(key: &Option<String>, why: Why, limits: Limits) -> Undecided {
-    let (id, sentence) = match why {
-        Why::Budget => ("budget", format!("{} steps did not do (--steps)", limits.steps)),
-        Why::NeverQuiet => (
-            "never_quiet",
-            format!(
-                "{} operations, and never a read that nothing overlapped, after which what came before could be forgotten",
-                limits.kept
+/// The checker's result for one key.
+pub(super) struct KeyFinding {
+    pub key: Option<String>,
+    pub finding: Finding,
+}
+
+impl Findings {
+    pub(super) fn into_report(self, line_count: u64) -> LinearizabilityReport {
+        let mut violations = Vec::new();
+        let mut undecided = Vec::new();
+        for KeyFinding { key, finding } in &self.keys {
+            match finding {
+                Finding::Linearizable => {}
+                Finding::Violated(violation) => violations.push(self.violated_key(key.clone(), violation)),
+                Finding::Undecided(reason) => undecided.push(self.undecided_key(key.clone(), *reason)),
+            }
+        }
+        violations.sort_by_key(|violation| violation.line);
+        let hints = find_hints(&self);
+        LinearizabilityReport {
+            model: if self.kind == Kind::Kv { Model::Kv } else { Model::Register },
+            counts: self.counts,
+            clients: self.clients,
+            key_count: self.keys.len(),
+            max_steps: self.limits.steps,
+            line_count,
+            hints,
+            violations,
+            undecided,
+        }
+    }
+
+    fn undecided_key(&self, key: Option<String>, reason: Why) -> UndecidedKey {
+        match reason {
+            Why::Budget => UndecidedKey::out_of_steps(key, self.limits.steps),
+            Why::NeverQuiet => {
+                let message = format!(
+                    "{} operations, and never a read that nothing overlapped, after which what came before could be forgotten",
+                    self.limits.kept
+                );
+                UndecidedKey { key, reason: "never_quiet", message }
+            }
+        }
+    }
+
+    fn violated_key(&self, key: Option<String>, violation: &Violation) -> ViolatedKey {
+        ViolatedKey {
+            key,
+            line: violation.told.end,
+            process: violation.last.process,
+            operation: self.describe(violation.last.action, &violation.names).text,
+            witness: self.witness(violation),
+        }
+    }
+
+    fn witness(&self, violation: &Violation) -> Option<Witness> {
+        let witness = violation.witness.as_ref()?;
+        let values = &violation.names;
+        let mut operations = Vec::new();
+        for (index, (operation, source)) in witness.ops.list().iter().zip(&violation.sources).enumerate() {
+            let mut description = self.describe(operation.action, values);
+            // The checker replaces the operations that it has forgotten with one synthetic write. In the history,
+            // that write corresponds to the read that observed its value.
+            if source.start
+                && let Action::Write(value) = operation.action
+            {
+                let reader = self.clients.names.name(operation.process);
+                description.text =
+                    format!("held {}, as process {reader} saw", self.value_text(value, values));
+            }
+            let has_completion = matches!(operation.end, End::Done(_)) && source.end > 0;
+            operations.push(WitnessOperation {
+                process: operation.process,
+                invocation_line: source.begin,
+                completion_line: has_completion.then_some(source.end),
+                description,
+                is_start: source.start,
+                is_last: index == witness.last,
+            });
+        }
+        Some(Witness {
+            operations,
+            valid_order: witness.explained.iter().map(|step| step.op).collect(),
+            possible_values: witness.possible.iter().map(|&value| self.value_text(value, values)).collect(),
+            brute_forced: witness.certain,
+        })
+    }
+
+    fn describe(&self, action: Action, values: &Interner) -> Description {
+        let text = |id: u32| self.value_text(id, values);
+        let json = |id: u32| json_or_string(&text(id));
+        match action {
+            Action::Read(value) => {
+                let function = Function::Read.name(self.kind);
+                Description::read(function, json(value), format!("{function} -> {}", text(value)))
+            }
+            Action::Write(value) => {
+                let function = Function::Write.name(self.kind);
+                Description::write(function, json(value), format!("{function} {}", text(value)))
+            }
+            Action::Append(suffix) => {
+                Description::write("append", json(suffix), format!("append {}", text(suffix)))
+            }
+            Action::Cas(old, new) => Description::write(
+                "cas",
+                json!([json(old), json(new)]),
+                format!("cas {} -> {}", text(old), text(new)),
             ),
-        ),
-    };
-    Undecided { key: key.clone(), id, sentence }
-}
-
-fn violated(of: &Judgement, key: &Option<String>, violation: &Violation) -> Violated {
-    let names = &violation.names;
-    let witness = violation.witness.as_ref().map(|witness| Witness {
-        operations: shown(of, violation),
-        explained: witness.explained.iter().map(|turn| turn.op).collect(),
-        possible: witness.possible.iter().map(|it| value(of, *it, names)).collect(),
-        certain: witness.certain,
-    });
-    let Op { process, action, .. } = violation.last;
-    Violated {
-        key: key.clone(),
-        line: violation.told.end,
-        process,
-        words: did(of, action, names).words,
-        witness,
+            Action::Differs(old) => Description {
+                function: "cas",
+                value: json!([json(old), null]),
+                text: format!("cas: found something else than {}", text(old)),
+                is_read: true,
+                comparison_failed: true,
+            },
+        }
     }
-}
 
-/// The operations of a witness.
-fn shown(of: &Judgement, violation: &Violation) -> Vec<Shown> {
-    let Some(witness) = &violation.witness else { return Vec::new() };
-    let ops = witness.ops.list().iter().zip(&violation.sources).enumerate();
-    ops.map(|(at, (op, told))| {
-        let end = matches!(op.end, End::Done(_)).then_some(told.end).filter(|line| *line > 0);
-        let mut did = did(of, op.action, &violation.names);
-        if told.start
-            && let Action::Write(held) = op.action
-        {
-            // It stands for a read: nobody wrote it here.
-            let name = of.processes.name(op.process);
-            did.words = format!("held {}, as process {name} saw", value(of, held, &violation.names));
+    /// Returns the canonical text of the value that has this id in `values`.
+    pub(super) fn value_text(&self, id: u32, values: &Interner) -> String {
+        match self.kind {
+            Kind::Register if id == INITIAL_VALUE_ID => self.initial.clone(),
+            Kind::Register => values.text(id).to_owned(),
+            Kind::Kv => json!(values.text(id)).to_string(),
         }
-        Shown::new(at, op.process, &of.processes, (told.begin, end), did, (told.start, at == witness.last))
-    })
-    .collect()
-}
-
-fn did(of: &Judgement, action: Action, names: &Interner) -> Did {
-    let kv = of.model == Kind::Kv;
-    let text = |it: u32| value(of, it, names);
-    let json = |it: u32| serde_json::from_str(&text(it)).unwrap_or_else(|_| Value::String(text(it)));
-    let (f, value, words) = match action {
-        Action::Read(seen) => {
-            let f = if kv { "get" } else { "read" };
-            (f, json(seen), format!("{f} -> {}", text(seen)))
-        }
-        Action::Write(new) => {
-            let f = if kv { "put" } else { "write" };
-            (f, json(new), format!("{f} {}", text(new)))
-        }
-        Action::Append(piece) => ("append", json(piece), format!("append {}", text(piece))),
-        Action::Cas(old, new) => {
-            ("cas", json!([json(old), json(new)]), format!("cas {} -> {}", text(old), text(new)))
-        }
-        Action::Differs(old) => {
-            ("cas", json!([json(old), Value::Null]), format!("cas: found something else than {}", text(old)))
-        }
-    };
-    let result = matches!(action, Action::Differs(_)).then_some(false);
-    Did { f, value, result, words, reads: action.observes() }
-}
-
-/// A value as JSON.
-fn value(of: &Judgement, value: u32, names: &Interner) -> String {
-    match (of.model, value) {
-        (Kind::Register, 0) => of.initial.clone(),
-        (Kind::Register, value) => names.text(value).to_owned(),
-        (Kind::Kv, value) => Value::from(names.text(value)).to_string(),
     }
 }

@@ -1,247 +1,268 @@
-//! A history of transactions as it comes in.
+//! Pairs the invocations and completions of transactions, and builds the checker's history.
+//!
+//! Elle's format is lenient. A record may have no process, which makes the transaction *anonymous*, and a history
+//! may have no invocations. The checker then knows less about the order of transactions.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use netsplit_checker::transactions::{Did, Object, Outcome, Steps, Transactions, Twice};
 
-use super::super::Takes;
-use super::super::clients::Clients;
-use super::super::process::Process;
-use super::super::record::{Type, time_of, type_of};
-use super::super::value::Value;
-use super::super::words::Words;
-use super::steps;
+use super::report::TransactionReport;
+use super::steps::StepParser;
+use crate::parse::Value;
+use crate::record::{self, Clients, Collector, Process, RecordType, Symbols};
+use crate::{Options, Report};
 
-/// How many transactions there are.
+/// The transactions of a history, with everything that is needed to describe them.
+pub(super) struct History {
+    /// Whether keys hold lists or registers.
+    pub object: Object,
+    /// The initial value of registers.
+    pub initial: Value,
+    pub transactions: Transactions,
+    pub clients: Clients,
+    pub symbols: Symbols,
+    pub counts: TransactionCounts,
+}
+
+/// The number of transactions in a history, by outcome.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Counts {
+pub(super) struct TransactionCounts {
     pub ok: u64,
     pub failed: u64,
     pub unknown: u64,
-    /// Of those that are ok, the ones that a process was seen to begin.
-    pub timed: u64,
-    /// Begun by a process that already had one of unknown outcome.
-    pub reused: u64,
+    /// Committed transactions whose start is known, because they have both a process and an invocation.
+    pub ok_with_start: u64,
+    /// Invocations by a process whose previous transaction has an unknown outcome.
+    pub process_reuses: u64,
 }
 
-/// A transaction that has not ended.
-struct Open {
-    transaction: u32,
-    line: u64,
-    /// What it asked, where nobody said who it was.
-    asked: Option<Value>,
-}
-
-pub(in super::super) struct Reading {
-    pub(super) object: Object,
-    initial: Value,
-    pub(super) clients: Clients,
-    pub(super) words: Words,
-    pub(super) history: Transactions,
-    pub(super) counts: Counts,
-    open: BTreeMap<u64, Open>,
-    /// Open ones of processes without a name.
-    nameless: VecDeque<Open>,
-    in_doubt: BTreeSet<u64>,
+/// The [`Collector`] for the `list-append` and `rw-register` models.
+pub(crate) struct TransactionCollector {
+    history: History,
+    /// The pending transaction of each process.
+    pending: BTreeMap<u64, PendingTransaction>,
+    /// Pending anonymous transactions, oldest first, each with the `value` field of its invocation.
+    pending_anonymous: VecDeque<(PendingTransaction, Value)>,
+    /// Processes whose last transaction has an unknown outcome.
+    processes_in_doubt: BTreeSet<u64>,
+    /// The steps of the current record. The buffer is reused to avoid an allocation per record.
     steps: Steps,
 }
 
-impl Reading {
-    /// One that knows nothing yet; `initial` is what registers hold initially.
-    pub(in super::super) fn new(object: Object, initial: Value) -> Self {
-        let (mut words, mut history) = (Words::default(), Transactions::new(object));
+/// A transaction that has been invoked but has not completed.
+struct PendingTransaction {
+    id: u32,
+    line: u64,
+}
+
+impl TransactionCollector {
+    pub(crate) fn new(object: Object, options: &Options) -> Self {
+        let initial = options.initial.0.clone();
+        let mut symbols = Symbols::default();
+        let mut transactions = Transactions::new(object);
         if object == Object::Register {
-            history = history.initially(words.number(&initial));
+            transactions = transactions.initially(symbols.intern(&initial));
         }
         Self {
-            object,
-            initial,
-            clients: Clients::default(),
-            words,
-            history,
-            counts: Counts::default(),
-            open: BTreeMap::new(),
-            nameless: VecDeque::new(),
-            in_doubt: BTreeSet::new(),
+            history: History {
+                object,
+                initial,
+                transactions,
+                clients: Clients::default(),
+                symbols,
+                counts: TransactionCounts::default(),
+            },
+            pending: BTreeMap::new(),
+            pending_anonymous: VecDeque::new(),
+            processes_in_doubt: BTreeSet::new(),
             steps: Steps::default(),
         }
     }
 
-    /// What registers hold initially, as JSON.
-    pub(super) fn initially(&self) -> String {
-        self.initial.text()
-    }
+    /// Parses a record's steps into `self.steps`, and returns whether the record has any.
+    fn parse_steps(&mut self, record: &Value, record_type: RecordType) -> Result<bool, String> {
+        let History { object, initial, symbols, .. } = &mut self.history;
+        let value = record::value(record);
+        let parsed =
+            StepParser { object: *object, initial, record_type, symbols }.parse(value, &mut self.steps);
+        let has_steps = parsed.is_ok() && !value.is_null();
 
-    /// Reads the steps of a record, if it has some.
-    fn steps(&mut self, form: &Value, kind: Type) -> Result<bool, String> {
-        let value = form.get("value").unwrap_or(&Value::Null);
-        let answered = kind == Type::Ok;
-        let read = steps::read(value, self.object, &self.initial, answered, &mut self.words, &mut self.steps);
-        let f = form.get("f").and_then(Value::name).filter(|f| *f != "txn");
-        match (read, f) {
-            (Ok(()), None) => Ok(*value != Value::Null),
-            (Ok(()), Some(_)) if *value != Value::Null => Ok(true),
-            (_, Some(f)) => Err(format!("f is {f:?}; a transaction is \"txn\"")),
-            // With what was not answered may stand a reason.
-            (Err(_), None) if matches!(kind, Type::Fail | Type::Info) => {
-                self.steps.clear();
-                Ok(false)
-            }
-            (Err(why), None) => Err(why),
+        // A record with valid steps is a transaction whatever its function is called.
+        if !has_steps
+            && let Some(function) = record::function_name(record)
+            && function != "txn"
+        {
+            return Err(format!("f is {function:?}; a transaction is \"txn\""));
         }
+        // An unsuccessful transaction can have an error message in place of its steps.
+        if parsed.is_err() && matches!(record_type, RecordType::Fail | RecordType::Info) {
+            self.steps.clear();
+            return Ok(false);
+        }
+        parsed.map(|()| has_steps)
     }
 
-    fn begin(&mut self, process: Option<u64>, form: &Value, line: u64) -> Result<(), String> {
-        if let Some(Open { line, .. }) = process.and_then(|process| self.open.get(&process)) {
+    fn invoke(&mut self, process: u64, line: u64) -> Result<(), String> {
+        if let Some(pending) = self.pending.get(&process) {
             return Err(format!(
-                "process {} begins a transaction while that of line {line} is open",
-                self.clients.processes.name(process.unwrap_or_default())
+                "process {} begins a transaction while that of line {} is open",
+                self.history.clients.names.name(process),
+                pending.line
             ));
         }
-        let begun = match process {
-            Some(_) => self.history.begin(process, &self.steps, line),
-            // Of equal ones nobody knows which is answered first: when they began says nothing.
-            None => self.history.whole(None, Outcome::Unknown, &self.steps, line),
-        };
-        let transaction = begun.map_err(|twice| self.twice(twice))?;
-        match process {
-            Some(process) => {
-                // One that goes on after an unknown outcome is another one by now: that one stays in doubt.
-                self.counts.reused += u64::from(self.in_doubt.remove(&process));
-                self.open.insert(process, Open { transaction, line, asked: None });
-            }
-            None => {
-                let asked = form.get("value").cloned();
-                self.nameless.push_back(Open { transaction, line, asked });
-            }
-        }
+        let result = self.history.transactions.begin(Some(process), &self.steps, line);
+        let id = result.map_err(|duplicate| self.duplicate_append_message(duplicate))?;
+        // A process may continue after an unknown outcome. It is then treated like a new process, and its earlier
+        // transaction can still commit at any time.
+        self.history.counts.process_reuses += u64::from(self.processes_in_doubt.remove(&process));
+        self.pending.insert(process, PendingTransaction { id, line });
         Ok(())
     }
 
-    fn end(
+    /// Adds an anonymous transaction without a start time. If two of them have the same steps, there is no way to
+    /// tell which completion belongs to which invocation, so a start time could create false dependencies.
+    fn invoke_anonymous(&mut self, record: &Value, line: u64) -> Result<(), String> {
+        let result = self.history.transactions.whole(None, Outcome::Unknown, &self.steps, line);
+        let id = result.map_err(|duplicate| self.duplicate_append_message(duplicate))?;
+        self.pending_anonymous.push_back((PendingTransaction { id, line }, record::value(record).clone()));
+        Ok(())
+    }
+
+    fn complete(
         &mut self,
         process: Option<u64>,
-        kind: Type,
-        said: bool,
-        form: &Value,
+        outcome: Outcome,
+        has_steps: bool,
+        record: &Value,
         line: u64,
     ) -> Result<(), String> {
-        let outcome = match kind {
-            Type::Ok => Outcome::Done,
-            Type::Fail => Outcome::Failed,
-            Type::Info | Type::Invoke => Outcome::Unknown,
+        let pending = match process {
+            Some(process) => self.pending.remove(&process),
+            None => self.take_pending_anonymous(record::value(record), has_steps),
         };
-        let open = match process {
-            Some(process) => self.open.remove(&process),
-            None => {
-                let value = form.get("value").unwrap_or(&Value::Null);
-                let fits = |open: &Open| open.asked.as_ref().is_none_or(|asked| answers(value, asked));
-                let mut places = (0..self.nameless.len()).filter(|place| fits(&self.nameless[*place]));
-                // One that does not say what it did is only known to belong to the last one that is left.
-                let place = places.next().filter(|_| said || places.next().is_none());
-                place.and_then(|place| self.nameless.remove(place))
+        let result = match &pending {
+            Some(pending) => {
+                if outcome == Outcome::Done && has_steps {
+                    self.check_no_write_is_missing(pending)?;
+                }
+                self.history.transactions.end(pending.id, outcome, has_steps.then_some(&self.steps), line)
             }
+            None => self.history.transactions.whole(process, outcome, &self.steps, line).map(|_id| ()),
         };
-        if let (Some(open), Outcome::Done, true) = (&open, outcome, said) {
-            self.complete(open)?;
-        }
-        let ended = match &open {
-            Some(Open { transaction, .. }) => {
-                self.history.end(*transaction, outcome, said.then_some(&self.steps), line)
-            }
-            None => self.history.whole(process, outcome, &self.steps, line).map(|_| ()),
-        };
-        ended.map_err(|twice| self.twice(twice))?;
+        result.map_err(|duplicate| self.duplicate_append_message(duplicate))?;
+
+        let counts = &mut self.history.counts;
         match outcome {
             Outcome::Done => {
-                self.counts.ok += 1;
-                self.counts.timed += u64::from(process.is_some() && open.is_some());
+                counts.ok += 1;
+                counts.ok_with_start += u64::from(process.is_some() && pending.is_some());
             }
-            Outcome::Failed => self.counts.failed += 1,
+            Outcome::Failed => counts.failed += 1,
             Outcome::Unknown => {
-                self.counts.unknown += 1;
-                self.in_doubt.extend(process);
+                counts.unknown += 1;
+                self.processes_in_doubt.extend(process);
             }
         }
         Ok(())
     }
 
-    /// Refuses an answer that leaves out a write: nobody can tell whether that took effect.
-    fn complete(&self, open: &Open) -> Result<(), String> {
-        let mut did: Vec<(u32, u32)> = self.steps.writes().collect();
-        did.sort_unstable();
-        let left_out = |asked: Did| match asked {
-            Did::Wrote(key, value) if did.binary_search(&(key, value)).is_err() => Some((key, value)),
-            _ => None,
-        };
-        let Some((key, value)) = self.history.steps(open.transaction).find_map(left_out) else {
-            return Ok(());
-        };
-        Err(format!(
-            "the transaction of line {} writes {} to {}, and its answer leaves that out: nobody can tell whether it took effect",
-            open.line,
-            self.words.plain(value),
-            self.words.plain(key)
-        ))
+    /// Removes the oldest anonymous transaction that matches a completion. A completion without steps gives
+    /// nothing to match on, so it is paired only if there is a single candidate.
+    fn take_pending_anonymous(
+        &mut self,
+        completion_value: &Value,
+        has_steps: bool,
+    ) -> Option<PendingTransaction> {
+        let mut candidates = self
+            .pending_anonymous
+            .iter()
+            .enumerate()
+            .filter(|(_, (_, invocation_value))| steps_match(invocation_value, completion_value));
+        let (index, _) = candidates.next()?;
+        if !has_steps && candidates.next().is_some() {
+            return None;
+        }
+        self.pending_anonymous.remove(index).map(|(pending, _)| pending)
     }
 
-    fn twice(&self, Twice { key, value, line }: Twice) -> String {
-        let (key, value) = (self.words.plain(key), self.words.plain(value));
+    /// Fails if the current completion omits one of its invocation's writes, because it would be unclear whether
+    /// that write took effect.
+    fn check_no_write_is_missing(&self, pending: &PendingTransaction) -> Result<(), String> {
+        let mut completed_writes: Vec<(u32, u32)> = self.steps.writes().collect();
+        completed_writes.sort_unstable();
+        for invoked_step in self.history.transactions.steps(pending.id) {
+            if let Did::Wrote(key, value) = invoked_step
+                && completed_writes.binary_search(&(key, value)).is_err()
+            {
+                return Err(format!(
+                    "the transaction of line {} writes {} to {}, and its answer leaves that out: nobody can tell whether it took effect",
+                    pending.line,
+                    self.history.symbols.display(value),
+                    self.history.symbols.display(key)
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    fn duplicate_append_message(&self, Twice { key, value, line }: Twice) -> String {
+        let key = self.history.symbols.display(key);
+        let value = self.history.symbols.display(value);
         format!(
             "{value} is appended to {key} a second time (line {line} did first): every element needs a value of its own, or nobody can tell who appended it"
         )
     }
-
-    /// Transactions that never ended.
-    pub(super) fn unanswered(&self) -> u64 {
-        (self.open.len() + self.nameless.len()) as u64
-    }
 }
 
-/// Whether this can be the answer to what was asked: the same steps on the same keys, but for what was read.
-fn answers(answer: &Value, asked: &Value) -> bool {
-    let (Value::List(answers), Value::List(all)) = (answer, asked) else { return true };
-    let same = |(answer, asked): (&Value, &Value)| match (answer, asked) {
-        (Value::List(answer), Value::List(asked)) => {
-            answer.iter().zip(asked).all(|(answer, asked)| *asked == Value::Null || answer == asked)
-        }
-        // One step that stands by itself.
-        _ => *asked == Value::Null || answer == asked,
+/// Whether a completion has the same steps as an invocation. Null in the invocation matches anything, because it
+/// is the placeholder for a read's result. A value that is not a list of steps also matches anything.
+fn steps_match(invocation: &Value, completion: &Value) -> bool {
+    let (Value::List(invoked_steps), Value::List(completed_steps)) = (invocation, completion) else {
+        return true;
     };
-    answers.len() == all.len() && answers.iter().zip(all).all(same)
+    let item_matches = |(invoked, completed): (&Value, &Value)| invoked.is_null() || invoked == completed;
+    let step_matches = |pair: (&Value, &Value)| match pair {
+        (Value::List(invoked), Value::List(completed)) => invoked.iter().zip(completed).all(item_matches),
+        // The transaction is a single step without a list around it, so these are that step's items.
+        items => item_matches(items),
+    };
+    invoked_steps.len() == completed_steps.len()
+        && invoked_steps.iter().zip(completed_steps).all(step_matches)
 }
 
-impl Takes for Reading {
-    fn take(&mut self, form: Option<&Value>, line: u64) -> Result<(), String> {
-        let Some(form) = form else {
-            self.clients.skipped += 1;
+impl Collector for TransactionCollector {
+    fn add_record(&mut self, record: &Value, line: u64) -> Result<(), String> {
+        let process = Process::optional(record)?;
+        // An invalid type is reported only after filtering, because the nemesis may write anything.
+        let record_type = RecordType::from_record(record);
+        let has_steps =
+            record_type.as_ref().map_or(Ok(false), |&record_type| self.parse_steps(record, record_type));
+        let clients = &mut self.history.clients;
+        let Some(has_steps) = clients.filter_operation(process.as_ref(), has_steps, line)? else {
             return Ok(());
         };
-        if !matches!(form, Value::Map(_)) {
-            return Err("a record is an object".to_owned());
-        }
-        let process = match form.get("process") {
-            None | Some(Value::Null) => None,
-            process => Some(Process::of(process)?),
-        };
-        let kind = type_of(form.get("type"));
-        let said = kind.as_ref().map_or(Ok(false), |kind| self.steps(form, *kind));
-        let Some(said) = self.clients.said(process.as_ref(), said, line)? else { return Ok(()) };
-        let kind = kind?;
-        let process = match &process {
-            Some(process) => Some(self.clients.client(process, time_of(form), line)?),
-            None => {
-                self.clients.time(time_of(form), line);
-                None
-            }
-        };
-        match kind {
-            Type::Invoke => self.begin(process, form, line),
-            _ => self.end(process, kind, said, form, line),
+        let record_type = record_type?;
+        let process = clients.register_optional(process.as_ref(), record::time(record), line)?;
+        match (record_type, process) {
+            (RecordType::Invoke, Some(process)) => self.invoke(process, line),
+            (RecordType::Invoke, None) => self.invoke_anonymous(record, line),
+            (RecordType::Ok, _) => self.complete(process, Outcome::Done, has_steps, record, line),
+            (RecordType::Fail, _) => self.complete(process, Outcome::Failed, has_steps, record, line),
+            (RecordType::Info, _) => self.complete(process, Outcome::Unknown, has_steps, record, line),
         }
     }
 
-    fn nothing(&self) -> Option<String> {
-        self.history.is_empty().then(|| self.clients.nobody())
+    fn clients(&mut self) -> &mut Clients {
+        &mut self.history.clients
+    }
+
+    fn is_empty(&self) -> bool {
+        self.history.transactions.is_empty()
+    }
+
+    fn finish(mut self, options: &Options, line_count: u64) -> Report {
+        self.history.counts.unknown += (self.pending.len() + self.pending_anonymous.len()) as u64;
+        Report::new(TransactionReport::check(self.history, options, line_count))
     }
 }

@@ -1,19 +1,20 @@
-//! What is wrong with a history of transactions, and why, in sentences.
+//! Explains anomalies and their witnesses in sentences. The text, JSON and HTML reports all use them.
 
 use std::collections::BTreeMap;
 
-use netsplit_checker::transactions::{Did, Kind, Link, Object, Order, Outcome, Why, Witness};
+use netsplit_checker::transactions::{Anomaly, Did, Kind, Link, Object, Order, Outcome, Why, Witness};
 
-use super::reading::Reading;
+use super::collector::History;
 
-/// Steps of a transaction that a sentence has.
-const STEPS: usize = 12;
-/// Transactions of one cycle that are told: a longer one is cut.
-const LONGEST: usize = 100;
+/// The number of steps, writers or values that one sentence lists.
+const MAX_LISTED_ITEMS: usize = 12;
 
-/// What an anomaly is.
-pub(super) fn about(kind: Kind, order: Order) -> String {
-    let what = match kind {
+/// The number of transactions that are shown of one witness. A longer cycle is cut off.
+const MAX_SHOWN_TRANSACTIONS: usize = 100;
+
+/// Returns a one-line definition of an anomaly.
+pub(super) fn define_anomaly(anomaly: Anomaly) -> String {
+    let definition = match anomaly.kind {
         Kind::DuplicateElements => "an element stands twice in a list",
         Kind::CyclicVersions => "values of a key would come before themselves, if keys were what --keys says",
         Kind::G0 => "writes over writes form a cycle (write cycle)",
@@ -30,253 +31,250 @@ pub(super) fn about(kind: Kind, order: Order) -> String {
         Kind::GNonadjacent => "a cycle in which several reads miss writes, no two in a row (long fork)",
         Kind::G2Item => "a cycle in which several reads miss writes (write skew)",
     };
-    let order = match order {
+    let order = match anomaly.order {
         Order::Data => "",
         Order::Process => ", by the order of a process",
         Order::RealTime => ", by real time",
     };
-    format!("{what}{order}")
+    format!("{definition}{order}")
 }
 
-/// Elle's name for a reason.
-pub(super) fn kind(why: &Why) -> &'static str {
-    match why {
-        Why::Read { .. } => "wr",
-        Why::Over { .. } => "ww",
-        Why::Missed { .. } => "rw",
-        Why::Session => "process",
-        Why::RealTime => "realtime",
-    }
+/// Explains one witness. It labels the witness's transactions T1, T2 and so on, in order of first appearance.
+pub(super) struct Explainer<'a> {
+    history: &'a History,
+    witness: &'a Witness,
+    /// Maps a transaction's id to the number in its label.
+    label_numbers: BTreeMap<u32, usize>,
+    /// The ids of the transactions to show, in label order.
+    pub shown_transactions: Vec<u32>,
+    /// The number of transactions beyond [`MAX_SHOWN_TRANSACTIONS`].
+    pub omitted_count: usize,
 }
 
-/// Sentences about one witness, whose transactions it calls T1, T2 and so on.
-pub(super) struct Sentences<'a> {
-    of: &'a Reading,
-    transactions: Vec<u32>,
-    names: BTreeMap<u32, usize>,
-    /// How many there are besides.
-    pub more: usize,
-}
-
-impl<'a> Sentences<'a> {
-    pub fn new(of: &'a Reading, witness: &Witness) -> Self {
-        let (mut transactions, mut names) = (Vec::new(), BTreeMap::new());
+impl<'a> Explainer<'a> {
+    pub(super) fn new(history: &'a History, witness: &'a Witness) -> Self {
+        let mut shown_transactions = Vec::new();
+        let mut label_numbers = BTreeMap::new();
         for transaction in witness.transactions() {
-            let number = names.len() + 1;
-            if *names.entry(transaction).or_insert(number) == number {
-                transactions.push(transaction);
-            }
+            label_numbers.entry(transaction).or_insert_with(|| {
+                shown_transactions.push(transaction);
+                shown_transactions.len()
+            });
         }
-        let more = transactions.len().saturating_sub(LONGEST);
-        transactions.truncate(LONGEST);
-        Self { of, transactions, names, more }
+        let omitted_count = shown_transactions.len().saturating_sub(MAX_SHOWN_TRANSACTIONS);
+        shown_transactions.truncate(MAX_SHOWN_TRANSACTIONS);
+        Self { history, witness, label_numbers, shown_transactions, omitted_count }
     }
 
-    /// The transactions in the order of their names.
-    pub fn transactions(&self) -> &[u32] {
-        &self.transactions
+    /// Returns a transaction's label, such as `T1`.
+    pub(super) fn label(&self, transaction: u32) -> String {
+        self.label_numbers.get(&transaction).map_or_else(String::new, |number| format!("T{number}"))
     }
 
-    /// What a transaction is called.
-    pub fn name(&self, transaction: u32) -> String {
-        self.names.get(&transaction).map_or_else(String::new, |number| format!("T{number}"))
-    }
-
-    /// What a transaction did, step by step.
-    pub fn steps(&self, transaction: u32) -> Vec<String> {
-        let words = &self.of.words;
-        let write = if self.of.object == Object::List { "append" } else { "write" };
-        let step = |did| match did {
-            Did::Wrote(key, value) => format!("{write} {} {}", words.plain(key), words.plain(value)),
-            Did::Read(key, seen) => format!("read {} {}", words.plain(key), self.seen(seen)),
+    /// Describes each step of a transaction, such as `append x 1`. A long list ends in an ellipsis.
+    pub(super) fn describe_steps(&self, transaction: u32) -> Vec<String> {
+        let write_verb = if self.history.object == Object::List { "append" } else { "write" };
+        let describe = |step| match step {
+            Did::Wrote(key, value) => format!("{write_verb} {} {}", self.value(key), self.value(value)),
+            Did::Read(key, result) => format!("read {} {}", self.value(key), self.read_result(result)),
         };
-        let mut all: Vec<String> = self.of.history.steps(transaction).take(STEPS + 1).map(step).collect();
-        if all.len() > STEPS {
-            all.truncate(STEPS - 1);
-            all.push("…".to_owned());
+        let mut steps: Vec<String> =
+            self.history.transactions.steps(transaction).take(MAX_LISTED_ITEMS + 1).map(describe).collect();
+        if steps.len() > MAX_LISTED_ITEMS {
+            steps.truncate(MAX_LISTED_ITEMS - 1);
+            steps.push("…".to_owned());
         }
-        all
+        steps
     }
 
-    /// Whose a transaction was, and in which lines it stands.
-    pub fn place(&self, transaction: u32) -> String {
-        let told = self.of.history.told(transaction);
-        let process =
-            told.process.map(|process| format!("process {}, ", self.of.clients.processes.name(process)));
-        let lines = match (told.begin, told.end) {
+    /// Says where a transaction is in the history, such as `process 0, lines 1 to 4, failed`.
+    pub(super) fn describe_source(&self, transaction: u32) -> String {
+        let source = self.history.transactions.told(transaction);
+        let process = match source.process {
+            Some(process) => format!("process {}, ", self.history.clients.names.name(process)),
+            None => String::new(),
+        };
+        let lines = match (source.begin, source.end) {
             (Some(begin), Some(end)) => format!("lines {begin} to {end}"),
             (Some(line), None) | (None, Some(line)) => format!("line {line}"),
             (None, None) => "no line".to_owned(),
         };
-        let outcome = match told.outcome {
+        let outcome = match source.outcome {
             Outcome::Done => "",
             Outcome::Failed => ", failed",
             Outcome::Unknown => ", of unknown outcome",
         };
-        process.unwrap_or_default() + &lines + outcome
+        format!("{process}{lines}{outcome}")
     }
 
-    /// What was seen.
-    fn seen(&self, seen: &[u32]) -> String {
-        match (self.of.object, seen) {
-            (Object::List, _) => self.of.words.list(seen),
-            (Object::Register, [value]) => self.of.words.plain(*value),
-            (Object::Register, _) => self.of.initially(),
-        }
-    }
-
-    /// A key in a sentence.
-    fn key(&self, key: u32) -> String {
-        let name = self.of.words.plain(key);
-        if name.starts_with(|c: char| c.is_ascii_digit()) { format!("key {name}") } else { name }
-    }
-
-    /// Why one transaction came before another.
-    pub fn why(&self, link: &Link) -> String {
-        let (words, list) = (&self.of.words, self.of.object == Object::List);
-        let (from, to) = (self.name(link.from), self.name(link.to));
-        match &link.why {
-            Why::Read { key, value } => {
-                let (key, value) = (self.key(*key), words.plain(*value));
-                if list {
-                    format!("{to} read {key} with {value}, which {from} appended")
-                } else {
-                    format!("{to} read {key} = {value}, which {from} wrote")
-                }
-            }
-            Why::Over { key, before, after } => {
-                let [before, after] = [before, after].map(|word| words.plain(*word));
-                let key = self.key(*key);
-                if list {
-                    format!("{to} appended {after} to {key} after {from} had appended {before}")
-                } else {
-                    format!("{to} wrote {key} = {after} over {before}, which {from} wrote")
-                }
-            }
-            Why::Missed { key, saw, after } => {
-                let (key, after, saw) = (self.key(*key), words.plain(*after), self.seen(saw));
-                if list {
-                    format!("{from} read {key} = {saw}, {to} appended {after} after it")
-                } else {
-                    format!("{from} read {key} = {saw}, {to} wrote {after} over it")
-                }
-            }
-            Why::Session => {
-                let process = self.of.history.told(link.from).process.unwrap_or_default();
-                format!("process {} did {from} before {to}", self.of.clients.processes.name(process))
-            }
-            Why::RealTime => {
-                let line = |line: Option<u64>| line.map_or_else(|| "?".to_owned(), |line| line.to_string());
-                let (end, begin) = (self.of.history.told(link.from).end, self.of.history.told(link.to).begin);
-                format!("{from} had ended (line {}) when {to} began (line {})", line(end), line(begin))
-            }
-        }
-    }
-
-    /// The same as JSON.
-    pub fn json(&self, link: &Link) -> serde_json::Value {
-        serde_json::json!({
-            "from": self.name(link.from),
-            "to": self.name(link.to),
-            "kind": kind(&link.why),
-            "sentence": self.why(link),
-        })
-    }
-
-    /// All that a witness says.
-    pub fn all(&self, witness: &Witness) -> Vec<String> {
-        let words = &self.of.words;
-        let plain = |word: &u32| words.plain(*word);
-        let name = |transaction: &u32| self.name(*transaction);
-        vec![match witness {
-            Witness::Cycle(links) => {
-                let mut all: Vec<String> = links.iter().take(LONGEST).map(|link| self.why(link)).collect();
-                if self.more > 0 {
-                    all.push(format!("and so on, through {} more, back to T1", self.more));
-                }
-                return all;
-            }
+    /// Explains why the witness is an anomaly. A cycle gets one sentence per dependency, and any other witness
+    /// gets a single sentence.
+    pub(super) fn sentences(&self) -> Vec<String> {
+        let sentence = match self.witness {
+            Witness::Cycle(dependencies) => return self.explain_cycle(dependencies),
             Witness::Failed { reader, key, value, writer } => {
                 format!(
-                    "{} read {} with {}, but {}, which wrote it, failed",
-                    name(reader),
-                    self.key(*key),
-                    plain(value),
-                    name(writer)
+                    "{}, but {}, which wrote it, failed",
+                    self.read_clause(*reader, *key, *value),
+                    self.label(*writer)
                 )
             }
             Witness::Intermediate { reader, key, value, writer } => format!(
-                "{} read {} as {} left it with {}, before {} wrote it again",
-                name(reader),
+                "{} read {} as {writer} left it with {}, before {writer} wrote it again",
+                self.label(*reader),
                 self.key(*key),
-                name(writer),
-                plain(value),
-                name(writer)
+                self.value(*value),
+                writer = self.label(*writer)
             ),
             Witness::Garbage { reader, key, value } => {
-                format!("{} read {} with {}, which nobody wrote", name(reader), self.key(*key), plain(value))
+                format!("{}, which nobody wrote", self.read_clause(*reader, *key, *value))
             }
             Witness::Duplicate { reader, key, value } => {
-                format!(
-                    "{} read {} with {} twice, which was appended once",
-                    name(reader),
-                    self.key(*key),
-                    plain(value)
-                )
+                format!("{} twice, which was appended once", self.read_clause(*reader, *key, *value))
             }
             Witness::Future { reader, key, value } => {
+                format!("{}, which it wrote only afterwards", self.read_clause(*reader, *key, *value))
+            }
+            Witness::Internal { reader, key, saw: observed, expected, whole: expects_whole_value } => {
                 format!(
-                    "{} read {} with {}, which it wrote only afterwards",
-                    name(reader),
+                    "{} read {} = {}; by its own earlier steps that {} {}",
+                    self.label(*reader),
                     self.key(*key),
-                    plain(value)
+                    self.read_result(observed),
+                    if *expects_whole_value { "had to be" } else { "had to end with" },
+                    self.read_result(expected)
                 )
             }
-            Witness::Internal { reader, key, saw, expected, whole } => format!(
-                "{} read {} = {}; by its own earlier steps that {} {}",
-                name(reader),
-                self.key(*key),
-                self.seen(saw),
-                if *whole { "had to be" } else { "had to end with" },
-                self.seen(expected)
-            ),
-            Witness::Orders { key, reads: [(one, saw), (other, seen)] } => {
-                let same = saw.iter().zip(seen).take_while(|(one, other)| one == other).count();
-                let (one, other) = (name(one), name(other));
-                let then = |seen: &[u32]| seen.get(same).map_or_else(String::new, plain);
+            Witness::Orders { key, reads: [(first_reader, first_list), (second_reader, second_list)] } => {
+                let common_length = first_list.iter().zip(second_list).take_while(|(a, b)| a == b).count();
+                let next_element =
+                    |list: &[u32]| list.get(common_length).map_or_else(String::new, |&id| self.value(id));
                 format!(
-                    "{one} and {other} read {} alike for {same} elements; then {one} saw {}, and {other} saw {}",
+                    "{first} and {second} read {} alike for {common_length} elements; then {first} saw {}, and {second} saw {}",
                     self.key(*key),
-                    then(saw),
-                    then(seen)
+                    next_element(first_list),
+                    next_element(second_list),
+                    first = self.label(*first_reader),
+                    second = self.label(*second_reader)
                 )
             }
-            Witness::Dirty { key, failed: (failed, before), stayed: (stayed, after) } => format!(
+            Witness::Dirty {
+                key,
+                failed: (aborted_writer, aborted_element),
+                stayed: (later_writer, later_element),
+            } => format!(
                 "in {} stands {} of {} behind {} of {}, which failed",
                 self.key(*key),
-                plain(after),
-                name(stayed),
-                plain(before),
-                name(failed)
+                self.value(*later_element),
+                self.label(*later_writer),
+                self.value(*aborted_element),
+                self.label(*aborted_writer)
             ),
-            Witness::Lost { key, saw, writers } => {
-                let all: Vec<String> = writers.iter().take(STEPS).map(name).collect();
-                let more = if all.len() < writers.len() { " and others" } else { "" };
+            Witness::Lost { key, saw: observed, writers } => {
+                let labels: Vec<String> =
+                    writers.iter().take(MAX_LISTED_ITEMS).map(|&writer| self.label(writer)).collect();
+                let and_others = if labels.len() < writers.len() { " and others" } else { "" };
                 format!(
-                    "{}{more} all read {} = {}, and then wrote it",
-                    all.join(", "),
+                    "{}{and_others} all read {} = {}, and then wrote it",
+                    labels.join(", "),
                     self.key(*key),
-                    self.seen(saw)
+                    self.read_result(observed)
                 )
             }
             Witness::Versions { key, values } => {
-                let all: Vec<String> = values.iter().take(STEPS).map(plain).collect();
+                let values: Vec<String> =
+                    values.iter().take(MAX_LISTED_ITEMS).map(|&id| self.value(id)).collect();
                 format!(
                     "{} had the values {}, each of which would come before the others",
                     self.key(*key),
-                    all.join(", ")
+                    values.join(", ")
                 )
             }
-        }]
+        };
+        vec![sentence]
+    }
+
+    fn explain_cycle(&self, dependencies: &[Link]) -> Vec<String> {
+        let shown_dependencies = dependencies.iter().take(MAX_SHOWN_TRANSACTIONS);
+        let mut sentences: Vec<String> =
+            shown_dependencies.map(|dependency| self.explain_dependency(dependency)).collect();
+        if self.omitted_count > 0 {
+            sentences.push(format!("and so on, through {} more, back to T1", self.omitted_count));
+        }
+        sentences
+    }
+
+    /// Explains why `dependency.from` must have come before `dependency.to`.
+    pub(super) fn explain_dependency(&self, dependency: &Link) -> String {
+        let History { object, transactions, clients, .. } = self.history;
+        let from = self.label(dependency.from);
+        let to = self.label(dependency.to);
+        match &dependency.why {
+            Why::Read { key, value } => {
+                let key = self.key(*key);
+                let value = self.value(*value);
+                match object {
+                    Object::List => format!("{to} read {key} with {value}, which {from} appended"),
+                    Object::Register => format!("{to} read {key} = {value}, which {from} wrote"),
+                }
+            }
+            Why::Over { key, before, after } => {
+                let key = self.key(*key);
+                let before = self.value(*before);
+                let after = self.value(*after);
+                match object {
+                    Object::List => {
+                        format!("{to} appended {after} to {key} after {from} had appended {before}")
+                    }
+                    Object::Register => {
+                        format!("{to} wrote {key} = {after} over {before}, which {from} wrote")
+                    }
+                }
+            }
+            Why::Missed { key, saw: observed, after } => {
+                let key = self.key(*key);
+                let observed = self.read_result(observed);
+                let after = self.value(*after);
+                match object {
+                    Object::List => format!("{from} read {key} = {observed}, {to} appended {after} after it"),
+                    Object::Register => format!("{from} read {key} = {observed}, {to} wrote {after} over it"),
+                }
+            }
+            Why::Session => {
+                let process = transactions.told(dependency.from).process.unwrap_or_default();
+                format!("process {} did {from} before {to}", clients.names.name(process))
+            }
+            Why::RealTime => {
+                let format_line =
+                    |line: Option<u64>| line.map_or_else(|| "?".to_owned(), |line| line.to_string());
+                let end_line = format_line(transactions.told(dependency.from).end);
+                let start_line = format_line(transactions.told(dependency.to).begin);
+                format!("{from} had ended (line {end_line}) when {to} began (line {start_line})")
+            }
+        }
+    }
+
+    /// Returns the start of a sentence about a read, such as `T1 read x with 5`.
+    fn read_clause(&self, reader: u32, key: u32, value: u32) -> String {
+        format!("{} read {} with {}", self.label(reader), self.key(key), self.value(value))
+    }
+
+    /// Formats the result of a read. For a register, an empty result means the initial value.
+    fn read_result(&self, result: &[u32]) -> String {
+        match (self.history.object, result) {
+            (Object::List, elements) => self.history.symbols.display_list(elements),
+            (Object::Register, [value]) => self.value(*value),
+            (Object::Register, _) => self.history.initial.to_text(),
+        }
+    }
+
+    /// Formats a key. A numeric key becomes `key 7`, so that it is not mistaken for a value.
+    fn key(&self, id: u32) -> String {
+        let name = self.value(id);
+        if name.starts_with(|c: char| c.is_ascii_digit()) { format!("key {name}") } else { name }
+    }
+
+    fn value(&self, id: u32) -> String {
+        self.history.symbols.display(id)
     }
 }

@@ -1,279 +1,395 @@
-//! What is wrong with a history of transactions as a page by itself: each transaction a box from its invocation to its
-//! answer, one row a process, and an arrow to each that must come after it.
+//! Renders a report about transactions as HTML, with a diagram for each witness.
+//!
+//! The diagram has one row per process. It draws each transaction as a bar from its invocation to its completion,
+//! and each dependency as a numbered arrow. The horizontal axis shows the order of *events* (invocations and
+//! completions). It is not to scale: events are spread out until each bar is wide enough for its text.
 
-use std::collections::BTreeMap;
-use std::fmt::Write as _;
+use std::cmp::Ordering;
+use std::fmt::{self, Write as _};
 
-use netsplit_checker::transactions::Witness;
+use netsplit_checker::transactions::{Why, Witness};
 
-use super::super::picture::{escape, frame};
-use super::report::Report;
-use super::sentences::{Sentences, about, kind};
+use super::collector::History;
+use super::explain::{Explainer, define_anomaly};
+use super::report::TransactionReport;
+use crate::html::{escape, page};
 
-/// Left of all boxes stand the names of the processes.
-const LEFT: u32 = 110;
-/// A line of text, a character, and what is around a text.
-const LINE: u32 = 17;
-const CHARACTER: u32 = 7;
-const PAD: u32 = 9;
-/// Between two rows, for the arrows.
-const GAP: u32 = 64;
-/// Right of all boxes, for arrows that pass by a row.
-const ASIDE: u32 = 64;
-/// Characters of a step.
-const LONGEST: usize = 34;
+// The diagram's dimensions, in pixels.
+const LABEL_WIDTH: i64 = 110;
+const LINE_HEIGHT: i64 = 17;
+const CHAR_WIDTH: i64 = 7;
+const PADDING: i64 = 9;
+const TOP_MARGIN: i64 = 40;
+const BOTTOM_MARGIN: i64 = 46;
+/// The space between rows, which leaves room for arrows.
+const ROW_GAP: i64 = 64;
+/// The space to the right of all bars, for arrows that go around a row.
+const RIGHT_MARGIN: i64 = 64;
+const ARROWHEAD_LENGTH: i64 = 8;
 
-/// The page.
-pub(super) fn page(name: &str, report: &Report) -> String {
-    let mut out = String::new();
-    for (anomaly, cases) in &report.found.anomalies {
-        let _ = writeln!(
-            out,
-            "<h2>{}</h2>\n<p>{} ({} in all)</p>",
-            anomaly.id(),
-            escape(&about(anomaly.kind, anomaly.order)),
-            cases.count
-        );
+const MAX_LABEL_CHARS: usize = 34;
+
+pub(super) fn render(report: &TransactionReport, history_name: &str) -> String {
+    let mut body = String::new();
+    for (&anomaly, cases) in &report.findings.anomalies {
+        let definition = escape(&define_anomaly(anomaly));
+        let _ = writeln!(body, "<h2>{}</h2>\n<p>{definition} ({} in all)</p>", anomaly.id(), cases.count);
         for witness in &cases.witnesses {
-            let sentences = Sentences::new(report.of, witness);
-            if !sentences.transactions().is_empty() && sentences.more == 0 {
-                figure(report, witness, &sentences, &mut out);
+            let explainer = Explainer::new(&report.history, witness);
+            if !explainer.shown_transactions.is_empty() && explainer.omitted_count == 0 {
+                Diagram::new(&report.history, &explainer).write(witness, &mut body);
             }
-            out.push_str("<ol>\n");
-            for sentence in sentences.all(witness) {
-                let _ = writeln!(out, "<li>{}</li>", escape(&sentence));
+            body.push_str("<ol>\n");
+            for sentence in explainer.sentences() {
+                let _ = writeln!(body, "<li>{}</li>", escape(&sentence));
             }
-            out.push_str("</ol>\n");
+            body.push_str("</ol>\n");
         }
     }
-    frame(&report.title(), name, &report.hints, &out)
+    page(&report.title(), history_name, &report.hints, &body)
 }
 
-/// A transaction as a box.
-struct Block {
+/// The layout of one witness.
+struct Diagram {
+    /// The process name of each row. An anonymous transaction has its own row, whose name is empty.
+    row_names: Vec<String>,
+    /// The history line of each event, in real-time order.
+    event_lines: Vec<Option<u64>>,
+    bars: Vec<Bar>,
+    width: i64,
+    height: i64,
+}
+
+/// The rectangle that represents a transaction.
+#[derive(Default)]
+struct Bar {
     transaction: u32,
+    label: String,
     steps: Vec<String>,
     row: usize,
-    /// Its first and last moment among those of the figure; nothing where nobody saw it.
-    begin: Option<usize>,
-    end: Option<usize>,
-    x: (u32, u32),
-    y: (u32, u32),
+    /// The index of the invocation among the diagram's events, if the history has it.
+    start_event: Option<usize>,
+    /// The index of the completion among the diagram's events, if the history has it.
+    end_event: Option<usize>,
+    left: i64,
+    right: i64,
+    top: i64,
+    bottom: i64,
 }
 
-fn figure(report: &Report, witness: &Witness, sentences: &Sentences, out: &mut String) {
-    let history = &report.of.history;
-    let mut moments: Vec<u32> = Vec::new();
-    let mut rows: Vec<String> = Vec::new();
-    for transaction in sentences.transactions() {
-        let (begin, end) = history.span(*transaction);
-        moments.extend([begin, end].into_iter().flatten());
-        let process = history.told(*transaction).process;
-        let name = process.map_or_else(String::new, |process| report.of.clients.processes.name(process));
-        if !rows.contains(&name) || name.is_empty() {
-            rows.push(name);
+impl Diagram {
+    fn new(history: &History, explainer: &Explainer) -> Self {
+        let transactions = &history.transactions;
+        let ids = &explainer.shown_transactions;
+
+        // An event's position is its index in the real-time order of the whole history.
+        let mut event_positions: Vec<u32> = Vec::new();
+        for &id in ids {
+            let (start, end) = transactions.span(id);
+            event_positions.extend(start.into_iter().chain(end));
         }
+        event_positions.sort_unstable();
+        let event_index = |position: u32| event_positions.binary_search(&position).ok();
+
+        let event_lines = vec![None; event_positions.len()];
+        let mut diagram = Self { row_names: Vec::new(), event_lines, bars: Vec::new(), width: 0, height: 0 };
+        for &id in ids {
+            let source = transactions.told(id);
+            let (start, end) = transactions.span(id);
+            let start_event = start.and_then(event_index);
+            let end_event = end.and_then(event_index);
+            for (event, line) in [(start_event, source.begin), (end_event, source.end)] {
+                if let Some(event) = event {
+                    diagram.event_lines[event] = line;
+                }
+            }
+            let row = diagram.assign_row(source.process.map(|process| history.clients.names.name(process)));
+            diagram.bars.push(Bar {
+                transaction: id,
+                label: explainer.label(id),
+                steps: explainer.describe_steps(id).iter().map(|step| shorten(step)).collect(),
+                row,
+                start_event,
+                end_event,
+                ..Bar::default()
+            });
+        }
+
+        // Events must be far enough apart for the line numbers below them not to overlap.
+        let last_line = ids.iter().filter_map(|&id| transactions.told(id).end).max().unwrap_or(0);
+        diagram.lay_out_horizontally(14 + CHAR_WIDTH * last_line.to_string().len() as i64);
+        diagram.lay_out_vertically();
+        diagram
     }
-    moments.sort_unstable();
-    let mut nameless = rows.iter().enumerate().filter(|(_, name)| name.is_empty()).map(|(row, _)| row);
-    let mut blocks: Vec<Block> = Vec::new();
-    for transaction in sentences.transactions() {
-        let place = |moment: Option<u32>| moment.and_then(|moment| moments.binary_search(&moment).ok());
-        let (begin, end) = history.span(*transaction);
-        let process =
-            history.told(*transaction).process.map(|process| report.of.clients.processes.name(process));
-        let row = match process {
-            Some(name) => rows.iter().position(|row| *row == name),
-            None => nameless.next(),
-        };
-        let steps = sentences.steps(*transaction).iter().map(|step| short(step)).collect();
-        let (begin, end) = (place(begin), place(end));
-        blocks.push(Block {
-            transaction: *transaction,
-            steps,
-            row: row.unwrap_or(0),
-            begin,
-            end,
-            x: (0, 0),
-            y: (0, 0),
-        });
+
+    /// Returns the row of a process, adding a row if the process is new or anonymous.
+    fn assign_row(&mut self, process_name: Option<String>) -> usize {
+        let existing_row = self.row_names.iter().position(|name| Some(name) == process_name.as_ref());
+        existing_row.unwrap_or_else(|| {
+            self.row_names.push(process_name.unwrap_or_default());
+            self.row_names.len() - 1
+        })
     }
-    let digits =
-        sentences.transactions().iter().filter_map(|it| history.told(*it).end).max().unwrap_or(0).to_string();
-    let width = across(&mut blocks, moments.len(), 14 + CHARACTER * digits.len() as u32);
-    let height = down(&mut blocks, rows.len());
-    let _ = writeln!(
-        out,
-        "<figure><svg role=\"img\" aria-label=\"Transactions as boxes and an arrow to each that comes after; the sentences below say the same\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">"
-    );
-    for (row, name) in rows.iter().enumerate() {
-        let Some(y) = blocks.iter().filter(|block| block.row == row).map(|block| block.y.0 + 15).min() else {
-            continue;
+
+    /// Places the events from left to right, each as far left as the bars that end there allow.
+    fn lay_out_horizontally(&mut self, min_event_spacing: i64) {
+        const FIRST_EVENT_X: i64 = LABEL_WIDTH + PADDING;
+        let min_right = |bar: &Bar, event_xs: &[i64]| {
+            bar.start_event.map_or(FIRST_EVENT_X, |event| event_xs[event]) + bar.min_width()
         };
-        let name = if name.is_empty() { "?".to_owned() } else { short(&format!("process {name}")) };
+
+        let mut event_xs: Vec<i64> = Vec::new();
+        for event in 0..self.event_lines.len() {
+            let mut x = event_xs.last().map_or(FIRST_EVENT_X, |previous| previous + min_event_spacing);
+            for bar in self.bars.iter().filter(|bar| bar.end_event == Some(event)) {
+                x = x.max(min_right(bar, &event_xs));
+            }
+            event_xs.push(x);
+        }
+
+        // A bar without a completion extends a little past everything else.
+        let mut right_edge = event_xs.last().copied().unwrap_or(LABEL_WIDTH);
+        for bar in self.bars.iter().filter(|bar| bar.end_event.is_none()) {
+            right_edge = right_edge.max(min_right(bar, &event_xs));
+        }
+        right_edge += 12;
+
+        for bar in &mut self.bars {
+            bar.right = bar.end_event.map_or(right_edge, |event| event_xs[event]);
+            // A bar without an invocation is only as wide as its text.
+            bar.left = bar.start_event.map_or(bar.right - bar.min_width(), |event| event_xs[event]);
+        }
+        self.width = right_edge + RIGHT_MARGIN;
+    }
+
+    /// Stacks the rows. Each is as high as its tallest bar.
+    fn lay_out_vertically(&mut self) {
+        let mut row_top = TOP_MARGIN;
+        for row in 0..self.row_names.len() {
+            let mut row_bottom = row_top;
+            for bar in self.bars.iter_mut().filter(|bar| bar.row == row) {
+                let text_lines = 1 + bar.steps.len() as i64;
+                bar.top = row_top;
+                bar.bottom = row_top + PADDING + LINE_HEIGHT * text_lines;
+                row_bottom = row_bottom.max(bar.bottom);
+            }
+            row_top = row_bottom + ROW_GAP;
+        }
+        self.height = row_top - ROW_GAP + BOTTOM_MARGIN;
+    }
+
+    fn write(&self, witness: &Witness, out: &mut String) {
+        let Self { width, height, .. } = self;
         let _ = writeln!(
             out,
-            "<line class=\"row\" x1=\"{LEFT}\" x2=\"{width}\" y1=\"{y}\" y2=\"{y}\"/><text x=\"4\" y=\"{}\">{}</text>",
-            y + 5,
-            escape(&name)
+            "<figure><svg role=\"img\" aria-label=\"Transactions as boxes and an arrow to each that comes after; the sentences below say the same\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">"
         );
-    }
-    for block in &blocks {
-        draw(block, &sentences.name(block.transaction), out);
-    }
-    if let Witness::Cycle(links) = witness {
-        let block = |transaction: u32| blocks.iter().find(|block| block.transaction == transaction);
-        for (number, link) in links.iter().enumerate() {
-            if let (Some(from), Some(to)) = (block(link.from), block(link.to)) {
-                arrow(from, to, kind(&link.why), (number + 1, width), out);
+        self.write_rows(out);
+        for bar in &self.bars {
+            bar.write(out);
+        }
+        if let Witness::Cycle(dependencies) = witness {
+            let find_bar = |transaction: u32| self.bars.iter().find(|bar| bar.transaction == transaction);
+            for (number, dependency) in (1..).zip(dependencies) {
+                if let (Some(from), Some(to)) = (find_bar(dependency.from), find_bar(dependency.to)) {
+                    Arrow::between(from, to, *width).write(number, &dependency.why, out);
+                }
             }
         }
+        self.write_axis(out);
+        out.push_str("</svg><figcaption>Each arrow leads to what must have come after. Dashed: a read that missed a write. Numbers below are lines of the history: the order of real time.</figcaption></figure>\n");
     }
-    let mut lines: BTreeMap<u32, u64> = BTreeMap::new();
-    for transaction in sentences.transactions() {
-        let (told, (begin, end)) = (history.told(*transaction), history.span(*transaction));
-        lines.extend(begin.zip(told.begin).into_iter().chain(end.zip(told.end)));
-    }
-    for (moment, line) in lines {
-        let place = moments.binary_search(&moment).ok();
-        let edge = |block: &Block| match place {
-            _ if block.begin == place => Some(block.x.0),
-            _ if block.end == place => Some(block.x.1),
-            _ => None,
-        };
-        if let Some(x) = blocks.iter().find_map(edge) {
+
+    /// Writes each row's name and guide line.
+    fn write_rows(&self, out: &mut String) {
+        for (row, name) in self.row_names.iter().enumerate() {
+            let Some(first_bar) = self.bars.iter().find(|bar| bar.row == row) else { continue };
+            let y = first_bar.top + 15;
+            let label = if name.is_empty() { "?".to_owned() } else { shorten(&format!("process {name}")) };
             let _ = writeln!(
                 out,
-                "<text class=\"dim\" text-anchor=\"middle\" x=\"{x}\" y=\"{}\">{line}</text>",
-                height - 6
+                "<line class=\"row\" x1=\"{LABEL_WIDTH}\" x2=\"{}\" y1=\"{y}\" y2=\"{y}\"/><text x=\"4\" y=\"{}\">{}</text>",
+                self.width,
+                y + 5,
+                escape(&label)
             );
         }
     }
-    out.push_str("</svg><figcaption>Each arrow leads to what must have come after. Dashed: a read that missed a write. Numbers below are lines of the history: the order of real time.</figcaption></figure>\n");
-}
 
-/// Gives each moment a place, so far apart that every box is as wide as its words; the width of it all.
-fn across(blocks: &mut [Block], moments: usize, apart: u32) -> u32 {
-    let wide = |block: &Block| {
-        let longest = block.steps.iter().map(|step| step.chars().count()).max().unwrap_or(0).max(3);
-        longest as u32 * CHARACTER + 2 * PAD
-    };
-    let mut places: Vec<u32> = Vec::new();
-    for moment in 0..moments {
-        let mut place = places.last().map_or(LEFT + PAD, |last| last + apart);
-        for block in blocks.iter().filter(|block| block.end == Some(moment)) {
-            place = place.max(block.begin.map_or(LEFT + PAD, |begin| places[begin]) + wide(block));
+    /// Writes the history line of each event below the edge of its bar.
+    fn write_axis(&self, out: &mut String) {
+        for (event, line) in self.event_lines.iter().enumerate() {
+            if let Some(line) = line
+                && let Some(x) = self.bars.iter().find_map(|bar| bar.edge_at(event))
+            {
+                let y = self.height - 6;
+                let _ = writeln!(
+                    out,
+                    "<text class=\"dim\" text-anchor=\"middle\" x=\"{x}\" y=\"{y}\">{line}</text>"
+                );
+            }
         }
-        places.push(place);
     }
-    let open = blocks.iter().filter(|block| block.end.is_none());
-    let open = open.map(|block| block.begin.map_or(LEFT + PAD, |begin| places[begin]) + wide(block));
-    let right = open.chain(places.last().copied()).max().unwrap_or(LEFT) + 12;
-    for block in blocks {
-        let end = block.end.map_or(right, |end| places[end]);
-        // What nobody saw begin is no wider than it must be.
-        block.x = (block.begin.map_or_else(|| end.saturating_sub(wide(block)), |begin| places[begin]), end);
-    }
-    right + ASIDE
 }
 
-/// Puts the rows below each other; the height of it all.
-fn down(blocks: &mut [Block], rows: usize) -> u32 {
-    let mut top = 40;
-    for row in 0..rows {
-        let mut high = 0;
-        for block in blocks.iter_mut().filter(|block| block.row == row) {
-            block.y = (top, top + PAD + LINE * (1 + block.steps.len() as u32));
-            high = high.max(block.y.1 - top);
+impl Bar {
+    /// The width that the text needs. At least three characters fit, for the label.
+    fn min_width(&self) -> i64 {
+        let longest_step = self.steps.iter().map(|step| step.chars().count()).max().unwrap_or(0);
+        longest_step.max(3) as i64 * CHAR_WIDTH + 2 * PADDING
+    }
+
+    /// The x coordinate of the edge that belongs to `event`, if the bar starts or ends there.
+    fn edge_at(&self, event: usize) -> Option<i64> {
+        if self.start_event == Some(event) {
+            Some(self.left)
+        } else if self.end_event == Some(event) {
+            Some(self.right)
+        } else {
+            None
         }
-        top += high + GAP;
     }
-    top - GAP + 46
+
+    /// The point that is `percent` of the way along the top edge.
+    fn on_top_edge(&self, percent: i64) -> Point {
+        Point { x: self.left + (self.right - self.left) * percent / 100, y: self.top }
+    }
+
+    /// The point that is `percent` of the way along the bottom edge.
+    fn on_bottom_edge(&self, percent: i64) -> Point {
+        Point { y: self.bottom, ..self.on_top_edge(percent) }
+    }
+
+    fn middle_of_right_edge(&self) -> Point {
+        Point { x: self.right, y: (self.top + self.bottom) / 2 }
+    }
+
+    fn write(&self, out: &mut String) {
+        let Self { left, right, top, bottom, label, .. } = self;
+        // The first rectangle is opaque and hides the row's guide line. The second one is translucent.
+        let is_open_ended = self.start_event.is_none() || self.end_event.is_none();
+        for class in ["under", if is_open_ended { "bar open" } else { "bar" }] {
+            let _ = write!(
+                out,
+                "<rect class=\"{class}\" x=\"{left}\" y=\"{top}\" width=\"{}\" height=\"{}\" rx=\"6\"/>",
+                right - left,
+                bottom - top
+            );
+        }
+        let text_x = left + PADDING;
+        let mut text_y = top + LINE_HEIGHT;
+        let _ = writeln!(out, "<text class=\"name\" x=\"{text_x}\" y=\"{text_y}\">{label}</text>");
+        for step in &self.steps {
+            text_y += LINE_HEIGHT;
+            let _ = writeln!(out, "<text x=\"{text_x}\" y=\"{text_y}\">{}</text>", escape(step));
+        }
+    }
 }
 
-fn draw(block: &Block, name: &str, out: &mut String) {
-    let Block { x, y, steps, begin, end, .. } = block;
-    let class = if begin.is_none() || end.is_none() { "bar open" } else { "bar" };
-    let rect = |class: &str| {
-        let (wide, high) = (x.1 - x.0, y.1 - y.0);
-        format!(
-            "<rect class=\"{class}\" x=\"{}\" y=\"{}\" width=\"{wide}\" height=\"{high}\" rx=\"6\"/>",
-            x.0, y.0
-        )
-    };
-    let _ = writeln!(
-        out,
-        "{}{}<text class=\"name\" x=\"{}\" y=\"{}\">{name}</text>",
-        rect("under"),
-        rect(class),
-        x.0 + PAD,
-        y.0 + LINE
-    );
-    for (line, step) in (2..).zip(steps) {
-        let _ =
-            writeln!(out, "<text x=\"{}\" y=\"{}\">{}</text>", x.0 + PAD, y.0 + LINE * line, escape(step));
+#[derive(Clone, Copy)]
+struct Point {
+    x: i64,
+    y: i64,
+}
+
+impl Point {
+    fn offset(self, dx: i64, dy: i64) -> Self {
+        Self { x: self.x + dx, y: self.y + dy }
     }
 }
 
-/// An arrow with the number of its sentence, in a figure of this width.
-fn arrow(from: &Block, to: &Block, kind: &str, (number, width): (usize, u32), out: &mut String) {
-    let at = |block: &Block, part: u32| i64::from(block.x.0 + (block.x.1 - block.x.0) * part / 100);
-    let (top, bottom) = (|block: &Block| i64::from(block.y.0), |block: &Block| i64::from(block.y.1));
-    let side = |block: &Block| (i64::from(block.x.1), (top(block) + bottom(block)) / 2);
-    let outside = i64::from(width) - 20;
-    // Start, two points that bend it, its end, and the way back along its head.
-    let (start, a, b, end, back) = if from.row.abs_diff(to.row) > 1 {
-        // Around the boxes between them.
-        let (start, end) = (side(from), side(to));
-        (start, (outside, start.1), (outside, end.1), end, (8, 0))
-    } else {
-        // Down on the left, up on the right; within a row over the boxes.
-        let (start, end, bend, back) = match from.row.cmp(&to.row) {
-            std::cmp::Ordering::Less => ((at(from, 30), bottom(from)), (at(to, 30), top(to)), 26, -8),
-            std::cmp::Ordering::Greater => ((at(from, 70), top(from)), (at(to, 70), bottom(to)), -26, 8),
-            std::cmp::Ordering::Equal => ((at(from, 60), top(from)), (at(to, 40), top(to)), -34, -8),
+/// Formats a point for an SVG path.
+impl fmt::Display for Point {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.x, self.y)
+    }
+}
+
+/// A cubic Bézier curve from `start` to `tip`, with an arrowhead.
+struct Arrow {
+    start: Point,
+    start_control: Point,
+    tip_control: Point,
+    tip: Point,
+    /// The middle of the arrowhead's base.
+    head_base: Point,
+}
+
+impl Arrow {
+    fn between(from: &Bar, to: &Bar, diagram_width: i64) -> Self {
+        if from.row.abs_diff(to.row) > 1 {
+            // Curve through the right margin to avoid the rows in between.
+            let start = from.middle_of_right_edge();
+            let tip = to.middle_of_right_edge();
+            let margin_x = diagram_width - 20;
+            return Self {
+                start,
+                start_control: Point { x: margin_x, y: start.y },
+                tip_control: Point { x: margin_x, y: tip.y },
+                tip,
+                head_base: tip.offset(ARROWHEAD_LENGTH, 0),
+            };
+        }
+        // Downward arrows attach on the left and upward arrows on the right, so that they do not overlap. An arrow
+        // within a row arches over the bars.
+        match from.row.cmp(&to.row) {
+            Ordering::Less => Self::vertical(from.on_bottom_edge(30), 26, to.on_top_edge(30), -26),
+            Ordering::Greater => Self::vertical(from.on_top_edge(70), -26, to.on_bottom_edge(70), 26),
+            Ordering::Equal => Self::vertical(from.on_top_edge(60), -34, to.on_top_edge(40), -34),
+        }
+    }
+
+    /// An arrow that leaves and arrives vertically. Each control point is `dy` pixels below its end of the curve.
+    fn vertical(start: Point, start_dy: i64, tip: Point, tip_dy: i64) -> Self {
+        Self {
+            start,
+            start_control: start.offset(0, start_dy),
+            tip_control: tip.offset(0, tip_dy),
+            tip,
+            head_base: tip.offset(0, ARROWHEAD_LENGTH * tip_dy.signum()),
+        }
+    }
+
+    /// Writes the arrow, and labels its midpoint with the `number` of the sentence that explains it.
+    fn write(&self, number: usize, reason: &Why, out: &mut String) {
+        let Self { start, start_control, tip_control, tip, head_base } = *self;
+        let class = match reason {
+            Why::Missed { .. } => " missed",
+            Why::Session | Why::RealTime => " order",
+            Why::Read { .. } | Why::Over { .. } => "",
         };
-        let last = if from.row == to.row { bend } else { -bend };
-        (start, (start.0, start.1 + bend), (end.0, end.1 + last), end, (0, back))
-    };
-    let class = match kind {
-        "rw" => " missed",
-        "process" | "realtime" => " order",
-        _ => "",
-    };
-    let middle = |start: i64, a: i64, b: i64, end: i64| (start + 3 * a + 3 * b + end) / 8;
-    let (x, y) = (middle(start.0, a.0, b.0, end.0), middle(start.1, a.1, b.1, end.1));
-    let neck = (end.0 + back.0, end.1 + back.1);
-    // Half as wide as it is long, and a bit.
-    let wing = (back.1 * 5 / 8, back.0 * 5 / 8);
-    let _ = writeln!(
-        out,
-        "<path class=\"edge{class}\" d=\"M{} {}C{} {} {} {} {} {}\"/><path class=\"head{class}\" d=\"M{} {}L{} {}L{} {}z\"/><circle class=\"mark\" cx=\"{x}\" cy=\"{y}\" r=\"10\"/><text text-anchor=\"middle\" x=\"{x}\" y=\"{}\">{number}</text>",
-        start.0,
-        start.1,
-        a.0,
-        a.1,
-        b.0,
-        b.1,
-        neck.0,
-        neck.1,
-        end.0,
-        end.1,
-        neck.0 + wing.0,
-        neck.1 + wing.1,
-        neck.0 - wing.0,
-        neck.1 - wing.1,
-        y + 5
-    );
+        let _ = write!(
+            out,
+            "<path class=\"edge{class}\" d=\"M{start}C{start_control} {tip_control} {head_base}\"/>"
+        );
+
+        // The head is horizontal or vertical, so swapping x and y gives a perpendicular direction.
+        let corner_dx = (head_base.y - tip.y) * 5 / 8;
+        let corner_dy = (head_base.x - tip.x) * 5 / 8;
+        let _ = write!(
+            out,
+            "<path class=\"head{class}\" d=\"M{tip}L{}L{}z\"/>",
+            head_base.offset(corner_dx, corner_dy),
+            head_base.offset(-corner_dx, -corner_dy)
+        );
+
+        // This is the Bézier formula at t = 1/2.
+        let x = (start.x + 3 * start_control.x + 3 * tip_control.x + tip.x) / 8;
+        let y = (start.y + 3 * start_control.y + 3 * tip_control.y + tip.y) / 8;
+        let _ = writeln!(
+            out,
+            "<circle class=\"mark\" cx=\"{x}\" cy=\"{y}\" r=\"10\"/><text text-anchor=\"middle\" x=\"{x}\" y=\"{}\">{number}</text>",
+            y + 5
+        );
+    }
 }
 
-/// What fits into a box.
-fn short(words: &str) -> String {
-    if words.chars().count() <= LONGEST {
-        return words.to_owned();
+/// Shortens a label by cutting out its middle. The end is kept because it identifies the version of a list.
+fn shorten(label: &str) -> String {
+    let chars: Vec<char> = label.chars().collect();
+    if chars.len() <= MAX_LABEL_CHARS {
+        return label.to_owned();
     }
-    // The end of a list says what it was.
-    let half = LONGEST / 2;
-    let end: Vec<char> = words.chars().rev().take(half).collect();
-    words.chars().take(half - 1).chain(['…']).chain(end.into_iter().rev()).collect()
+    let half = MAX_LABEL_CHARS / 2;
+    chars[..half - 1].iter().chain(&['…']).chain(&chars[chars.len() - half..]).collect()
 }

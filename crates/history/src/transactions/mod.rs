@@ -1,37 +1,20 @@
-//! Histories of transactions, in the form of Jepsen and Elle.
+//! Checks the `list-append` and `rw-register` models, whose histories have the format of Jepsen's Elle checker.
 //!
-//! - [`steps`]: what a transaction did, as its record says it;
-//! - [`reading`]: the history as it comes in;
-//! - [`sentences`]: what is wrong with it, and why;
-//! - [`report`]: all of it in words and as JSON;
-//! - [`picture`]: and as a page.
+//! A transaction is a list of *steps*, each of which reads or writes one key. From the values that were read, the
+//! checker infers *dependencies*: pairs of transactions of which one must have come before the other. A cycle of
+//! dependencies is an *anomaly*, and so is a read that is wrong by itself, such as a read of an aborted write. Each
+//! kind of anomaly rules out some consistency models.
+//!
+//! - [`steps`] parses the steps in a record.
+//! - [`collector`] pairs invocations with completions.
+//! - [`report`] runs the checker and renders the result as text and JSON, and [`html`] draws it.
+//! - [`explain`] puts an anomaly's witness into words, and [`hints`] warns about limits of the history.
 
-mod picture;
-mod reading;
+mod collector;
+mod explain;
+mod hints;
+mod html;
 mod report;
-mod sentences;
 mod steps;
 
-use netsplit_checker::transactions::Level;
-
-pub(super) use reading::Reading;
-pub(super) use report::Report;
-
-/// The consistency model of this name.
-pub(super) fn level(name: &str) -> Result<Level, String> {
-    let name = name.trim_start_matches(':');
-    let known = match name {
-        "strong-serializable" | "PL-SS" => "strict-serializable",
-        "conflict-serializable" | "PL-3" => "serializable",
-        "PL-SI" => "snapshot-isolation",
-        "PL-2.99" => "repeatable-read",
-        "PL-2+" => "consistent-view",
-        "PL-2" => "read-committed",
-        "PL-1" => "read-uncommitted",
-        _ => name,
-    };
-    Level::all().find(|level| level.id() == known).ok_or_else(|| {
-        let all: Vec<&str> = Level::all().map(Level::id).collect();
-        format!("one of {} is needed", all.join(", "))
-    })
-}
+pub(crate) use collector::TransactionCollector;

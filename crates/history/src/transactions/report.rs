@@ -1,255 +1,270 @@
-//! The verdict on a history of transactions, in words and as JSON.
+//! Runs the checker on a history of transactions, and renders the result as text and JSON.
 
 use std::fmt::Write as _;
 
 use netsplit_checker::transactions::{
-    Anomaly, Cases, Did, Found, Keys, Level, Object, Outcome, Vague, Witness, judge,
+    self, Anomaly, Cases, Did, Found, Keys, Level, Link, Object, Outcome, Why, Witness,
 };
 use serde_json::{Value, json};
 
-use super::super::Tells;
-use super::super::hints::{self, Hint};
-use super::picture;
-use super::reading::Reading;
-use super::sentences::{Sentences, about};
+use super::collector::{History, TransactionCounts};
+use super::explain::{Explainer, define_anomaly};
+use super::hints::find_hints;
+use super::html;
+use crate::hints::{Hint, write_hints};
+use crate::report::{ModelReport, Verdict};
+use crate::{KeyOrder, Model, Options};
 
-/// Witnesses of each anomaly that are told in words.
-const TOLD: usize = 3;
+/// The number of witnesses per anomaly in the text report. JSON and HTML have all that the checker kept.
+const MAX_TEXT_WITNESSES: usize = 3;
 
-/// The verdict.
-pub(in super::super) struct Report<'a> {
-    pub(super) of: &'a Reading,
-    asked: Level,
-    steps: u64,
-    lines: u64,
-    pub(super) found: Found,
-    /// What may lie behind the verdict.
-    pub(super) hints: Vec<Hint>,
+/// The report of the `list-append` and `rw-register` models.
+pub(super) struct TransactionReport {
+    pub history: History,
+    pub findings: Found,
+    pub hints: Vec<Hint>,
+    required_level: Level,
+    max_steps: u64,
+    line_count: u64,
 }
 
-impl<'a> Report<'a> {
-    /// Of a history of so many lines, which is to have the consistency that was `asked`. `keys` is what may be assumed of
-    /// registers, and searches take so many steps at most.
-    pub(in super::super) fn new(of: &'a Reading, asked: Level, keys: Keys, steps: u64, lines: u64) -> Self {
-        let found = judge(&of.history, keys, steps);
-        let hints = all(of, &found);
-        Self { of, asked, steps, lines, found, hints }
-    }
-
-    /// Whether only more steps would tell a read that misses one write from several.
-    fn undecided(&self) -> bool {
-        let ruled = self.found.ruled;
-        self.found.spent && self.asked == Level::ConsistentView && !ruled.allows(Level::SnapshotIsolation)
-    }
-
-    /// The first line: what is the matter, and with how much.
-    pub(super) fn title(&self) -> String {
-        let count = self.of.history.keys();
-        let keys = if count == 1 { String::new() } else { format!(" on {count} keys") };
-        let unknown = self.of.counts.unknown + self.of.unanswered();
-        let about = format!("{} transactions{keys}, {unknown} of unknown outcome", self.of.history.len());
-        let names =
-            || self.found.anomalies.keys().map(|anomaly| anomaly.id()).collect::<Vec<String>>().join(", ");
-        match Tells::verdict(self) {
-            "violated" => format!("not {}: {}; {about}", self.asked.id(), names()),
-            "undecided" => format!("undecided whether {}: {}; {about}", self.asked.id(), names()),
-            held => format!("{held}: {about}"),
+impl TransactionReport {
+    pub(super) fn check(history: History, options: &Options, line_count: u64) -> Self {
+        let key_order = match options.key_order.filter(|_| history.object == Object::Register) {
+            None => Keys::Unknown,
+            Some(KeyOrder::Sequential) => Keys::Sequential,
+            Some(KeyOrder::Linearizable) => Keys::Linearizable,
+        };
+        let findings = transactions::judge(&history.transactions, key_order, options.max_steps);
+        let hints = find_hints(&history, &findings);
+        Self {
+            history,
+            findings,
+            hints,
+            required_level: options.consistency.0,
+            max_steps: options.max_steps,
+            line_count,
         }
     }
 
-    fn explain(&self, anomaly: Anomaly, cases: &Cases, out: &mut String) {
-        let times = match cases.count {
+    /// The one-line summary.
+    pub(super) fn title(&self) -> String {
+        let History { transactions, counts, .. } = &self.history;
+        let key_count = transactions.keys();
+        let on_keys = if key_count == 1 { String::new() } else { format!(" on {key_count} keys") };
+        let size =
+            format!("{} transactions{on_keys}, {} of unknown outcome", transactions.len(), counts.unknown);
+        let anomalies =
+            self.findings.anomalies.keys().map(|anomaly| anomaly.id()).collect::<Vec<_>>().join(", ");
+        let level = self.required_level.id();
+        match self.verdict() {
+            Verdict::Violated => format!("not {level}: {anomalies}; {size}"),
+            Verdict::Undecided => format!("undecided whether {level}: {anomalies}; {size}"),
+            Verdict::Holds => format!("{level}: {size}"),
+        }
+    }
+
+    fn write_anomaly(&self, anomaly: Anomaly, cases: &Cases, out: &mut String) {
+        let frequency = match cases.count {
             1 => "once".to_owned(),
             count => format!("{count} times"),
         };
-        let beside = if cases.beside { "; what is above says more of these transactions" } else { "" };
-        let _ = writeln!(out, "\n{}, {times}: {}{beside}", anomaly.id(), about(anomaly.kind, anomaly.order));
-        for (number, witness) in cases.witnesses.iter().take(TOLD).enumerate() {
-            if number > 0 {
+        let note = if cases.beside { "; what is above says more of these transactions" } else { "" };
+        let _ = writeln!(out, "\n{}, {frequency}: {}{note}", anomaly.id(), define_anomaly(anomaly));
+        let shown_count = cases.witnesses.len().min(MAX_TEXT_WITNESSES);
+        for (index, witness) in cases.witnesses[..shown_count].iter().enumerate() {
+            if index > 0 {
                 out.push('\n');
             }
-            let sentences = Sentences::new(self.of, witness);
-            for transaction in sentences.transactions() {
-                let steps = sentences.steps(*transaction).join(", ");
-                let (name, place) = (sentences.name(*transaction), sentences.place(*transaction));
-                let _ = writeln!(out, "  {name} ({place}): {steps}");
-            }
-            let all = sentences.all(witness);
-            for (number, sentence) in all.iter().enumerate() {
-                // The last one is what makes it a cycle.
-                let yet =
-                    if number > 0 && number + 1 == all.len() && sentences.more == 0 { "yet " } else { "" };
-                let _ = writeln!(out, "  => {yet}{sentence}");
-            }
+            self.write_witness(witness, out);
         }
-        let more = cases.count.saturating_sub(TOLD.min(cases.witnesses.len()) as u64);
-        if more > 0 {
-            let _ = writeln!(out, "  ({more} more)");
+        let omitted = cases.count.saturating_sub(shown_count as u64);
+        if omitted > 0 {
+            let _ = writeln!(out, "  ({omitted} more)");
         }
     }
 
-    fn witness(&self, witness: &Witness) -> Value {
-        let (words, sentences) = (&self.of.words, Sentences::new(self.of, witness));
-        let write = if self.of.object == Object::List { "append" } else { "w" };
-        let transaction = |transaction: &u32| {
-            let told = self.of.history.told(*transaction);
-            let step = |did| match did {
-                Did::Wrote(key, value) => json!([write, words.json(key), words.json(value)]),
-                Did::Read(key, seen) if self.of.object == Object::Register => {
-                    json!(["r", words.json(key), seen.first().map(|value| words.json(*value))])
-                }
-                Did::Read(key, seen) => {
-                    json!([
-                        "r",
-                        words.json(key),
-                        seen.iter().map(|value| words.json(*value)).collect::<Vec<_>>()
-                    ])
-                }
-            };
-            json!({
-                "name": sentences.name(*transaction),
-                "process": told.process.map(|process| self.of.clients.processes.json(process)),
-                "invoked": told.begin,
-                "completed": told.end,
-                "type": match told.outcome { Outcome::Done => "ok", Outcome::Failed => "fail", Outcome::Unknown => "info" },
-                "value": self.of.history.steps(*transaction).map(step).collect::<Vec<_>>(),
-            })
+    fn write_witness(&self, witness: &Witness, out: &mut String) {
+        let explainer = Explainer::new(&self.history, witness);
+        for &transaction in &explainer.shown_transactions {
+            let _ = writeln!(
+                out,
+                "  {} ({}): {}",
+                explainer.label(transaction),
+                explainer.describe_source(transaction),
+                explainer.describe_steps(transaction).join(", ")
+            );
+        }
+        let sentences = explainer.sentences();
+        for (index, sentence) in sentences.iter().enumerate() {
+            let closes_cycle = index > 0 && index + 1 == sentences.len() && explainer.omitted_count == 0;
+            let _ = writeln!(out, "  => {}{sentence}", if closes_cycle { "yet " } else { "" });
+        }
+    }
+
+    fn anomaly_json(&self, anomaly: Anomaly, cases: &Cases) -> Value {
+        json!({
+            "name": anomaly.id(),
+            "about": define_anomaly(anomaly),
+            "count": cases.count,
+            "rules_out": level_ids(anomaly.rules_out().iter().copied()),
+            "beside": cases.beside,
+            "witnesses": cases.witnesses.iter().map(|witness| self.witness_json(witness)).collect::<Value>(),
+        })
+    }
+
+    fn witness_json(&self, witness: &Witness) -> Value {
+        let explainer = Explainer::new(&self.history, witness);
+        let ids = &explainer.shown_transactions;
+        let transactions: Value = ids.iter().map(|&id| self.transaction_json(id, &explainer)).collect();
+        let reasons: Value = match witness {
+            Witness::Cycle(dependencies) => dependencies
+                .iter()
+                .take(ids.len())
+                .map(|dependency| dependency_json(dependency, &explainer))
+                .collect(),
+            _ => explainer.sentences().into_iter().map(|sentence| json!({ "sentence": sentence })).collect(),
         };
-        let because = match witness {
-            Witness::Cycle(links) => {
-                links.iter().take(sentences.transactions().len()).map(|link| sentences.json(link)).collect()
-            }
-            _ => sentences
-                .all(witness)
-                .into_iter()
-                .map(|sentence| json!({ "sentence": sentence }))
-                .collect::<Vec<_>>(),
+        json!({ "transactions": transactions, "because": reasons, "more": explainer.omitted_count })
+    }
+
+    fn transaction_json(&self, id: u32, explainer: &Explainer) -> Value {
+        let History { transactions, clients, .. } = &self.history;
+        let source = transactions.told(id);
+        let record_type = match source.outcome {
+            Outcome::Done => "ok",
+            Outcome::Failed => "fail",
+            Outcome::Unknown => "info",
         };
         json!({
-            "transactions": sentences.transactions().iter().map(transaction).collect::<Vec<_>>(),
-            "because": because,
-            "more": sentences.more,
+            "name": explainer.label(id),
+            "process": source.process.map(|process| clients.names.to_json(process)),
+            "invoked": source.begin,
+            "completed": source.end,
+            "type": record_type,
+            "value": transactions.steps(id).map(|step| self.step_json(step)).collect::<Value>(),
         })
+    }
+
+    fn step_json(&self, step: Did) -> Value {
+        let symbols = &self.history.symbols;
+        match (step, self.history.object) {
+            (Did::Wrote(key, element), Object::List) => {
+                json!(["append", symbols.json(key), symbols.json(element)])
+            }
+            (Did::Wrote(key, value), Object::Register) => {
+                json!(["w", symbols.json(key), symbols.json(value)])
+            }
+            (Did::Read(key, elements), Object::List) => {
+                json!(["r", symbols.json(key), symbols.json_list(elements)])
+            }
+            (Did::Read(key, result), Object::Register) => {
+                json!(["r", symbols.json(key), result.first().map(|&value| symbols.json(value))])
+            }
+        }
     }
 }
 
-impl Tells for Report<'_> {
-    fn verdict(&self) -> &str {
-        if !self.found.ruled.allows(self.asked) {
-            "violated"
-        } else if self.undecided() {
-            "undecided"
+impl ModelReport for TransactionReport {
+    fn verdict(&self) -> Verdict {
+        let levels = self.findings.ruled;
+        if !levels.allows(self.required_level) {
+            return Verdict::Violated;
+        }
+        // Consistent view forbids cycles with exactly one read-write dependency (G-single). If the search found a
+        // cycle with several but ran out of steps, it may have overlooked a cycle with just one.
+        let may_have_missed_g_single = self.findings.spent && !levels.allows(Level::SnapshotIsolation);
+        if self.required_level == Level::ConsistentView && may_have_missed_g_single {
+            Verdict::Undecided
         } else {
-            self.asked.id()
+            Verdict::Holds
         }
     }
 
-    fn words(&self) -> String {
+    fn to_text(&self) -> String {
         let mut out = self.title() + "\n";
-        let names = |levels: Vec<Level>| levels.into_iter().map(Level::id).collect::<Vec<_>>().join(", ");
-        if !self.found.anomalies.is_empty() {
-            let strongest = names(self.found.ruled.strongest());
-            let left = if strongest.is_empty() { "nothing" } else { &strongest };
-            let _ =
-                writeln!(out, "  ruled out: {}, and all that is stronger", names(self.found.ruled.weakest()));
-            let _ = writeln!(out, "  the strongest that nothing here contradicts: {left}");
+        if !self.findings.anomalies.is_empty() {
+            let weakest_violated = level_ids(self.findings.ruled.weakest()).join(", ");
+            let strongest_allowed = level_ids(self.findings.ruled.strongest()).join(", ");
+            let strongest_allowed = if strongest_allowed.is_empty() { "nothing" } else { &strongest_allowed };
+            let _ = writeln!(out, "  ruled out: {weakest_violated}, and all that is stronger");
+            let _ = writeln!(out, "  the strongest that nothing here contradicts: {strongest_allowed}");
         }
-        if self.of.counts.reused > 0 {
+        let reuses = self.history.counts.process_reuses;
+        if reuses > 0 {
             let _ = writeln!(
                 out,
-                "  {} times a process went on after a transaction of unknown outcome, which stays in doubt",
-                self.of.counts.reused
+                "  {reuses} times a process went on after a transaction of unknown outcome, which stays in doubt"
             );
         }
-        if self.of.clients.skipped > 0 {
-            let _ =
-                writeln!(out, "  {} records are no client's and were passed over", self.of.clients.skipped);
-        }
-        if self.found.spent {
+        self.history.clients.write_skipped_note(&mut out);
+        if self.findings.spent {
             out.push_str(
                 "  the search for the shortest cycles was given up: there may be shorter ones than these\n",
             );
         }
-        for hint in &self.hints {
-            let _ = writeln!(out, "  hint: {}", hint.sentence);
-        }
-        for (anomaly, cases) in &self.found.anomalies {
-            self.explain(*anomaly, cases, &mut out);
+        write_hints(&self.hints, &mut out);
+        for (&anomaly, cases) in &self.findings.anomalies {
+            self.write_anomaly(anomaly, cases, &mut out);
         }
         out
     }
 
-    fn json(&self) -> Value {
-        let ids = |levels: Vec<Level>| levels.into_iter().map(Level::id).collect::<Vec<_>>();
-        let anomaly = |(anomaly, cases): (&Anomaly, &Cases)| {
-            json!({
-                "name": anomaly.id(),
-                "about": about(anomaly.kind, anomaly.order),
-                "count": cases.count,
-                "rules_out": anomaly.rules_out().iter().map(|level| level.id()).collect::<Vec<_>>(),
-                "beside": cases.beside,
-                "witnesses": cases.witnesses.iter().map(|witness| self.witness(witness)).collect::<Vec<_>>(),
-            })
-        };
-        let ruled = self.found.ruled;
-        let counts = self.of.counts;
+    fn to_json(&self) -> Value {
+        let History { object, transactions, clients, counts, .. } = &self.history;
+        let TransactionCounts { ok, failed, unknown, process_reuses, .. } = counts;
+        let model = if *object == Object::List { Model::ListAppend } else { Model::RwRegister };
+        let levels = self.findings.ruled;
+        let weakest_violated = levels.weakest();
+        let also_violated =
+            Level::all().filter(|level| !levels.allows(*level) && !weakest_violated.contains(level));
+        let anomalies: Value = self
+            .findings
+            .anomalies
+            .iter()
+            .map(|(&anomaly, cases)| self.anomaly_json(anomaly, cases))
+            .collect();
         json!({
-            "verdict": Tells::verdict(self),
-            "model": if self.of.object == Object::List { "list-append" } else { "rw-register" },
-            "consistency": self.asked.id(),
-            "lines": self.lines,
-            "operations": {
-                "invoked": self.of.history.len(),
-                "ok": counts.ok,
-                "failed": counts.failed,
-                "unknown": counts.unknown + self.of.unanswered(),
-            },
-            "processes_reused": counts.reused,
-            "records_skipped": self.of.clients.skipped,
-            "keys": self.of.history.keys(),
-            "holds": ids(ruled.strongest()),
-            "ruled_out": ids(ruled.weakest()),
-            "ruled_out_with_them": ids(
-                Level::all().filter(|level| !ruled.allows(*level) && !ruled.weakest().contains(level)).collect()
-            ),
-            "anomalies": self.found.anomalies.iter().map(anomaly).collect::<Vec<_>>(),
-            "steps": self.steps,
-            "steps_spent": self.found.spent,
-            "hints": self.hints.iter().map(Hint::json).collect::<Vec<_>>(),
+            "verdict": self.verdict().label(self.required_level.id()),
+            "model": model.name(),
+            "consistency": self.required_level.id(),
+            "lines": self.line_count,
+            "operations": { "invoked": transactions.len(), "ok": ok, "failed": failed, "unknown": unknown },
+            "processes_reused": process_reuses,
+            "records_skipped": clients.skipped_records,
+            "keys": transactions.keys(),
+            "holds": level_ids(levels.strongest()),
+            "ruled_out": level_ids(levels.weakest()),
+            "ruled_out_with_them": level_ids(also_violated),
+            "anomalies": anomalies,
+            "steps": self.max_steps,
+            "steps_spent": self.findings.spent,
+            "hints": self.hints.iter().map(Hint::to_json).collect::<Value>(),
         })
     }
 
-    fn page(&self, name: &str) -> String {
-        picture::page(name, self)
+    fn to_html(&self, history_name: &str) -> String {
+        html::render(self, history_name)
     }
 }
 
-/// What may lie behind the verdict.
-fn all(of: &Reading, found: &Found) -> Vec<Hint> {
-    let mut hints: Vec<Hint> = hints::times(&of.clients.times).into_iter().collect();
-    let saw = |transaction: u32| {
-        of.history.told(transaction).outcome == Outcome::Done
-            && of.history.steps(transaction).any(|did| matches!(did, Did::Read(..)))
+fn dependency_json(dependency: &Link, explainer: &Explainer) -> Value {
+    // These are Elle's names. For example, "wr" is a write-read dependency.
+    let kind = match dependency.why {
+        Why::Read { .. } => "wr",
+        Why::Over { .. } => "ww",
+        Why::Missed { .. } => "rw",
+        Why::Session => "process",
+        Why::RealTime => "realtime",
     };
-    if !(0..of.history.len() as u32).any(saw) {
-        hints.push(hints::nothing_seen());
-    }
-    if of.counts.ok > 0 && of.counts.timed == 0 {
-        let sentence = "no process is seen to begin a transaction: the order of real time and that of processes are not known, so only the data is judged";
-        hints.push(Hint { id: "no_invocations", line: None, sentence: sentence.to_owned() });
-    }
-    let vague = |vague: Vague, id, tell: &dyn Fn(&str, &str, u64) -> String| {
-        let (reader, key, value) = vague.first?;
-        let line = of.history.told(reader).end;
-        let (key, value) = (of.words.plain(key), of.words.text(value));
-        Some(Hint { id, line, sentence: tell(&key, &value, vague.count) })
-    };
-    hints.extend(vague(found.unwritten, "initial", &|key, value, count| {
-        let quoted = hints::quoted(value);
-        format!("{count} reads saw values that nobody wrote, the first {value} in {key}, and say nothing of the order: if registers began with it, say --initial {quoted}")
-    }));
-    hints.extend(vague(found.ambiguous, "written_twice", &|key, value, count| {
-        format!("{count} reads saw values that several transactions wrote, or one wrote and registers hold initially, the first {value} in {key}, and say nothing of the order: every write needs a value of its own")
-    }));
-    hints
+    json!({
+        "from": explainer.label(dependency.from),
+        "to": explainer.label(dependency.to),
+        "kind": kind,
+        "sentence": explainer.explain_dependency(dependency),
+    })
+}
+
+fn level_ids(levels: impl IntoIterator<Item = Level>) -> Vec<&'static str> {
+    levels.into_iter().map(Level::id).collect()
 }

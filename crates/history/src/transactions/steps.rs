@@ -1,97 +1,117 @@
-//! What a transaction did, as its record says it: `[[:append k v] [:r k nil]]`, `[["w", k, v], ["r", k, v]]`.
+//! Parses the steps of a transaction, which Elle calls micro-operations.
+//!
+//! A step has the form `[function, key, value]`. For example, a transaction on lists might be
+//! `[[:append :x 1] [:r :y nil]]`, and one on registers `[["w", "x", 1], ["r", "y", 2]]`.
 
 use netsplit_checker::transactions::{Object, Steps};
 
-use super::super::reader;
-use super::super::value::Value;
-use super::super::words::Words;
+use crate::parse::{Value, parse_edn, parse_json};
+use crate::record::{RecordType, Symbols};
+use crate::report::truncate;
 
-/// The steps of a record's value into `steps`. Reads count only where the transaction was `answered`. What belongs to no
-/// history of such objects is refused.
-pub(super) fn read(
-    value: &Value,
-    object: Object,
-    initial: &Value,
-    answered: bool,
-    words: &mut Words,
-    steps: &mut Steps,
-) -> Result<(), String> {
-    steps.clear();
-    let list = match value {
-        Value::Null => return Ok(()),
-        // One step that stands by itself.
-        Value::List(list) if list.first().is_some_and(|first| first.name().is_some()) => {
-            core::slice::from_ref(value)
+/// The length to which values are cut in error messages.
+const MAX_QUOTED_CHARS: usize = 60;
+
+/// Converts the `value` field of a record to the checker's [`Steps`].
+pub(super) struct StepParser<'a> {
+    /// Whether keys hold lists or registers.
+    pub object: Object,
+    /// The initial value of registers. Null in a step stands for it.
+    pub initial: &'a Value,
+    /// The type of the record. Reads are ignored unless it is `ok`, because otherwise they have no result.
+    pub record_type: RecordType,
+    pub symbols: &'a mut Symbols,
+}
+
+impl StepParser<'_> {
+    /// Replaces the contents of `steps` with the steps in `value`.
+    pub(super) fn parse(&mut self, value: &Value, steps: &mut Steps) -> Result<(), String> {
+        steps.clear();
+        match value {
+            Value::Null => Ok(()),
+            // A single step does not need a list around it.
+            Value::List(items) if items.first().and_then(Value::as_name).is_some() => {
+                self.add_step(value, steps)
+            }
+            Value::List(items) => items.iter().try_for_each(|step| self.add_step(step, steps)),
+            // Some tools store the steps as a string of JSON or EDN.
+            Value::String(text) if text.starts_with('[') => {
+                self.parse(&parse_json(text).or_else(|_| parse_edn(text))?, steps)
+            }
+            other => Err(format!("the value is {}; {} are needed", excerpt(other), self.valid_steps())),
         }
-        Value::List(list) => list,
-        // Some write it as a text of EDN or JSON.
-        Value::Text(text) if text.starts_with('[') => {
-            let inner = reader::json(text).or_else(|_| reader::edn(text))?;
-            return read(&inner, object, initial, answered, words, steps);
-        }
-        other => return Err(format!("the value is {}; {} are needed", short(other), form(object))),
-    };
-    for step in list {
-        let (name, key, value) =
-            parts(step).ok_or_else(|| format!("{} is no step; {} are needed", short(step), form(object)))?;
-        match (name, object) {
-            ("r" | "read", _) if !answered => {}
+    }
+
+    fn add_step(&mut self, step: &Value, steps: &mut Steps) -> Result<(), String> {
+        let Some(RawStep { function, key, value }) = RawStep::from_value(step) else {
+            return Err(format!("{} is no step; {} are needed", excerpt(step), self.valid_steps()));
+        };
+        match (function, self.object) {
+            ("r" | "read", _) if self.record_type != RecordType::Ok => {}
             ("r" | "read", Object::List) => {
-                let seen = match value {
+                let elements = match value {
                     Value::Null => &[][..],
-                    Value::List(seen) => seen,
+                    Value::List(elements) => elements,
                     other => {
                         return Err(format!(
                             "a read of {} saw {}; a list is needed",
-                            key.text(),
-                            short(other)
+                            key.to_text(),
+                            excerpt(other)
                         ));
                     }
                 };
-                let key = words.number(key);
-                steps.read(key, seen.iter().map(|value| words.number(value)));
+                let key = self.symbols.intern(key);
+                steps.read(key, elements.iter().map(|element| self.symbols.intern(element)));
             }
             ("r" | "read", Object::Register) => {
-                steps.read(words.number(key), [words.number(there(value, initial))]);
+                steps.read(self.symbols.intern(key), [self.intern_register_value(value)])
             }
-            ("append", Object::List) => steps.write(words.number(key), words.number(value)),
+            ("append", Object::List) => steps.write(self.symbols.intern(key), self.symbols.intern(value)),
             ("w" | "write", Object::Register) => {
-                steps.write(words.number(key), words.number(there(value, initial)));
+                steps.write(self.symbols.intern(key), self.intern_register_value(value))
             }
-            ("append", _) => return Err("there are appends: that is --model list-append".to_owned()),
-            ("w" | "write", _) => {
+            ("append", Object::Register) => {
+                return Err("there are appends: that is --model list-append".to_owned());
+            }
+            ("w" | "write", Object::List) => {
                 return Err("there are writes of registers: that is --model rw-register".to_owned());
             }
-            _ => return Err(format!("{name} is no step; {} are needed", form(object))),
+            _ => return Err(format!("{function} is no step; {} are needed", self.valid_steps())),
+        }
+        Ok(())
+    }
+
+    fn intern_register_value(&mut self, value: &Value) -> u32 {
+        self.symbols.intern(if value.is_null() { self.initial } else { value })
+    }
+
+    /// Describes the syntax of a step for error messages.
+    fn valid_steps(&self) -> &'static str {
+        match self.object {
+            Object::List => "[append, key, element] and [r, key, list]",
+            Object::Register => "[w, key, value] and [r, key, value]",
         }
     }
-    Ok(())
 }
 
-/// What a register has: null is what it holds initially.
-fn there<'a>(value: &'a Value, initial: &'a Value) -> &'a Value {
-    if *value == Value::Null { initial } else { value }
+struct RawStep<'a> {
+    function: &'a str,
+    key: &'a Value,
+    /// Null if the step has no value, as in the invocation of a read.
+    value: &'a Value,
 }
 
-/// Name, key and value of a step; a read may leave its value out.
-fn parts(step: &Value) -> Option<(&str, &Value, &Value)> {
-    let Value::List(parts) = step else { return None };
-    match &parts[..] {
-        [name, key] => Some((name.name()?, key, &Value::Null)),
-        [name, key, value] => Some((name.name()?, key, value)),
-        _ => None,
+impl<'a> RawStep<'a> {
+    fn from_value(step: &'a Value) -> Option<Self> {
+        let Value::List(items) = step else { return None };
+        match &items[..] {
+            [function, key] => Some(Self { function: function.as_name()?, key, value: &Value::Null }),
+            [function, key, value] => Some(Self { function: function.as_name()?, key, value }),
+            _ => None,
+        }
     }
 }
 
-fn form(object: Object) -> &'static str {
-    match object {
-        Object::List => "[append, key, element] and [r, key, list]",
-        Object::Register => "[w, key, value] and [r, key, value]",
-    }
-}
-
-/// A value for a message.
-fn short(value: &Value) -> String {
-    let text = value.text();
-    if text.chars().count() <= 60 { text } else { text.chars().take(59).chain(['…']).collect() }
+fn excerpt(value: &Value) -> String {
+    truncate(&value.to_text(), MAX_QUOTED_CHARS)
 }

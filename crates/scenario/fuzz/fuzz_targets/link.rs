@@ -1,8 +1,8 @@
-//! Any text as a link, and any bytes as the compressed content of a sound one.
+//! Decodes arbitrary input as a link. Decoding must never panic, and a valid link must survive a round trip.
 #![no_main]
 
 #[path = "../../tests/all/common/mod.rs"]
-#[allow(dead_code, reason = "only the catalogue is used")]
+#[allow(dead_code, reason = "only the catalog is used")]
 mod common;
 
 use base64::Engine as _;
@@ -11,15 +11,17 @@ use libfuzzer_sys::fuzz_target;
 use netsplit_scenario::{Decoded, decode, encode};
 
 fuzz_target!(|data: &[u8]| {
-    let catalogue = common::catalogue();
+    let catalog = common::catalogue();
     if let Ok(text) = std::str::from_utf8(data) {
-        let _ = decode(text, &catalogue);
+        let _ = decode(text, &catalog);
     }
+    // Random text almost never has a valid checksum. To reach the code behind that check, wrap the input in a
+    // well-formed link: as is to exercise the decompressor, and compressed to exercise the scenario parser.
     let deflated = miniz_oxide::deflate::compress_to_vec(data, 1);
-    for bytes in [data, &deflated] {
-        let link = format!("#s=1.{}.{:08x}", URL_SAFE_NO_PAD.encode(bytes), crc32fast::hash(bytes));
-        if let Decoded::Scenario(scenario) = decode(&link, &catalogue) {
-            assert_eq!(decode(&encode(&scenario), &catalogue), Decoded::Scenario(scenario));
+    for payload in [data, &deflated] {
+        let link = format!("#s=1.{}.{:08x}", URL_SAFE_NO_PAD.encode(payload), crc32fast::hash(payload));
+        if let Decoded::Scenario(scenario) = decode(&link, &catalog) {
+            assert_eq!(decode(&encode(&scenario), &catalog), Decoded::Scenario(scenario));
         }
     }
 });

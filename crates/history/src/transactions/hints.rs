@@ -1,0 +1,58 @@
+//! Hints about properties of a history that keep the checker from finding anomalies.
+
+use netsplit_checker::transactions::{Did, Found, Outcome};
+
+use super::collector::History;
+use crate::hints::{Hint, shell_quote};
+
+pub(super) fn find_hints(history: &History, findings: &Found) -> Vec<Hint> {
+    let candidates = [
+        Hint::time_goes_back(&history.clients.time_order),
+        no_committed_reads(history),
+        no_invocations(history),
+        unwritten_values(history, findings),
+        ambiguous_values(history, findings),
+    ];
+    candidates.into_iter().flatten().collect()
+}
+
+fn no_committed_reads(history: &History) -> Option<Hint> {
+    let transactions = &history.transactions;
+    let has_committed_read = (0..transactions.len() as u32).any(|id| {
+        transactions.told(id).outcome == Outcome::Done
+            && transactions.steps(id).any(|step| matches!(step, Did::Read(..)))
+    });
+    (!has_committed_read).then(Hint::nothing_observed)
+}
+
+/// Detects a history without start times, in which process order and real-time order cannot be checked.
+fn no_invocations(history: &History) -> Option<Hint> {
+    let message = "no process is seen to begin a transaction: the order of real time and that of processes are not known, so only the data is judged";
+    let applies = history.counts.ok > 0 && history.counts.ok_with_start == 0;
+    applies.then(|| Hint { id: "no_invocations", line: None, message: message.to_owned() })
+}
+
+/// Detects reads of register values that no transaction wrote. The initial value is probably wrong.
+fn unwritten_values(history: &History, findings: &Found) -> Option<Hint> {
+    let (reader, key, value) = findings.unwritten.first?;
+    let value = history.symbols.text(value);
+    let message = format!(
+        "{} reads saw values that nobody wrote, the first {value} in {}, and say nothing of the order: if registers began with it, say --initial {}",
+        findings.unwritten.count,
+        history.symbols.display(key),
+        shell_quote(&value)
+    );
+    Some(Hint { id: "initial", line: history.transactions.told(reader).end, message })
+}
+
+/// Detects reads of register values that have more than one possible writer, so that they imply no dependency.
+fn ambiguous_values(history: &History, findings: &Found) -> Option<Hint> {
+    let (reader, key, value) = findings.ambiguous.first?;
+    let message = format!(
+        "{} reads saw values that several transactions wrote, or one wrote and registers hold initially, the first {} in {}, and say nothing of the order: every write needs a value of its own",
+        findings.ambiguous.count,
+        history.symbols.text(value),
+        history.symbols.display(key)
+    );
+    Some(Hint { id: "written_twice", line: history.transactions.told(reader).end, message })
+}
