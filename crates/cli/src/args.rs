@@ -1,38 +1,82 @@
-//! The option `--set NAME=VALUE`.
+//! Command-line arguments that several subcommands share.
+
+use std::ops::Range;
 
 use clap::Args;
 use netsplit_lab::declared;
-use netsplit_lab::scenario::{self, Scenario};
+use netsplit_lab::scenario::{self, Problems, Scenario};
 use serde_json::{Map, Value, json};
 
 use crate::Failure;
+use crate::input::{self, LoadedScenario};
 
+/// The positional argument that names a scenario.
 #[derive(Args)]
-pub(crate) struct Settings {
-    /// Change a parameter of the system, by its own name or its product's: `--set min.insync.replicas=2`. Can be repeated.
-    #[arg(long = "set", value_name = "NAME=VALUE", value_parser = assignment)]
+pub(crate) struct ScenarioArg {
+    /// A file, a link, `gallery:ID`, or `-` for standard input.
+    #[arg(value_name = "SCENARIO")]
+    source: String,
+}
+
+impl ScenarioArg {
+    pub(crate) fn load(&self) -> Result<LoadedScenario, Failure> {
+        input::load_scenario(&self.source)
+    }
+
+    /// The failure for problems that are found later, when the loaded scenario is set up to run.
+    pub(crate) fn invalid(&self, problems: &Problems) -> Failure {
+        Failure::invalid_scenario(&self.source, problems)
+    }
+}
+
+/// The arguments of `validate` and `story`.
+#[derive(Args)]
+pub(crate) struct InspectArgs {
+    #[command(flatten)]
+    pub scenario: ScenarioArg,
+    /// Print the result as a JSON object.
+    #[arg(long)]
+    pub json: bool,
+}
+
+/// The repeatable option `--set NAME=VALUE`.
+#[derive(Args)]
+pub(crate) struct ParamOverrides {
+    /// Override a system parameter, using netsplit's name or the product's: `--set min.insync.replicas=2`. Can be
+    /// repeated.
+    #[arg(long = "set", value_name = "NAME=VALUE", value_parser = parse_assignment)]
     assignments: Vec<(String, Value)>,
 }
 
-/// Reads `NAME=VALUE`. A value that is not JSON is a string.
-fn assignment(text: &str) -> Result<(String, Value), String> {
-    let (name, value) = text.split_once('=').ok_or("write a name and a value, such as acks=1")?;
-    Ok((name.trim().to_owned(), serde_json::from_str(value).unwrap_or_else(|_| value.trim().into())))
-}
-
-impl Settings {
+impl ParamOverrides {
     /// Overrides the scenario's `system.params`.
     pub(crate) fn apply(&self, scenario: &mut Scenario) -> Result<(), Failure> {
         let mut params = Map::new();
         for (name, value) in &self.assignments {
             if params.insert(name.clone(), value.clone()).is_some() {
-                return Err(Failure::Input(format!("--set: \"{name}\" is set twice")));
+                return Err(Failure::BadInput(format!("--set: \"{name}\" is set twice")));
             }
         }
+        // Validating a minimal scenario checks the values and translates product names to netsplit's.
         let document = json!({"system": {"algorithm": scenario.system.algorithm, "params": params}});
-        let read = scenario::validate(document, declared::shared());
-        let read = read.map_err(|problems| Failure::Input(format!("--set:\n{problems}")))?;
-        scenario.system.params.extend(read.system.params);
+        let validated = scenario::validate(document, declared::shared())
+            .map_err(|problems| Failure::invalid_scenario("--set", &problems))?;
+        scenario.system.params.extend(validated.system.params);
         Ok(())
     }
+}
+
+/// Parses `NAME=VALUE`. A value that is not valid JSON is treated as a string.
+fn parse_assignment(text: &str) -> Result<(String, Value), String> {
+    let (name, value) = text.split_once('=').ok_or("write a name and a value, such as acks=1")?;
+    Ok((name.trim().to_owned(), serde_json::from_str(value).unwrap_or_else(|_| value.trim().into())))
+}
+
+/// Parses `A..B`, a nonempty range of seeds.
+pub(crate) fn parse_seed_range(text: &str) -> Result<Range<u64>, String> {
+    const USAGE: &str = "write two numbers, such as 0..100";
+    let parse_seed = |text: &str| text.trim().parse::<u64>().map_err(|_| USAGE);
+    let (start, end) = text.split_once("..").ok_or(USAGE)?;
+    let seeds = parse_seed(start)?..parse_seed(end)?;
+    if seeds.is_empty() { Err(format!("no seed lies in {}..{}", seeds.start, seeds.end)) } else { Ok(seeds) }
 }

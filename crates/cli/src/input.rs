@@ -1,103 +1,117 @@
-//! Where scenarios come from: files, links, the gallery, standard input.
+//! Loads scenarios from files, links, the gallery and standard input.
 
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use netsplit_lab::scenario::address::{self, Asked};
+use netsplit_history::encoding;
+use netsplit_lab::scenario::url_params::{self, UrlTarget};
 use netsplit_lab::scenario::{self, Decoded, Scenario, limits};
 use netsplit_lab::{declared, gallery};
 
-use crate::{Failure, encoding, repeated};
+use crate::{Failure, duplicate_keys};
 
-/// Reads and checks a scenario.
-pub(crate) fn read(said: &str) -> Result<Scenario, Failure> {
-    read_with_warnings(said).map(|(scenario, _)| scenario)
+/// A valid scenario.
+pub(crate) struct LoadedScenario {
+    pub scenario: Scenario,
+    /// Warnings about the file's text, which the parsed scenario no longer shows.
+    pub warnings: Vec<String>,
 }
 
-/// The same, with the warnings that only the file's text reveals.
-pub(crate) fn read_with_warnings(said: &str) -> Result<(Scenario, Vec<String>), Failure> {
-    let scenario = if let Some(id) = said.strip_prefix("gallery:") {
-        from_gallery(id)
-    } else if gallery::find(said).is_some() && !Path::new(said).exists() {
-        // A bare name is one of the gallery, unless there is a file of that name.
-        from_gallery(said)
-    } else if is_link(said) {
-        decode(said)
+/// Loads and validates the scenario that a command-line argument refers to.
+pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
+    let mut warnings = Vec::new();
+    let scenario = if let Some(id) = source.strip_prefix("gallery:") {
+        load_from_gallery(id)?
+    } else if gallery::find(source).is_some() && !Path::new(source).exists() {
+        // The `gallery:` prefix is optional, unless a file has the same name.
+        load_from_gallery(source)?
+    } else if is_link(source) {
+        decode_link(source)?
     } else {
-        let text = text(said)?;
-        if !holds_link(text.trim()) {
-            return Ok((parse(&text, said)?, repeated::warnings(&text)));
+        let text = read_text(source)?;
+        if is_link_file(text.trim()) {
+            decode_link(text.trim())?
+        } else {
+            let scenario = parse_scenario(&text, source)?;
+            warnings = duplicate_keys::warnings(&text);
+            scenario
         }
-        decode(text.trim())
     };
-    Ok((scenario?, Vec::new()))
+    Ok(LoadedScenario { scenario, warnings })
 }
 
-/// Whether a file holds a link instead of a document. A document may mention an address in a comment.
-fn holds_link(text: &str) -> bool {
-    let is_document = ["{", "//", "/*"].iter().any(|start| text.starts_with(start));
-    let only_mentions = text.contains('\n') && address::asked(text) == Asked::Nothing;
-    !is_document && !only_mentions && is_link(text)
-}
-
-/// The text of a file, or of standard input for `-`; what is too large is refused before it is read whole.
-pub(crate) fn text(said: &str) -> Result<String, Failure> {
-    let most = limits::DOCUMENT_BYTES as u64;
-    let mut text = Vec::new();
-    let input = if said == "-" {
-        encoding::text(io::stdin())
-    } else {
-        File::open(said).map_err(|error| error.to_string()).and_then(encoding::text)
-    };
-    let read = input.and_then(|(_, input)| {
-        input.take(most + 1).read_to_end(&mut text).map_err(|error| encoding::trouble(&error))
-    });
-    read.map_err(|why| Failure::Input(format!("{said}: {why}")))?;
-    if text.len() as u64 > most {
-        return Err(Failure::Input(format!("{said}: larger than the {most} bytes that a scenario may have")));
-    }
-    String::from_utf8(text).map_err(|_| Failure::Input(format!("{said}: this is not text in UTF-8")))
-}
-
-/// Checks a scenario's JSON.
-pub(crate) fn parse(json: &str, said: &str) -> Result<Scenario, Failure> {
-    scenario::read(json, declared::shared())
-        .map_err(|problems| Failure::Input(format!("{said}:\n{problems}")))
-}
-
-fn from_gallery(id: &str) -> Result<Scenario, Failure> {
+pub(crate) fn load_from_gallery(id: &str) -> Result<Scenario, Failure> {
     let entry = gallery::find(id).ok_or_else(|| {
-        let known: Vec<&str> = gallery::gallery().iter().map(|entry| entry.id).collect();
-        Failure::Input(format!("gallery:{id}: there is no such scenario; there are: {}", known.join(", ")))
+        let valid_ids: Vec<&str> = gallery::gallery().iter().map(|entry| entry.id).collect();
+        Failure::BadInput(format!(
+            "gallery:{id}: there is no such scenario; there are: {}",
+            valid_ids.join(", ")
+        ))
     })?;
-    parse(entry.json, id)
+    parse_scenario(entry.json, id)
 }
 
-/// Reads what an address of the page opens.
-pub(crate) fn decode(link: &str) -> Result<Scenario, Failure> {
-    match address::asked(link) {
-        Asked::Gallery(id) => return from_gallery(&id),
-        Asked::Source(source) => {
-            return Err(Failure::Input(format!(
-                "this link opens a scenario from {source}: download that file and name it here"
-            )));
-        }
-        Asked::Link | Asked::Nothing => {}
-    }
-    match scenario::decode(link, declared::shared()) {
-        Decoded::Scenario(scenario) => Ok(*scenario),
-        Decoded::Nothing => Err(Failure::Input("there is no scenario in this link".to_owned())),
-        Decoded::Broken(broken) => Err(Failure::Input(broken.to_string())),
+/// Returns the scenario that the web app would open for `link`. Nothing is downloaded.
+pub(crate) fn decode_link(link: &str) -> Result<Scenario, Failure> {
+    match url_params::target(link) {
+        UrlTarget::Gallery(id) => load_from_gallery(&id),
+        UrlTarget::Source(url) => Err(Failure::BadInput(format!(
+            "this link opens a scenario from {url}: download that file and name it here"
+        ))),
+        UrlTarget::Link | UrlTarget::Nothing => match scenario::decode(link, declared::shared()) {
+            Decoded::Scenario(scenario) => Ok(*scenario),
+            Decoded::Nothing => Err(Failure::bad_input("there is no scenario in this link")),
+            Decoded::Broken(error) => Err(Failure::BadInput(error.to_string())),
+        },
     }
 }
 
-fn is_link(said: &str) -> bool {
-    let bare = || {
-        let mut parts = said.split('.');
-        let number =
-            parts.next().is_some_and(|part| !part.is_empty() && part.bytes().all(|b| b.is_ascii_digit()));
-        number && parts.next().is_some_and(|part| part.len() > 8) && !Path::new(said).exists()
-    };
-    ["http://", "https://", "#s=", "s=1."].iter().any(|sign| said.contains(sign)) || bare()
+/// Opens a file, or standard input if `path` is `-`.
+pub(crate) fn open(path: &str) -> Result<Box<dyn Read>, Failure> {
+    if path == "-" {
+        return Ok(Box::new(io::stdin()));
+    }
+    let file = File::open(path).map_err(|error| Failure::with_context(path, error))?;
+    Ok(Box::new(file))
+}
+
+/// Reads a scenario file, which may be gzipped or in UTF-16. Reading stops as soon as it exceeds the size limit.
+fn read_text(path: &str) -> Result<String, Failure> {
+    let max_bytes = limits::DOCUMENT_BYTES as u64;
+    let decoded = encoding::decode(open(path)?).map_err(|error| Failure::with_context(path, error))?;
+    let mut bytes = Vec::new();
+    let result = decoded.into_reader().take(max_bytes + 1).read_to_end(&mut bytes);
+    result.map_err(|error| Failure::with_context(path, encoding::describe_read_error(&error)))?;
+    if bytes.len() as u64 > max_bytes {
+        return Err(Failure::with_context(
+            path,
+            format!("larger than the {max_bytes} bytes that a scenario may have"),
+        ));
+    }
+    String::from_utf8(bytes).map_err(|_| Failure::with_context(path, "this is not text in UTF-8"))
+}
+
+fn parse_scenario(json: &str, source: &str) -> Result<Scenario, Failure> {
+    scenario::read(json, declared::shared()).map_err(|problems| Failure::invalid_scenario(source, &problems))
+}
+
+/// Whether a file's text is a link, as opposed to a document that happens to mention a URL in a comment.
+fn is_link_file(text: &str) -> bool {
+    let is_json = ["{", "//", "/*"].iter().any(|prefix| text.starts_with(prefix));
+    let is_other_document = text.contains('\n') && url_params::target(text) == UrlTarget::Nothing;
+    !is_json && !is_other_document && is_link(text)
+}
+
+fn is_link(text: &str) -> bool {
+    ["http://", "https://", "#s=", "s=1."].iter().any(|marker| text.contains(marker)) || is_bare_link(text)
+}
+
+/// Whether `text` looks like the `VERSION.PAYLOAD.CHECKSUM` part of a link, and is not the name of a file.
+fn is_bare_link(text: &str) -> bool {
+    let mut parts = text.split('.');
+    let (Some(version), Some(payload)) = (parts.next(), parts.next()) else { return false };
+    let version_is_number = !version.is_empty() && version.bytes().all(|byte| byte.is_ascii_digit());
+    // The length check rules out file names such as `1.json`.
+    version_is_number && payload.len() > 8 && !Path::new(text).exists()
 }

@@ -1,36 +1,30 @@
 //! The `netsplit` command.
 //!
-//! Exit status: 0 fine, 1 a promise that was asked for (or a history) was broken, 2 bad input (message on standard
-//! error), 3 a history is undecided.
+//! Each subcommand is a module in [`commands`] with its clap arguments and a `run` function. Doc comments on the
+//! argument types' fields and variants are the `--help` text, and field names are the flags, so both are visible
+//! to users. [`Failure`] defines the exit codes.
 
-mod cards;
-mod compare;
-mod encoding;
-mod export;
-mod hash;
-mod history;
+mod args;
+mod commands;
+mod duplicate_keys;
+mod failure;
 mod input;
-mod lesson;
-mod link;
-mod merge;
 mod output;
-mod part;
-mod repeated;
-mod run;
-mod serve;
-mod settings;
-mod story;
-mod sweep;
-mod validate;
 
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 
-/// A playground for distributed systems: run scenarios and links, the same bit for bit as in the browser.
+use commands::{
+    cards, check_history, compare, export, hash, lesson, link, merge, patterns, run, serve, story, sweep,
+    validate,
+};
+use failure::Failure;
+
+/// A playground for distributed systems. Runs scenarios and links, with bit-for-bit the same results as the browser.
 #[derive(Parser)]
 #[command(name = "netsplit", version, about)]
-struct Arguments {
+struct Cli {
     #[command(subcommand)]
     command: Command,
 }
@@ -38,82 +32,59 @@ struct Arguments {
 #[derive(Subcommand)]
 enum Command {
     /// Run a scenario to its end and report what happened.
-    Run(run::Arguments),
-    /// Run a scenario with many seeds, on all cores, and report how the numbers are distributed.
-    Sweep(sweep::Arguments),
-    /// Join the parts of a sweep that ran on several machines: what it prints is what one run would have printed.
-    Merge(merge::Arguments),
-    /// Run both runs of a scenario that compares, and report how they differ.
-    Compare(compare::Arguments),
-    /// Write a run's trace, metrics or diagram for another program.
-    Export(export::Arguments),
-    /// Say when each moment of a scenario's story falls, how the page plays it, and what clients lived through. Status 1: a
-    /// moment does not come.
-    Story(story::Arguments),
-    /// Do every step of a lesson as its solutions say. Status 1: a step cannot be done, or does itself.
-    Lesson(lesson::Arguments),
-    /// Check a scenario and name everything that is wrong with it. Warnings leave the status at 0.
-    Validate(validate::Arguments),
-    /// Serve the page on this machine.
-    Serve(serve::Arguments),
-    /// List patterns, algorithms, their parameters, and the gallery.
-    Patterns {
-        /// Print the whole catalogue as JSON.
-        #[arg(long)]
-        json: bool,
-    },
-    /// Check whether a history that somebody recorded is linearizable, or its transactions serializable, and show why not.
-    /// Status 3: undecided.
-    CheckHistory(history::Arguments),
-    /// Print what a product's hash function, or a way to place keys, gives for some keys: one number a line.
-    Hash(hash::Arguments),
-    /// Draw the gallery's small pictures, for the page's build.
+    Run(run::RunArgs),
+    /// Run a scenario with many seeds, on all cores, and report the distribution of each metric.
+    Sweep(sweep::SweepArgs),
+    /// Combine the parts of a sweep that ran on several machines. The output is the same as for a single sweep.
+    Merge(merge::MergeArgs),
+    /// Run the two variants that a scenario's `compare` field defines, and report how they differ.
+    Compare(compare::CompareArgs),
+    /// Export a run's trace, metrics or diagram for use in another program.
+    Export(export::ExportArgs),
+    /// Show when each moment of a scenario's story occurs, how the web app paces it, and what clients experienced.
+    /// Exits with 1 if a moment never occurs.
+    Story(args::InspectArgs),
+    /// Test a lesson by playing each step's solution. Exits with 1 if a step cannot be completed, or if it completes
+    /// without any action from the learner.
+    Lesson(lesson::LessonArgs),
+    /// Check a scenario and list all of its errors. Warnings do not affect the exit code.
+    Validate(args::InspectArgs),
+    /// Serve the web app from this machine.
+    Serve(serve::ServeArgs),
+    /// List the patterns, their algorithms and parameters, and the gallery's scenarios.
+    Patterns(patterns::PatternsArgs),
+    /// Check a recorded history for linearizability, or its transactions for serializability, and explain any
+    /// violation. Exits with 3 if the result is undecided.
+    CheckHistory(check_history::CheckHistoryArgs),
+    /// Apply a product's hash function or a placement scheme to keys, and print one number per key.
+    Hash(hash::HashArgs),
+    /// Draw the gallery's thumbnails. The web app's build uses this.
     #[command(hide = true)]
     Cards,
-    /// Make a link of a scenario, or a scenario of a link.
+    /// Convert a scenario to a link, or a link to a scenario.
     #[command(subcommand)]
-    Link(link::Command),
-}
-
-/// Why a command ends with a status other than 0.
-enum Failure {
-    /// A promise that was asked for was broken.
-    Broken(String),
-    /// Bad input.
-    Input(String),
-    /// A history is undecided.
-    Undecided,
+    Link(link::LinkCommand),
 }
 
 fn main() -> ExitCode {
-    let result = match Arguments::parse().command {
-        Command::Run(arguments) => run::run(&arguments),
-        Command::Sweep(arguments) => sweep::run(&arguments),
-        Command::Merge(arguments) => merge::run(&arguments),
-        Command::Compare(arguments) => compare::run(&arguments),
-        Command::Export(arguments) => export::run(&arguments),
-        Command::Story(arguments) => story::run(&arguments),
-        Command::Lesson(arguments) => lesson::run(&arguments),
-        Command::Validate(arguments) => validate::run(&arguments),
-        Command::Serve(arguments) => serve::run(&arguments),
-        Command::Patterns { json } => output::patterns(json),
-        Command::CheckHistory(arguments) => history::run(&arguments),
-        Command::Hash(arguments) => hash::run(&arguments),
+    let result = match Cli::parse().command {
+        Command::Run(args) => run::run(&args),
+        Command::Sweep(args) => sweep::run(&args),
+        Command::Merge(args) => merge::run(&args),
+        Command::Compare(args) => compare::run(&args),
+        Command::Export(args) => export::run(&args),
+        Command::Story(args) => story::run(&args),
+        Command::Lesson(args) => lesson::run(&args),
+        Command::Validate(args) => validate::run(&args),
+        Command::Serve(args) => serve::run(&args),
+        Command::Patterns(args) => patterns::run(&args),
+        Command::CheckHistory(args) => check_history::run(&args),
+        Command::Hash(args) => hash::run(&args),
         Command::Cards => cards::run(),
         Command::Link(command) => link::run(&command),
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,
-        Err(Failure::Broken(message)) => {
-            if !message.is_empty() {
-                eprintln!("{message}");
-            }
-            ExitCode::from(1)
-        }
-        Err(Failure::Undecided) => ExitCode::from(3),
-        Err(Failure::Input(message)) => {
-            eprintln!("{message}");
-            ExitCode::from(2)
-        }
+        Err(failure) => failure.report(),
     }
 }

@@ -1,26 +1,26 @@
-//! `netsplit cards`: the small pictures of the gallery's scenarios in one SVG file. The page's build asks for it.
+//! `netsplit cards`: draws a thumbnail of every gallery scenario and lesson. The web app's build runs this command.
 
 use netsplit_lab::declared::hues_are_shards;
 use netsplit_lab::export::card::{HEIGHT, WIDTH, card};
 use netsplit_lab::gallery::lessons;
-use netsplit_lab::{Experiment, GalleryEntry, gallery};
+use netsplit_lab::{Experiment, gallery};
 use rayon::prelude::*;
 
 use crate::{Failure, input, output};
 
-/// Prints the file: a symbol for each scenario, named like it.
+/// Prints an SVG sprite sheet with one `<symbol>` per scenario. Each symbol has the id of its scenario.
 pub(crate) fn run() -> Result<(), Failure> {
-    let all: Vec<&GalleryEntry> = gallery().iter().chain(lessons()).collect();
-    let cards: Result<String, Failure> = all.par_iter().map(|entry| symbol(entry)).collect();
-    output::raw(&format!("<svg xmlns=\"http://www.w3.org/2000/svg\">\n{}</svg>\n", cards?))
+    let ids: Vec<&str> = gallery().iter().chain(lessons()).map(|entry| entry.id).collect();
+    let symbols = ids.into_par_iter().map(draw_symbol).collect::<Result<String, Failure>>()?;
+    output::print(&format!("<svg xmlns=\"http://www.w3.org/2000/svg\">\n{symbols}</svg>\n"))
 }
 
-fn symbol(entry: &GalleryEntry) -> Result<String, Failure> {
-    let id = entry.id;
-    let scenario = input::read(&format!("gallery:{id}"))?;
-    let mut x =
-        Experiment::open(&scenario).map_err(|problems| Failure::Input(format!("{id}:\n{problems}")))?;
-    x.keep_no_copies();
-    let picture = card(&x.telling(), &x.legend(), hues_are_shards(&scenario));
-    Ok(format!("<symbol id=\"{id}\" viewBox=\"0 0 {WIDTH} {HEIGHT}\">{picture}</symbol>\n"))
+fn draw_symbol(id: &str) -> Result<String, Failure> {
+    let scenario = input::load_from_gallery(id)?;
+    let mut experiment =
+        Experiment::open(&scenario).map_err(|problems| Failure::invalid_scenario(id, &problems))?;
+    experiment.keep_no_copies();
+    let frame = experiment.telling();
+    let thumbnail = card(&frame, &experiment.legend(), hues_are_shards(&scenario));
+    Ok(format!("<symbol id=\"{id}\" viewBox=\"0 0 {WIDTH} {HEIGHT}\">{thumbnail}</symbol>\n"))
 }

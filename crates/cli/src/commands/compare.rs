@@ -1,65 +1,68 @@
-//! `netsplit compare`: the two runs of a scenario, on the same seed, traffic and faults.
+//! `netsplit compare`: runs two variants of a scenario with the same seed, traffic and faults.
 
 use std::fmt::Write as _;
 
 use clap::Args;
 use netsplit_lab::compare::{self, Pair};
+use netsplit_lab::scenario::Compare;
 use serde_json::json;
 
-use crate::settings::Settings;
-use crate::{Failure, input, output};
-
-/// Events between two steps of the pair.
-const BATCH: u64 = 1 << 20;
+use super::EVENTS_PER_BATCH;
+use crate::args::{ParamOverrides, ScenarioArg};
+use crate::{Failure, output};
 
 #[derive(Args)]
-pub(crate) struct Arguments {
-    /// A file, a link, `gallery:ID`, or `-` for standard input; it says in `compare` what differs.
-    scenario: String,
-    /// Another algorithm of the same pattern for the second run, instead of what the scenario compares.
+pub(crate) struct CompareArgs {
+    #[command(flatten)]
+    scenario: ScenarioArg,
+    /// Use another algorithm of the same pattern for the second run, instead of the scenario's `compare` field.
     #[arg(long, value_name = "ALGORITHM")]
     with: Option<String>,
     #[command(flatten)]
-    settings: Settings,
-    /// Print one JSON object.
+    overrides: ParamOverrides,
+    /// Print the result as a JSON object.
     #[arg(long)]
     json: bool,
 }
 
-pub(crate) fn run(arguments: &Arguments) -> Result<(), Failure> {
-    let mut scenario = input::read(&arguments.scenario)?;
-    arguments.settings.apply(&mut scenario)?;
-    if let Some(algorithm) = &arguments.with {
-        let compare =
-            netsplit_lab::scenario::Compare { algorithm: Some(algorithm.clone()), ..Default::default() };
-        scenario.compare = Some(compare);
+pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
+    let mut scenario = args.scenario.load()?.scenario;
+    args.overrides.apply(&mut scenario)?;
+    if let Some(algorithm) = &args.with {
+        scenario.compare = Some(Compare { algorithm: Some(algorithm.clone()), ..Compare::default() });
     }
-    let problems = |problems| Failure::Input(format!("{}:\n{problems}", arguments.scenario));
-    let mut pair = Pair::open(&scenario).map_err(problems)?;
-    while !pair.advance(scenario.duration.0, BATCH).done {}
-    let (rows, verdicts, diverges) = (pair.both().rows(), pair.both().verdicts(), pair.both().diverges());
-    if arguments.json {
-        return output::json(&json!({
-            "a": { "title": pair.titles.0, "report": pair.a.report() },
-            "b": { "title": pair.titles.1, "report": pair.b.report() },
-            "differences": rows,
+    let mut pair = Pair::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    while !pair.advance(scenario.duration.0, EVENTS_PER_BATCH).done {}
+
+    let (title_a, title_b) = &pair.titles;
+    let metrics = pair.both().rows();
+    let verdicts = pair.both().verdicts();
+    let divergence = pair.both().diverges();
+    if args.json {
+        return output::print_json(&json!({
+            "a": { "title": title_a, "report": pair.a.report() },
+            "b": { "title": title_b, "report": pair.b.report() },
+            "differences": metrics,
             "verdicts": verdicts,
-            "diverges": diverges,
+            "diverges": divergence,
         }));
     }
-    let mut out = format!("A: {}\nB: {}\n", pair.titles.0, pair.titles.1);
-    let value = |value: Option<f64>| value.map_or_else(|| "-".to_owned(), |value| format!("{value:.2}"));
-    for row in &rows {
-        let label = format!("{} {}", row.label, row.unit);
-        let _ = writeln!(out, "  {label:<28} {:>14} {:>14}  {}", value(row.a), value(row.b), row.words);
+
+    let mut out = format!("A: {title_a}\nB: {title_b}\n");
+    let format_value =
+        |value: Option<f64>| value.map_or_else(|| "-".to_owned(), |value| format!("{value:.2}"));
+    for metric in &metrics {
+        let label = format!("{} {}", metric.label, metric.unit);
+        let [a, b] = [metric.a, metric.b].map(format_value);
+        let _ = writeln!(out, "  {label:<28} {a:>14} {b:>14}  {}", metric.words);
     }
     for verdict in &verdicts {
-        let word = |said: &Option<String>| said.as_deref().unwrap_or("-").replace('_', " ");
-        let _ = writeln!(out, "  {:<28} {:>14} {:>14}", verdict.promise, word(&verdict.a), word(&verdict.b));
+        let [a, b] = [&verdict.a, &verdict.b].map(|grade| grade.as_deref().unwrap_or("-").replace('_', " "));
+        let _ = writeln!(out, "  {:<28} {a:>14} {b:>14}", verdict.promise);
     }
-    out.push_str(&match &diverges {
-        Some(divergence) => compare::sentence(divergence),
-        None => "Both runs are the same.".to_owned(),
-    });
-    output::line(&out)
+    match &divergence {
+        Some(divergence) => out.push_str(&compare::sentence(divergence)),
+        None => out.push_str("Both runs are the same."),
+    }
+    output::print_line(&out)
 }

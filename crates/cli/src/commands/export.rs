@@ -1,84 +1,90 @@
-//! `netsplit export`: a run for other programs.
+//! `netsplit export`: writes a run's trace, metrics or diagrams in formats that other programs read.
 
 use clap::{Args, ValueEnum};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::{Experiment, export, spacetime};
 
-use crate::{Failure, input, output};
+use super::EVENTS_PER_BATCH;
+use crate::args::ScenarioArg;
+use crate::{Failure, output};
 
-const BATCH: u64 = 1 << 20;
-/// Events of a diagram: what a viewer of pictures still shows.
-const DIAGRAM: usize = 20_000;
+/// The number of events in a space-time diagram. Image viewers struggle with larger SVG files.
+const MAX_DIAGRAM_EVENTS: usize = 20_000;
 
 #[derive(Args)]
-pub(crate) struct Arguments {
-    /// A file, a link, `gallery:ID`, or `-` for standard input.
-    scenario: String,
-    /// What to write.
+pub(crate) struct ExportArgs {
+    #[command(flatten)]
+    scenario: ScenarioArg,
+    /// The output format.
     #[arg(long, value_enum)]
     format: Format,
-    /// Leave out what happens before this instant ("12.5s"); for the trace and the diagram.
+    /// Omit events before this time, such as "12.5s". Applies to traces and the space-time diagram.
     #[arg(long)]
     from: Option<Duration>,
-    /// Stop at this instant instead of the run's end.
+    /// Stop at this time instead of the end of the run.
     #[arg(long)]
     until: Option<Duration>,
 }
 
-#[derive(Clone, Copy, ValueEnum)]
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// Every event as a line of JSON.
+    /// A trace with one JSON object per event and line.
     Jsonl,
-    /// A log with vector clocks for ShiViz, which reads it with its default expression.
+    /// A trace with vector clocks for ShiViz. It matches ShiViz's default regular expression.
     Shiviz,
-    /// The charts.
+    /// The data of the charts.
     Csv,
-    /// The numbers in Prometheus' text format.
+    /// The metrics in Prometheus's text format.
     Prometheus,
     /// The space-time diagram.
     Svg,
-    /// The nodes and messages as SVG, at `--until`; without it at a telling moment.
+    /// An SVG snapshot of the nodes and messages at `--until`, or by default at a representative moment.
     Stage,
 }
 
-pub(crate) fn run(arguments: &Arguments) -> Result<(), Failure> {
-    let scenario = input::read(&arguments.scenario)?;
-    let problems = |problems| Failure::Input(format!("{}:\n{problems}", arguments.scenario));
-    let mut x = Experiment::open(&scenario).map_err(problems)?;
-    let until = arguments.until.map_or(x.duration(), |until| until.0);
+pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
+    let scenario = args.scenario.load()?.scenario;
+    let mut experiment = Experiment::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
     let title = if scenario.title.is_empty() { "netsplit" } else { &scenario.title };
-    if matches!((&arguments.format, arguments.until), (Format::Stage, None)) {
-        x.keep_no_copies();
-        return output::raw(&export::svg::stage(&x.telling(), &x.legend(), title));
+    if args.format == Format::Stage && args.until.is_none() {
+        experiment.keep_no_copies();
+        let frame = experiment.telling();
+        return output::print(&export::svg::stage(&frame, &experiment.legend(), title));
     }
-    let from = arguments.from.map_or(0, |from| from.0);
-    let mut first = 1;
+
+    let from = args.from.map_or(0, |from| from.0);
+    let until = args.until.map_or(experiment.duration(), |until| until.0);
+    // Traces are selected by event number, so pause just before `from` to learn the number of the first event.
+    let mut first_event = 1;
     if from > 0 {
-        while !x.advance((from - 1).min(until), BATCH).done {}
-        first = x.events() + 1;
+        while !experiment.advance((from - 1).min(until), EVENTS_PER_BATCH).done {}
+        first_event = experiment.events() + 1;
     }
-    while !x.advance(until, BATCH).done {}
-    let mut trouble = Ok(());
+    while !experiment.advance(until, EVENTS_PER_BATCH).done {}
+
+    // The exporters' callback cannot fail, so keep the first error and discard the output after it.
+    let mut result = Ok(());
     let mut write = |text: &str| {
-        if trouble.is_ok() {
-            trouble = output::raw(text);
+        if result.is_ok() {
+            result = output::print(text);
         }
     };
-    match arguments.format {
-        Format::Jsonl => export::trace::json_lines(&x, first, u64::MAX, &mut write),
+    match args.format {
+        Format::Jsonl => export::trace::json_lines(&experiment, first_event, u64::MAX, &mut write),
         Format::Shiviz => {
-            let last =
-                if arguments.until.is_some() { u64::MAX } else { first + export::trace::SHIVIZ_EVENTS };
+            // Unless the user chose an end, limit the trace to a size that ShiViz can handle.
+            let last_event =
+                if args.until.is_some() { u64::MAX } else { first_event + export::trace::SHIVIZ_EVENTS };
             eprintln!("ShiViz reads it with its default expression, {}", export::trace::SHIVIZ_PARSER);
-            export::trace::shiviz(&x, first, last, &mut write);
+            export::trace::shiviz(&experiment, first_event, last_event, &mut write);
         }
-        Format::Csv => write(&export::metrics::csv(&x)),
-        Format::Prometheus => write(&export::metrics::prometheus(&x)),
+        Format::Csv => write(&export::metrics::csv(&experiment)),
+        Format::Prometheus => write(&export::metrics::prometheus(&experiment)),
         Format::Svg => {
-            let diagram = spacetime::space_time(&x, from, until, DIAGRAM);
-            write(&export::svg::space_time(&diagram, &x.legend(), title, &[]));
+            let diagram = spacetime::space_time(&experiment, from, until, MAX_DIAGRAM_EVENTS);
+            write(&export::svg::space_time(&diagram, &experiment.legend(), title, &[]));
         }
-        Format::Stage => write(&export::svg::stage(&x.frame(), &x.legend(), title)),
+        Format::Stage => write(&export::svg::stage(&experiment.frame(), &experiment.legend(), title)),
     }
-    trouble
+    result
 }

@@ -1,4 +1,4 @@
-//! `netsplit hash`: what the functions give by which products place keys.
+//! `netsplit hash`: computes the hashes that real products use to assign keys to servers.
 
 use clap::{Args, ValueEnum};
 use netsplit_lab::hashing::{cassandra_murmur3_token, place};
@@ -7,114 +7,127 @@ use netsplit_lab::placing::{Placing, Way};
 
 use crate::{Failure, output};
 
-/// Points of each server on a ring.
-const POINTS: u32 = 100;
+/// The number of points that each bucket has on a consistent hashing ring.
+const VIRTUAL_NODES: u32 = 100;
 
 #[derive(Args)]
-pub(crate) struct Arguments {
-    /// The function.
-    name: Name,
-    /// Number of buckets: servers, or Kafka's partitions.
+pub(crate) struct HashArgs {
+    /// The hash function or placement scheme.
+    #[arg(value_name = "NAME")]
+    function: Function,
+    /// The number of buckets, which are servers or Kafka partitions.
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     buckets: Option<u32>,
-    /// Keys: texts, bytes in hexadecimal after `0x`, or whole numbers for `jump` and `mongodb-hashed`.
+    /// The keys: strings, hexadecimal bytes prefixed with `0x`, or integers for `jump` and `mongodb-hashed`.
     #[arg(required = true, allow_negative_numbers = true)]
     keys: Vec<String>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Name {
-    /// Cassandra's token of a partition key.
-    #[value(name = "cassandra-murmur3")]
-    Cassandra,
-    /// Kafka's hash of a record's key; with --buckets the partition.
-    #[value(name = "kafka-murmur2")]
-    Kafka,
-    /// Redis Cluster's slot, by the hash tag if there is one.
+#[derive(Clone, Copy, ValueEnum)]
+enum Function {
+    /// Cassandra's token for a partition key.
+    CassandraMurmur3,
+    /// Kafka's hash of a record key, or its partition if --buckets is given.
+    KafkaMurmur2,
+    /// Redis Cluster's hash slot. If the key has a hash tag, only the tag is hashed.
     RedisSlot,
-    /// CRC-16/XMODEM, from which the slot is made.
-    #[value(name = "crc16-xmodem")]
-    Crc,
-    /// Jump consistent hash of a whole number.
+    /// CRC-16/XMODEM, from which Redis Cluster derives the slot.
+    Crc16Xmodem,
+    /// The jump consistent hash of an integer.
     Jump,
-    /// What a hashed index of MongoDB has for a number, `true`, `false`, an object's id (`0x` and 24 digits) or a text.
+    /// The value in a MongoDB hashed index for a number, `true`, `false`, an ObjectId (`0x` and 24 digits) or a string.
     MongodbHashed,
-    /// The bucket by netsplit's own hash modulo their number.
+    /// The bucket given by netsplit's own hash, modulo the number of buckets.
     Modulo,
-    /// The bucket on a ring on which each has 100 points.
+    /// The bucket on a consistent hashing ring with 100 points per bucket.
     Ring,
-    /// The bucket with the highest hash of its name and the key.
+    /// The bucket whose name gives the highest hash when combined with the key.
     Rendezvous,
 }
 
-pub(crate) fn run(arguments: &Arguments) -> Result<(), Failure> {
-    let Arguments { name, buckets, keys } = arguments;
-    let takes = matches!(name, Name::Kafka | Name::Jump | Name::Modulo | Name::Ring | Name::Rendezvous);
-    let count = match buckets {
-        Some(_) if !takes => return Err(input("this function has no buckets: leave --buckets out")),
-        None if takes && *name != Name::Kafka => return Err(input("say how many buckets: --buckets N")),
-        count => count.unwrap_or(0),
-    };
-    let way = match name {
-        Name::Modulo => Some(Way::Modulo),
-        Name::Ring => Some(Way::Ring),
-        Name::Rendezvous => Some(Way::Rendezvous),
-        _ => None,
-    };
-    let placing = way.map(|way| {
-        let all: Vec<u32> = (0..count).collect();
-        Placing::new(way, &all, POINTS, |bucket| format!("n{}", bucket + 1))
-    });
-    for key in keys {
-        let bytes = bytes(key)?;
-        let value = match name {
-            Name::Cassandra => cassandra_murmur3_token(&bytes),
-            Name::Kafka if count > 0 => kafka_partition(&bytes, count).into(),
-            Name::Kafka => kafka_murmur2(&bytes).into(),
-            Name::RedisSlot => redis_slot(&bytes).into(),
-            Name::Crc => crc16(&bytes).into(),
-            Name::Jump => {
-                let number = whole(key).ok_or_else(|| input(&format!("{key}: jump takes whole numbers")))?;
-                jump(number as u64, count).into()
+pub(crate) fn run(args: &HashArgs) -> Result<(), Failure> {
+    let bucket_count = bucket_count(args)?;
+    let placement = build_placement(args.function, bucket_count);
+    for key in &args.keys {
+        let bytes = key_bytes(key)?;
+        let value: i64 = match args.function {
+            Function::CassandraMurmur3 => cassandra_murmur3_token(&bytes),
+            Function::KafkaMurmur2 if bucket_count > 0 => kafka_partition(&bytes, bucket_count).into(),
+            Function::KafkaMurmur2 => kafka_murmur2(&bytes).into(),
+            Function::RedisSlot => redis_slot(&bytes).into(),
+            Function::Crc16Xmodem => crc16(&bytes).into(),
+            Function::Jump => {
+                let number = parse_integer(key)
+                    .ok_or_else(|| Failure::with_context(key, "jump takes whole numbers"))?;
+                jump(number as u64, bucket_count).into()
             }
-            Name::MongodbHashed => mongodb_hashed(bson(key, &bytes)),
-            Name::Modulo | Name::Ring | Name::Rendezvous => {
-                let own =
-                    placing.as_ref().and_then(|placing| placing.servers(place(key), 1).first().copied());
-                own.unwrap_or(0).into()
+            Function::MongodbHashed => mongodb_hashed(to_bson(key, &bytes)),
+            Function::Modulo | Function::Ring | Function::Rendezvous => {
+                let owner = placement
+                    .as_ref()
+                    .and_then(|placement| placement.servers(place(key), 1).first().copied());
+                owner.unwrap_or(0).into()
             }
         };
-        output::line(&value.to_string())?;
+        output::print_line(&value.to_string())?;
     }
     Ok(())
 }
 
-fn input(message: &str) -> Failure {
-    Failure::Input(message.to_owned())
+/// Checks that `--buckets` suits the function, and returns its value, or 0 if it is absent.
+fn bucket_count(args: &HashArgs) -> Result<u32, Failure> {
+    let requires_buckets =
+        matches!(args.function, Function::Jump | Function::Modulo | Function::Ring | Function::Rendezvous);
+    let accepts_buckets = requires_buckets || matches!(args.function, Function::KafkaMurmur2);
+    match args.buckets {
+        Some(_) if !accepts_buckets => {
+            Err(Failure::bad_input("this function has no buckets: leave --buckets out"))
+        }
+        None if requires_buckets => Err(Failure::bad_input("say how many buckets: --buckets N")),
+        count => Ok(count.unwrap_or(0)),
+    }
 }
 
-/// A whole number, of which those from 2^63 on are negative.
-fn whole(key: &str) -> Option<i64> {
+/// Sets up a placement scheme with buckets named n1, n2 and so on. Returns `None` for a plain hash function.
+fn build_placement(function: Function, bucket_count: u32) -> Option<Placing> {
+    let scheme = match function {
+        Function::Modulo => Way::Modulo,
+        Function::Ring => Way::Ring,
+        Function::Rendezvous => Way::Rendezvous,
+        _ => return None,
+    };
+    let buckets: Vec<u32> = (0..bucket_count).collect();
+    Some(Placing::new(scheme, &buckets, VIRTUAL_NODES, |bucket| format!("n{}", bucket + 1)))
+}
+
+/// Parses a signed or unsigned 64-bit integer. Values of 2^63 and above wrap around to negative numbers.
+fn parse_integer(key: &str) -> Option<i64> {
     key.parse().ok().or_else(|| key.parse::<u64>().ok().map(|number| number as i64))
 }
 
-/// The bytes of a text, or those that are written in hexadecimal.
-fn bytes(key: &str) -> Result<Vec<u8>, Failure> {
+/// Decodes a key that starts with `0x` as hexadecimal. Any other key is taken as UTF-8.
+fn key_bytes(key: &str) -> Result<Vec<u8>, Failure> {
     let Some(digits) = key.strip_prefix("0x") else { return Ok(key.as_bytes().to_vec()) };
-    let pair = |at: usize| digits.get(at..at + 2).and_then(|pair| u8::from_str_radix(pair, 16).ok());
-    let whole = digits.len().is_multiple_of(2) && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
-    let all: Option<Vec<u8>> = whole.then(|| (0..digits.len()).step_by(2).map(pair).collect()).flatten();
-    all.ok_or_else(|| input(&format!("{key}: after 0x come pairs of hexadecimal digits")))
+    let digit_value = |digit: u8| char::from(digit).to_digit(16);
+    let decode_byte = |pair: &[u8]| match *pair {
+        [high, low] => Some((digit_value(high)? * 16 + digit_value(low)?) as u8),
+        _ => None,
+    };
+    let bytes: Option<Vec<u8>> = digits.as_bytes().chunks(2).map(decode_byte).collect();
+    bytes.ok_or_else(|| Failure::with_context(key, "after 0x come pairs of hexadecimal digits"))
 }
 
-fn bson<'a>(key: &str, bytes: &'a [u8]) -> Bson<'a> {
-    match (whole(key), key) {
-        (Some(number), _) => Bson::Number(number),
-        (_, "true") => Bson::Bool(true),
-        (_, "false") => Bson::Bool(false),
-        _ => match <[u8; 12]>::try_from(bytes) {
-            Ok(id) if key.starts_with("0x") => Bson::ObjectId(id),
-            _ => Bson::Text(bytes),
-        },
+/// Infers the BSON type of a key from the way it is written.
+fn to_bson<'a>(key: &str, bytes: &'a [u8]) -> Bson<'a> {
+    if let Some(number) = parse_integer(key) {
+        Bson::Number(number)
+    } else if let Ok(boolean) = key.parse() {
+        Bson::Bool(boolean)
+    } else if key.starts_with("0x")
+        && let Ok(object_id) = <[u8; 12]>::try_from(bytes)
+    {
+        Bson::ObjectId(object_id)
+    } else {
+        Bson::Text(bytes)
     }
 }

@@ -1,45 +1,47 @@
-//! `netsplit link encode | decode`.
+//! `netsplit link`: converts between scenarios and the web app's links.
 
 use clap::Subcommand;
-use netsplit_lab::{Branches, scenario};
+use netsplit_lab::Branches;
+use netsplit_lab::scenario::limits;
 
+use crate::args::ScenarioArg;
 use crate::{Failure, input, output};
 
 #[derive(Subcommand)]
-pub(crate) enum Command {
-    /// Make a link of a scenario; it prints what follows the page's address.
-    Encode {
-        /// A file, `gallery:ID`, or `-` for standard input.
-        scenario: String,
-    },
-    /// Print the scenario in a link as JSON.
+pub(crate) enum LinkCommand {
+    /// Encode a scenario as a link. The output is the fragment to append to the web app's URL.
+    Encode(ScenarioArg),
+    /// Print a link's scenario as JSON.
     Decode {
-        /// A link, whole or what follows `#`.
+        /// A complete link, or only the part after `#`.
         link: String,
     },
 }
 
-pub(crate) fn run(command: &Command) -> Result<(), Failure> {
+pub(crate) fn run(command: &LinkCommand) -> Result<(), Failure> {
     match command {
-        Command::Encode { scenario } => {
-            let problems = |problems| Failure::Input(format!("{scenario}:\n{problems}"));
-            let document = input::read(scenario)?;
-            let mut lines = Branches::open(&document).map_err(problems)?;
-            lines.current_mut().begin();
-            let mut linked = lines.scenario();
-            if document.view.cursor.is_none() {
-                // It opens where it would without a link, and plays. The hash is that of this very moment.
-                (linked.view.cursor, linked.view.reached) = (None, None);
-            }
-            let link = netsplit_lab::link(linked);
-            if link.len() > scenario::limits::LINK_CHARS {
-                return Err(Failure::Input(format!(
-                    "the scenario is too large for a link: {} characters",
-                    link.len()
-                )));
-            }
-            output::line(&link)
-        }
-        Command::Decode { link } => output::line(&input::decode(link)?.to_json_pretty()),
+        LinkCommand::Encode(source) => output::print_line(&encode(source)?),
+        LinkCommand::Decode { link } => output::print_line(&input::decode_link(link)?.to_json_pretty()),
     }
+}
+
+fn encode(source: &ScenarioArg) -> Result<String, Failure> {
+    let original = source.load()?.scenario;
+    // A link records the trace hash of the moment at which it opens, so the run has to be simulated up to there.
+    let mut branches = Branches::open(&original).map_err(|problems| source.invalid(&problems))?;
+    branches.current_mut().begin();
+    let mut scenario = branches.scenario();
+    if original.view.cursor.is_none() {
+        // Without a cursor, the web app opens the link at the same moment and starts playing.
+        scenario.view.cursor = None;
+        scenario.view.reached = None;
+    }
+    let link = netsplit_lab::link(scenario);
+    if link.len() > limits::LINK_CHARS {
+        return Err(Failure::BadInput(format!(
+            "the scenario is too large for a link: {} characters",
+            link.len()
+        )));
+    }
+    Ok(link)
 }

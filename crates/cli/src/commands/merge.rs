@@ -1,4 +1,4 @@
-//! `netsplit merge`: parts of a sweep become what one run would have given.
+//! `netsplit merge`: combines the parts of a sweep, and reports on them as if they had been a single sweep.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -8,67 +8,87 @@ use clap::Args;
 use netsplit_lab::sweep::{SeedResult, WRITE_OUTAGE};
 use serde_json::Value;
 
-use crate::part::{self, Head};
-use crate::{Failure, sweep};
+use super::sweep::{check_expectations, part_file, print_summary};
+use crate::Failure;
+use crate::args::parse_seed_range;
 
 #[derive(Args)]
-pub(crate) struct Arguments {
-    /// Files that `netsplit sweep --out` wrote, in any order.
+pub(crate) struct MergeArgs {
+    /// Files written by `netsplit sweep --out`, in any order.
     #[arg(required = true, value_name = "PART")]
     parts: Vec<PathBuf>,
-    /// The seeds that there have to be, B excluded: so that a part that is missing at either end is noticed, too.
-    #[arg(long, value_name = "A..B", value_parser = sweep::range)]
+    /// The seeds that must be present, from A up to but not including B. Without this option, a missing first or last
+    /// part goes unnoticed.
+    #[arg(long, value_name = "A..B", value_parser = parse_seed_range)]
     seeds: Option<Range<u64>>,
-    /// Print one JSON object.
+    /// Print the result as a JSON object.
     #[arg(long)]
     json: bool,
 }
 
-pub(crate) fn run(arguments: &Arguments) -> Result<(), Failure> {
-    let mut first: Option<Head> = None;
-    let mut results: Vec<SeedResult> = Vec::new();
-    for path in &arguments.parts {
-        let wrong = |why: String| Failure::Input(format!("{}: {why}", path.display()));
-        let (head, more) = part::read(path).map_err(wrong)?;
-        let known = first.get_or_insert_with(|| head.clone());
-        if head.scenario != known.scenario {
-            let (fields, other) = (differing(&known.scenario, &head.scenario), arguments.parts[0].display());
-            return Err(wrong(format!("of another scenario than {other}: {fields} differ")));
-        }
-        results.extend(more);
+pub(crate) fn run(args: &MergeArgs) -> Result<(), Failure> {
+    let (scenario, all_results) = read_parts(&args.parts)?;
+    let total_count = all_results.len();
+    let results = sort_and_deduplicate(all_results)?;
+    let gaps = find_gaps(&results, args.seeds.as_ref());
+    if !gaps.is_empty() {
+        return Err(Failure::BadInput(format!("no part has the seeds {}", gaps.join(", "))));
     }
-    results.sort_by_key(|result| result.seed);
-    let count = results.len();
-    let mut differ = None;
-    results.dedup_by(|again, one| {
-        let same = again.seed == one.seed;
-        if same {
-            share_write_outage(again, one);
-        }
-        if same && again != one {
-            differ.get_or_insert(one.seed);
-        }
-        same
-    });
-    if let Some(seed) = differ {
-        return Err(Failure::Input(format!("the parts say two different things of seed {seed}")));
-    }
-    let missing = missing(&results, arguments.seeds.as_ref());
-    if !missing.is_empty() {
-        return Err(Failure::Input(format!("no part has the seeds {}", missing.join(", "))));
-    }
-    if count > results.len() {
+    let duplicate_count = total_count - results.len();
+    if duplicate_count > 0 {
         eprintln!(
-            "{} seeds are in more than one part, with the same results: they count once",
-            count - results.len()
+            "{duplicate_count} seeds are in more than one part, with the same results: they count once"
         );
     }
-    let expect = first.map(|head| head.scenario["expect"].clone()).unwrap_or_default();
-    let expect: Vec<String> = serde_json::from_value(expect).unwrap_or_default();
-    sweep::report(results, &expect, arguments.json)
+
+    let summary = netsplit_lab::sweep::join(results);
+    print_summary(&summary, args.json)?;
+    let expected_promises: Vec<String> =
+        serde_json::from_value(scenario["expect"].clone()).unwrap_or_default();
+    check_expectations(&expected_promises, &summary)
 }
 
-/// Parts from earlier builds lack the write outage. That is no disagreement, so the result that has it completes the other.
+/// Reads all parts, and returns their scenario and their results. Fails if the parts have different scenarios.
+fn read_parts(paths: &[PathBuf]) -> Result<(Value, Vec<SeedResult>), Failure> {
+    let mut first_scenario = None;
+    let mut results = Vec::new();
+    for path in paths {
+        let (header, part_results) =
+            part_file::read(path).map_err(|error| Failure::with_context(path.display(), error))?;
+        let expected_scenario = first_scenario.get_or_insert_with(|| header.scenario.clone());
+        if header.scenario != *expected_scenario {
+            let fields = differing_fields(expected_scenario, &header.scenario).join(", ");
+            let message = format!("of another scenario than {}: {fields} differ", paths[0].display());
+            return Err(Failure::with_context(path.display(), message));
+        }
+        results.extend(part_results);
+    }
+    Ok((first_scenario.unwrap_or_default(), results))
+}
+
+/// Sorts results by seed and keeps one per seed. Fails if two results for the same seed disagree.
+fn sort_and_deduplicate(mut results: Vec<SeedResult>) -> Result<Vec<SeedResult>, Failure> {
+    results.sort_by_key(|result| result.seed);
+    let mut unique: Vec<SeedResult> = Vec::with_capacity(results.len());
+    for mut result in results {
+        match unique.last_mut() {
+            Some(previous) if previous.seed == result.seed => {
+                share_write_outage(previous, &mut result);
+                if *previous != result {
+                    return Err(Failure::BadInput(format!(
+                        "the parts say two different things of seed {}",
+                        result.seed
+                    )));
+                }
+            }
+            _ => unique.push(result),
+        }
+    }
+    Ok(unique)
+}
+
+/// Copies the write outage metric to the result that lacks it. Parts from earlier builds do not have this metric,
+/// and that should not count as a disagreement.
 fn share_write_outage(a: &mut SeedResult, b: &mut SeedResult) {
     let Some(outage) = a.values.get(WRITE_OUTAGE).or(b.values.get(WRITE_OUTAGE)).copied() else { return };
     for result in [a, b] {
@@ -76,23 +96,28 @@ fn share_write_outage(a: &mut SeedResult, b: &mut SeedResult) {
     }
 }
 
-/// The seeds between results (in order), and between them and the ends of what there has to be.
-fn missing(results: &[SeedResult], all: Option<&Range<u64>>) -> Vec<String> {
-    let mut next = all.map_or(results.first().map_or(0, |result| result.seed), |all| all.start);
-    let mut missing = Vec::new();
-    for seed in results.iter().map(|result| result.seed).chain(all.map(|all| all.end)) {
-        if seed > next {
-            missing.push(format!("{next}..{seed}"));
+/// Returns the ranges of seeds, formatted as `A..B`, that are missing from the sorted `results`. Gaps at either end
+/// are found only if the `required` range is known.
+fn find_gaps(results: &[SeedResult], required: Option<&Range<u64>>) -> Vec<String> {
+    let mut next_expected = match required {
+        Some(required) => required.start,
+        None => results.first().map_or(0, |result| result.seed),
+    };
+    // Treating the end of the range as one more seed reveals a gap before it.
+    let sentinel = required.map(|required| required.end);
+    let mut gaps = Vec::new();
+    for seed in results.iter().map(|result| result.seed).chain(sentinel) {
+        if seed > next_expected {
+            gaps.push(format!("{next_expected}..{seed}"));
         }
-        next = next.max(seed.saturating_add(1));
+        next_expected = next_expected.max(seed.saturating_add(1));
     }
-    missing
+    gaps
 }
 
-/// The names of the fields in which two scenarios differ.
-fn differing(one: &Value, other: &Value) -> String {
-    let names = [one, other].into_iter().filter_map(Value::as_object).flat_map(|fields| fields.keys());
-    let differing: BTreeSet<&str> =
-        names.map(String::as_str).filter(|name| one.get(name) != other.get(name)).collect();
-    differing.into_iter().collect::<Vec<_>>().join(", ")
+/// Returns the sorted names of the top-level fields in which two scenarios differ.
+fn differing_fields<'a>(a: &'a Value, b: &'a Value) -> Vec<&'a str> {
+    let objects = [a, b].into_iter().filter_map(Value::as_object);
+    let names: BTreeSet<&str> = objects.flat_map(|object| object.keys()).map(String::as_str).collect();
+    names.into_iter().filter(|name| a.get(name) != b.get(name)).collect()
 }

@@ -1,95 +1,192 @@
-//! `netsplit run`.
+//! `netsplit run`: runs a scenario once and prints its metrics and verdicts.
 
-use std::fs;
-use std::path::PathBuf;
+use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
+use netsplit_lab::metrics::Metrics;
 use netsplit_lab::report::Verdict;
 use netsplit_lab::scenario::{Duration, Seed};
-use netsplit_lab::{Experiment, judges, report};
+use netsplit_lab::{Experiment, Report, judges, report, text};
 
-use crate::settings::Settings;
-use crate::{Failure, input, output};
-
-/// Events between two looks at the clock of the progress line.
-const BATCH: u64 = 1 << 20;
+use super::EVENTS_PER_BATCH;
+use crate::args::{ParamOverrides, ScenarioArg};
+use crate::input::LoadedScenario;
+use crate::{Failure, output};
 
 #[derive(Args)]
-pub(crate) struct Arguments {
-    /// A file, a link, `gallery:ID`, or `-` for standard input.
-    scenario: String,
-    /// Another seed than the scenario's: a number or any text.
+pub(crate) struct RunArgs {
+    #[command(flatten)]
+    scenario: ScenarioArg,
+    /// Use this seed instead of the scenario's. It can be a number or any text.
     #[arg(long)]
     seed: Option<String>,
     #[command(flatten)]
-    settings: Settings,
-    /// Stop at this instant ("12.5s") instead of the scenario's end.
+    overrides: ParamOverrides,
+    /// Stop at this time, such as "12.5s", instead of the end of the scenario.
     #[arg(long)]
     until: Option<Duration>,
-    /// Stop after so many events, and name the last one (for comparing two runs).
+    /// Stop after N events and print the last one. This helps to find where two runs diverge.
     #[arg(long, value_name = "N", conflicts_with = "until")]
     events: Option<u64>,
-    /// Do not run; print the scenario with chaos made into ordinary faults.
+    /// Instead of running, print the scenario with its chaos entries expanded into ordinary faults.
     #[arg(long)]
     expand: bool,
-    /// Print one JSON object.
+    /// Print the result as a JSON object.
     #[arg(long)]
     json: bool,
-    /// Write what clients did to this file, one JSON object a line.
+    /// Write the clients' operations to this file, one JSON object per line.
     #[arg(long, value_name = "FILE")]
     history: Option<PathBuf>,
 }
 
-pub(crate) fn run(arguments: &Arguments) -> Result<(), Failure> {
-    let (mut scenario, warnings) = input::read_with_warnings(&arguments.scenario)?;
-    arguments.settings.apply(&mut scenario)?;
-    if let Some(seed) = &arguments.seed {
+pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
+    let LoadedScenario { mut scenario, mut warnings } = args.scenario.load()?;
+    args.overrides.apply(&mut scenario)?;
+    if let Some(seed) = &args.seed {
         scenario.seed = Seed::from_text(seed);
     }
-    let problems = |problems| Failure::Input(format!("{}:\n{problems}", arguments.scenario));
-    let mut experiment = Experiment::open(&scenario).map_err(problems)?;
-    output::warnings(&[warnings, experiment.all_warnings()].concat());
-    if arguments.expand {
-        return output::line(&experiment.expanded().to_json_pretty());
+    let mut experiment = Experiment::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    warnings.extend(experiment.all_warnings());
+    output::print_warnings(&warnings);
+    if args.expand {
+        return output::print_line(&experiment.expanded().to_json_pretty());
     }
+
+    // This run never rewinds, so snapshots would only waste memory.
     experiment.keep_no_copies();
-    if arguments.history.is_some() {
+    if args.history.is_some() {
         experiment.keep_calls();
     }
-    let until = arguments.until.map_or(experiment.duration(), |until| until.0);
-    if let Some(events) = arguments.events {
-        experiment.run_to_event(events);
+    if let Some(event_count) = args.events {
+        experiment.run_to_event(event_count);
         if let Some(event) = experiment.last_event() {
             eprintln!("{event}");
         }
     } else {
-        while !experiment.advance(until, BATCH).done {}
+        let until = args.until.map_or(experiment.duration(), |until| until.0);
+        while !experiment.advance(until, EVENTS_PER_BATCH).done {}
     }
-    let mut result = experiment.report();
-    result.verdicts = report::verdicts(&experiment, judges::BUDGET);
-    if let Some(path) = &arguments.history {
-        let records = experiment.history().records().iter();
-        let lines: String = records.map(|record| report::history_line(&experiment, record) + "\n").collect();
-        fs::write(path, lines).map_err(|error| Failure::Input(format!("{}: {error}", path.display())))?;
+
+    let mut run_report = experiment.report();
+    run_report.verdicts = report::verdicts(&experiment, judges::BUDGET);
+    if let Some(path) = &args.history {
+        write_history(&experiment, path)?;
     }
-    if arguments.json {
-        output::json(&result)?
+    if args.json {
+        output::print_json(&run_report)?;
     } else {
-        output::report(&result)?
+        output::print_line(format_report(&run_report).trim_end())?;
     }
-    broken(&scenario.expect, &result.verdicts)
+    check_expectations(&scenario.expect, &run_report.verdicts)
 }
 
-/// Status 1, with what shows it, where something that the scenario expects does not hold.
-fn broken(expected: &[String], verdicts: &[Verdict]) -> Result<(), Failure> {
-    let against = |verdict: &&Verdict| expected.contains(&verdict.promise) && verdict.speaks_against();
+fn write_history(experiment: &Experiment, path: &Path) -> Result<(), Failure> {
+    let records = experiment.history().records().iter();
+    let lines: String = records.map(|record| report::history_line(experiment, record) + "\n").collect();
+    output::write_file(path, lines)
+}
+
+/// Fails if the run violated any of the promises in the scenario's `expect` field. The message lists a witness for
+/// each of them.
+fn check_expectations(expected_promises: &[String], verdicts: &[Verdict]) -> Result<(), Failure> {
     let mut message = String::new();
-    for verdict in verdicts.iter().filter(against) {
-        let found = verdict.found.as_deref().unwrap_or_default();
-        message += &format!("broken: {}: {found}\n", verdict.promise);
-        for (at, line) in verdict.witness.iter().enumerate() {
-            message += &format!("  ({}) {line}\n", at + 1);
+    for verdict in verdicts {
+        if expected_promises.contains(&verdict.promise) && verdict.speaks_against() {
+            let _ = writeln!(
+                message,
+                "broken: {}: {}",
+                verdict.promise,
+                verdict.found.as_deref().unwrap_or_default()
+            );
+            for (number, operation) in (1..).zip(&verdict.witness) {
+                let _ = writeln!(message, "  ({number}) {operation}");
+            }
         }
     }
-    if message.is_empty() { Ok(()) } else { Err(Failure::Broken(message.trim_end().to_owned())) }
+    if message.is_empty() { Ok(()) } else { Err(Failure::CheckFailed(Some(message.trim_end().to_owned()))) }
+}
+
+fn format_report(report: &Report) -> String {
+    let mut out = String::new();
+    let title = if report.title.is_empty() { "untitled" } else { &report.title };
+    let _ = writeln!(out, "{title}");
+    let _ = writeln!(
+        out,
+        "  {} / {}, seed {}, {} of simulated time, {} events (ended by: {})",
+        report.pattern,
+        report.algorithm,
+        report.seed,
+        text::span(report.time_ns),
+        report.events,
+        report.ended
+    );
+    let _ = writeln!(out, "  trace {}", report.trace_hash);
+    write_metrics(&report.metrics, &mut out);
+    for fault in &report.leader_faults {
+        let _ = writeln!(
+            out,
+            "  the leader at {} was {}: {}",
+            text::instant(fault.at_ns),
+            fault.node,
+            fault.label
+        );
+    }
+    if let Some(remedy) = &report.remedy {
+        let on_node = remedy.node.as_ref().map(|node| format!(" on {node}")).unwrap_or_default();
+        let _ =
+            writeln!(out, "  needs an operator: {} (action \"{}\"{on_node})", remedy.sentence, remedy.action);
+    }
+    for label in &report.no_effect {
+        let _ = writeln!(out, "  had no effect: {label}");
+    }
+    for verdict in &report.verdicts {
+        let grade = verdict.verdict.replace('_', " ");
+        let _ = writeln!(out, "  {} ({grade}): {}", verdict.promise, verdict.sentence);
+        if let Some(details) = &verdict.found
+            && (verdict.number > 0 || verdict.promised)
+        {
+            let _ = writeln!(out, "    {details}");
+        }
+    }
+    out
+}
+
+fn write_metrics(metrics: &Metrics, out: &mut String) {
+    let operations = &metrics.operations;
+    let _ = writeln!(
+        out,
+        "  operations: {} ok, {} failed, {} timed out, {} open; {:.1}/s ok",
+        operations.ok, operations.failed, operations.timed_out, operations.open, metrics.goodput_per_s
+    );
+    for (cause, count) in &operations.by_cause {
+        let _ = writeln!(out, "    {cause}: {count}");
+    }
+    let latencies =
+        [("latency", metrics.latency_ms), ("from the intended start", metrics.latency_from_intended_ms)];
+    for (name, latency) in latencies {
+        let Some(latency) = latency else { continue };
+        let unanswered_note = match latency.unanswered {
+            0 => String::new(),
+            count => format!("; {count} without an answer count as the timeout or more"),
+        };
+        let _ = writeln!(
+            out,
+            "  {name} (ms): mean {:.2}, p50 {:.2}, p90 {:.2}, p99 {:.2}, p99.9 {:.2}, max {:.2}{unanswered_note}",
+            latency.mean, latency.p50, latency.p90, latency.p99, latency.p999, latency.max
+        );
+    }
+    if let Some(outage) = metrics.longest_write_outage {
+        let duration = text::span((outage.ms * 1e6).round() as u64);
+        let start = text::instant(outage.from_ns);
+        let ongoing_note = if outage.ongoing { " to the end" } else { "" };
+        let _ = writeln!(
+            out,
+            "  longest time in which no write succeeded: {duration}, from {start}{ongoing_note}"
+        );
+    }
+    // These are the metrics that only this system has.
+    for (name, value) in &metrics.own {
+        let _ = writeln!(out, "  {name}: {value}");
+    }
 }

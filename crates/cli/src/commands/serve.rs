@@ -1,44 +1,45 @@
-//! `netsplit serve`: the page, out of this very program.
+//! `netsplit serve`: serves the copy of the web app that is embedded in the binary.
 
-use std::net::{IpAddr, Ipv4Addr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+
+use clap::Args;
 
 use crate::{Failure, output};
 
-/// What `serve` understands.
-#[derive(clap::Args)]
-pub(crate) struct Arguments {
-    /// Open the page in the browser.
+#[derive(Args)]
+pub(crate) struct ServeArgs {
+    /// Open the web app in a browser.
     #[arg(long)]
     open: bool,
-    /// The port; without it the first free one from 8080 on.
+    /// The port to listen on. The default is the first free port starting at 8080.
     #[arg(long)]
     port: Option<u16>,
-    /// The address to listen at. Others on the network see the page only if this says so (0.0.0.0).
+    /// The address to listen on. Use 0.0.0.0 to let other machines on the network connect.
     #[arg(long, default_value_t = IpAddr::V4(Ipv4Addr::LOCALHOST))]
     host: IpAddr,
 }
 
-/// The page's files, where the program was built with them.
+/// The path and contents of each file of the web app. `build.rs` generates this table if the `page` feature is on.
 #[cfg(feature = "page")]
-const PAGE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+const WEB_APP_FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 #[cfg(not(feature = "page"))]
-const PAGE: &[(&str, &[u8])] = &[];
+const WEB_APP_FILES: &[(&str, &[u8])] = &[];
 
 /// Serves until interrupted.
-pub(crate) fn run(arguments: &Arguments) -> Result<(), Failure> {
-    if PAGE.is_empty() {
-        let how = "this netsplit was built without its page. In the source tree `cargo xtask serve` makes and serves it; \
+pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
+    if WEB_APP_FILES.is_empty() {
+        let message = "this netsplit was built without its page. In the source tree `cargo xtask serve` makes and serves it; \
                    `cargo xtask build`, then `cargo build --release -p netsplit-cli --features page`, puts it in here.";
-        return Err(Failure::Input(how.to_owned()));
+        return Err(Failure::bad_input(message));
     }
-    let listener = netsplit_serve::listen(arguments.host, arguments.port).map_err(Failure::Input)?;
-    let port = listener.local_addr().map_err(|error| Failure::Input(error.to_string()))?.port();
-    let seen = if arguments.host.is_unspecified() { IpAddr::V4(Ipv4Addr::LOCALHOST) } else { arguments.host };
-    let address = format!("http://{}/", std::net::SocketAddr::new(seen, port));
-    output::line(&format!("netsplit is at {address} (stop with Ctrl-C)"))?;
-    if arguments.open && open::that_detached(&address).is_err() {
+    let listener = netsplit_serve::listen(args.host, args.port).map_err(Failure::BadInput)?;
+    let port = listener.local_addr().map_err(|error| Failure::BadInput(error.to_string()))?.port();
+    let browser_host = if args.host.is_unspecified() { IpAddr::V4(Ipv4Addr::LOCALHOST) } else { args.host };
+    let url = format!("http://{}/", SocketAddr::new(browser_host, port));
+    output::print_line(&format!("netsplit is at {url} (stop with Ctrl-C)"))?;
+    if args.open && open::that_detached(&url).is_err() {
         eprintln!("no browser could be opened: open that address yourself");
     }
-    netsplit_serve::serve(&listener, netsplit_serve::Packed(PAGE));
+    netsplit_serve::serve(&listener, netsplit_serve::Packed(WEB_APP_FILES));
     Ok(())
 }

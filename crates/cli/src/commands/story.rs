@@ -1,100 +1,108 @@
-//! `netsplit story`: when the moments of a scenario fall in its run, how the page plays it, what clients lived through.
+//! `netsplit story`: previews how the web app will tell a scenario's story.
+//!
+//! A story is a list of *moments*: captions that appear at a given time or when a condition becomes true. This
+//! command shows when each moment occurs, the playback speed for each part of the run, and the impact on clients.
 
 use std::fmt::Write as _;
 
-use clap::Args;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::story::{Ahead, Falls, Plan, span};
 use netsplit_lab::text;
-use serde_json::json;
+use serde_json::{Value, json};
 
-use crate::{Failure, input, output};
+use super::EVENTS_PER_BATCH;
+use crate::args::InspectArgs;
+use crate::{Failure, output};
 
-/// Events between two steps.
-const BATCH: u64 = 1 << 20;
-
-#[derive(Args)]
-pub(crate) struct Arguments {
-    /// A file, a link, `gallery:ID`, or `-` for standard input.
-    scenario: String,
-    /// Print one JSON object.
-    #[arg(long)]
-    json: bool,
-}
-
-pub(crate) fn run(arguments: &Arguments) -> Result<(), Failure> {
-    let scenario = input::read(&arguments.scenario)?;
-    let problems = |problems| Failure::Input(format!("{}:\n{problems}", arguments.scenario));
-    let mut ahead = Ahead::new(&scenario).map_err(problems)?;
-    while !ahead.work(BATCH) {}
-    if arguments.json {
-        output::json(&told(&scenario, &ahead))?;
+pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
+    let scenario = args.scenario.load()?.scenario;
+    let mut lookahead = Ahead::new(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    while !lookahead.work(EVENTS_PER_BATCH) {}
+    if args.json {
+        output::print_json(&to_json(&scenario, &lookahead))?;
     } else {
-        output::line(words(&scenario, &ahead).trim_end())?;
+        output::print_line(to_text(&scenario, &lookahead).trim_end())?;
     }
-    let missing = |(at, falls): (usize, &Falls)| falls.at().is_none().then(|| (at + 1).to_string());
-    let missing: Vec<String> = ahead.moments().iter().enumerate().filter_map(missing).collect();
-    match missing.is_empty() {
-        true => Ok(()),
-        false => Err(Failure::Broken(format!("these moments do not come: {}", missing.join(", ")))),
+
+    let missing_moments: Vec<String> = (1..)
+        .zip(lookahead.moments())
+        .filter(|(_, timing)| timing.at().is_none())
+        .map(|(number, _)| number.to_string())
+        .collect();
+    if missing_moments.is_empty() {
+        return Ok(());
     }
+    Err(Failure::CheckFailed(Some(format!("these moments do not come: {}", missing_moments.join(", ")))))
 }
 
-/// How long it takes to watch the story on the page, from where it opens to its last moment (s).
-fn watched(ahead: &Ahead, plan: &Plan) -> Option<f64> {
-    let last = ahead.moments().iter().rev().find_map(|falls| falls.at())?;
-    Some(plan.watched(ahead.begins()?, last))
+/// The wall-clock seconds that the web app takes to play the story from its opening to its last moment.
+fn viewing_seconds(lookahead: &Ahead, plan: &Plan) -> Option<f64> {
+    let last_moment = lookahead.moments().iter().rev().find_map(|timing| timing.at())?;
+    Some(plan.watched(lookahead.begins()?, last_moment))
 }
 
-fn told(scenario: &Scenario, ahead: &Ahead) -> serde_json::Value {
-    let moments = scenario.moments.iter().zip(ahead.moments());
-    let moments = moments
-        .map(|(moment, falls)| json!({ "at_ns": falls.at(), "label": moment.label, "text": moment.text }));
-    let plan = ahead.plan();
+fn to_json(scenario: &Scenario, lookahead: &Ahead) -> Value {
+    let moments: Value = scenario
+        .moments
+        .iter()
+        .zip(lookahead.moments())
+        .map(|(moment, timing)| json!({ "at_ns": timing.at(), "label": moment.label, "text": moment.text }))
+        .collect();
+    let plan = lookahead.plan();
     json!({
         "title": scenario.title,
-        "moments": moments.collect::<Vec<_>>(),
-        "opens_ns": ahead.begins(),
-        "watched_s": watched(ahead, &plan),
+        "moments": moments,
+        "opens_ns": lookahead.begins(),
+        "watched_s": viewing_seconds(lookahead, &plan),
         "pace": plan.stretches(),
-        "ending": ahead.ending(),
+        "ending": lookahead.ending(),
     })
 }
 
-/// A speed: "20×" real time, or a part of it.
-fn speed(speed: f64) -> String {
-    if speed < 0.95 { format!("1/{:.0}", 1.0 / speed) } else { format!("{speed:.0}×") }
-}
-
-fn words(scenario: &Scenario, ahead: &Ahead) -> String {
+fn to_text(scenario: &Scenario, lookahead: &Ahead) -> String {
     let mut out = format!("{}\n", scenario.title);
     if scenario.moments.is_empty() {
         out += "  It has no moments.\n";
     }
-    for (at, (moment, falls)) in scenario.moments.iter().zip(ahead.moments()).enumerate() {
-        let when = match falls {
-            Falls::At(at) => text::instant(*at),
+    for (number, (moment, timing)) in (1..).zip(scenario.moments.iter().zip(lookahead.moments())) {
+        let time = match timing {
+            Falls::At(time) => text::instant(*time),
             Falls::Ahead | Falls::Never => "never".to_owned(),
             Falls::Meaningless => "never: the run has nothing of this name".to_owned(),
         };
-        let _ = writeln!(out, "  {:>2}  {when:>10}  {}", at + 1, moment.label);
+        let _ = writeln!(out, "  {number:>2}  {time:>10}  {}", moment.label);
         let _ = writeln!(out, "                  {}", moment.text);
     }
-    let plan = ahead.plan();
-    if let (Some(from), Some(seconds)) = (ahead.begins(), watched(ahead, &plan)) {
-        let _ =
-            writeln!(out, "It opens at {}; its last moment comes after {seconds:.0} s.", text::instant(from));
+
+    let plan = lookahead.plan();
+    if let (Some(opening), Some(seconds)) = (lookahead.begins(), viewing_seconds(lookahead, &plan)) {
+        let _ = writeln!(
+            out,
+            "It opens at {}; its last moment comes after {seconds:.0} s.",
+            text::instant(opening)
+        );
     }
-    for stretch in plan.stretches() {
-        let (from, seconds) = (text::instant(stretch.from), plan.watched(stretch.from, stretch.to));
-        let _ = writeln!(out, "  {from:>14}  {:>6}  {seconds:>5.1} s  {}", speed(stretch.speed), stretch.why);
+    for segment in plan.stretches() {
+        let start = text::instant(segment.from);
+        let speed = format_speed(segment.speed);
+        let seconds = plan.watched(segment.from, segment.to);
+        let _ = writeln!(out, "  {start:>14}  {speed:>6}  {seconds:>5.1} s  {}", segment.why);
     }
-    if let Some(end) = ahead.ending() {
-        let (answered, asked, longest) =
-            (text::count(end.answered), text::count(end.asked), span(end.longest));
-        let _ = writeln!(out, "{}", end.sentence);
-        let _ =
-            writeln!(out, "{answered} of {asked} requests were answered; the longest wait was {longest}.");
+
+    if let Some(impact) = lookahead.ending() {
+        let _ = writeln!(out, "{}", impact.sentence);
+        let _ = writeln!(
+            out,
+            "{} of {} requests were answered; the longest wait was {}.",
+            text::count(impact.answered),
+            text::count(impact.asked),
+            span(impact.longest)
+        );
     }
     out
+}
+
+/// Formats a playback speed relative to real time, such as `20×` or `1/50`.
+fn format_speed(speed: f64) -> String {
+    if speed < 0.95 { format!("1/{:.0}", 1.0 / speed) } else { format!("{speed:.0}×") }
 }

@@ -1,40 +1,39 @@
-//! `netsplit validate`.
+//! `netsplit validate`: reports a scenario's errors, or its warnings if it has no errors.
 
-use clap::Args;
 use netsplit_lab::Experiment;
 use serde_json::json;
 
-use crate::{Failure, input, output};
+use crate::args::{InspectArgs, ScenarioArg};
+use crate::input::LoadedScenario;
+use crate::{Failure, output};
 
-#[derive(Args)]
-pub(crate) struct Arguments {
-    /// A file, a link, `gallery:ID`, or `-` for standard input.
-    scenario: String,
-    /// Print one JSON object.
-    #[arg(long)]
-    json: bool,
-}
-
-pub(crate) fn run(arguments: &Arguments) -> Result<(), Failure> {
-    let name = &arguments.scenario;
-    let opened = input::read_with_warnings(name).and_then(|(scenario, warnings)| {
-        let problems = |problems| Failure::Input(format!("{name}:\n{problems}"));
-        Ok((Experiment::open_lean(&scenario).map_err(problems)?, warnings))
-    });
-    if let (Err(Failure::Input(error)), true) = (&opened, arguments.json) {
-        output::json(&json!({ "valid": false, "error": error, "warnings": [] }))?;
+pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
+    let result = open_with_warnings(&args.scenario);
+    if args.json
+        && let Err(Failure::BadInput(error)) = &result
+    {
+        output::print_json(&json!({ "valid": false, "error": error, "warnings": [] }))?;
     }
-    let (experiment, mut warnings) = opened?;
-    warnings.extend(experiment.all_warnings());
+    let (experiment, warnings) = result?;
     let system = &experiment.document().system;
-    if arguments.json {
-        let (pattern, algorithm) = (&system.pattern, &system.algorithm);
-        return output::json(
-            &json!({ "valid": true, "pattern": pattern, "algorithm": algorithm, "warnings": warnings }),
-        );
+    if args.json {
+        return output::print_json(&json!({
+            "valid": true,
+            "pattern": system.pattern,
+            "algorithm": system.algorithm,
+            "warnings": warnings,
+        }));
     }
     for warning in &warnings {
-        output::line(&format!("warning: {warning}"))?;
+        output::print_line(&format!("warning: {warning}"))?;
     }
-    output::line(&format!("fine: {} / {}", system.pattern, system.algorithm))
+    output::print_line(&format!("fine: {} / {}", system.pattern, system.algorithm))
+}
+
+/// Sets up the scenario's simulation, which finds errors that parsing alone does not.
+fn open_with_warnings(source: &ScenarioArg) -> Result<(Experiment, Vec<String>), Failure> {
+    let LoadedScenario { scenario, mut warnings } = source.load()?;
+    let experiment = Experiment::open_lean(&scenario).map_err(|problems| source.invalid(&problems))?;
+    warnings.extend(experiment.all_warnings());
+    Ok((experiment, warnings))
 }

@@ -1,53 +1,58 @@
-//! `netsplit lesson`: does every step of a lesson as its solutions say, for whoever writes one; and makes a package of it for
-//! learning platforms.
+//! `netsplit lesson`: tests a lesson by playing the solution of each step, and optionally packages it for learning
+//! platforms. It is a tool for lesson authors.
 
 mod scorm;
+mod zip;
 
 use std::fmt::Write as _;
-use std::fs;
 use std::path::PathBuf;
 
 use clap::Args;
-use netsplit_lab::lesson::{self, check};
-use netsplit_lab::text::instant;
+use netsplit_lab::{lesson, text};
 
 use crate::{Failure, input, output};
 
 #[derive(Args)]
-pub(crate) struct Arguments {
+pub(crate) struct LessonArgs {
     /// A file, a link, `gallery:ID`, or `-` for standard input.
     lesson: String,
-    /// Write a package for learning platforms (SCORM 1.2) into this file.
+    /// Write a SCORM 1.2 package for learning platforms to this file.
     #[arg(long, value_name = "FILE", requires = "page")]
     scorm: Option<PathBuf>,
-    /// The address of the netsplit that plays it.
+    /// The URL of the netsplit web app that the package embeds.
     #[arg(long, value_name = "ADDRESS")]
     page: Option<String>,
 }
 
-pub(crate) fn run(arguments: &Arguments) -> Result<(), Failure> {
-    let file = input::read(&arguments.lesson)?;
-    let none = || Failure::Input(format!("{}: this scenario has no lesson with steps", arguments.lesson));
-    let lesson = lesson::of(&file).ok_or_else(none)?;
-    let mut out = format!("{}\n", file.title);
-    let mut troubles = 0;
-    for (at, (step, said)) in check(&file, &lesson).iter().zip(&lesson.steps).enumerate() {
-        let goal = said.goal.as_ref().map_or("no goal", |goal| goal.text.as_str());
-        let reached = step.reached.map_or_else(String::new, |at| format!(", reached at {}", instant(at)));
-        let _ = writeln!(out, "  {:>2}  {:>10}  {goal}{reached}", at + 1, instant(step.opens));
-        for trouble in &step.troubles {
-            let _ = writeln!(out, "                  ! {trouble}");
+pub(crate) fn run(args: &LessonArgs) -> Result<(), Failure> {
+    let scenario = input::load_scenario(&args.lesson)?.scenario;
+    let lesson = lesson::of(&scenario)
+        .ok_or_else(|| Failure::with_context(&args.lesson, "this scenario has no lesson with steps"))?;
+    let step_results = lesson::check(&scenario, &lesson);
+
+    let mut out = format!("{}\n", scenario.title);
+    for (number, (step, result)) in (1..).zip(lesson.steps.iter().zip(&step_results)) {
+        let goal = step.goal.as_ref().map_or("no goal", |goal| goal.text.as_str());
+        let reached =
+            result.reached.map_or_else(String::new, |time| format!(", reached at {}", text::instant(time)));
+        let _ = writeln!(out, "  {number:>2}  {:>10}  {goal}{reached}", text::instant(result.opens));
+        for problem in &result.troubles {
+            let _ = writeln!(out, "                  ! {problem}");
         }
-        troubles += step.troubles.len();
     }
-    output::line(out.trim_end())?;
-    if let (Some(path), Some(site), 0) = (&arguments.scorm, &arguments.page, troubles) {
-        let package = scorm::package(&file, &lesson, site);
-        fs::write(path, package).map_err(|error| Failure::Input(format!("{}: {error}", path.display())))?;
+    output::print_line(out.trim_end())?;
+
+    let problem_count: usize = step_results.iter().map(|result| result.troubles.len()).sum();
+    if problem_count > 0 {
+        let problems = if problem_count == 1 {
+            "one thing is".to_owned()
+        } else {
+            format!("{problem_count} things are")
+        };
+        return Err(Failure::CheckFailed(Some(format!("{problems} wrong with this lesson"))));
     }
-    match troubles {
-        0 => Ok(()),
-        1 => Err(Failure::Broken("one thing is wrong with this lesson".to_owned())),
-        many => Err(Failure::Broken(format!("{many} things are wrong with this lesson"))),
+    if let (Some(path), Some(site_url)) = (&args.scorm, &args.page) {
+        output::write_file(path, scorm::package(&scenario, &lesson, site_url))?;
     }
+    Ok(())
 }

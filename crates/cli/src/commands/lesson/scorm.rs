@@ -1,13 +1,17 @@
-//! A lesson as a package for learning platforms (SCORM 1.2): a manifest, and a page that holds netsplit in a frame and reports
-//! completion and score. The manifest is that of one content object, as ADL's "SCORM 1.2 Content Aggregation Model" has it.
+//! Packages a lesson for learning platforms such as Moodle, in the SCORM 1.2 format.
+//!
+//! A package is a zip archive with a manifest and one page. The page embeds netsplit in an iframe and reports
+//! completion and score to the platform. The manifest declares a single sharable content object (SCO), as defined
+//! in ADL's "SCORM 1.2 Content Aggregation Model".
 
-use flate2::Crc;
 use netsplit_lab::lesson::Lesson;
 use netsplit_lab::link;
 use netsplit_lab::scenario::Scenario;
 
-const PAGE: &str = include_str!("scorm.html");
-const MANIFEST: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
+use super::zip;
+
+const PAGE_TEMPLATE: &str = include_str!("scorm.html");
+const MANIFEST_TEMPLATE: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="netsplit-lesson" version="1.0" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
   <metadata>
     <schema>ADL SCORM</schema>
@@ -29,66 +33,20 @@ const MANIFEST: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 </manifest>
 "#;
 
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
-}
-
-/// The package of a lesson; `site` is the address of the netsplit that plays it.
-pub(super) fn package(file: &Scenario, lesson: &Lesson, site: &str) -> Vec<u8> {
-    let title = escape(&file.title);
-    let address = format!("{}?embed=1{}", site.split(['?', '#']).next().unwrap_or(site), link(file.clone()));
-    let questions = lesson.steps.iter().filter(|step| step.question.is_some()).count();
-    let page = PAGE
+/// Builds the package. `site_url` is the URL of the netsplit web app that will play the lesson.
+pub(super) fn package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Vec<u8> {
+    let title = escape_xml(&scenario.title);
+    let base_url = site_url.split(['?', '#']).next().unwrap_or(site_url);
+    let lesson_url = format!("{base_url}?embed=1{}", link(scenario.clone()));
+    let question_count = lesson.steps.iter().filter(|step| step.question.is_some()).count();
+    let page = PAGE_TEMPLATE
         .replace("__TITLE__", &title)
-        .replace("__ADDRESS__", &escape(&address))
-        .replace("__QUESTIONS__", &questions.to_string());
-    let manifest = MANIFEST.replace("__TITLE__", &title);
-    zip(&[("imsmanifest.xml", manifest.as_bytes()), ("index.html", page.as_bytes())])
+        .replace("__ADDRESS__", &escape_xml(&lesson_url))
+        .replace("__QUESTIONS__", &question_count.to_string());
+    let manifest = MANIFEST_TEMPLATE.replace("__TITLE__", &title);
+    zip::archive(&[("imsmanifest.xml", manifest.as_bytes()), ("index.html", page.as_bytes())])
 }
 
-/// An archive of small files, stored as they are. (PKWARE's APPNOTE, 4.3: local headers, central directory, its end.)
-fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
-    // 1 January 1980: the same lesson makes the same file.
-    const DATE: u32 = 0x0021_0000;
-    let (mut out, mut directory) = (Vec::new(), Vec::new());
-    let short = |into: &mut Vec<u8>, value: u16| into.extend(value.to_le_bytes());
-    let long = |into: &mut Vec<u8>, value: u32| into.extend(value.to_le_bytes());
-    for (name, content) in files {
-        let mut crc = Crc::new();
-        crc.update(content);
-        let at = out.len() as u32;
-        // From the version on: what both headers have.
-        let mut facts = Vec::new();
-        for value in [10, 0, 0] {
-            short(&mut facts, value);
-        }
-        for value in [DATE, crc.sum(), content.len() as u32, content.len() as u32] {
-            long(&mut facts, value);
-        }
-        short(&mut facts, name.len() as u16);
-        short(&mut facts, 0);
-        out.extend(b"PK\x03\x04");
-        out.extend(&facts);
-        out.extend(name.as_bytes());
-        out.extend(*content);
-        directory.extend(b"PK\x01\x02");
-        short(&mut directory, 10);
-        directory.extend(&facts);
-        for value in [0, 0, 0] {
-            short(&mut directory, value);
-        }
-        long(&mut directory, 0);
-        long(&mut directory, at);
-        directory.extend(name.as_bytes());
-    }
-    let at = out.len() as u32;
-    out.extend(&directory);
-    out.extend(b"PK\x05\x06");
-    for value in [0, 0, files.len() as u16, files.len() as u16] {
-        short(&mut out, value);
-    }
-    long(&mut out, directory.len() as u32);
-    long(&mut out, at);
-    short(&mut out, 0);
-    out
+fn escape_xml(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

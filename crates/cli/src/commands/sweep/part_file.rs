@@ -1,5 +1,7 @@
-//! A part of a sweep as a file: JSON lines. The first says of what the part is, each other one is a seed's result, in
-//! order. `docs/sweeps.md` describes it.
+//! Reads and writes *part files*, which hold the results of a range of a sweep's seeds.
+//!
+//! A part file is in JSON Lines format. The first line is a [`Header`], and each further line is the result of one
+//! seed, in ascending order. `docs/sweeps.md` describes the fields.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File, OpenOptions};
@@ -7,39 +9,39 @@ use std::io::{self, BufRead, BufWriter, Write};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
+use netsplit_history::encoding;
 use netsplit_lab::scenario::{Scenario, to_value};
 use netsplit_lab::sweep::SeedResult;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
-use crate::{Failure, encoding};
+use crate::Failure;
 
-/// The version of the form.
-const FORM: u32 = 1;
+const FORMAT_VERSION: u32 = 1;
+const PROGRAM_VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// The first line.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Head {
-    /// The version of the form; it tells the file from others.
+/// The first line of a part file.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Header {
+    /// The format version. The field's name also identifies the file as a part file.
     netsplit_sweep: u32,
-    /// The version of the program.
+    /// The version of the program that wrote the file.
     netsplit: String,
-    /// First seed.
-    pub(crate) from: u64,
-    /// The seed after the last.
-    pub(crate) to: u64,
-    /// What ran, with the semantics numbers and without a seed.
-    pub(crate) scenario: Value,
+    /// The first seed.
+    from: u64,
+    /// One past the last seed.
+    to: u64,
+    /// The scenario, with its semantics numbers but without a seed.
+    pub scenario: Value,
 }
 
-impl Head {
-    /// Of these seeds of a scenario that is bare but for its semantics numbers.
-    pub(crate) fn new(scenario: &Scenario, seeds: Range<u64>) -> Self {
-        let netsplit = env!("CARGO_PKG_VERSION").to_owned();
+impl Header {
+    /// Creates a header. The caller must strip `scenario` of everything that can differ between parts of one sweep.
+    pub(super) fn new(scenario: &Scenario, seeds: Range<u64>) -> Self {
         Self {
-            netsplit_sweep: FORM,
-            netsplit,
+            netsplit_sweep: FORMAT_VERSION,
+            netsplit: PROGRAM_VERSION.to_owned(),
             from: seeds.start,
             to: seeds.end,
             scenario: to_value(scenario),
@@ -47,130 +49,132 @@ impl Head {
     }
 }
 
-/// A seed's line as it is read. Numbers are taken from their text: `serde_json` may miss the last bit of one.
-#[derive(Deserialize)]
-struct Line<'a> {
-    seed: u64,
-    trace_hash: String,
-    events: u64,
-    #[serde(borrow)]
-    values: BTreeMap<String, &'a RawValue>,
-    verdicts: BTreeMap<String, String>,
-    against: Vec<String>,
-}
-
-impl Line<'_> {
-    fn result(self) -> Option<SeedResult> {
-        let value = |(name, text): (String, &RawValue)| {
-            Some((name, text.get().parse().ok().filter(|value: &f64| value.is_finite())?))
-        };
-        Some(SeedResult {
-            seed: self.seed,
-            trace_hash: self.trace_hash,
-            events: self.events,
-            values: self.values.into_iter().map(value).collect::<Option<_>>()?,
-            verdicts: self.verdicts,
-            against: self.against,
-        })
-    }
-}
-
-/// A file that is there whole or not at all: it has another name until it is finished.
-pub(crate) struct Unfinished {
-    path: PathBuf,
+/// Writes a part file atomically: it writes to a temporary file, and renames that file when it is complete.
+pub(super) struct PartWriter {
     file: File,
-    name: PathBuf,
+    temp_path: PathBuf,
+    final_path: PathBuf,
     finished: bool,
 }
 
-impl Unfinished {
-    /// Begins it, so that what cannot be written is known before there is anything to write.
-    pub(crate) fn begin(name: &Path) -> Result<Self, Failure> {
-        let trouble = |error: io::Error| Failure::Input(format!("{}: {error}", name.display()));
-        let file = name.file_name().filter(|_| !name.is_dir());
-        let file = file.ok_or_else(|| Failure::Input(format!("{}: this is a folder", name.display())))?;
-        // Other machines may be writing the same part into the same folder.
-        for number in 0_u32.. {
-            let path = name.with_file_name(format!(".{}.{number}.unfinished", file.to_string_lossy()));
-            match OpenOptions::new().write(true).create_new(true).open(&path) {
-                Ok(file) => return Ok(Self { path, file, name: name.to_owned(), finished: false }),
-                Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {}
-                Err(error) => return Err(trouble(error)),
+impl PartWriter {
+    /// Creates the temporary file next to `path`.
+    pub(super) fn create(path: &Path) -> Result<Self, Failure> {
+        let Some(file_name) = path.file_name().filter(|_| !path.is_dir()) else {
+            return Err(Failure::with_context(path.display(), "this is a folder"));
+        };
+        // Other machines may be writing the same part to a shared directory, so look for an unused name.
+        let mut attempt = 0_u64;
+        loop {
+            let temp_path =
+                path.with_file_name(format!(".{}.{attempt}.unfinished", file_name.to_string_lossy()));
+            match OpenOptions::new().write(true).create_new(true).open(&temp_path) {
+                Ok(file) => {
+                    return Ok(Self { file, temp_path, final_path: path.to_owned(), finished: false });
+                }
+                Err(error) if error.kind() == io::ErrorKind::AlreadyExists => attempt += 1,
+                Err(error) => return Err(Failure::with_context(path.display(), error)),
             }
         }
-        Err(trouble(io::ErrorKind::AlreadyExists.into()))
     }
 
-    /// Writes the part, and gives the file its name.
-    pub(crate) fn finish(mut self, head: &Head, results: &[SeedResult]) -> Result<(), Failure> {
-        let write = || -> io::Result<()> {
-            let mut out = BufWriter::new(&self.file);
-            serde_json::to_writer(&mut out, head)?;
-            for result in results {
-                out.write_all(b"\n")?;
-                serde_json::to_writer(&mut out, result)?;
-            }
-            out.write_all(b"\n")?;
-            out.flush()?;
-            self.file.sync_all()?;
-            fs::rename(&self.path, &self.name)
-        };
-        write().map_err(|error| Failure::Input(format!("{}: {error}", self.name.display())))?;
+    /// Writes the contents and moves the file into place.
+    pub(super) fn finish(mut self, header: &Header, results: &[SeedResult]) -> Result<(), Failure> {
+        self.write_contents(header, results)
+            .and_then(|()| fs::rename(&self.temp_path, &self.final_path))
+            .map_err(|error| Failure::with_context(self.final_path.display(), error))?;
         self.finished = true;
         Ok(())
     }
+
+    fn write_contents(&self, header: &Header, results: &[SeedResult]) -> io::Result<()> {
+        let mut writer = BufWriter::new(&self.file);
+        serde_json::to_writer(&mut writer, header)?;
+        writeln!(writer)?;
+        for result in results {
+            serde_json::to_writer(&mut writer, result)?;
+            writeln!(writer)?;
+        }
+        writer.flush()?;
+        self.file.sync_all()
+    }
 }
 
-impl Drop for Unfinished {
+impl Drop for PartWriter {
     fn drop(&mut self) {
         if !self.finished {
-            let _ = fs::remove_file(&self.path);
+            let _ = fs::remove_file(&self.temp_path);
         }
     }
 }
 
-/// Reads a part; why it is none, otherwise.
-pub(crate) fn read(path: &Path) -> Result<(Head, Vec<SeedResult>), String> {
-    let (_, input) = File::open(path).map_err(|error| error.to_string()).and_then(encoding::text)?;
-    let mut lines = input.lines();
-    let mut next = || lines.next().transpose().map_err(|error| encoding::trouble(&error));
-    let first: Value = serde_json::from_str(&next()?.unwrap_or_default()).unwrap_or_default();
-    let form = first
-        .get("netsplit_sweep")
-        .ok_or("this is no part of a sweep (`netsplit sweep --out` writes one)")?;
-    if *form != FORM {
-        return Err(format!("a part of form {form}; this netsplit reads form {FORM}"));
-    }
-    let head: Head = serde_json::from_value(first).map_err(|error| format!("line 1: {error}"))?;
-    let version = env!("CARGO_PKG_VERSION");
-    if head.netsplit != version {
-        return Err(format!(
-            "made by netsplit {}, and this is {version}: all has to be of one",
-            head.netsplit
-        ));
-    }
-    if head.from >= head.to {
-        return Err(format!("line 1: no seed lies in {}..{}", head.from, head.to));
-    }
+/// Reads a part file, and checks that it is complete and was written by this version of netsplit.
+pub(crate) fn read(path: &Path) -> Result<(Header, Vec<SeedResult>), String> {
+    let file = File::open(path).map_err(|error| error.to_string())?;
+    let mut lines = encoding::decode(file).map_err(|error| error.to_string())?.into_reader().lines();
+    let mut next_line = || lines.next().transpose().map_err(|error| encoding::describe_read_error(&error));
+
+    let header = parse_header(&next_line()?.unwrap_or_default())?;
+    let Header { from, to, .. } = header;
     let mut results = Vec::new();
-    for (number, seed) in (2..).zip(head.from..head.to) {
-        let Some(line) = next()? else {
-            return Err(format!("cut short: it ends before seed {seed} of {}..{}", head.from, head.to));
-        };
-        let read = serde_json::from_str(&line).map_err(|error| error.to_string());
-        let result = read.and_then(|line: Line<'_>| line.result().ok_or("a number is too large".to_owned()));
-        let result = result.map_err(|why| format!("line {number}: {why}"))?;
+    for (line_number, seed) in (2..).zip(from..to) {
+        let line =
+            next_line()?.ok_or_else(|| format!("cut short: it ends before seed {seed} of {from}..{to}"))?;
+        let result = parse_result(&line).map_err(|message| format!("line {line_number}: {message}"))?;
         if result.seed != seed {
-            return Err(format!("line {number}: seed {} where {seed} belongs", result.seed));
+            return Err(format!("line {line_number}: seed {} where {seed} belongs", result.seed));
         }
         results.push(result);
     }
-    match next()? {
-        Some(line) if !line.trim().is_empty() => {
-            Err(format!("more lines than the seeds {}..{}", head.from, head.to))
-        }
-        _ => Ok((head, results)),
+    if next_line()?.is_some_and(|line| !line.trim().is_empty()) {
+        return Err(format!("more lines than the seeds {from}..{to}"));
     }
+    Ok((header, results))
+}
+
+fn parse_header(line: &str) -> Result<Header, String> {
+    // The format version is checked first, because another version may have different fields.
+    let json: Value = serde_json::from_str(line).unwrap_or_default();
+    let format_version =
+        json.get("netsplit_sweep").ok_or("this is no part of a sweep (`netsplit sweep --out` writes one)")?;
+    if *format_version != FORMAT_VERSION {
+        return Err(format!("a part of form {format_version}; this netsplit reads form {FORMAT_VERSION}"));
+    }
+    let header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
+    if header.netsplit != PROGRAM_VERSION {
+        return Err(format!(
+            "made by netsplit {}, and this is {PROGRAM_VERSION}: all has to be of one",
+            header.netsplit
+        ));
+    }
+    if header.from >= header.to {
+        return Err(format!("line 1: no seed lies in {}..{}", header.from, header.to));
+    }
+    Ok(header)
+}
+
+fn parse_result(line: &str) -> Result<SeedResult, String> {
+    /// A [`SeedResult`] whose metrics are still text. `serde_json` can get the last bit of a float wrong, so they
+    /// are parsed with the standard library instead.
+    #[derive(Deserialize)]
+    struct Line<'a> {
+        seed: u64,
+        trace_hash: String,
+        events: u64,
+        #[serde(borrow)]
+        values: BTreeMap<String, &'a RawValue>,
+        verdicts: BTreeMap<String, String>,
+        against: Vec<String>,
+    }
+
+    let Line { seed, trace_hash, events, values: raw_values, verdicts, against } =
+        serde_json::from_str(line).map_err(|error| error.to_string())?;
+    let mut values = BTreeMap::new();
+    for (metric, raw_value) in raw_values {
+        let value = raw_value.get().parse().ok().filter(|value: &f64| value.is_finite());
+        values.insert(metric, value.ok_or("a number is too large")?);
+    }
+    Ok(SeedResult { seed, trace_hash, events, values, verdicts, against })
 }
 
 #[cfg(test)]
@@ -178,20 +182,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_come_back_to_the_last_bit() {
-        // serde_json's quick way misses some of these.
+    fn metrics_round_trip_bit_for_bit() {
+        // A linear congruential generator produces the bits. `serde_json` misparses some of these floats.
         let mut bits = 0x9e37_79b9_7f4a_7c15_u64;
         for _ in 0..20_000 {
             bits = bits.wrapping_mul(0x5851_f42d_4c95_7f2d).wrapping_add(0x1405_7b7e_f767_814f);
-            let value = f64::from_bits(bits);
-            let values = [("x".to_owned(), if value.is_finite() { value } else { -0.0 })].into();
-            let (trace_hash, verdicts) = ("0".repeat(32), BTreeMap::new());
-            let result =
-                SeedResult { seed: 1, trace_hash, events: u64::MAX, values, verdicts, against: vec![] };
-            let text = serde_json::to_string(&result).expect("it can be written");
-            let back = serde_json::from_str(&text).ok().and_then(Line::result).expect("it can be read");
-            assert_eq!(back.values["x"].to_bits(), result.values["x"].to_bits(), "{text}");
-            assert_eq!(back, result);
+            let value = Some(f64::from_bits(bits)).filter(|value| value.is_finite()).unwrap_or(-0.0);
+            let original = SeedResult {
+                seed: 1,
+                trace_hash: "0".repeat(32),
+                events: u64::MAX,
+                values: [("x".to_owned(), value)].into(),
+                verdicts: BTreeMap::new(),
+                against: Vec::new(),
+            };
+            let line = serde_json::to_string(&original).expect("a result can be serialized");
+            let parsed = parse_result(&line).expect("the line is valid");
+            assert_eq!(parsed.values["x"].to_bits(), value.to_bits(), "{line}");
+            assert_eq!(parsed, original);
         }
     }
 }

@@ -1,0 +1,20 @@
+//! The subcommands, one module each.
+
+pub(crate) mod cards;
+pub(crate) mod check_history;
+pub(crate) mod compare;
+pub(crate) mod export;
+pub(crate) mod hash;
+pub(crate) mod lesson;
+pub(crate) mod link;
+pub(crate) mod merge;
+pub(crate) mod patterns;
+pub(crate) mod run;
+pub(crate) mod serve;
+pub(crate) mod story;
+pub(crate) mod sweep;
+pub(crate) mod validate;
+
+/// The event budget for one call that advances a simulation. The budget lets the web app stay responsive. Commands
+/// simply repeat the call until the run is done, so the value does not affect results.
+const EVENTS_PER_BATCH: u64 = 1 << 20;
