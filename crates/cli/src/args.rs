@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use clap::Args;
-use netsplit_lab::declared;
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{self, Problems, Scenario};
 use serde_json::{Map, Value, json};
 
@@ -59,7 +59,7 @@ impl ParamOverrides {
         }
         // Validating a minimal scenario checks the values and translates product names to netsplit's.
         let document = json!({"system": {"algorithm": scenario.system.algorithm, "params": params}});
-        let validated = scenario::validate(document, declared::shared())
+        let validated = scenario::validate(document, catalog())
             .map_err(|problems| Failure::invalid_scenario("--set", &problems))?;
         scenario.system.params.extend(validated.system.params);
         Ok(())

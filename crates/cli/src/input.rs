@@ -5,9 +5,10 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use netsplit_history::encoding;
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::gallery;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 use netsplit_lab::scenario::{self, Decoded, Scenario, limits};
-use netsplit_lab::{declared, gallery};
 
 use crate::{Failure, duplicate_keys};
 
@@ -59,7 +60,7 @@ pub(crate) fn decode_link(link: &str) -> Result<Scenario, Failure> {
         UrlTarget::Source(url) => Err(Failure::BadInput(format!(
             "this link opens a scenario from {url}: download that file and name it here"
         ))),
-        UrlTarget::Link | UrlTarget::Nothing => match scenario::decode(link, declared::shared()) {
+        UrlTarget::Link | UrlTarget::Nothing => match scenario::decode(link, catalog()) {
             Decoded::Scenario(scenario) => Ok(*scenario),
             Decoded::Nothing => Err(Failure::bad_input("there is no scenario in this link")),
             Decoded::Broken(error) => Err(Failure::BadInput(error.to_string())),
@@ -93,7 +94,7 @@ fn read_text(path: &str) -> Result<String, Failure> {
 }
 
 fn parse_scenario(json: &str, source: &str) -> Result<Scenario, Failure> {
-    scenario::read(json, declared::shared()).map_err(|problems| Failure::invalid_scenario(source, &problems))
+    scenario::read(json, catalog()).map_err(|problems| Failure::invalid_scenario(source, &problems))
 }
 
 /// Whether a file's text is a link, as opposed to a document that happens to mention a URL in a comment.

@@ -1,8 +1,8 @@
 //! `netsplit cards`: draws a thumbnail of every gallery scenario and lesson. The web app's build runs this command.
 
-use netsplit_lab::declared::hues_are_shards;
-use netsplit_lab::export::card::{HEIGHT, WIDTH, card};
+use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::gallery::lessons;
+use netsplit_lab::present::export::card::{HEIGHT, WIDTH, card};
 use netsplit_lab::{Experiment, gallery};
 use rayon::prelude::*;
 
@@ -19,8 +19,8 @@ fn draw_symbol(id: &str) -> Result<String, Failure> {
     let scenario = input::load_from_gallery(id)?;
     let mut experiment =
         Experiment::open(&scenario).map_err(|problems| Failure::invalid_scenario(id, &problems))?;
-    experiment.keep_no_copies();
-    let frame = experiment.telling();
-    let thumbnail = card(&frame, &experiment.legend(), hues_are_shards(&scenario));
+    experiment.disable_snapshots();
+    let frame = experiment.seek_to_thumbnail();
+    let thumbnail = card(&frame, &experiment.instance().legend(), hues_are_shards(&scenario));
     Ok(format!("<symbol id=\"{id}\" viewBox=\"0 0 {WIDTH} {HEIGHT}\">{thumbnail}</symbol>\n"))
 }

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use clap::Args;
-use netsplit_lab::compare::{self, Pair};
+use netsplit_lab::batch::compare::{self, Pair};
 use netsplit_lab::scenario::Compare;
 use serde_json::json;
 
@@ -35,9 +35,9 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     while !pair.advance(scenario.duration.0, EVENTS_PER_BATCH).done {}
 
     let (title_a, title_b) = &pair.titles;
-    let metrics = pair.both().rows();
-    let verdicts = pair.both().verdicts();
-    let divergence = pair.both().diverges();
+    let metrics = pair.comparison().rows();
+    let verdicts = pair.comparison().verdicts();
+    let divergence = pair.comparison().divergence();
     if args.json {
         return output::print_json(&json!({
             "a": { "title": title_a, "report": pair.a.report() },
@@ -61,7 +61,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
         let _ = writeln!(out, "  {:<28} {a:>14} {b:>14}", verdict.promise);
     }
     match &divergence {
-        Some(divergence) => out.push_str(&compare::sentence(divergence)),
+        Some(divergence) => out.push_str(&compare::describe_divergence(divergence)),
         None => out.push_str("Both runs are the same."),
     }
     output::print_line(&out)

@@ -1,8 +1,9 @@
 //! `netsplit export`: writes a run's trace, metrics or diagrams in formats that other programs read.
 
 use clap::{Args, ValueEnum};
+use netsplit_lab::Experiment;
+use netsplit_lab::present::{export, spacetime};
 use netsplit_lab::scenario::Duration;
-use netsplit_lab::{Experiment, export, spacetime};
 
 use super::EVENTS_PER_BATCH;
 use crate::args::ScenarioArg;
@@ -47,9 +48,9 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
     let mut experiment = Experiment::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
     let title = if scenario.title.is_empty() { "netsplit" } else { &scenario.title };
     if args.format == Format::Stage && args.until.is_none() {
-        experiment.keep_no_copies();
-        let frame = experiment.telling();
-        return output::print(&export::svg::stage(&frame, &experiment.legend(), title));
+        experiment.disable_snapshots();
+        let frame = experiment.seek_to_thumbnail();
+        return output::print(&export::svg::stage(&frame, &experiment.instance().legend(), title));
     }
 
     let from = args.from.map_or(0, |from| from.0);
@@ -82,9 +83,11 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
         Format::Prometheus => write(&export::metrics::prometheus(&experiment)),
         Format::Svg => {
             let diagram = spacetime::space_time(&experiment, from, until, MAX_DIAGRAM_EVENTS);
-            write(&export::svg::space_time(&diagram, &experiment.legend(), title, &[]));
+            write(&export::svg::space_time(&diagram, &experiment.instance().legend(), title, &[]));
         }
-        Format::Stage => write(&export::svg::stage(&experiment.frame(), &experiment.legend(), title)),
+        Format::Stage => {
+            write(&export::svg::stage(&experiment.frame(), &experiment.instance().legend(), title))
+        }
     }
     result
 }

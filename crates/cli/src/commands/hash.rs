@@ -1,9 +1,9 @@
 //! `netsplit hash`: computes the hashes that real products use to assign keys to servers.
 
 use clap::{Args, ValueEnum};
-use netsplit_lab::hashing::{cassandra_murmur3_token, place};
+use netsplit_lab::hashing::{cassandra_murmur3_token, ring_position};
 use netsplit_lab::keyhash::{Bson, crc16, jump, kafka_murmur2, kafka_partition, mongodb_hashed, redis_slot};
-use netsplit_lab::placing::{Placing, Way};
+use netsplit_lab::placing::{Placement, Strategy};
 
 use crate::{Failure, output};
 
@@ -65,7 +65,7 @@ pub(crate) fn run(args: &HashArgs) -> Result<(), Failure> {
             Function::Modulo | Function::Ring | Function::Rendezvous => {
                 let owner = placement
                     .as_ref()
-                    .and_then(|placement| placement.servers(place(key), 1).first().copied());
+                    .and_then(|placement| placement.servers(ring_position(key), 1).first().copied());
                 owner.unwrap_or(0).into()
             }
         };
@@ -89,15 +89,15 @@ fn bucket_count(args: &HashArgs) -> Result<u32, Failure> {
 }
 
 /// Sets up a placement scheme with buckets named n1, n2 and so on. Returns `None` for a plain hash function.
-fn build_placement(function: Function, bucket_count: u32) -> Option<Placing> {
+fn build_placement(function: Function, bucket_count: u32) -> Option<Placement> {
     let scheme = match function {
-        Function::Modulo => Way::Modulo,
-        Function::Ring => Way::Ring,
-        Function::Rendezvous => Way::Rendezvous,
+        Function::Modulo => Strategy::Modulo,
+        Function::Ring => Strategy::Ring,
+        Function::Rendezvous => Strategy::Rendezvous,
         _ => return None,
     };
     let buckets: Vec<u32> = (0..bucket_count).collect();
-    Some(Placing::new(scheme, &buckets, VIRTUAL_NODES, |bucket| format!("n{}", bucket + 1)))
+    Some(Placement::new(scheme, &buckets, VIRTUAL_NODES, |bucket| format!("n{}", bucket + 1)))
 }
 
 /// Parses a signed or unsigned 64-bit integer. Values of 2^63 and above wrap around to negative numbers.

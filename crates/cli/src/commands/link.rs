@@ -29,7 +29,7 @@ fn encode(source: &ScenarioArg) -> Result<String, Failure> {
     let original = source.load()?.scenario;
     // A link records the trace hash of the moment at which it opens, so the run has to be simulated up to there.
     let mut branches = Branches::open(&original).map_err(|problems| source.invalid(&problems))?;
-    branches.current_mut().begin();
+    branches.current_mut().seek_to_opening();
     let mut scenario = branches.scenario();
     if original.view.cursor.is_none() {
         // Without a cursor, the web app opens the link at the same moment and starts playing.

@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use clap::Args;
-use netsplit_lab::sweep::{SeedResult, WRITE_OUTAGE};
+use netsplit_lab::batch::sweep::{SeedResult, WRITE_OUTAGE, aggregate};
 use serde_json::Value;
 
 use super::sweep::{check_expectations, part_file, print_summary};
@@ -41,7 +41,7 @@ pub(crate) fn run(args: &MergeArgs) -> Result<(), Failure> {
         );
     }
 
-    let summary = netsplit_lab::sweep::join(results);
+    let summary = aggregate(results);
     print_summary(&summary, args.json)?;
     let expected_promises: Vec<String> =
         serde_json::from_value(scenario["expect"].clone()).unwrap_or_default();

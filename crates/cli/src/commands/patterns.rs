@@ -3,8 +3,9 @@
 use std::fmt::Write as _;
 
 use clap::Args;
-use netsplit_lab::scenario::AlgorithmDecl;
-use netsplit_lab::{declared, gallery};
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::gallery;
+use netsplit_lab::scenario::LazyAlgorithm;
 
 use crate::{Failure, output};
 
@@ -16,14 +17,15 @@ pub(crate) struct PatternsArgs {
 }
 
 pub(crate) fn run(args: &PatternsArgs) -> Result<(), Failure> {
-    let catalog = declared::shared();
+    let catalog = catalog();
     if args.json {
         return output::print_json(catalog);
     }
     let mut out = String::new();
     for pattern in &catalog.patterns {
         let _ = writeln!(out, "{} ({})", pattern.label, pattern.id);
-        for algorithm in pattern.offered() {
+        // Superseded algorithms still run, but are not listed.
+        for algorithm in pattern.algorithms.iter().filter(|algorithm| algorithm.instead.is_none()) {
             write_algorithm(algorithm, &mut out);
         }
         for entry in gallery::gallery().iter().filter(|entry| entry.pattern == pattern.id) {
@@ -33,7 +35,7 @@ pub(crate) fn run(args: &PatternsArgs) -> Result<(), Failure> {
     output::print_line(out.trim_end())
 }
 
-fn write_algorithm(algorithm: &AlgorithmDecl, out: &mut String) {
+fn write_algorithm(algorithm: &LazyAlgorithm, out: &mut String) {
     let _ = writeln!(out, "  {:<24} {}", algorithm.id, algorithm.summary);
     if !algorithm.presets.is_empty() {
         let presets: Vec<&str> = algorithm.presets.iter().map(|preset| preset.id.as_str()).collect();

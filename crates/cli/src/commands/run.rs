@@ -4,10 +4,12 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use netsplit_lab::metrics::Metrics;
-use netsplit_lab::report::Verdict;
+use netsplit_lab::check::promises::DEFAULT_STEP_BUDGET;
+use netsplit_lab::i18n::numbers::{format_duration, format_time};
+use netsplit_lab::present::export::history::history_line;
+use netsplit_lab::present::report::{Metrics, Verdict, all_verdicts};
 use netsplit_lab::scenario::{Duration, Seed};
-use netsplit_lab::{Experiment, Report, judges, report, text};
+use netsplit_lab::{Experiment, Report};
 
 use super::EVENTS_PER_BATCH;
 use crate::args::{ParamOverrides, ScenarioArg};
@@ -47,16 +49,16 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
         scenario.seed = Seed::from_text(seed);
     }
     let mut experiment = Experiment::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
-    warnings.extend(experiment.all_warnings());
+    warnings.extend(experiment.diagnostics().all_warnings());
     output::print_warnings(&warnings);
     if args.expand {
-        return output::print_line(&experiment.expanded().to_json_pretty());
+        return output::print_line(&experiment.expanded_scenario().to_json_pretty());
     }
 
     // This run never rewinds, so snapshots would only waste memory.
-    experiment.keep_no_copies();
+    experiment.disable_snapshots();
     if args.history.is_some() {
-        experiment.keep_calls();
+        experiment.record_calls();
     }
     if let Some(event_count) = args.events {
         experiment.run_to_event(event_count);
@@ -69,7 +71,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     }
 
     let mut run_report = experiment.report();
-    run_report.verdicts = report::verdicts(&experiment, judges::BUDGET);
+    run_report.verdicts = all_verdicts(&experiment, DEFAULT_STEP_BUDGET);
     if let Some(path) = &args.history {
         write_history(&experiment, path)?;
     }
@@ -82,8 +84,8 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
 }
 
 fn write_history(experiment: &Experiment, path: &Path) -> Result<(), Failure> {
-    let records = experiment.history().records().iter();
-    let lines: String = records.map(|record| report::history_line(experiment, record) + "\n").collect();
+    let records = experiment.instance().history().records().iter();
+    let lines: String = records.map(|record| history_line(experiment, record) + "\n").collect();
     output::write_file(path, lines)
 }
 
@@ -92,7 +94,7 @@ fn write_history(experiment: &Experiment, path: &Path) -> Result<(), Failure> {
 fn check_expectations(expected_promises: &[String], verdicts: &[Verdict]) -> Result<(), Failure> {
     let mut message = String::new();
     for verdict in verdicts {
-        if expected_promises.contains(&verdict.promise) && verdict.speaks_against() {
+        if expected_promises.contains(&verdict.promise) && verdict.is_violated() {
             let _ = writeln!(
                 message,
                 "broken: {}: {}",
@@ -117,20 +119,15 @@ fn format_report(report: &Report) -> String {
         report.pattern,
         report.algorithm,
         report.seed,
-        text::span(report.time_ns),
+        format_duration(report.time_ns),
         report.events,
         report.ended
     );
     let _ = writeln!(out, "  trace {}", report.trace_hash);
     write_metrics(&report.metrics, &mut out);
     for fault in &report.leader_faults {
-        let _ = writeln!(
-            out,
-            "  the leader at {} was {}: {}",
-            text::instant(fault.at_ns),
-            fault.node,
-            fault.label
-        );
+        let _ =
+            writeln!(out, "  the leader at {} was {}: {}", format_time(fault.at_ns), fault.node, fault.label);
     }
     if let Some(remedy) = &report.remedy {
         let on_node = remedy.node.as_ref().map(|node| format!(" on {node}")).unwrap_or_default();
@@ -177,8 +174,8 @@ fn write_metrics(metrics: &Metrics, out: &mut String) {
         );
     }
     if let Some(outage) = metrics.longest_write_outage {
-        let duration = text::span((outage.ms * 1e6).round() as u64);
-        let start = text::instant(outage.from_ns);
+        let duration = format_duration((outage.ms * 1e6).round() as u64);
+        let start = format_time(outage.from_ns);
         let ongoing_note = if outage.ongoing { " to the end" } else { "" };
         let _ = writeln!(
             out,

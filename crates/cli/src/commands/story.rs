@@ -5,9 +5,10 @@
 
 use std::fmt::Write as _;
 
+use netsplit_lab::check::client_impact::format_wait;
+use netsplit_lab::i18n::numbers::{format_count, format_time};
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::story::{Ahead, Falls, Plan, span};
-use netsplit_lab::text;
+use netsplit_lab::teach::story::{Lookahead, MomentTime, PlaybackPlan};
 use serde_json::{Value, json};
 
 use super::EVENTS_PER_BATCH;
@@ -16,8 +17,8 @@ use crate::{Failure, output};
 
 pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
     let scenario = args.scenario.load()?.scenario;
-    let mut lookahead = Ahead::new(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
-    while !lookahead.work(EVENTS_PER_BATCH) {}
+    let mut lookahead = Lookahead::new(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    while !lookahead.advance(EVENTS_PER_BATCH) {}
     if args.json {
         output::print_json(&to_json(&scenario, &lookahead))?;
     } else {
@@ -36,12 +37,12 @@ pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
 }
 
 /// The wall-clock seconds that the web app takes to play the story from its opening to its last moment.
-fn viewing_seconds(lookahead: &Ahead, plan: &Plan) -> Option<f64> {
+fn viewing_seconds(lookahead: &Lookahead, plan: &PlaybackPlan) -> Option<f64> {
     let last_moment = lookahead.moments().iter().rev().find_map(|timing| timing.at())?;
-    Some(plan.watched(lookahead.begins()?, last_moment))
+    Some(plan.viewing_seconds(lookahead.opening_time()?, last_moment))
 }
 
-fn to_json(scenario: &Scenario, lookahead: &Ahead) -> Value {
+fn to_json(scenario: &Scenario, lookahead: &Lookahead) -> Value {
     let moments: Value = scenario
         .moments
         .iter()
@@ -52,51 +53,51 @@ fn to_json(scenario: &Scenario, lookahead: &Ahead) -> Value {
     json!({
         "title": scenario.title,
         "moments": moments,
-        "opens_ns": lookahead.begins(),
+        "opens_ns": lookahead.opening_time(),
         "watched_s": viewing_seconds(lookahead, &plan),
-        "pace": plan.stretches(),
-        "ending": lookahead.ending(),
+        "pace": plan.segments(),
+        "ending": lookahead.client_impact(),
     })
 }
 
-fn to_text(scenario: &Scenario, lookahead: &Ahead) -> String {
+fn to_text(scenario: &Scenario, lookahead: &Lookahead) -> String {
     let mut out = format!("{}\n", scenario.title);
     if scenario.moments.is_empty() {
         out += "  It has no moments.\n";
     }
     for (number, (moment, timing)) in (1..).zip(scenario.moments.iter().zip(lookahead.moments())) {
         let time = match timing {
-            Falls::At(time) => text::instant(*time),
-            Falls::Ahead | Falls::Never => "never".to_owned(),
-            Falls::Meaningless => "never: the run has nothing of this name".to_owned(),
+            MomentTime::At(time) => format_time(*time),
+            MomentTime::Ahead | MomentTime::Never => "never".to_owned(),
+            MomentTime::Meaningless => "never: the run has nothing of this name".to_owned(),
         };
         let _ = writeln!(out, "  {number:>2}  {time:>10}  {}", moment.label);
         let _ = writeln!(out, "                  {}", moment.text);
     }
 
     let plan = lookahead.plan();
-    if let (Some(opening), Some(seconds)) = (lookahead.begins(), viewing_seconds(lookahead, &plan)) {
+    if let (Some(opening), Some(seconds)) = (lookahead.opening_time(), viewing_seconds(lookahead, &plan)) {
         let _ = writeln!(
             out,
             "It opens at {}; its last moment comes after {seconds:.0} s.",
-            text::instant(opening)
+            format_time(opening)
         );
     }
-    for segment in plan.stretches() {
-        let start = text::instant(segment.from);
+    for segment in plan.segments() {
+        let start = format_time(segment.from);
         let speed = format_speed(segment.speed);
-        let seconds = plan.watched(segment.from, segment.to);
+        let seconds = plan.viewing_seconds(segment.from, segment.to);
         let _ = writeln!(out, "  {start:>14}  {speed:>6}  {seconds:>5.1} s  {}", segment.why);
     }
 
-    if let Some(impact) = lookahead.ending() {
+    if let Some(impact) = lookahead.client_impact() {
         let _ = writeln!(out, "{}", impact.sentence);
         let _ = writeln!(
             out,
             "{} of {} requests were answered; the longest wait was {}.",
-            text::count(impact.answered),
-            text::count(impact.asked),
-            span(impact.longest)
+            format_count(impact.answered),
+            format_count(impact.asked),
+            format_wait(impact.longest)
         );
     }
     out

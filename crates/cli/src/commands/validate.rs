@@ -33,7 +33,7 @@ pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
 /// Sets up the scenario's simulation, which finds errors that parsing alone does not.
 fn open_with_warnings(source: &ScenarioArg) -> Result<(Experiment, Vec<String>), Failure> {
     let LoadedScenario { scenario, mut warnings } = source.load()?;
-    let experiment = Experiment::open_lean(&scenario).map_err(|problems| source.invalid(&problems))?;
-    warnings.extend(experiment.all_warnings());
+    let experiment = Experiment::open_lightweight(&scenario).map_err(|problems| source.invalid(&problems))?;
+    warnings.extend(experiment.diagnostics().all_warnings());
     Ok((experiment, warnings))
 }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_checker::bank::{Bank, Rules, Wrong};
+use netsplit_checker::bank::{Bank, Rules, Violation};
 
 use super::amount::parse_amount;
 use super::report::BankReport;
@@ -96,7 +96,7 @@ pub(super) struct Snapshot {
 /// A read that violates one of the bank's invariants.
 pub(super) struct InvalidRead {
     pub process: Option<u64>,
-    pub violation: Wrong,
+    pub violation: Violation,
     pub snapshot: Snapshot,
     /// The most recent valid read before this one, for comparison.
     pub last_valid: Option<Snapshot>,
@@ -202,8 +202,8 @@ impl BankCollector {
     }
 
     /// Finds the latest transfer that overlaps a read and whose amount equals the error in the read's total.
-    fn find_suspect_transfer(&self, violation: &Wrong, read_start: u64) -> Option<Transfer> {
-        let Wrong::Total(observed_total) = violation else { return None };
+    fn find_suspect_transfer(&self, violation: &Violation, read_start: u64) -> Option<Transfer> {
+        let Violation::Total(observed_total) = violation else { return None };
         let difference = (observed_total - self.checker.total()?).abs();
         let is_suspect =
             |transfer: &Transfer| transfer.amount.abs() == difference && transfer.ends_after(read_start);

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use netsplit_checker::bank::Wrong;
+use netsplit_checker::bank::Violation;
 use serde_json::{Map, Value, json};
 
 use super::amount::format_amount;
@@ -57,14 +57,16 @@ impl BankReport {
             accounts.iter().map(|&account| self.symbols.display(account)).collect::<Vec<_>>().join(", ")
         };
         match &read.violation {
-            Wrong::Accounts(accounts) => {
+            Violation::Accounts(accounts) => {
                 format!("it has accounts that the first read did not have: {}", list(accounts))
             }
-            Wrong::Missing(accounts) => format!("there is no balance of {}", list(accounts)),
-            Wrong::Negative(accounts) => {
+            Violation::Missing(accounts) => format!("there is no balance of {}", list(accounts)),
+            Violation::Negative(accounts) => {
                 format!("below zero: {} (--allow-negative allows that)", list(accounts))
             }
-            Wrong::Total(observed_total) => self.explain_wrong_total(*observed_total, read.suspect_transfer),
+            Violation::Total(observed_total) => {
+                self.explain_wrong_total(*observed_total, read.suspect_transfer)
+            }
         }
     }
 
@@ -202,12 +204,12 @@ impl ModelReport for BankReport {
 }
 
 /// The name that Jepsen and Elle use for this kind of violation.
-fn violation_id(violation: &Wrong) -> &'static str {
+fn violation_id(violation: &Violation) -> &'static str {
     match violation {
-        Wrong::Accounts(_) => "unexpected-key",
-        Wrong::Missing(_) => "nil-balance",
-        Wrong::Total(_) => "wrong-total",
-        Wrong::Negative(_) => "negative-value",
+        Violation::Accounts(_) => "unexpected-key",
+        Violation::Missing(_) => "nil-balance",
+        Violation::Total(_) => "wrong-total",
+        Violation::Negative(_) => "negative-value",
     }
 }
 

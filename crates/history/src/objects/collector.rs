@@ -329,7 +329,7 @@ impl<M: ObjectModel> Collector for ObjectCollector<M> {
 /// Renumbers an object's positions as 1, 2, 3 and so on, closing the gaps left by the records of other objects.
 fn compact_positions<A>(calls: &mut [(Call<A>, SourceLines)]) {
     let mut positions: Vec<u32> =
-        calls.iter().flat_map(|(call, _)| [Some(call.begin), call.end.at()]).flatten().collect();
+        calls.iter().flat_map(|(call, _)| [Some(call.begin), call.end.position()]).flatten().collect();
     positions.sort_unstable();
     positions.dedup();
     let rank = |position: u32| positions.partition_point(|&other| other < position) as u32 + 1;

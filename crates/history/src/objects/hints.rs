@@ -106,13 +106,13 @@ fn vanished_element<M: ObjectModel>(violation: &Violation<M>, symbols: &Symbols)
     let elements_of = |read: usize| M::observed_elements(&calls[read].action);
     let reads = successful_reads(violation);
     let mut reads_by_completion = reads.clone();
-    reads_by_completion.sort_by_key(|&read| calls[read].end.at());
+    reads_by_completion.sort_by_key(|&read| calls[read].end.position());
     let mut reads_by_completion = reads_by_completion.into_iter().peekable();
 
     // The elements observed by reads that completed before the current read began, sorted by element.
     let mut sightings: Vec<Sighting> = Vec::new();
     for (index, &read) in reads.iter().enumerate() {
-        let precedes_read = |&other: &usize| calls[other].end.at() < Some(calls[read].begin);
+        let precedes_read = |&other: &usize| calls[other].end.position() < Some(calls[read].begin);
         while let Some(earlier_read) = reads_by_completion.next_if(precedes_read) {
             sightings.extend(
                 elements_of(earlier_read).into_iter().map(|element| Sighting { element, read: earlier_read }),

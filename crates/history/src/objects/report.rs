@@ -126,7 +126,7 @@ impl<M: ObjectModel> Violation<'_, M> {
     /// Asks the checker for a witness, and merges the calls in it back into operations.
     fn find_witness(&self, max_steps: u64, names: &ProcessNames, symbols: &Symbols) -> Option<Witness> {
         let witness = spec::witness::witness(&self.model.spec(), self.calls, self.violating_call, max_steps)?;
-        let violation_position = self.calls[self.violating_call].end.at().unwrap_or(OPEN);
+        let violation_position = self.calls[self.violating_call].end.position().unwrap_or(OPEN);
 
         // Each operation is represented by its first call.
         let mut first_calls: Vec<usize> =

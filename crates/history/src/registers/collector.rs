@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_checker::stream::{Ask, Ended, Finding, Kind, Limits, Stream};
+use netsplit_checker::stream::{Finding, Kind, Limits, Request, Response, Stream};
 
 use super::operation::{Function, OperationRecord};
 use super::report::{Findings, KeyFinding};
@@ -75,14 +75,14 @@ impl RegisterCollector {
         let expected;
         let argument;
         let request = match function {
-            Function::Read => Ask::Read,
+            Function::Read => Request::Read,
             Function::Write => {
                 argument = self.encode_value(&value, function)?;
-                Ask::Write(argument.as_deref())
+                Request::Write(argument.as_deref())
             }
             Function::Append => {
                 argument = self.encode_value(&value, function)?;
-                Ask::Append(argument.as_deref().unwrap_or(""))
+                Request::Append(argument.as_deref().unwrap_or(""))
             }
             Function::Cas => {
                 let (old, new) = value.as_pair().ok_or_else(|| {
@@ -90,7 +90,7 @@ impl RegisterCollector {
                 })?;
                 expected = self.encode_value(old, function)?;
                 argument = self.encode_value(new, function)?;
-                Ask::Cas(expected.as_deref(), argument.as_deref())
+                Request::Cas(expected.as_deref(), argument.as_deref())
             }
         };
 
@@ -124,10 +124,10 @@ impl RegisterCollector {
         let outcome = match (record.record_type, pending.function) {
             (RecordType::Ok, Function::Read) => {
                 observed = self.encode_value(&record.value, Function::Read)?;
-                Ended::Saw(observed.as_deref())
+                Response::Saw(observed.as_deref())
             }
-            (RecordType::Ok, Function::Cas) if record.cas_matched == Some(false) => Ended::Differed,
-            (RecordType::Ok, _) if acknowledges(&record.value, &pending.value) => Ended::Done,
+            (RecordType::Ok, Function::Cas) if record.cas_matched == Some(false) => Response::Differed,
+            (RecordType::Ok, _) if acknowledges(&record.value, &pending.value) => Response::Done,
             (RecordType::Ok, _) => {
                 return Err(format!(
                     "the {function_name} of line {} was of {}, and is answered as one of {}",
@@ -136,10 +136,10 @@ impl RegisterCollector {
                     record.value.to_text()
                 ));
             }
-            (RecordType::Fail, _) => Ended::Failed,
+            (RecordType::Fail, _) => Response::Failed,
             (RecordType::Info | RecordType::Invoke, _) => {
                 self.processes_in_doubt.insert(process);
-                Ended::Unknown
+                Response::Unknown
             }
         };
         let observes_state = matches!(pending.function, Function::Read | Function::Cas);

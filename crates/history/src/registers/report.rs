@@ -2,7 +2,7 @@
 
 use netsplit_checker::linear::End;
 use netsplit_checker::model::{Action, Interner};
-use netsplit_checker::stream::{Finding, Kind, Limits, Violation, Why};
+use netsplit_checker::stream::{Finding, Kind, Limits, UndecidedReason, Violation};
 use serde_json::json;
 
 use super::hints::find_hints;
@@ -61,10 +61,10 @@ impl Findings {
         }
     }
 
-    fn undecided_key(&self, key: Option<String>, reason: Why) -> UndecidedKey {
+    fn undecided_key(&self, key: Option<String>, reason: UndecidedReason) -> UndecidedKey {
         match reason {
-            Why::Budget => UndecidedKey::out_of_steps(key, self.limits.steps),
-            Why::NeverQuiet => {
+            UndecidedReason::Budget => UndecidedKey::out_of_steps(key, self.limits.steps),
+            UndecidedReason::NeverQuiet => {
                 let message = format!(
                     "{} operations, and never a read that nothing overlapped, after which what came before could be forgotten",
                     self.limits.kept

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use netsplit_checker::transactions::{Did, Object, Outcome, Steps, Transactions, Twice};
+use netsplit_checker::transactions::{DuplicateAppend, MicroOp, Object, Outcome, Steps, Transactions};
 
 use super::report::TransactionReport;
 use super::steps::StepParser;
@@ -62,7 +62,7 @@ impl TransactionCollector {
         let mut symbols = Symbols::default();
         let mut transactions = Transactions::new(object);
         if object == Object::Register {
-            transactions = transactions.initially(symbols.intern(&initial));
+            transactions = transactions.with_initial_value(symbols.intern(&initial));
         }
         Self {
             history: History {
@@ -123,7 +123,7 @@ impl TransactionCollector {
     /// Adds an anonymous transaction without a start time. If two of them have the same steps, there is no way to
     /// tell which completion belongs to which invocation, so a start time could create false dependencies.
     fn invoke_anonymous(&mut self, record: &Value, line: u64) -> Result<(), String> {
-        let result = self.history.transactions.whole(None, Outcome::Unknown, &self.steps, line);
+        let result = self.history.transactions.add_completed(None, Outcome::Unknown, &self.steps, line);
         let id = result.map_err(|duplicate| self.duplicate_append_message(duplicate))?;
         self.pending_anonymous.push_back((PendingTransaction { id, line }, record::value(record).clone()));
         Ok(())
@@ -148,7 +148,9 @@ impl TransactionCollector {
                 }
                 self.history.transactions.end(pending.id, outcome, has_steps.then_some(&self.steps), line)
             }
-            None => self.history.transactions.whole(process, outcome, &self.steps, line).map(|_id| ()),
+            None => {
+                self.history.transactions.add_completed(process, outcome, &self.steps, line).map(|_id| ())
+            }
         };
         result.map_err(|duplicate| self.duplicate_append_message(duplicate))?;
 
@@ -192,7 +194,7 @@ impl TransactionCollector {
         let mut completed_writes: Vec<(u32, u32)> = self.steps.writes().collect();
         completed_writes.sort_unstable();
         for invoked_step in self.history.transactions.steps(pending.id) {
-            if let Did::Wrote(key, value) = invoked_step
+            if let MicroOp::Wrote(key, value) = invoked_step
                 && completed_writes.binary_search(&(key, value)).is_err()
             {
                 return Err(format!(
@@ -206,7 +208,7 @@ impl TransactionCollector {
         Ok(())
     }
 
-    fn duplicate_append_message(&self, Twice { key, value, line }: Twice) -> String {
+    fn duplicate_append_message(&self, DuplicateAppend { key, value, line }: DuplicateAppend) -> String {
         let key = self.history.symbols.display(key);
         let value = self.history.symbols.display(value);
         format!(

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_checker::transactions::{Anomaly, Did, Kind, Link, Object, Order, Outcome, Why, Witness};
+use netsplit_checker::transactions::{
+    Anomaly, Dependency, Kind, Link, MicroOp, Object, Order, Outcome, Witness,
+};
 
 use super::collector::History;
 
@@ -75,8 +77,8 @@ impl<'a> Explainer<'a> {
     pub(super) fn describe_steps(&self, transaction: u32) -> Vec<String> {
         let write_verb = if self.history.object == Object::List { "append" } else { "write" };
         let describe = |step| match step {
-            Did::Wrote(key, value) => format!("{write_verb} {} {}", self.value(key), self.value(value)),
-            Did::Read(key, result) => format!("read {} {}", self.value(key), self.read_result(result)),
+            MicroOp::Wrote(key, value) => format!("{write_verb} {} {}", self.value(key), self.value(value)),
+            MicroOp::Read(key, result) => format!("read {} {}", self.value(key), self.read_result(result)),
         };
         let mut steps: Vec<String> =
             self.history.transactions.steps(transaction).take(MAX_LISTED_ITEMS + 1).map(describe).collect();
@@ -89,7 +91,7 @@ impl<'a> Explainer<'a> {
 
     /// Says where a transaction is in the history, such as `process 0, lines 1 to 4, failed`.
     pub(super) fn describe_source(&self, transaction: u32) -> String {
-        let source = self.history.transactions.told(transaction);
+        let source = self.history.transactions.info(transaction);
         let process = match source.process {
             Some(process) => format!("process {}, ", self.history.clients.names.name(process)),
             None => String::new(),
@@ -210,7 +212,7 @@ impl<'a> Explainer<'a> {
         let from = self.label(dependency.from);
         let to = self.label(dependency.to);
         match &dependency.why {
-            Why::Read { key, value } => {
+            Dependency::Read { key, value } => {
                 let key = self.key(*key);
                 let value = self.value(*value);
                 match object {
@@ -218,7 +220,7 @@ impl<'a> Explainer<'a> {
                     Object::Register => format!("{to} read {key} = {value}, which {from} wrote"),
                 }
             }
-            Why::Over { key, before, after } => {
+            Dependency::Over { key, before, after } => {
                 let key = self.key(*key);
                 let before = self.value(*before);
                 let after = self.value(*after);
@@ -231,7 +233,7 @@ impl<'a> Explainer<'a> {
                     }
                 }
             }
-            Why::Missed { key, saw: observed, after } => {
+            Dependency::Missed { key, saw: observed, after } => {
                 let key = self.key(*key);
                 let observed = self.read_result(observed);
                 let after = self.value(*after);
@@ -240,15 +242,15 @@ impl<'a> Explainer<'a> {
                     Object::Register => format!("{from} read {key} = {observed}, {to} wrote {after} over it"),
                 }
             }
-            Why::Session => {
-                let process = transactions.told(dependency.from).process.unwrap_or_default();
+            Dependency::Session => {
+                let process = transactions.info(dependency.from).process.unwrap_or_default();
                 format!("process {} did {from} before {to}", clients.names.name(process))
             }
-            Why::RealTime => {
+            Dependency::RealTime => {
                 let format_line =
                     |line: Option<u64>| line.map_or_else(|| "?".to_owned(), |line| line.to_string());
-                let end_line = format_line(transactions.told(dependency.from).end);
-                let start_line = format_line(transactions.told(dependency.to).begin);
+                let end_line = format_line(transactions.info(dependency.from).end);
+                let start_line = format_line(transactions.info(dependency.to).begin);
                 format!("{from} had ended (line {end_line}) when {to} began (line {start_line})")
             }
         }

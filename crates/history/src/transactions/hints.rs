@@ -1,11 +1,11 @@
 //! Hints about properties of a history that keep the checker from finding anomalies.
 
-use netsplit_checker::transactions::{Did, Found, Outcome};
+use netsplit_checker::transactions::{MicroOp, Outcome, Report as Findings};
 
 use super::collector::History;
 use crate::hints::{Hint, shell_quote};
 
-pub(super) fn find_hints(history: &History, findings: &Found) -> Vec<Hint> {
+pub(super) fn find_hints(history: &History, findings: &Findings) -> Vec<Hint> {
     let candidates = [
         Hint::time_goes_back(&history.clients.time_order),
         no_committed_reads(history),
@@ -19,8 +19,8 @@ pub(super) fn find_hints(history: &History, findings: &Found) -> Vec<Hint> {
 fn no_committed_reads(history: &History) -> Option<Hint> {
     let transactions = &history.transactions;
     let has_committed_read = (0..transactions.len() as u32).any(|id| {
-        transactions.told(id).outcome == Outcome::Done
-            && transactions.steps(id).any(|step| matches!(step, Did::Read(..)))
+        transactions.info(id).outcome == Outcome::Done
+            && transactions.steps(id).any(|step| matches!(step, MicroOp::Read(..)))
     });
     (!has_committed_read).then(Hint::nothing_observed)
 }
@@ -33,7 +33,7 @@ fn no_invocations(history: &History) -> Option<Hint> {
 }
 
 /// Detects reads of register values that no transaction wrote. The initial value is probably wrong.
-fn unwritten_values(history: &History, findings: &Found) -> Option<Hint> {
+fn unwritten_values(history: &History, findings: &Findings) -> Option<Hint> {
     let (reader, key, value) = findings.unwritten.first?;
     let value = history.symbols.text(value);
     let message = format!(
@@ -42,11 +42,11 @@ fn unwritten_values(history: &History, findings: &Found) -> Option<Hint> {
         history.symbols.display(key),
         shell_quote(&value)
     );
-    Some(Hint { id: "initial", line: history.transactions.told(reader).end, message })
+    Some(Hint { id: "initial", line: history.transactions.info(reader).end, message })
 }
 
 /// Detects reads of register values that have more than one possible writer, so that they imply no dependency.
-fn ambiguous_values(history: &History, findings: &Found) -> Option<Hint> {
+fn ambiguous_values(history: &History, findings: &Findings) -> Option<Hint> {
     let (reader, key, value) = findings.ambiguous.first?;
     let message = format!(
         "{} reads saw values that several transactions wrote, or one wrote and registers hold initially, the first {} in {}, and say nothing of the order: every write needs a value of its own",
@@ -54,5 +54,5 @@ fn ambiguous_values(history: &History, findings: &Found) -> Option<Hint> {
         history.symbols.text(value),
         history.symbols.display(key)
     );
-    Some(Hint { id: "written_twice", line: history.transactions.told(reader).end, message })
+    Some(Hint { id: "written_twice", line: history.transactions.info(reader).end, message })
 }

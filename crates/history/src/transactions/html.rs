@@ -7,7 +7,7 @@
 use std::cmp::Ordering;
 use std::fmt::{self, Write as _};
 
-use netsplit_checker::transactions::{Why, Witness};
+use netsplit_checker::transactions::{Dependency, Witness};
 
 use super::collector::History;
 use super::explain::{Explainer, define_anomaly};
@@ -94,7 +94,7 @@ impl Diagram {
         let event_lines = vec![None; event_positions.len()];
         let mut diagram = Self { row_names: Vec::new(), event_lines, bars: Vec::new(), width: 0, height: 0 };
         for &id in ids {
-            let source = transactions.told(id);
+            let source = transactions.info(id);
             let (start, end) = transactions.span(id);
             let start_event = start.and_then(event_index);
             let end_event = end.and_then(event_index);
@@ -116,7 +116,7 @@ impl Diagram {
         }
 
         // Events must be far enough apart for the line numbers below them not to overlap.
-        let last_line = ids.iter().filter_map(|&id| transactions.told(id).end).max().unwrap_or(0);
+        let last_line = ids.iter().filter_map(|&id| transactions.info(id).end).max().unwrap_or(0);
         diagram.lay_out_horizontally(14 + CHAR_WIDTH * last_line.to_string().len() as i64);
         diagram.lay_out_vertically();
         diagram
@@ -351,12 +351,12 @@ impl Arrow {
     }
 
     /// Writes the arrow, and labels its midpoint with the `number` of the sentence that explains it.
-    fn write(&self, number: usize, reason: &Why, out: &mut String) {
+    fn write(&self, number: usize, reason: &Dependency, out: &mut String) {
         let Self { start, start_control, tip_control, tip, head_base } = *self;
         let class = match reason {
-            Why::Missed { .. } => " missed",
-            Why::Session | Why::RealTime => " order",
-            Why::Read { .. } | Why::Over { .. } => "",
+            Dependency::Missed { .. } => " missed",
+            Dependency::Session | Dependency::RealTime => " order",
+            Dependency::Read { .. } | Dependency::Over { .. } => "",
         };
         let _ = write!(
             out,

@@ -3,7 +3,8 @@
 use std::fmt::Write as _;
 
 use netsplit_checker::transactions::{
-    self, Anomaly, Cases, Did, Found, Keys, Level, Link, Object, Outcome, Why, Witness,
+    self, Anomaly, Cases, Dependency, KeyAssumption, Level, Link, MicroOp, Object, Outcome,
+    Report as Findings, Witness,
 };
 use serde_json::{Value, json};
 
@@ -21,7 +22,7 @@ const MAX_TEXT_WITNESSES: usize = 3;
 /// The report of the `list-append` and `rw-register` models.
 pub(super) struct TransactionReport {
     pub history: History,
-    pub findings: Found,
+    pub findings: Findings,
     pub hints: Vec<Hint>,
     required_level: Level,
     max_steps: u64,
@@ -31,11 +32,11 @@ pub(super) struct TransactionReport {
 impl TransactionReport {
     pub(super) fn check(history: History, options: &Options, line_count: u64) -> Self {
         let key_order = match options.key_order.filter(|_| history.object == Object::Register) {
-            None => Keys::Unknown,
-            Some(KeyOrder::Sequential) => Keys::Sequential,
-            Some(KeyOrder::Linearizable) => Keys::Linearizable,
+            None => KeyAssumption::Unknown,
+            Some(KeyOrder::Sequential) => KeyAssumption::Sequential,
+            Some(KeyOrder::Linearizable) => KeyAssumption::Linearizable,
         };
-        let findings = transactions::judge(&history.transactions, key_order, options.max_steps);
+        let findings = transactions::check(&history.transactions, key_order, options.max_steps);
         let hints = find_hints(&history, &findings);
         Self {
             history,
@@ -50,7 +51,7 @@ impl TransactionReport {
     /// The one-line summary.
     pub(super) fn title(&self) -> String {
         let History { transactions, counts, .. } = &self.history;
-        let key_count = transactions.keys();
+        let key_count = transactions.key_count();
         let on_keys = if key_count == 1 { String::new() } else { format!(" on {key_count} keys") };
         let size =
             format!("{} transactions{on_keys}, {} of unknown outcome", transactions.len(), counts.unknown);
@@ -130,7 +131,7 @@ impl TransactionReport {
 
     fn transaction_json(&self, id: u32, explainer: &Explainer) -> Value {
         let History { transactions, clients, .. } = &self.history;
-        let source = transactions.told(id);
+        let source = transactions.info(id);
         let record_type = match source.outcome {
             Outcome::Done => "ok",
             Outcome::Failed => "fail",
@@ -146,19 +147,19 @@ impl TransactionReport {
         })
     }
 
-    fn step_json(&self, step: Did) -> Value {
+    fn step_json(&self, step: MicroOp) -> Value {
         let symbols = &self.history.symbols;
         match (step, self.history.object) {
-            (Did::Wrote(key, element), Object::List) => {
+            (MicroOp::Wrote(key, element), Object::List) => {
                 json!(["append", symbols.json(key), symbols.json(element)])
             }
-            (Did::Wrote(key, value), Object::Register) => {
+            (MicroOp::Wrote(key, value), Object::Register) => {
                 json!(["w", symbols.json(key), symbols.json(value)])
             }
-            (Did::Read(key, elements), Object::List) => {
+            (MicroOp::Read(key, elements), Object::List) => {
                 json!(["r", symbols.json(key), symbols.json_list(elements)])
             }
-            (Did::Read(key, result), Object::Register) => {
+            (MicroOp::Read(key, result), Object::Register) => {
                 json!(["r", symbols.json(key), result.first().map(|&value| symbols.json(value))])
             }
         }
@@ -232,7 +233,7 @@ impl ModelReport for TransactionReport {
             "operations": { "invoked": transactions.len(), "ok": ok, "failed": failed, "unknown": unknown },
             "processes_reused": process_reuses,
             "records_skipped": clients.skipped_records,
-            "keys": transactions.keys(),
+            "keys": transactions.key_count(),
             "holds": level_ids(levels.strongest()),
             "ruled_out": level_ids(levels.weakest()),
             "ruled_out_with_them": level_ids(also_violated),
@@ -251,11 +252,11 @@ impl ModelReport for TransactionReport {
 fn dependency_json(dependency: &Link, explainer: &Explainer) -> Value {
     // These are Elle's names. For example, "wr" is a write-read dependency.
     let kind = match dependency.why {
-        Why::Read { .. } => "wr",
-        Why::Over { .. } => "ww",
-        Why::Missed { .. } => "rw",
-        Why::Session => "process",
-        Why::RealTime => "realtime",
+        Dependency::Read { .. } => "wr",
+        Dependency::Over { .. } => "ww",
+        Dependency::Missed { .. } => "rw",
+        Dependency::Session => "process",
+        Dependency::RealTime => "realtime",
     };
     json!({
         "from": explainer.label(dependency.from),

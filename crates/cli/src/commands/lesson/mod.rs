@@ -8,7 +8,8 @@ use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use clap::Args;
-use netsplit_lab::{lesson, text};
+use netsplit_lab::i18n::numbers::format_time;
+use netsplit_lab::teach::lesson;
 
 use crate::{Failure, input, output};
 
@@ -26,16 +27,16 @@ pub(crate) struct LessonArgs {
 
 pub(crate) fn run(args: &LessonArgs) -> Result<(), Failure> {
     let scenario = input::load_scenario(&args.lesson)?.scenario;
-    let lesson = lesson::of(&scenario)
+    let lesson = lesson::from_scenario(&scenario)
         .ok_or_else(|| Failure::with_context(&args.lesson, "this scenario has no lesson with steps"))?;
-    let step_results = lesson::check(&scenario, &lesson);
+    let step_results = lesson::validate_lesson(&scenario, &lesson);
 
     let mut out = format!("{}\n", scenario.title);
     for (number, (step, result)) in (1..).zip(lesson.steps.iter().zip(&step_results)) {
         let goal = step.goal.as_ref().map_or("no goal", |goal| goal.text.as_str());
         let reached =
-            result.reached.map_or_else(String::new, |time| format!(", reached at {}", text::instant(time)));
-        let _ = writeln!(out, "  {number:>2}  {:>10}  {goal}{reached}", text::instant(result.opens));
+            result.reached.map_or_else(String::new, |time| format!(", reached at {}", format_time(time)));
+        let _ = writeln!(out, "  {number:>2}  {:>10}  {goal}{reached}", format_time(result.opens));
         for problem in &result.troubles {
             let _ = writeln!(out, "                  ! {problem}");
         }

@@ -4,9 +4,9 @@
 //! completion and score to the platform. The manifest declares a single sharable content object (SCO), as defined
 //! in ADL's "SCORM 1.2 Content Aggregation Model".
 
-use netsplit_lab::lesson::Lesson;
 use netsplit_lab::link;
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::teach::lesson::Lesson;
 
 use super::zip;
 

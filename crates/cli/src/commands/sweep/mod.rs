@@ -12,7 +12,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use netsplit_lab::Experiment;
-use netsplit_lab::sweep::{self, SeedResult, Sweep};
+use netsplit_lab::batch::sweep::{self, SeedResult, Sweep};
 use rayon::prelude::*;
 
 use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
@@ -52,8 +52,9 @@ pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
     let LoadedScenario { mut scenario, mut warnings } = args.scenario.load()?;
     args.overrides.apply(&mut scenario)?;
     // Errors in the scenario and an unwritable output file are reported before any seed runs.
-    let experiment = Experiment::open_lean(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
-    warnings.extend(experiment.warnings());
+    let experiment =
+        Experiment::open_lightweight(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    warnings.extend(experiment.diagnostics().document_warnings());
     output::print_warnings(&warnings);
     let part_writer = args.out.as_deref().map(PartWriter::create).transpose()?;
 
@@ -61,17 +62,18 @@ pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.unwrap_or(0)).build();
     let pool = pool.map_err(|error| Failure::with_context("--jobs", error))?;
     let progress = Progress::new(args.seeds.end - args.seeds.start);
-    let run_seed =
-        |seed: u64| progress.track_seed(|on_progress| sweep::one_watched(&scenario, seed, on_progress));
+    let run_seed = |seed: u64| {
+        progress.track_seed(|on_progress| sweep::run_seed_with_progress(&scenario, seed, on_progress))
+    };
     let results: Result<Vec<SeedResult>, _> = progress
         .display_during(|| pool.install(|| args.seeds.clone().into_par_iter().map(run_seed).collect()));
     let results = results.map_err(|problems| args.scenario.invalid(&problems))?;
 
     if let Some(writer) = part_writer {
-        let header = Header::new(&sweep::bare(&experiment.scenario()), args.seeds.clone());
+        let header = Header::new(&sweep::without_seed(&experiment.scenario()), args.seeds.clone());
         return writer.finish(&header, &results);
     }
-    let summary = sweep::join(results);
+    let summary = sweep::aggregate(results);
     print_summary(&summary, args.json)?;
     check_expectations(&scenario.expect, &summary)
 }

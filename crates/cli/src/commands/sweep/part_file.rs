@@ -10,8 +10,8 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use netsplit_history::encoding;
+use netsplit_lab::batch::sweep::SeedResult;
 use netsplit_lab::scenario::{Scenario, to_value};
-use netsplit_lab::sweep::SeedResult;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use serde_json::value::RawValue;

@@ -8,7 +8,7 @@ use std::thread;
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
-use netsplit_lab::text;
+use netsplit_lab::i18n::numbers::format_duration;
 
 const STATUS_INTERVAL: Duration = Duration::from_secs(10);
 
@@ -84,7 +84,7 @@ impl Progress {
         );
         if finished_units > 0 {
             let remaining_seconds = (elapsed.as_secs_f64() * (1.0 / fraction - 1.0)).ceil() as u64;
-            line += &format!(", about {} left", text::span(remaining_seconds * 1_000_000_000));
+            line += &format!(", about {} left", format_duration(remaining_seconds * 1_000_000_000));
         }
         line
     }
