@@ -1,11 +1,11 @@
-//! The command as its user meets it.
+//! End-to-end tests of the subcommands. `check-history` has its own tests in `history/`.
 
 use std::process::{Command, Output};
 
 use serde_json::Value;
 
 fn netsplit(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_netsplit")).args(arguments).output().expect("it starts")
+    Command::new(env!("CARGO_BIN_EXE_netsplit")).args(arguments).output().expect("the binary starts")
 }
 
 fn stdout(output: &Output) -> String {
@@ -16,18 +16,19 @@ fn stderr(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
-fn file(name: &str, text: &str) -> String {
+fn temp_file(name: &str, text: &str) -> String {
     let path = std::env::temp_dir().join(format!("netsplit-{}-{name}", std::process::id()));
     std::fs::write(&path, text).expect("the temporary folder is writable");
     path.to_string_lossy().into_owned()
 }
 
-/// The first algorithm that there is, as a scenario of two seconds.
-fn small() -> String {
+/// Returns a two-second scenario for the first algorithm in the catalog.
+fn small_scenario() -> String {
     let output = netsplit(&["patterns", "--json"]);
-    let catalogue: Value = serde_json::from_slice(&output.stdout).expect("JSON");
-    let patterns = catalogue["patterns"].as_array().expect("a list");
-    let pattern = patterns.iter().find(|p| p["algorithms"][0].is_object()).expect("one has an algorithm");
+    let catalog: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    let patterns = catalog["patterns"].as_array().expect("a list");
+    let pattern =
+        patterns.iter().find(|p| p["algorithms"][0].is_object()).expect("some pattern has an algorithm");
     serde_json::json!({
         "version": 1,
         "duration": "2s",
@@ -36,24 +37,24 @@ fn small() -> String {
     .to_string()
 }
 
-/// What `>` writes in PowerShell.
+/// PowerShell's `>` operator writes UTF-16.
 #[test]
-fn a_scenario_may_be_in_utf_16() {
-    let wide: Vec<u8> =
-        format!("\u{feff}{}\r\n", small()).encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let path = file("wide.json", "");
-    std::fs::write(&path, wide).expect("written");
+fn reads_a_scenario_in_utf_16() {
+    let utf16: Vec<u8> =
+        format!("\u{feff}{}\r\n", small_scenario()).encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let path = temp_file("wide.json", "");
+    std::fs::write(&path, utf16).expect("the file is accessible");
     let output = netsplit(&["validate", &path]);
     assert!(output.status.success(), "{}", stderr(&output));
 }
 
 #[test]
-fn a_run_prints_the_object_of_the_contract() {
-    let path = file("run.json", &small());
+fn run_prints_the_documented_json_fields() {
+    let path = temp_file("run.json", &small_scenario());
     let output = netsplit(&["run", &path, "--json"]);
     assert!(output.status.success(), "{}", stderr(&output));
     let report: Value = serde_json::from_slice(&output.stdout).expect("one JSON object");
-    let hash = report["trace_hash"].as_str().expect("text");
+    let hash = report["trace_hash"].as_str().expect("a string");
     assert!(hash.len() == 32 && hash.bytes().all(|b| b.is_ascii_hexdigit()));
     assert!(report["events"].as_u64().expect("a number") > 0);
     assert!(report["engine"].is_object() && report["verdicts"].is_array());
@@ -65,7 +66,7 @@ fn a_run_prints_the_object_of_the_contract() {
         assert!(metrics["latency_ms"][name].is_number(), "{metrics}");
     }
     assert!(metrics["throughput_per_s"].is_number());
-    // The same again, another seed, a shorter run.
+    // The run is reproducible, depends on the seed, and can be stopped early.
     let again: Value = serde_json::from_slice(&netsplit(&["run", &path, "--json"]).stdout).expect("JSON");
     assert_eq!(report, again);
     let other = netsplit(&["run", &path, "--json", "--seed", "another"]);
@@ -77,23 +78,23 @@ fn a_run_prints_the_object_of_the_contract() {
 }
 
 #[test]
-fn a_history_is_one_object_a_line() {
-    let (path, history) = (file("history.json", &small()), file("history.jsonl", ""));
+fn run_writes_its_history_as_json_lines() {
+    let (path, history) = (temp_file("history.json", &small_scenario()), temp_file("history.jsonl", ""));
     let output = netsplit(&["run", &path, "--history", &history]);
     assert!(output.status.success(), "{}", stderr(&output));
-    let text = std::fs::read_to_string(history).expect("written");
+    let text = std::fs::read_to_string(history).expect("the file is accessible");
     assert!(text.lines().count() > 10);
     for line in text.lines() {
         let record: Value = serde_json::from_str(line).expect("JSON");
-        assert!(["invoke", "ok", "fail", "info"].contains(&record["type"].as_str().expect("text")));
+        assert!(["invoke", "ok", "fail", "info"].contains(&record["type"].as_str().expect("a string")));
         assert!(record["process"].is_u64() && record["f"].is_string());
     }
 }
 
-/// A lock's holder pauses for longer than its lease: the history of the run alone shows that two have it.
+/// The lock's holder pauses for longer than its lease, so the history shows two holders at once.
 #[test]
-fn a_lock_in_the_history_of_a_run_is_judged_and_so_are_the_keys_beside_it() {
-    let history = file("lock.jsonl", "");
+fn a_runs_history_can_be_checked_as_a_lock_and_as_registers() {
+    let history = temp_file("lock.jsonl", "");
     let output = netsplit(&["run", "gallery:etcd-lock-pause", "--history", &history]);
     assert!(output.status.success(), "{}", stderr(&output));
     let check = |model: &str| netsplit(&["check-history", &history, "--model", model]);
@@ -103,31 +104,31 @@ fn a_lock_in_the_history_of_a_run_is_judged_and_so_are_the_keys_beside_it() {
 }
 
 #[test]
-fn links_go_there_and_back() {
-    let path = file("link.json", &small());
+fn links_round_trip() {
+    let path = temp_file("link.json", &small_scenario());
     let link = stdout(&netsplit(&["link", "encode", &path])).trim().to_owned();
     assert!(link.starts_with("#s=1."), "{link}");
     let decoded = netsplit(&["link", "decode", &link]);
     assert!(decoded.status.success(), "{}", stderr(&decoded));
     let (a, b) = (netsplit(&["run", &path, "--json"]), netsplit(&["run", &link, "--json"]));
     assert_eq!(stdout(&a), stdout(&b));
-    // As the page's links do, it says what made it and the hash of the moment at which it opens; and it plays from there.
+    // Like the web app's links, it has semantics numbers and the trace hash of its opening moment, but no cursor.
     let document: Value = serde_json::from_str(&stdout(&decoded)).expect("JSON");
     assert!(document["semantics"]["engine"].is_u64() && document["view"]["cursor"].is_null());
     assert_eq!(document["view"]["trace_hash"].as_str().map(str::len), Some(8));
-    // A link of a link is the same one.
-    let again = netsplit(&["link", "encode", &file("decoded.json", &stdout(&decoded))]);
+    // Encoding the decoded scenario gives the same link.
+    let again = netsplit(&["link", "encode", &temp_file("decoded.json", &stdout(&decoded))]);
     assert_eq!(stdout(&again).trim(), link);
-    let cut = &link[..link.len() - 9];
-    let broken = netsplit(&["run", cut]);
-    assert_eq!(broken.status.code(), Some(2));
-    assert!(stderr(&broken).contains("cut short"), "{}", stderr(&broken));
+    let truncated_link = &link[..link.len() - 9];
+    let truncated_run = netsplit(&["run", truncated_link]);
+    assert_eq!(truncated_run.status.code(), Some(2));
+    assert!(stderr(&truncated_run).contains("cut short"), "{}", stderr(&truncated_run));
 }
 
 #[test]
-fn bad_input_names_every_fault_and_its_path() {
+fn bad_input_lists_every_error_with_its_path() {
     let text = r#"{"version":1,"duration":"2 parsecs","system":{"pattern":"load_balancing","algorithm":"nope"},"extra":1}"#;
-    let output = netsplit(&["validate", &file("bad.json", text)]);
+    let output = netsplit(&["validate", &temp_file("bad.json", text)]);
     assert_eq!(output.status.code(), Some(2));
     let message = stderr(&output);
     for part in ["duration", "system.algorithm", "extra"] {
@@ -147,33 +148,33 @@ fn bad_input_names_every_fault_and_its_path() {
 
 #[test]
 fn a_sweep_does_not_depend_on_the_number_of_jobs() {
-    let path = file("sweep.json", &small());
+    let path = temp_file("sweep.json", &small_scenario());
     let run = |jobs: &str| netsplit(&["sweep", &path, "--seeds", "3..15", "--jobs", jobs, "--json"]);
     let (one, three) = (run("1"), run("3"));
     assert!(one.status.success(), "{}", stderr(&one));
     assert_eq!(stdout(&one), stdout(&three));
     let sweep: Value = serde_json::from_slice(&one.stdout).expect("JSON");
     assert_eq!(sweep["seeds"].as_array().map(Vec::len), Some(12));
-    let alone = netsplit(&["run", &path, "--json", "--seed", "3"]);
-    let alone: Value = serde_json::from_slice(&alone.stdout).expect("JSON");
-    assert_eq!(sweep["seeds"][0]["trace_hash"], alone["trace_hash"]);
+    let single_run = netsplit(&["run", &path, "--json", "--seed", "3"]);
+    let single_run: Value = serde_json::from_slice(&single_run.stdout).expect("JSON");
+    assert_eq!(sweep["seeds"][0]["trace_hash"], single_run["trace_hash"]);
     for name in ["p50", "p90", "p99", "p999"] {
         let swept = &sweep["seeds"][0]["values"][format!("latency_ms.{name}")];
-        assert!(swept.is_number() && *swept == alone["metrics"]["latency_ms"][name], "{name}: {swept}");
+        assert!(swept.is_number() && *swept == single_run["metrics"]["latency_ms"][name], "{name}: {swept}");
     }
 }
 
 #[test]
 fn chaos_expands_to_the_same_run() {
-    let mut scenario: Value = serde_json::from_str(&small()).expect("JSON");
+    let mut scenario: Value = serde_json::from_str(&small_scenario()).expect("JSON");
     scenario["faults"] = serde_json::json!([
         {"at": "100ms", "for": "1500ms", "kind": "chaos", "kinds": ["crash", "cut", "partition"], "rate": 4.0, "each": "200ms"}
     ]);
-    let path = file("chaos.json", &scenario.to_string());
+    let path = temp_file("chaos.json", &scenario.to_string());
     let expanded = netsplit(&["run", &path, "--expand"]);
     assert!(expanded.status.success(), "{}", stderr(&expanded));
     assert!(!stdout(&expanded).contains("chaos"));
-    let plain = file("expanded.json", &stdout(&expanded));
+    let plain = temp_file("expanded.json", &stdout(&expanded));
     let hash = |path: &str| -> Value {
         let report: Value = serde_json::from_slice(&netsplit(&["run", path, "--json"]).stdout).expect("JSON");
         report["trace_hash"].clone()
@@ -181,8 +182,8 @@ fn chaos_expands_to_the_same_run() {
     assert_eq!(hash(&path), hash(&plain));
 }
 
-/// Two sides of a partition write and read the same key.
-fn apart(expect: &[&str]) -> String {
+/// Returns a scenario in which a client reads a stale value during a partition.
+fn partition_scenario(expect: &[&str]) -> String {
     serde_json::json!({
         "version": 1,
         "duration": "12s",
@@ -200,16 +201,18 @@ fn apart(expect: &[&str]) -> String {
 }
 
 #[test]
-fn what_a_scenario_expects_decides_the_status() {
-    let (path, calm) =
-        (file("expect.json", &apart(&["linearizable"])), file("calm.json", &apart(&["eventual"])));
+fn the_expect_field_determines_the_exit_code() {
+    let (path, passing_path) = (
+        temp_file("expect.json", &partition_scenario(&["linearizable"])),
+        temp_file("calm.json", &partition_scenario(&["eventual"])),
+    );
     let output = netsplit(&["run", &path]);
     assert_eq!(output.status.code(), Some(1), "{}", stdout(&output));
     let message = stderr(&output);
     for part in ["broken: linearizable", "c1 wrote x = 7", "c1 wrote x = 9", "c2 read x = 7"] {
         assert!(message.contains(part), "{message}");
     }
-    assert_eq!(netsplit(&["run", &calm]).status.code(), Some(0));
+    assert_eq!(netsplit(&["run", &passing_path]).status.code(), Some(0));
     let output = netsplit(&["run", &path, "--json"]);
     assert_eq!(output.status.code(), Some(1));
     let report: Value = serde_json::from_slice(&output.stdout).expect("one JSON object");
@@ -224,57 +227,60 @@ fn what_a_scenario_expects_decides_the_status() {
     for id in ["sequential", "monotonic_reads", "eventual", "lost_updates"] {
         assert_eq!(row(id)["number"], 0, "{id}");
     }
-    // Over many seeds: counted by grade, and the same status.
+    // A sweep counts the verdicts by grade and has the same exit code.
     let sweep = netsplit(&["sweep", &path, "--seeds", "0..6", "--json"]);
     assert_eq!(sweep.status.code(), Some(1));
     assert!(stderr(&sweep).contains("linearizable in 6 of 6 seeds, first with seed 0"), "{}", stderr(&sweep));
     let sweep: Value = serde_json::from_slice(&sweep.stdout).expect("JSON");
     assert_eq!(sweep["verdicts"]["linearizable"]["never_promised"], 6);
-    let words = netsplit(&["sweep", &calm, "--seeds", "0..3"]);
-    assert!(words.status.success() && stdout(&words).contains("linearizable: never promised in 3"));
+    let text_output = netsplit(&["sweep", &passing_path, "--seeds", "0..3"]);
+    assert!(
+        text_output.status.success() && stdout(&text_output).contains("linearizable: never promised in 3")
+    );
 }
 
-/// A folder of its own.
-fn folder(name: &str) -> std::path::PathBuf {
+/// Creates a temporary directory for one test.
+fn temp_dir(name: &str) -> std::path::PathBuf {
     let path = std::env::temp_dir().join(format!("netsplit-{}-{name}", std::process::id()));
     std::fs::create_dir_all(&path).expect("the temporary folder is writable");
     path
 }
 
 #[test]
-fn parts_of_a_sweep_become_what_one_run_would_have_given() {
-    let folder = folder("parts");
-    let part = |name: &str| folder.join(name).to_string_lossy().into_owned();
-    let path = file("parts.json", &apart(&["linearizable"]));
+fn merged_parts_equal_a_single_sweep() {
+    let folder = temp_dir("parts");
+    let part_path = |name: &str| folder.join(name).to_string_lossy().into_owned();
+    let path = temp_file("parts.json", &partition_scenario(&["linearizable"]));
     for (name, seeds) in [("a", "3..7"), ("b", "7..8"), ("c", "8..14"), ("again", "5..9")] {
-        let output = netsplit(&["sweep", &path, "--seeds", seeds, "--out", &part(name)]);
+        let output = netsplit(&["sweep", &path, "--seeds", seeds, "--out", &part_path(name)]);
         assert!(output.status.success() && output.stdout.is_empty(), "{}", stderr(&output));
     }
-    let (a, b, c) = (&part("a"), &part("b"), &part("c"));
-    for form in [&[][..], &["--json"]] {
-        let whole = netsplit(&[&["sweep", &path, "--seeds", "3..14"], form].concat());
-        for parts in [vec![a, b, c], vec![c, a, b], vec![b, c, &part("again"), a, a]] {
+    let (a, b, c) = (&part_path("a"), &part_path("b"), &part_path("c"));
+    for format_flags in [&[][..], &["--json"]] {
+        let single_sweep = netsplit(&[&["sweep", &path, "--seeds", "3..14"], format_flags].concat());
+        for parts in [vec![a, b, c], vec![c, a, b], vec![b, c, &part_path("again"), a, a]] {
             let parts: Vec<&str> = parts.into_iter().map(String::as_str).collect();
-            let merged = netsplit(&[&["merge", "--seeds", "3..14"], form, &parts].concat());
-            assert_eq!(merged.status.code(), whole.status.code(), "{}", stderr(&merged));
-            assert!(merged.stdout == whole.stdout, "{}", stdout(&merged));
+            let merged = netsplit(&[&["merge", "--seeds", "3..14"], format_flags, &parts].concat());
+            assert_eq!(merged.status.code(), single_sweep.status.code(), "{}", stderr(&merged));
+            assert!(merged.stdout == single_sweep.stdout, "{}", stdout(&merged));
             assert!(
-                stderr(&merged).contains(&stderr(&whole)) && stderr(&whole).contains("in 11 of 11 seeds")
+                stderr(&merged).contains(&stderr(&single_sweep))
+                    && stderr(&single_sweep).contains("in 11 of 11 seeds")
             );
         }
     }
-    // Nothing but the parts is left in the folder.
-    assert_eq!(std::fs::read_dir(&folder).expect("it is there").count(), 4);
+    // No temporary files are left behind.
+    assert_eq!(std::fs::read_dir(&folder).expect("the path exists").count(), 4);
 }
 
 #[test]
 fn a_killed_sweep_leaves_no_part() {
-    let folder = folder("killed");
+    let folder = temp_dir("killed");
     let part = folder.join("part").to_string_lossy().into_owned();
     let mut child = Command::new(env!("CARGO_BIN_EXE_netsplit"))
         .args([
             "sweep",
-            &file("killed.json", &small()),
+            &temp_file("killed.json", &small_scenario()),
             "--seeds",
             "0..1000000",
             "--jobs",
@@ -283,91 +289,107 @@ fn a_killed_sweep_leaves_no_part() {
             &part,
         ])
         .spawn()
-        .expect("it starts");
-    let names = || std::fs::read_dir(&folder).expect("it is there").flatten().map(|entry| entry.file_name());
-    while names().count() == 0 && child.try_wait().expect("it can be asked").is_none() {
+        .expect("the binary starts");
+    let names =
+        || std::fs::read_dir(&folder).expect("the path exists").flatten().map(|entry| entry.file_name());
+    while names().count() == 0 && child.try_wait().expect("the process can be polled").is_none() {
         std::thread::sleep(std::time::Duration::from_millis(5));
     }
-    child.kill().and_then(|()| child.wait()).expect("it ends");
+    child.kill().and_then(|()| child.wait()).expect("the process exits");
     let names: Vec<String> = names().map(|name| name.to_string_lossy().into_owned()).collect();
     assert_eq!(names, [".part.0.unfinished"]);
 }
 
 #[test]
-fn what_makes_no_whole_sweep_is_said() {
-    let folder = folder("odd-parts");
-    let part = |name: &str| folder.join(name).to_string_lossy().into_owned();
-    let path = file("odd-parts.json", &small());
+fn merge_rejects_incomplete_or_inconsistent_parts() {
+    let folder = temp_dir("odd-parts");
+    let part_path = |name: &str| folder.join(name).to_string_lossy().into_owned();
+    let path = temp_file("odd-parts.json", &small_scenario());
     for (name, seeds) in [("a", "0..2"), ("c", "3..5")] {
-        assert!(netsplit(&["sweep", &path, "--seeds", seeds, "--out", &part(name)]).status.success());
+        assert!(netsplit(&["sweep", &path, "--seeds", seeds, "--out", &part_path(name)]).status.success());
     }
-    let other = file("other-parts.json", &small().replace("2s", "1s"));
-    assert!(netsplit(&["sweep", &other, "--seeds", "2..3", "--out", &part("other")]).status.success());
-    let text = std::fs::read_to_string(part("a")).expect("written");
-    let changed = |name: &str, text: String| {
-        std::fs::write(part(name), text).expect("written");
-        part(name)
+    let other = temp_file("other-parts.json", &small_scenario().replace("2s", "1s"));
+    assert!(netsplit(&["sweep", &other, "--seeds", "2..3", "--out", &part_path("other")]).status.success());
+    let text = std::fs::read_to_string(part_path("a")).expect("the file is accessible");
+    let write_part = |name: &str, text: String| {
+        std::fs::write(part_path(name), text).expect("the file is accessible");
+        part_path(name)
     };
     let version = format!("\"netsplit\":\"{}\"", env!("CARGO_PKG_VERSION"));
     let events = text.lines().last().and_then(|line| line.split("\"events\":").nth(1)).expect("a number");
-    let (a, c) = (part("a"), part("c"));
-    for (parts, said) in [
+    let (a, c) = (part_path("a"), part_path("c"));
+    for (parts, expected_message) in [
         (vec![&a, &c], "no part has the seeds 2..3"),
-        (vec![&a, &part("other"), &c], "of another scenario than"),
-        (vec![&a, &part("other"), &c], "duration differ"),
-        (vec![&changed("cut", text[..text.len() - 40].to_owned())], "line 3"),
+        (vec![&a, &part_path("other"), &c], "of another scenario than"),
+        (vec![&a, &part_path("other"), &c], "duration differ"),
+        (vec![&write_part("cut", text[..text.len() - 40].to_owned())], "line 3"),
         (
-            vec![&changed("short", text.lines().take(2).collect::<Vec<_>>().join("\n"))],
+            vec![&write_part("short", text.lines().take(2).collect::<Vec<_>>().join("\n"))],
             "before seed 1 of 0..2",
         ),
-        (vec![&changed("old", text.replace(&version, "\"netsplit\":\"0.0.9\""))], "made by netsplit 0.0.9"),
-        (vec![&changed("new", text.replace("\"netsplit_sweep\":1", "\"netsplit_sweep\":2"))], "of form 2"),
         (
-            vec![&a, &changed("differs", text.replace(events, &format!("9{events}")))],
+            vec![&write_part("old", text.replace(&version, "\"netsplit\":\"0.0.9\""))],
+            "made by netsplit 0.0.9",
+        ),
+        (vec![&write_part("new", text.replace("\"netsplit_sweep\":1", "\"netsplit_sweep\":2"))], "of form 2"),
+        (
+            vec![&a, &write_part("differs", text.replace(events, &format!("9{events}")))],
             "two different things of seed 1",
         ),
         (vec![&path], "this is no part of a sweep"),
-        (vec![&part("nowhere")], "nowhere"),
+        (vec![&part_path("nowhere")], "nowhere"),
     ] {
         let parts: Vec<&str> = parts.into_iter().map(String::as_str).collect();
         let output = netsplit(&[&["merge"], &parts[..]].concat());
-        assert!(output.stdout.is_empty() && output.status.code() == Some(2), "{said}: {}", stdout(&output));
-        assert!(stderr(&output).contains(said), "{said}: {}", stderr(&output));
+        assert!(
+            output.stdout.is_empty() && output.status.code() == Some(2),
+            "{expected_message}: {}",
+            stdout(&output)
+        );
+        assert!(stderr(&output).contains(expected_message), "{expected_message}: {}", stderr(&output));
     }
-    let ends = netsplit(&["merge", &a, "--seeds", "0..9"]);
-    assert!(ends.status.code() == Some(2) && stderr(&ends).contains("2..9"), "{}", stderr(&ends));
-    // What cannot be written is known before anything runs.
-    let nowhere = folder.join("no/such/folder").to_string_lossy().into_owned();
-    let nowhere = netsplit(&["sweep", "gallery:no-quorum", "--seeds", "0..1000000", "--out", &nowhere]);
-    assert_eq!(nowhere.status.code(), Some(2));
+    let missing_end = netsplit(&["merge", &a, "--seeds", "0..9"]);
+    assert!(
+        missing_end.status.code() == Some(2) && stderr(&missing_end).contains("2..9"),
+        "{}",
+        stderr(&missing_end)
+    );
+    // An unwritable output path is reported before any seed runs.
+    let unwritable = folder.join("no/such/folder").to_string_lossy().into_owned();
+    let unwritable = netsplit(&["sweep", "gallery:no-quorum", "--seeds", "0..1000000", "--out", &unwritable]);
+    assert_eq!(unwritable.status.code(), Some(2));
 }
 
 #[test]
-fn two_runs_are_compared_and_the_first_difference_is_named() {
+fn compare_reports_the_first_divergence() {
     let output = netsplit(&["compare", "gallery:mm1-md1", "--json"]);
     assert!(output.status.success(), "{}", stderr(&output));
-    let answer: Value = serde_json::from_slice(&output.stdout).expect("one JSON object");
-    assert!(answer["b"]["title"].as_str().expect("text").starts_with("M/D/1"));
-    let rows = answer["differences"].as_array().expect("a list");
-    let mean = rows.iter().find(|row| row["id"] == "latency_ms.mean").expect("it is always there");
-    // Constant service waits less than exponential service at the same load.
+    let comparison: Value = serde_json::from_slice(&output.stdout).expect("one JSON object");
+    assert!(comparison["b"]["title"].as_str().expect("a string").starts_with("M/D/1"));
+    let rows = comparison["differences"].as_array().expect("a list");
+    let mean =
+        rows.iter().find(|row| row["id"] == "latency_ms.mean").expect("mean latency is always compared");
+    // At the same load, constant service times cause less queueing than exponential ones.
     assert!(mean["a"].as_f64() > mean["b"].as_f64(), "{mean}");
-    assert!(answer["diverges"]["event"].as_u64().expect("a number") > 0);
-    let words = stdout(&netsplit(&["compare", "gallery:mm1-md1"]));
-    assert!(words.contains("is the first that differs") && words.contains("Mean latency"), "{words}");
-    // Another algorithm than the scenario's own comparison; and one that compares nothing.
-    let words = stdout(&netsplit(&["compare", "gallery:six-servers", "--with", "random"]));
-    assert!(words.starts_with("A: ") && words.contains("B: Random"), "{words}");
-    let nothing = netsplit(&["compare", &file("nothing.json", &small())]);
-    assert_eq!(nothing.status.code(), Some(2));
-    assert!(stderr(&nothing).contains("compare"), "{}", stderr(&nothing));
+    assert!(comparison["diverges"]["event"].as_u64().expect("a number") > 0);
+    let text_output = stdout(&netsplit(&["compare", "gallery:mm1-md1"]));
+    assert!(
+        text_output.contains("is the first that differs") && text_output.contains("Mean latency"),
+        "{text_output}"
+    );
+    // `--with` replaces the scenario's comparison. Without either, the command fails.
+    let text_output = stdout(&netsplit(&["compare", "gallery:six-servers", "--with", "random"]));
+    assert!(text_output.starts_with("A: ") && text_output.contains("B: Random"), "{text_output}");
+    let no_comparison = netsplit(&["compare", &temp_file("nothing.json", &small_scenario())]);
+    assert_eq!(no_comparison.status.code(), Some(2));
+    assert!(stderr(&no_comparison).contains("compare"), "{}", stderr(&no_comparison));
 }
 
 #[test]
 fn a_run_is_exported_in_every_format() {
-    let path = file("export.json", &small());
-    let export = |format: &str, more: &[&str]| {
-        let output = netsplit(&[&["export", &path, "--format", format], more].concat());
+    let path = temp_file("export.json", &small_scenario());
+    let export = |format: &str, extra_args: &[&str]| {
+        let output = netsplit(&[&["export", &path, "--format", format], extra_args].concat());
         assert!(output.status.success(), "{}", stderr(&output));
         stdout(&output)
     };
@@ -383,13 +405,13 @@ fn a_run_is_exported_in_every_format() {
     assert!(export("csv", &[]).starts_with("from_s,"));
     assert!(export("prometheus", &[]).contains("# TYPE netsplit_operations_total counter"));
     assert!(export("svg", &["--until", "500ms"]).trim_end().ends_with("</svg>"));
-    let (early, telling) = (export("stage", &["--until", "0s"]), export("stage", &[]));
-    assert!(telling.trim_end().ends_with("</svg>") && telling != early);
+    let (early, thumbnail) = (export("stage", &["--until", "0s"]), export("stage", &[]));
+    assert!(thumbnail.trim_end().ends_with("</svg>") && thumbnail != early);
     assert_eq!(netsplit(&["export", &path, "--format", "docx"]).status.code(), Some(2));
 }
 
 #[test]
-fn every_address_of_the_page_is_taken() {
+fn accepts_every_url_form_of_the_web_app() {
     let plain = stdout(&netsplit(&["run", "gallery:leader-crash", "--json"]));
     assert!(plain.starts_with('{'), "{plain}");
     for address in [
@@ -400,13 +422,13 @@ fn every_address_of_the_page_is_taken() {
     ] {
         assert_eq!(stdout(&netsplit(&["run", address, "--json"])), plain, "{address}");
     }
-    let elsewhere = netsplit(&["run", "https://example.org/netsplit/?src=https://example.org/a.json"]);
-    assert_eq!(elsewhere.status.code(), Some(2));
-    assert!(stderr(&elsewhere).contains("https://example.org/a.json: download"), "{}", stderr(&elsewhere));
+    let remote = netsplit(&["run", "https://example.org/netsplit/?src=https://example.org/a.json"]);
+    assert_eq!(remote.status.code(), Some(2));
+    assert!(stderr(&remote).contains("https://example.org/a.json: download"), "{}", stderr(&remote));
 }
 
 #[test]
-fn a_story_says_when_its_moments_fall() {
+fn story_reports_the_time_of_each_moment() {
     let story = |moments: Value| {
         let scenario = serde_json::json!({
             "version": 1,
@@ -415,26 +437,31 @@ fn a_story_says_when_its_moments_fall() {
             "faults": [{"at": "2s", "kind": "crash", "role": "server"}, {"at": "3s", "kind": "restart", "role": "server"}],
             "moments": moments,
         });
-        let path = file("story.json", &scenario.to_string());
-        let (words, json) = (netsplit(&["story", &path]), netsplit(&["story", &path, "--json"]));
-        let told: Value = serde_json::from_slice(&json.stdout).expect("one JSON object");
-        let at = told["moments"].as_array().expect("a list").iter().map(|moment| moment["at_ns"].as_u64());
-        assert_eq!(words.status.code(), json.status.code());
-        (at.collect::<Vec<_>>(), stdout(&words), words.status.code())
+        let path = temp_file("story.json", &scenario.to_string());
+        let (text_output, json) = (netsplit(&["story", &path]), netsplit(&["story", &path, "--json"]));
+        let report: Value = serde_json::from_slice(&json.stdout).expect("one JSON object");
+        let times =
+            report["moments"].as_array().expect("a list").iter().map(|moment| moment["at_ns"].as_u64());
+        assert_eq!(text_output.status.code(), json.status.code());
+        (times.collect::<Vec<_>>(), stdout(&text_output), text_output.status.code())
     };
-    // The condition has held before; it counts from the moment above it on.
-    let (at, words, status) = story(serde_json::json!([
+    // The condition also holds earlier, but it only counts after the preceding moment.
+    let (times, text_output, status) = story(serde_json::json!([
         {"at": "1.9s", "label": "all crash", "text": "All servers are about to crash."},
         {"when": {"event": "notable"}, "text": "One of them is about to be elected."},
         {"at": "5s", "text": "All is well."},
     ]));
-    assert_eq!((at[0], at[2], status), (Some(1_900_000_000), Some(5_000_000_000), Some(0)), "{words}");
-    assert!(at[1].is_some_and(|at| (3_000_000_000..5_000_000_000).contains(&at)), "{at:?}");
-    assert!(words.contains("1.900 s  all crash"), "{words}");
-    let (at, words, status) = story(serde_json::json!([
+    assert_eq!(
+        (times[0], times[2], status),
+        (Some(1_900_000_000), Some(5_000_000_000), Some(0)),
+        "{text_output}"
+    );
+    assert!(times[1].is_some_and(|times| (3_000_000_000..5_000_000_000).contains(&times)), "{times:?}");
+    assert!(text_output.contains("1.900 s  all crash"), "{text_output}");
+    let (times, text_output, status) = story(serde_json::json!([
         {"when": {"metric": "no_such_number", "above": 1}, "text": "Nothing of this name is about to rise."},
         {"when": {"event": "broken"}, "text": "A connection is about to break while all is well."},
         {"at": "1s", "text": "All is well."},
     ]));
-    assert_eq!((at, status), (vec![None, None, Some(1_000_000_000)], Some(1)), "{words}");
+    assert_eq!((times, status), (vec![None, None, Some(1_000_000_000)], Some(1)), "{text_output}");
 }

@@ -1,22 +1,22 @@
-//! Scenario files as people write them: shorthands, warnings, `--set`, and what `run` and `sweep` report about them.
+//! Tests of handwritten scenario files: shorthands, warnings, `--set`, and what `run` and `sweep` report.
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
-/// The exit status, standard output and standard error of a command that reads `input`.
+/// Runs the command with `input` on standard input. Returns its exit code, standard output and standard error.
 fn netsplit(arguments: &[&str], input: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().expect("it starts");
-    child.stdin.take().expect("it is piped").write_all(input.as_bytes()).expect("it reads");
-    let output = child.wait_with_output().expect("it ends");
+    let mut child = command.spawn().expect("the binary starts");
+    child.stdin.take().expect("stdin is piped").write_all(input.as_bytes()).expect("the process reads stdin");
+    let output = child.wait_with_output().expect("the process exits");
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    (output.status.code().expect("it exits"), text(&output.stdout), text(&output.stderr))
+    (output.status.code().expect("the process has an exit code"), text(&output.stdout), text(&output.stderr))
 }
 
-fn parsed(text: &str) -> Value {
+fn parse_json(text: &str) -> Value {
     serde_json::from_str(text).unwrap_or_else(|error| panic!("{error}: {text}"))
 }
 
@@ -31,7 +31,7 @@ const FAILOVER: &str = r#"// See https://raft.github.io
 }"#;
 
 #[test]
-fn warnings_leave_the_status_at_zero() {
+fn warnings_do_not_affect_the_exit_code() {
     let (status, out, _) = netsplit(&["validate", "-"], FAILOVER);
     assert_eq!(status, 0);
     assert!(out.starts_with("warning: faults[1] is scheduled for 90s") && out.ends_with("/ raft\n"), "{out}");
@@ -40,32 +40,32 @@ fn warnings_leave_the_status_at_zero() {
     let warnings = ["seed is written twice. Only the last value counts."];
     let expected =
         json!({"valid": true, "pattern": "leader_election", "algorithm": "raft", "warnings": warnings});
-    assert_eq!((status, parsed(&out)), (0, expected));
+    assert_eq!((status, parse_json(&out)), (0, expected));
 }
 
 #[test]
-fn yaml_is_named_even_if_it_mentions_an_address() {
+fn yaml_is_recognized_even_if_it_contains_a_url() {
     let (status, out, error) =
         netsplit(&["validate", "-", "--json"], "# https://raft.github.io\nsystem: raft\n");
-    assert_eq!((status, &parsed(&out)["valid"]), (2, &json!(false)));
+    assert_eq!((status, &parse_json(&out)["valid"]), (2, &json!(false)));
     assert!(error.contains("looks like YAML"), "{error}");
 }
 
 #[test]
-fn a_run_names_the_leader_and_the_write_outage() {
+fn run_reports_the_leader_and_the_write_outage() {
     let (status, out, error) = netsplit(&["run", "-"], FAILOVER);
     assert!(status == 0 && error.starts_with("warning: faults[1]"), "{error}");
     assert!(
         out.contains("longest time in which no write succeeded: ") && out.contains("the leader at "),
         "{out}"
     );
-    let report = parsed(&netsplit(&["run", "-", "--json"], FAILOVER).1);
+    let report = parse_json(&netsplit(&["run", "-", "--json"], FAILOVER).1);
     assert!(report["metrics"]["longest_write_outage_ms"].as_f64().is_some_and(|ms| ms > 150.0), "{report}");
     assert_eq!(report["leader_faults"][0]["at_ns"], 2_000_000_000);
 }
 
 #[test]
-fn a_run_says_what_an_operator_has_to_do() {
+fn run_reports_the_required_operator_action() {
     let file = r#"{"system": "postgres", "duration": "10s", "faults": [{"at": "1s", "kind": "crash", "node": "leader"}]}"#;
     let (_, out, _) = netsplit(&["run", "-"], file);
     assert!(out.contains("needs an operator: ") && out.contains(r#"(action "promote" on n"#), "{out}");
@@ -76,7 +76,7 @@ fn set_overrides_a_parameter_by_either_name() {
     let file = r#"{"system": {"algorithm": "kafka", "params": {"min_insync": 1, "partitions": 2}}}"#;
     let (_, out, _) =
         netsplit(&["run", "-", "--expand", "--set", "min.insync.replicas=2", "--set", "acks=1"], file);
-    assert_eq!(parsed(&out)["system"]["params"], json!({"min_insync": 2, "partitions": 2, "acks": "1"}));
+    assert_eq!(parse_json(&out)["system"]["params"], json!({"min_insync": 2, "partitions": 2, "acks": "1"}));
     for (first, second, problem) in [
         ("min_insync=2", "min.insync.replicas=3", "already set"),
         ("acks=1", "acks=0", "set twice"),
@@ -95,17 +95,17 @@ fn parts_without_the_write_outage_still_merge() {
     assert_eq!(netsplit(&["sweep", "-", "--seeds", "0..2", "--out", &old], FAILOVER).0, 0);
     assert_eq!(netsplit(&["sweep", "-", "--seeds", "1..3", "--out", &new], FAILOVER).0, 0);
     let strip = |line: &str| {
-        let mut line = parsed(line);
+        let mut line = parse_json(line);
         if let Some(values) = line.get_mut("values").and_then(Value::as_object_mut) {
             values.remove("longest_write_outage_ms").expect("a sweep measures it");
         }
         format!("{line}\n")
     };
     let stripped: String =
-        std::fs::read_to_string(&old).expect("it was written").lines().map(strip).collect();
-    std::fs::write(&old, stripped).expect("it is writable");
+        std::fs::read_to_string(&old).expect("the sweep wrote the file").lines().map(strip).collect();
+    std::fs::write(&old, stripped).expect("the file is writable");
     let (status, out, error) = netsplit(&["merge", &old, &new, "--json"], "");
     assert_eq!(status, 0, "{error}");
-    let spreads = &parsed(&out)["spreads"];
+    let spreads = &parse_json(&out)["spreads"];
     assert_eq!([&spreads["operations.ok"]["count"], &spreads["longest_write_outage_ms"]["count"]], [3, 2]);
 }

@@ -1,19 +1,19 @@
-//! The tables of `docs/scenario.md` are made from the declarations, so that they cannot age.
+//! Generates the tables in `docs/scenario.md` from the catalog, and checks that the page is up to date.
 
 use std::fmt::Write as _;
 
-use netsplit_lab::declared;
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Catalogue, ParamDecl, ParamKind, schema};
 
-/// What ends the part that is written by hand, and says how the rest is made.
-const MARK: &str = "<!-- Made from the declarations by `cargo xtask renew` -->\n";
+/// Separates the handwritten part of the page from the generated part.
+const MARKER: &str = "<!-- Made from the declarations by `cargo xtask renew` -->\n";
 
-/// A text as a cell of a table.
-fn cell(text: &str) -> String {
+/// Escapes text for a Markdown table cell.
+fn escape_cell(text: &str) -> String {
     text.replace('|', "\\|").replace('<', "&lt;").replace('\n', " ")
 }
 
-/// What a parameter may be.
+/// Describes the values that a parameter accepts.
 fn values(decl: &ParamDecl) -> String {
     let unit = if decl.unit.is_empty() { String::new() } else { format!(" {}", decl.unit) };
     match &decl.kind {
@@ -30,31 +30,31 @@ fn values(decl: &ParamDecl) -> String {
     }
 }
 
-fn row(out: &mut String, decl: &ParamDecl, more: &str) {
+fn write_row(out: &mut String, decl: &ParamDecl, help_suffix: &str) {
     let default = if decl.default.is_null() { String::new() } else { format!("`{}`", decl.default) };
-    let (help, values) = (cell(&decl.help), cell(&values(decl)));
-    let _ = writeln!(out, "| `{}` | {help}{more} | {values} | {} |", decl.id, cell(&default));
+    let (help, values) = (escape_cell(&decl.help), escape_cell(&values(decl)));
+    let _ = writeln!(out, "| `{}` | {help}{help_suffix} | {values} | {} |", decl.id, escape_cell(&default));
 }
 
-const HEAD: &str = "| field | | values | default |\n| --- | --- | --- | --- |\n";
+const PARAM_TABLE_HEADER: &str = "| field | | values | default |\n| --- | --- | --- | --- |\n";
 
-/// Fields of a fault or an action in one cell.
-fn takes(params: &[ParamDecl]) -> String {
-    let one = |decl: &ParamDecl| format!("`{}` ({}): {}", decl.id, values(decl), decl.help);
-    cell(&params.iter().map(one).collect::<Vec<_>>().join(" "))
+/// Describes all parameters of a fault in one table cell.
+fn params_cell(params: &[ParamDecl]) -> String {
+    let describe = |decl: &ParamDecl| format!("`{}` ({}): {}", decl.id, values(decl), decl.help);
+    escape_cell(&params.iter().map(describe).collect::<Vec<_>>().join(" "))
 }
 
-/// The products, the presets and the products' names for settings.
-fn product_names(catalogue: &Catalogue) -> String {
+/// Generates the tables of products, presets and product-specific setting names.
+fn product_tables(catalog: &Catalogue) -> String {
     let mut products = "\n## Products\n\n| name | algorithm | preset |\n| --- | --- | --- |\n".to_owned();
     let mut presets =
         "\n## Presets\n\n| system | preset | product | summary |\n| --- | --- | --- | --- |\n".to_owned();
     let mut settings = "\n## Product settings\n\n| system | product's name | parameter | values |\n| --- | --- | --- | --- |\n".to_owned();
-    for pattern in &catalogue.patterns {
+    for pattern in &catalog.patterns {
         // All load balancers have the same presets and settings, so they are listed once.
         let aliases = &pattern.algorithms[0].names().aliases;
         let shared =
-            !aliases.is_empty() && pattern.algorithms.iter().all(|it| it.names().aliases == *aliases);
+            !aliases.is_empty() && pattern.algorithms.iter().all(|other| other.names().aliases == *aliases);
         for (index, algorithm) in pattern.algorithms.iter().enumerate() {
             for product in &algorithm.names().products {
                 let preset =
@@ -66,7 +66,7 @@ fn product_names(catalogue: &Catalogue) -> String {
             }
             let system = if shared { &pattern.id } else { &algorithm.id };
             for preset in &algorithm.presets {
-                let (label, summary) = (cell(&preset.label), cell(&preset.summary));
+                let (label, summary) = (escape_cell(&preset.label), escape_cell(&preset.summary));
                 let _ = writeln!(presets, "| `{system}` | `{}` | {label} | {summary} |", preset.id);
             }
             for alias in &algorithm.names().aliases {
@@ -89,23 +89,24 @@ fn product_names(catalogue: &Catalogue) -> String {
     products + &presets + &settings
 }
 
-fn reference(catalogue: &Catalogue) -> String {
+fn generate_reference(catalog: &Catalogue) -> String {
     let mut out = String::new();
-    for (name, decls) in [("network", &catalogue.network), ("workload", &catalogue.workload)] {
-        let _ = write!(out, "\n## `{name}`\n\n{HEAD}");
-        decls.iter().for_each(|decl| row(&mut out, decl, ""));
+    for (name, decls) in [("network", &catalog.network), ("workload", &catalog.workload)] {
+        let _ = write!(out, "\n## `{name}`\n\n{PARAM_TABLE_HEADER}");
+        decls.iter().for_each(|decl| write_row(&mut out, decl, ""));
     }
     out += "\n## `faults`\n\n| kind | | whom it hits | lasts (`for`) | takes |\n| --- | --- | --- | --- | --- |\n";
-    for fault in &catalogue.faults {
+    for fault in &catalog.faults {
         let target: Vec<String> = fault.target.fields().iter().map(|name| format!("`{name}`")).collect();
         let (target, lasts) = (target.join(", "), if fault.has_duration { "yes" } else { "" });
-        // What a hand does on the page is nothing to a file.
-        let by_hand = ["Click ", "Press "].iter().any(|verb| fault.help.starts_with(verb));
-        let help = fault.help.split_once(". ").filter(|_| by_hand).map_or(&*fault.help, |(_, help)| help);
-        let (help, takes) = (cell(help), takes(&fault.params));
+        // Instructions for the web app's controls do not apply to files, so that sentence is dropped.
+        let is_ui_instruction = ["Click ", "Press "].iter().any(|verb| fault.help.starts_with(verb));
+        let help =
+            fault.help.split_once(". ").filter(|_| is_ui_instruction).map_or(&*fault.help, |(_, help)| help);
+        let (help, takes) = (escape_cell(help), params_cell(&fault.params));
         let _ = writeln!(out, "| `{}` | {help} | {target} | {lasts} | {takes} |", fault.kind);
     }
-    for pattern in &catalogue.patterns {
+    for pattern in &catalog.patterns {
         let _ = write!(out, "\n## `{}`\n\n", pattern.id);
         out += "| algorithm | | nodes | promises | actions | messages |\n| --- | --- | --- | --- | --- | --- |\n";
         for algorithm in pattern.offered() {
@@ -114,7 +115,7 @@ fn reference(catalogue: &Catalogue) -> String {
             let promises = list(algorithm.promises.iter().collect());
             let actions = list(algorithm.actions.iter().map(|action| &action.kind).collect());
             let messages = list(algorithm.messages.iter().collect());
-            let (summary, nodes) = (cell(&algorithm.summary), algorithm.nodes);
+            let (summary, nodes) = (escape_cell(&algorithm.summary), algorithm.nodes);
             let nodes = format!("{} to {}, {} if not said", nodes.min, nodes.max, nodes.default);
             let _ = writeln!(
                 out,
@@ -131,40 +132,44 @@ fn reference(catalogue: &Catalogue) -> String {
                 );
             }
         }
-        // What several algorithms declare alike is one row.
+        // Algorithms that declare an identical parameter share one row.
         let mut params: Vec<(&ParamDecl, Vec<String>)> = Vec::new();
         for algorithm in pattern.offered() {
             for decl in &algorithm.params {
                 let id = format!("`{}`", algorithm.id);
-                match params.iter_mut().find(|(known, _)| *known == decl) {
-                    Some((_, of)) => of.push(id),
+                match params.iter_mut().find(|(existing, _)| *existing == decl) {
+                    Some((_, algorithm_ids)) => algorithm_ids.push(id),
                     None => params.push((decl, vec![id])),
                 }
             }
         }
-        let _ = write!(out, "\nFields of `params`:\n\n{HEAD}");
-        for (decl, of) in params {
-            let all = of.len() == pattern.offered().count();
-            row(&mut out, decl, &if all { String::new() } else { format!(" Only {}.", of.join(", ")) });
+        let _ = write!(out, "\nFields of `params`:\n\n{PARAM_TABLE_HEADER}");
+        for (decl, algorithm_ids) in params {
+            let all = algorithm_ids.len() == pattern.offered().count();
+            write_row(
+                &mut out,
+                decl,
+                &if all { String::new() } else { format!(" Only {}.", algorithm_ids.join(", ")) },
+            );
         }
     }
-    out + &product_names(catalogue)
+    out + &product_tables(catalog)
 }
 
 #[test]
 fn the_reference_is_that_of_this_version() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/scenario.md");
-    let page = std::fs::read_to_string(path).expect("it is there").replace("\r\n", "\n");
-    let (by_hand, made) = page.split_once(MARK).expect("the mark is there");
-    let catalogue = declared::shared();
-    let schema = schema::scenario_schema(catalogue);
+    let page = std::fs::read_to_string(path).expect("the path exists").replace("\r\n", "\n");
+    let (handwritten, generated) = page.split_once(MARKER).expect("the page has the marker");
+    let catalog = catalog();
+    let schema = schema::scenario_schema(catalog);
     for name in schema["properties"].as_object().expect("an object").keys() {
-        assert!(by_hand.contains(&format!("`{name}`")), "docs/scenario.md does not speak of `{name}`");
+        assert!(handwritten.contains(&format!("`{name}`")), "docs/scenario.md does not mention `{name}`");
     }
-    let now = reference(catalogue);
-    if std::env::var_os("NETSPLIT_DOCS").is_some_and(|what| what == "write") {
-        std::fs::write(path, [by_hand, MARK, &now].concat()).expect("it can be written");
+    let expected = generate_reference(catalog);
+    if std::env::var_os("NETSPLIT_DOCS").is_some_and(|mode| mode == "write") {
+        std::fs::write(path, [handwritten, MARKER, &expected].concat()).expect("the file is writable");
     } else {
-        assert!(made == now, "docs/scenario.md is out of date: `cargo xtask renew` writes it");
+        assert!(generated == expected, "docs/scenario.md is out of date: `cargo xtask renew` writes it");
     }
 }

@@ -1,10 +1,10 @@
-//! Transactions in the form of Jepsen and Elle: what is found in them, and how it is told.
+//! Tests of the `list-append`, `rw-register` and `bank` models.
 
 use serde_json::{Value, json};
 
 use super::check;
 
-/// Its report and its status.
+/// Returns the JSON report and the exit code.
 fn report(history: &str, arguments: &[&str]) -> (Value, Option<i32>) {
     let output = check(history.as_bytes(), &[arguments, &["--json"]].concat());
     let report = serde_json::from_slice(&output.stdout)
@@ -12,18 +12,18 @@ fn report(history: &str, arguments: &[&str]) -> (Value, Option<i32>) {
     (report, output.status.code())
 }
 
-/// The names of the anomalies that are found in lists, and the status.
-fn found(history: &str) -> (Vec<String>, Option<i32>) {
+/// Checks a `list-append` history. Returns the names of its anomalies and the exit code.
+fn check_lists(history: &str) -> (Vec<String>, Option<i32>) {
     let (report, status) = report(history, &["--model", "list-append"]);
-    (names(&report), status)
+    (anomaly_names(&report), status)
 }
 
-fn names(report: &Value) -> Vec<String> {
+fn anomaly_names(report: &Value) -> Vec<String> {
     let anomalies = report["anomalies"].as_array().expect("a list");
     anomalies.iter().map(|anomaly| anomaly["name"].as_str().expect("a name").to_owned()).collect()
 }
 
-fn refused(history: &str, arguments: &[&str]) -> String {
+fn rejection_message(history: &str, arguments: &[&str]) -> String {
     let output = check(history.as_bytes(), arguments);
     assert_eq!(output.status.code(), Some(2), "{history}");
     String::from_utf8_lossy(&output.stderr).into_owned()
@@ -37,34 +37,37 @@ const SKEW: &str = r#"{:process 0, :type :invoke, :f :txn, :value [[:append :x 1
 "#;
 
 #[test]
-fn one_history_in_many_forms() {
+fn every_format_gives_the_same_result() {
     let expected = (vec!["G-single".to_owned()], Some(1));
-    assert_eq!(found(SKEW), expected);
-    assert_eq!(found(&format!("[{SKEW}]")), expected);
-    assert_eq!(found(&SKEW.replace("{:process", "#jepsen.history.Op{:process")), expected);
-    // Nothing but what must be there.
+    assert_eq!(check_lists(SKEW), expected);
+    assert_eq!(check_lists(&format!("[{SKEW}]")), expected);
+    assert_eq!(check_lists(&SKEW.replace("{:process", "#jepsen.history.Op{:process")), expected);
+    // The fields `f`, `time` and `index` are optional.
     let bare = SKEW.replace(", :f :txn", "").replace(":time", ":at").replace(":index", ":number");
-    assert_eq!(found(&bare), expected);
-    assert_eq!(found(&SKEW.replace(":f :txn", ":f nil")), expected);
-    // Only answers, with or without processes.
-    let answers: Vec<&str> = SKEW.lines().filter(|line| line.contains(":ok")).collect();
-    assert_eq!(found(&answers.join("\n")), expected);
-    assert_eq!(found(&answers.join("\n").replace(":process 0, ", "").replace(":process 1, ", "")), expected);
-    // Nobody says who it was: an answer belongs to what was asked.
-    assert_eq!(found(&SKEW.replace(":process 0, ", "").replace(":process 1, ", "")), expected);
-    // Keys and values of any kind.
-    let odd = SKEW
+    assert_eq!(check_lists(&bare), expected);
+    assert_eq!(check_lists(&SKEW.replace(":f :txn", ":f nil")), expected);
+    // Invocations are optional, with or without processes.
+    let completions: Vec<&str> = SKEW.lines().filter(|line| line.contains(":ok")).collect();
+    assert_eq!(check_lists(&completions.join("\n")), expected);
+    assert_eq!(
+        check_lists(&completions.join("\n").replace(":process 0, ", "").replace(":process 1, ", "")),
+        expected
+    );
+    // Without processes, completions are matched to invocations by their steps.
+    assert_eq!(check_lists(&SKEW.replace(":process 0, ", "").replace(":process 1, ", "")), expected);
+    // Keys and values can have any type.
+    let unusual_values = SKEW
         .replace(":x", "[\"a\" 1]")
         .replace(":y", "{:of 1/2}")
         .replace("[1]]", "[nil]]")
         .replace(" 1]", " nil]");
-    assert_eq!(found(&odd), expected);
-    // Some write the value as a text.
+    assert_eq!(check_lists(&unusual_values), expected);
+    // The steps can be stored as a string.
     assert_eq!(
-        found(&SKEW.replace(":value [[", ":value \"[[").replace("]], :time", "]]\", :time")),
+        check_lists(&SKEW.replace(":value [[", ":value \"[[").replace("]], :time", "]]\", :time")),
         expected
     );
-    // JSON, in lines, in an array, and spread over lines; and what elle-cli's users have.
+    // JSON Lines, a JSON array and pretty-printed JSON. Users of elle-cli have keywords in strings.
     let value = |steps: Value| json!(steps);
     let records = [
         json!({"process": 0, "type": "invoke", "f": "txn", "value": value(json!([["append", "x", 1], ["append", "y", 1]]))}),
@@ -73,10 +76,10 @@ fn one_history_in_many_forms() {
         json!({"process": 0, "type": "ok", "f": "txn", "value": [["append", "x", 1], ["append", "y", 1]], "error": null}),
     ];
     let lines: Vec<String> = records.iter().map(Value::to_string).collect();
-    assert_eq!(found(&lines.join("\n")), expected);
-    assert_eq!(found(&lines.join("\n").replace("\"append\"", "\":append\"")), expected);
-    assert_eq!(found(&serde_json::to_string(&records).expect("JSON")), expected);
-    assert_eq!(found(&serde_json::to_string_pretty(&records).expect("JSON")), expected);
+    assert_eq!(check_lists(&lines.join("\n")), expected);
+    assert_eq!(check_lists(&lines.join("\n").replace("\"append\"", "\":append\"")), expected);
+    assert_eq!(check_lists(&serde_json::to_string(&records).expect("JSON")), expected);
+    assert_eq!(check_lists(&serde_json::to_string_pretty(&records).expect("JSON")), expected);
     // Jepsen's history.txt and its log.
     let table: String = SKEW
         .lines()
@@ -92,14 +95,14 @@ fn one_history_in_many_forms() {
             )
         })
         .collect();
-    assert_eq!(found(&table), expected);
-    assert_eq!(found(&table.replace(":txn", "nil")), expected);
+    assert_eq!(check_lists(&table), expected);
+    assert_eq!(check_lists(&table.replace(":txn", "nil")), expected);
     let log: String = table.lines().map(|line| format!("INFO  jepsen.util - {line}\n")).collect();
-    assert_eq!(found(&log), expected);
+    assert_eq!(check_lists(&log), expected);
 }
 
 #[test]
-fn each_model_is_asked_for_by_its_name() {
+fn selects_the_consistency_model_by_name() {
     for (model, status) in [
         ("strict-serializable", 1),
         ("strong-serializable", 1),
@@ -115,12 +118,12 @@ fn each_model_is_asked_for_by_its_name() {
         assert_eq!(report["ruled_out"], json!(["consistent-view", "repeatable-read"]));
         assert_eq!(report["holds"], json!(["strong-read-committed"]));
     }
-    let message = refused(SKEW, &["--model", "list-append", "--consistency", "perfect"]);
+    let message = rejection_message(SKEW, &["--model", "list-append", "--consistency", "perfect"]);
     assert!(message.contains("snapshot-isolation"), "{message}");
 }
 
 #[test]
-fn a_witness_says_why() {
+fn a_witness_explains_each_dependency() {
     let page = std::env::temp_dir().join(format!("netsplit-{}-skew.html", std::process::id()));
     let page = page.to_string_lossy().into_owned();
     let (report, _) = report(SKEW, &["--model", "list-append", "--html", &page]);
@@ -133,17 +136,20 @@ fn a_witness_says_why() {
             {"from": "T2", "to": "T1", "kind": "rw", "sentence": "T2 read y = [], T1 appended 1 after it"},
         ])
     );
-    let html = std::fs::read_to_string(page).expect("written");
+    let html = std::fs::read_to_string(page).expect("the file is accessible");
     assert!(
         html.contains("T1 appended 1 after it")
             && html.matches("class=\"edge").count() == 2
             && !html.contains("http")
     );
-    let words = check(SKEW.as_bytes(), &["--model", "list-append"]);
-    let words = String::from_utf8_lossy(&words.stdout).into_owned();
-    assert!(words.starts_with("not strict-serializable: G-single; 2 transactions on 2 keys"), "{words}");
-    assert!(words.contains("T2 (process 1, lines 2 to 3): read x [1], read y []"), "{words}");
-    // What is in a history is text, not a page.
+    let text_report = check(SKEW.as_bytes(), &["--model", "list-append"]);
+    let text_report = String::from_utf8_lossy(&text_report.stdout).into_owned();
+    assert!(
+        text_report.starts_with("not strict-serializable: G-single; 2 transactions on 2 keys"),
+        "{text_report}"
+    );
+    assert!(text_report.contains("T2 (process 1, lines 2 to 3): read x [1], read y []"), "{text_report}");
+    // HTML in the history is escaped.
     let hostile = SKEW.replace(":x", "\"<script>\"").replace(":y", "\"<img>&\"");
     let page = std::env::temp_dir().join(format!("netsplit-{}-script.html", std::process::id()));
     let page = page.to_string_lossy().into_owned();
@@ -151,25 +157,28 @@ fn a_witness_says_why() {
         check(hostile.as_bytes(), &["--model", "list-append", "--html", &page]).status.code(),
         Some(1)
     );
-    let html = std::fs::read_to_string(page).expect("written");
+    let html = std::fs::read_to_string(page).expect("the file is accessible");
     assert!(!html.contains("<script>") && !html.contains("<img>") && html.contains("&lt;img&gt;&amp;"));
 }
 
 #[test]
-fn registers_know_what_was_read_before_it_was_written() {
+fn infers_the_version_order_of_registers() {
     let registers =
-        |history: &str, more: &[&str]| report(history, &[&["--model", "rw-register"], more].concat());
-    // Both saw 0 and wrote over it.
+        |history: &str, extra: &[&str]| report(history, &[&["--model", "rw-register"], extra].concat());
+    // Both transactions read 0 and overwrite it.
     let lost = r#"{"process":0,"type":"invoke","f":"txn","value":[["r","x",null],["w","x",1]]}
 {"process":1,"type":"invoke","f":"txn","value":[["r","x",null],["w","x",2]]}
 {"process":0,"type":"ok","f":"txn","value":[["r","x",0],["w","x",1]]}
 {"process":1,"type":"ok","f":"txn","value":[["r","x",0],["w","x",2]]}
 "#;
     let (report, status) = registers(lost, &["--initial", "0"]);
-    assert_eq!((names(&report), status), (vec!["lost-update".to_owned(), "G2-item".to_owned()], Some(1)));
+    assert_eq!(
+        (anomaly_names(&report), status),
+        (vec!["lost-update".to_owned(), "G2-item".to_owned()], Some(1))
+    );
     let (report, _) = registers(lost, &[]);
     assert_eq!(report["hints"][0]["id"], json!("initial"), "{report}");
-    // Stale by the order of real time, if the key is what somebody says.
+    // The read is stale, but that only shows if each key is assumed to be linearizable.
     let stale = r#"{"process":0,"type":"invoke","value":[["w","x",1]]}
 {"process":0,"type":"ok","value":[["w","x",1]]}
 {"process":1,"type":"invoke","value":[["w","x",2]]}
@@ -179,12 +188,12 @@ fn registers_know_what_was_read_before_it_was_written() {
 "#;
     assert_eq!(registers(stale, &[]).1, Some(0));
     let (report, status) = registers(stale, &["--keys", "linearizable"]);
-    assert_eq!((names(&report), status), (vec!["cyclic-versions".to_owned()], Some(1)));
+    assert_eq!((anomaly_names(&report), status), (vec!["cyclic-versions".to_owned()], Some(1)));
 }
 
 #[test]
-fn without_processes_real_time_says_nothing() {
-    // Two equal reads: nobody knows that the first one to begin was not the first one to be answered.
+fn anonymous_transactions_have_no_real_time_order() {
+    // The two reads are identical, so either completion could belong to either invocation.
     let reads = r#"{"type":"invoke","value":[["r","x",null]]}
 {"type":"invoke","value":[["append","x",1]]}
 {"type":"ok","value":[["append","x",1]]}
@@ -193,32 +202,32 @@ fn without_processes_real_time_says_nothing() {
 {"type":"ok","value":[["r","x",[]]]}
 "#;
     let (report, status) = report(reads, &["--model", "list-append"]);
-    assert_eq!((names(&report), status), (vec![], Some(0)));
+    assert_eq!((anomaly_names(&report), status), (vec![], Some(0)));
     assert_eq!(
         (&report["operations"]["ok"], &report["hints"][0]["id"]),
         (&json!(3), &json!("no_invocations"))
     );
-    // Steps that stand by themselves find their answers as well.
-    assert_eq!(found(&reads.replace("[[", "[").replace("]}", "}")), (vec![], Some(0)));
-    // One of two failed, and does not say which: what is read is no failed write.
+    // Single steps without a list around them are matched too.
+    assert_eq!(check_lists(&reads.replace("[[", "[").replace("]}", "}")), (vec![], Some(0)));
+    // It is unknown which of the two appends failed, so the read is not an aborted read.
     let failed = r#"{"type":"invoke","value":[["append","x",1]]}
 {"type":"invoke","value":[["append","x",2]]}
 {"type":"fail","value":null}
 {"type":"invoke","value":[["r","x",null]]}
 {"type":"ok","value":[["r","x",[1]]]}
 "#;
-    assert_eq!(found(failed), (vec![], Some(0)));
+    assert_eq!(check_lists(failed), (vec![], Some(0)));
     let alone = failed.replace("{\"type\":\"invoke\",\"value\":[[\"append\",\"x\",2]]}\n", "");
-    assert_eq!(found(&alone), (vec!["G1a".to_owned()], Some(1)));
+    assert_eq!(check_lists(&alone), (vec!["G1a".to_owned()], Some(1)));
 }
 
 #[test]
-fn registers_may_get_their_initial_value_again() {
-    let one = |process: u32, steps: Value| {
+fn the_initial_value_can_be_written_again() {
+    let transaction = |process: u32, steps: Value| {
         let line = |kind: &str| json!({"process": process, "type": kind, "value": steps}).to_string() + "\n";
         line("invoke") + &line("ok")
     };
-    for (initial, again, seen) in [
+    for (initial, rewritten_value, seen) in [
         ("null", json!(null), json!(null)),
         ("0", json!(0), json!(0)),
         ("0", json!(null), json!(0)),
@@ -227,48 +236,48 @@ fn registers_may_get_their_initial_value_again() {
         let check = |history: &[String]| {
             let (report, status) =
                 report(&history.concat(), &["--model", "rw-register", "--initial", initial]);
-            (names(&report), status)
+            (anomaly_names(&report), status)
         };
-        let first = one(0, json!([["w", "x", 1]]));
-        let read = one(2, json!([["r", "x", seen]]));
-        let back = one(1, json!([["w", "x", again]]));
+        let first = transaction(0, json!([["w", "x", 1]]));
+        let read = transaction(2, json!([["r", "x", seen]]));
+        let rewrite = transaction(1, json!([["w", "x", rewritten_value]]));
         assert_eq!(
-            check(&[first.clone(), back.clone(), read.clone()]),
+            check(&[first.clone(), rewrite.clone(), read.clone()]),
             (vec![], Some(0)),
-            "{initial} {again}"
+            "{initial} {rewritten_value}"
         );
-        // Also in one transaction, and where the write stands behind the read because only answers were kept.
-        let both = one(1, json!([["w", "x", again], ["r", "x", seen]]));
-        assert_eq!(check(&[first.clone(), both]), (vec![], Some(0)), "{initial} {again}");
-        let mixed = one(2, json!([["r", "x", seen], ["r", "y", 1]]));
-        let answers = [one(0, json!([["w", "x", 1], ["w", "y", 1]])), mixed, back].concat();
-        let answers: Vec<&str> = answers.lines().filter(|line| line.contains("\"ok\"")).collect();
-        assert_eq!(check(&[answers.join("\n")]), (vec![], Some(0)), "{initial} {again}");
-        // Nobody wrote it again: the read is stale.
+        // The same holds within one transaction, and if the write comes after the read in a history without invocations.
+        let both = transaction(1, json!([["w", "x", rewritten_value], ["r", "x", seen]]));
+        assert_eq!(check(&[first.clone(), both]), (vec![], Some(0)), "{initial} {rewritten_value}");
+        let mixed = transaction(2, json!([["r", "x", seen], ["r", "y", 1]]));
+        let completions = [transaction(0, json!([["w", "x", 1], ["w", "y", 1]])), mixed, rewrite].concat();
+        let completions: Vec<&str> = completions.lines().filter(|line| line.contains("\"ok\"")).collect();
+        assert_eq!(check(&[completions.join("\n")]), (vec![], Some(0)), "{initial} {rewritten_value}");
+        // If the initial value is not written again, the read is stale.
         assert_eq!(check(&[first, read]), (vec!["G-single-realtime".to_owned()], Some(1)));
     }
 }
 
 #[test]
-fn an_answer_has_all_writes_that_were_asked_for() {
+fn a_completion_must_include_every_invoked_write() {
     let history = r#"{"process":0,"type":"invoke","value":[["append","x",1],["append","y",1]]}
 {"process":0,"type":"ok","value":[["append","y",1]]}
 "#;
-    let message = refused(history, &["--model", "list-append"]);
+    let message = rejection_message(history, &["--model", "list-append"]);
     assert!(
         message.contains("-:2: the transaction of line 1 writes 1 to x, and its answer leaves that out"),
         "{message}"
     );
-    // One that nobody asked for is there all the same.
-    let more = history
+    // A completion may have a write that its invocation lacks.
+    let extra = history
         .replace("[[\"append\",\"x\",1],", "[")
         .replace("\"ok\",\"value\":[", "\"ok\",\"value\":[[\"append\",\"x\",1],");
-    assert_eq!(found(&more), (vec![], Some(0)));
+    assert_eq!(check_lists(&extra), (vec![], Some(0)));
 }
 
 #[test]
-fn a_bank_keeps_its_money() {
-    let bank = |history: &str, more: &[&str]| report(history, &[&["--model", "bank"], more].concat());
+fn checks_the_total_and_the_balances_of_a_bank() {
+    let bank = |history: &str, extra: &[&str]| report(history, &[&["--model", "bank"], extra].concat());
     let history = r"{:process 0, :type :invoke, :f :read}
 {:process 0, :type :ok, :f :read, :value {0 10, 1 90}}
 {:process 1, :type :invoke, :f :transfer, :value {:from 1, :to 0, :amount 5}}
@@ -283,7 +292,7 @@ fn a_bank_keeps_its_money() {
     assert_eq!((status, &report["reads_violated"], &report["total"]), (Some(1), &json!(1), &json!(100)));
     let violation = &report["violations"][0];
     assert_eq!((&violation["line"], &violation["kind"]), (&json!(5), &json!("wrong-total")));
-    let sentence = violation["sentence"].as_str().expect("text");
+    let sentence = violation["sentence"].as_str().expect("a string");
     assert!(
         sentence.contains("5 less than 100") && sentence.contains("transfer of 5 from 1 to 0 (line 3)"),
         "{sentence}"
@@ -296,20 +305,20 @@ fn a_bank_keeps_its_money() {
     let negative = history.replace("{0 10, 1 85}", "{0 -1, 1 101}");
     assert_eq!(bank(&negative, &[]).0["violations"][0]["kind"], json!("negative-value"));
     assert_eq!(bank(&negative, &["--allow-negative"]).1, Some(0));
-    // JSON names its fields by texts.
+    // In JSON, account numbers are strings because they are object keys.
     let json = r#"{"process":0,"type":"ok","f":"read","value":{"0":10.5,"1":90}}
 {"process":0,"type":"ok","f":"read","value":{"1":90.5,"0":10}}"#;
     assert_eq!(bank(json, &[]).1, Some(0));
     let page = std::env::temp_dir().join(format!("netsplit-{}-bank.html", std::process::id()));
     let page = page.to_string_lossy().into_owned();
     assert_eq!(bank(history, &["--html", &page]).1, Some(1));
-    assert!(std::fs::read_to_string(page).expect("written").contains("<td class=\"last\">85"));
+    assert!(std::fs::read_to_string(page).expect("the file is accessible").contains("<td class=\"last\">85"));
 }
 
 #[test]
-fn what_fits_no_model_is_refused_with_its_line() {
+fn rejects_invalid_records_with_their_line() {
     let lists = ["--model", "list-append"];
-    for (history, part) in [
+    for (history, expected_message) in [
         ("", "no record"),
         (r#"{"process":0,"type":"invoke","f":"write","value":1}"#, "f is \"write\""),
         (r#"{"process":0,"type":"invoke","value":[["w","x",1]]}"#, "--model rw-register"),
@@ -327,13 +336,13 @@ fn what_fits_no_model_is_refused_with_its_line() {
             "-:2: process 0 begins a transaction while that of line 1 is open",
         ),
     ] {
-        let message = refused(history, &lists);
-        assert!(message.contains(part), "{part}: {message}");
+        let message = rejection_message(history, &lists);
+        assert!(message.contains(expected_message), "{expected_message}: {message}");
         assert!(message.len() < 400, "{message}");
     }
     let appends = r#"{"process":0,"type":"ok","value":[["append","x",5]]}"#;
-    assert!(refused(appends, &["--model", "rw-register"]).contains("--model list-append"));
-    for (arguments, part) in [
+    assert!(rejection_message(appends, &["--model", "rw-register"]).contains("--model list-append"));
+    for (arguments, expected_message) in [
         (&["--model", "list-append", "--initial", "0"][..], "--initial is for registers"),
         (&["--model", "register", "--consistency", "serializable"], "--consistency is for transactions"),
         (&["--model", "list-append", "--keys", "linearizable"], "--keys is for --model rw-register"),
@@ -341,13 +350,13 @@ fn what_fits_no_model_is_refused_with_its_line() {
         (&["--model", "kv", "--allow-negative"], "--allow-negative is for --model bank"),
         (&["--model", "bank", "--total", "much"], "--total much"),
     ] {
-        assert!(refused(appends, arguments).contains(part), "{part}");
+        assert!(rejection_message(appends, arguments).contains(expected_message), "{expected_message}");
     }
 }
 
 #[test]
-fn a_long_cycle_is_cut() {
-    // Each reads what the next one wrote, and the last one what the first one did.
+fn a_long_cycle_is_truncated() {
+    // Each transaction reads the next one's append, and the last reads the first one's.
     let count = 1_000;
     let line = |number: usize, kind: &str| {
         let value = json!([["append", number, 1], ["r", (number + 1) % count, [1]]]);
@@ -356,32 +365,33 @@ fn a_long_cycle_is_cut() {
     let history: String =
         ["invoke", "ok"].iter().flat_map(|kind| (0..count).map(|number| line(number, kind))).collect();
     let (report, status) = report(&history, &["--model", "list-append"]);
-    assert_eq!((names(&report), status), (vec!["G1c".to_owned()], Some(1)));
+    assert_eq!((anomaly_names(&report), status), (vec!["G1c".to_owned()], Some(1)));
     let witness = &report["anomalies"][0]["witnesses"][0];
     assert_eq!(
         (witness["transactions"].as_array().map(Vec::len), &witness["more"]),
         (Some(100), &json!(900))
     );
-    let words = check(history.as_bytes(), &["--model", "list-append"]);
-    assert!(String::from_utf8_lossy(&words.stdout).contains("and so on, through 900 more, back to T1"));
+    let text_report = check(history.as_bytes(), &["--model", "list-append"]);
+    assert!(String::from_utf8_lossy(&text_report.stdout).contains("and so on, through 900 more, back to T1"));
 }
 
-/// Where much is wrong, time still grows with the history only.
+/// The running time must stay proportional to the history's length even if it has many anomalies.
 #[test]
-fn a_history_that_is_all_wrong_is_judged_as_well() {
+fn checks_a_long_history_with_many_anomalies() {
     let mut history = String::new();
     for number in 0..20_000 {
         let seen: Vec<u32> = (0..number % 16).collect();
         let (key, process) = (number / 16, number % 7);
-        let ask = |read: &Value| json!([["r", key, read], ["append", key, number % 16], ["r", key + 1, []]]);
-        for (kind, value) in [("invoke", ask(&Value::Null)), ("ok", ask(&json!(seen)))] {
+        let steps =
+            |read: &Value| json!([["r", key, read], ["append", key, number % 16], ["r", key + 1, []]]);
+        for (kind, value) in [("invoke", steps(&Value::Null)), ("ok", steps(&json!(seen)))] {
             history += &json!({"process": process, "type": kind, "value": value}).to_string();
             history.push('\n');
         }
     }
-    assert_eq!(found(&history), (vec![], Some(0)));
-    // Now two of sixteen see the same.
+    assert_eq!(check_lists(&history), (vec![], Some(0)));
+    // Now two of every sixteen transactions read the same list.
     let stale = history.replace(",6,7]", ",6]");
-    let (names, status) = found(&stale);
+    let (names, status) = check_lists(&stale);
     assert!(status == Some(1) && names.contains(&"G-single".to_owned()), "{names:?}");
 }
