@@ -121,7 +121,7 @@ pub(crate) struct WitnessOperation {
     pub is_last: bool,
 }
 
-/// What an operation did, as reports show it.
+/// The function and value of an operation, formatted for reports.
 pub(crate) struct Description {
     pub function: &'static str,
     pub value: Value,
