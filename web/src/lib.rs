@@ -67,46 +67,50 @@ mod verdict;
 mod welcome;
 mod widgets;
 
-use netsplit_lab::scenario::address::{Asked, asked};
-use netsplit_lab::text;
+use netsplit_lab::i18n::text;
+use netsplit_lab::scenario::url_params::{self, UrlTarget};
 
 use crate::app::App;
 use crate::loading::systems;
 use crate::navigation::{remote, startup};
 use crate::sweep::worker;
 
-/// Puts the page into its document, once what its address asks for is there.
+/// Starts the app. Fetches the locale, any remote scenario and the systems that it needs, and then mounts the
+/// root component. In a web worker, it serves sweep requests instead.
 pub fn run() {
     if worker::is_worker_thread() {
         return worker::serve();
     }
     browser::install_panic_hook();
     browser::discard_saved_run_on_navigation();
-    browser::fetch_locale(|words| {
-        language::install_locale(words);
+    browser::fetch_locale(|bundle| {
+        language::install_locale(bundle);
         language::record_explicit_choice();
         browser::set_document_language(&text::language());
-        match asked(&browser::requested_run()) {
-            Asked::Source(source) => remote::fetch(source, load_systems_then_mount),
+        match url_params::target(&browser::requested_run()) {
+            UrlTarget::Source(url) => remote::fetch(url, load_systems_then_mount),
             _ => load_systems_then_mount(),
         }
     });
 }
 
-/// Keeps what a first screen does not need out of its caller's code. A browser compiles a function when it is first called,
-/// all of it, and the optimiser joins a function with its only caller.
+/// Calls `work` without letting the optimizer inline it into the caller.
+///
+/// Browsers compile a whole WebAssembly function on its first call, and the optimizer inlines any function
+/// that has only one caller. Wrapping code that the welcome screen does not need keeps it from slowing down
+/// startup.
 #[inline(never)]
 fn out_of_line<T>(work: impl FnOnce() -> T) -> T {
     work()
 }
 
 fn load_systems_then_mount() {
-    let (opening, mode) = startup::initial_request();
-    systems::load_all(&systems::for_scenario(&startup::initial_scenario(&opening, mode)), |good| {
-        if good {
+    let (request, mode) = startup::initial_request();
+    systems::load_all(&systems::for_scenario(&startup::initial_scenario(&request, mode)), |success| {
+        if success {
             mount();
         } else {
-            browser::show_startup_error(&text::say("boot-part", &[]));
+            browser::show_startup_error(&text::translate("boot-part", &[]));
         }
     });
 }

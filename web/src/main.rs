@@ -1,7 +1,4 @@
-//! The program that the page loads.
-
-
-
+//! The entry point of the WebAssembly module.
 
 fn main() {
     netsplit_web::run();

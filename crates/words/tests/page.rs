@@ -54,16 +54,20 @@ fn every_message_that_the_page_uses_exists() {
     let english = load(&root(), ENGLISH).expect("English loads");
     let messages: BTreeMap<&str, &str> =
         english.messages.lines().filter_map(|line| line.split_once('\0')).collect();
-    let mut count = 0;
-    for function in ["say", "counted", "known", "plain"] {
-        for id in message_ids(&code, function) {
+    // The minimums make the test fail if a function is renamed, instead of silently checking nothing. The
+    // page
+    // rarely calls `lookup`, and usually with a computed id.
+    for (function, min_ids) in
+        [("translate", 200), ("translate_count", 10), ("raw_message", 100), ("lookup", 0)]
+    {
+        let ids = message_ids(&code, function);
+        assert!(ids.len() >= min_ids, "found only {} ids passed to `{function}`; was it renamed?", ids.len());
+        for id in ids {
             let text = messages.get(id).unwrap_or_else(|| panic!("{function}(\"{id}\"): no such message"));
             // U+0001 starts an argument, and U+0003 starts a select expression.
-            assert!(function != "plain" || !text.contains(['\u{1}', '\u{3}']), "{id} has arguments");
-            count += 1;
+            assert!(function != "raw_message" || !text.contains(['\u{1}', '\u{3}']), "{id} has arguments");
         }
     }
-    assert!(count > 400, "{count}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Who has the focus, and who gets it when the page was made anew.
+//! Moves the keyboard focus after each render.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -6,22 +6,24 @@ use web_sys::{Element, HtmlElement};
 use super::App;
 use crate::browser;
 
-/// Who has the focus, and who is to get it.
+/// Focus changes that have to wait until Yew has updated the DOM.
 #[derive(Default)]
 pub struct FocusState {
-    /// What opened the dialog or the menu.
+    /// The element that opened the current dialog or menu.
     pub opener: Option<Element>,
-    /// Who had the focus before the latest message.
+    /// The element that had the focus before the latest message.
     pub(super) previous: Option<Element>,
-    /// What is to get it once it is there.
+    /// A selector for the element to focus after the next render.
     pub pending_selector: Option<&'static str>,
-    /// What has just been said somewhere, by its id: it is scrolled to where it is seen.
+    /// The id of an element to scroll into view after the next render.
     pub scroll_to_id: Option<&'static str>,
 }
 
 impl App {
-    /// The focus goes where the latest message wants it. After a dialog or a menu it goes back to what opened it, which until
-    /// now was inert; the focus of an element that is gone goes to "play".
+    /// Applies the pending focus changes.
+    ///
+    /// When a dialog or menu closes, the focus returns to its opener, which was inert until this render. If
+    /// the focused element was removed, the focus moves to the play button.
     pub(super) fn restore_focus(&mut self) {
         let focus = &mut self.focus;
         focus.scroll_to_id.take().into_iter().for_each(browser::scroll_into_view);

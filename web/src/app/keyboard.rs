@@ -1,5 +1,8 @@
-//! The keyboard. What a key means is asked twice: at once, for the browser does with it what it likes unless it is told not to,
-//! and when its turn comes, as the page is then.
+//! Keyboard shortcuts and arrow key navigation.
+//!
+//! Each key press is interpreted twice. `captures_key` runs inside the DOM event handler, where it can still
+//! prevent the browser's default action. `on_key_down` runs when Yew delivers the message, and acts on the
+//! state at that time.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
@@ -19,34 +22,40 @@ use crate::shell::model::{Dialog, Drawer, Selection, ShellMsg, Tab};
 use crate::stage::keyboard::FocusMove;
 use crate::stage::model::{StageMsg, ZoomStep};
 
-/// What a key comes to.
+/// The distance that Shift with an arrow key seeks.
+const SEEK_STEP_NS: i64 = 100_000_000;
+
+/// The response to a key press.
 enum KeyAction {
-    /// A deed.
+    /// Dispatches a message.
     Send(Msg),
-    /// A deed in the workbench. A story has no panels and no tools: whoever asks for them gets the workbench.
+    /// Leaves story mode, which has no panels or tools, and then dispatches a message.
     SendInWorkbench(Msg),
-    /// The focus goes there; with a click where it picks what it reaches.
-    Focus { element: HtmlElement, click: bool },
-    /// The focus goes to another node.
+    /// Focuses an element. Tabs are also clicked, because their selection follows the focus.
+    Focus {
+        element: HtmlElement,
+        click: bool,
+    },
+    /// Focuses another node on the stage.
     MoveNodeFocus(FocusMove),
-    /// The node moves, or the whole stage.
+    /// Moves the node with this id, or pans the stage if no node has the focus.
     MoveNodeOrPan(Option<u32>),
-    /// The gallery opens.
     OpenGallery,
 }
 
 impl App {
-    /// Whether a key means something here, so that the browser has to leave it alone. The focus moves at once: the next key
-    /// may come before this one's turn, and sets out from there.
+    /// Returns whether the app handles this key, so that the browser's default action must be prevented.
+    ///
+    /// Focus moves happen here, because the next key press may arrive before this one's message is handled.
     pub(super) fn captures_key(&self, event: &Event) -> bool {
-        let meaning = event.dyn_ref::<KeyboardEvent>().and_then(|event| self.key_action(event));
-        if let Some(KeyAction::Focus { element, .. }) = &meaning {
+        let action = event.dyn_ref::<KeyboardEvent>().and_then(|event| self.key_action(event));
+        if let Some(KeyAction::Focus { element, .. }) = &action {
             let _ = element.focus();
         }
-        meaning.is_some()
+        action.is_some()
     }
 
-    /// True where something is to be drawn.
+    /// Performs the action for a key press. Returns whether the page needs to render.
     pub(super) fn on_key_down(&mut self, event: &Event) -> bool {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return false };
         match self.key_action(event) {
@@ -70,14 +79,16 @@ impl App {
         false
     }
 
+    /// Returns the action for a key press, considering the focused element and any open menu or dialog.
     fn key_action(&self, event: &KeyboardEvent) -> Option<KeyAction> {
         let key = event.key();
         let target: Option<Element> = event.target().and_then(|target| target.dyn_into().ok());
-        let arrows = key.starts_with("Arrow");
+        let is_arrow = key.starts_with("Arrow");
         if event.alt_key() {
-            // Anywhere else these keys are the browser's.
-            let target =
-                target.filter(|t| arrows && self.ui.dialog.is_none() && browser::is_inside(t, ".stage"))?;
+            // Outside the stage, Alt with an arrow key is the browser's Back or Forward.
+            let target = target.filter(|element| {
+                is_arrow && self.ui.dialog.is_none() && browser::is_inside(element, ".stage")
+            })?;
             return Some(KeyAction::MoveNodeOrPan(
                 target.get_attribute("data-node").and_then(|id| id.parse().ok()),
             ));
@@ -86,17 +97,20 @@ impl App {
         if !self.accepts_keys_from(target.as_ref()) {
             return None;
         }
-        let slider = target.as_ref().and_then(|t| t.get_attribute("type")).is_some_and(|t| t == "range");
-        let typing = matches!(tag.as_str(), "INPUT" | "TEXTAREA" | "SELECT");
+        let in_slider = target
+            .as_ref()
+            .and_then(|element| element.get_attribute("type"))
+            .is_some_and(|element| element == "range");
+        let in_form_field = matches!(tag.as_str(), "INPUT" | "TEXTAREA" | "SELECT");
         if event.ctrl_key() || event.meta_key() {
             let msg: Msg = match key.as_str() {
                 "z" if !event.shift_key() => ShellMsg::Undo.into(),
                 "z" | "Z" | "y" => ShellMsg::Redo.into(),
                 _ => return None,
             };
-            // A field for text has its own.
-            let own = typing && !slider && tag != "SELECT";
-            return (!own && self.ui.dialog.is_none()).then_some(KeyAction::Send(msg));
+            // Text fields have their own undo history.
+            let has_own_undo = in_form_field && !in_slider && tag != "SELECT";
+            return (!has_own_undo && self.ui.dialog.is_none()).then_some(KeyAction::Send(msg));
         }
         if self.stage.menu.is_some() {
             return match key.as_str() {
@@ -106,48 +120,65 @@ impl App {
             };
         }
         if key == "Escape" {
-            return Some(KeyAction::Send(if self.ui.dialog.is_some() {
-                ShellMsg::SetDialog(None).into()
-            } else if self.ui.presenting {
-                ShellMsg::SetPresenting(false).into()
-            } else if self.stage.tool.is_some() {
-                StageMsg::SelectTool(None).into()
-            } else if self.ui.drawer != Drawer::Closed {
-                ShellMsg::ToggleDrawer(Drawer::Closed).into()
-            } else if self.ui.sheet.is_some() {
-                SheetMsg::Open(None).into()
-            } else {
-                ShellMsg::Select(Selection::None).into()
-            }));
+            return Some(KeyAction::Send(self.escape_msg()));
         }
         if self.ui.dialog.is_some() {
             return if key == "Tab" { trap_focus_in_dialog(event.shift_key()) } else { None };
         }
-        if typing && !slider {
+        if in_form_field && !in_slider {
             return None;
         }
-        let button = matches!(tag.as_str(), "BUTTON" | "A" | "SUMMARY");
-        let role = target.as_ref().and_then(|t| t.get_attribute("role")).unwrap_or_default();
-        let widget = slider || role == "tab" || role == "slider";
-        let ends = matches!(key.as_str(), "Home" | "End");
-        if let Some(step) =
-            target.as_ref().filter(|_| arrows || ends).and_then(|t| self.focus_move_for_key(t, &key))
+        let on_button = matches!(tag.as_str(), "BUTTON" | "A" | "SUMMARY");
+        let role = target.as_ref().and_then(|element| element.get_attribute("role")).unwrap_or_default();
+        let handles_own_arrows = in_slider || role == "tab" || role == "slider";
+        let is_home_or_end = matches!(key.as_str(), "Home" | "End");
+        if let Some(step) = target
+            .as_ref()
+            .filter(|_| is_arrow || is_home_or_end)
+            .and_then(|element| self.focus_move_for_key(element, &key))
         {
             return Some(KeyAction::MoveNodeFocus(step));
         }
-        if role == "tab" && arrows {
+        if role == "tab" && is_arrow {
             return focus_neighbor(target.as_ref(), &key, "[role=tab]");
         }
-        if arrows && target.as_ref().is_some_and(|t| browser::is_inside(t, "[role=toolbar]")) {
+        if is_arrow && target.as_ref().is_some_and(|element| browser::is_inside(element, "[role=toolbar]")) {
             return focus_neighbor(target.as_ref(), &key, "button");
         }
-        if widget && (arrows || ends || matches!(key.as_str(), "PageUp" | "PageDown")) {
+        if handles_own_arrows && (is_arrow || is_home_or_end || matches!(key.as_str(), "PageUp" | "PageDown"))
+        {
             return None;
         }
-        let msg: Msg = match key.as_str() {
-            " " if !button => PlaybackMsg::TogglePlay.into(),
-            "ArrowLeft" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(-100_000_000).into(),
-            "ArrowRight" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(100_000_000).into(),
+        if key == "/" && self.ui.mode != Mode::Embed {
+            return Some(KeyAction::OpenGallery);
+        }
+        self.shortcut_action(self.shortcut_msg(&key, event, on_button)?)
+    }
+
+    /// Returns the message for Escape, which dismisses the topmost dialog, mode, tool, panel or selection.
+    fn escape_msg(&self) -> Msg {
+        if self.ui.dialog.is_some() {
+            ShellMsg::SetDialog(None).into()
+        } else if self.ui.presenting {
+            ShellMsg::SetPresenting(false).into()
+        } else if self.stage.tool.is_some() {
+            StageMsg::SelectTool(None).into()
+        } else if self.ui.drawer != Drawer::Closed {
+            ShellMsg::ToggleDrawer(Drawer::Closed).into()
+        } else if self.ui.sheet.is_some() {
+            SheetMsg::Open(None).into()
+        } else {
+            ShellMsg::Select(Selection::None).into()
+        }
+    }
+
+    /// Returns the message for a global shortcut. A focused button keeps Space, and usually Enter, for
+    /// itself.
+    fn shortcut_msg(&self, key: &str, event: &KeyboardEvent, on_button: bool) -> Option<Msg> {
+        let msg = match key {
+            " " if !on_button => PlaybackMsg::TogglePlay.into(),
+            "ArrowLeft" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(-SEEK_STEP_NS).into(),
+            "ArrowRight" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(SEEK_STEP_NS).into(),
             "ArrowLeft" => PlaybackMsg::StepEvent { forward: false }.into(),
             "ArrowRight" => PlaybackMsg::StepEvent { forward: true }.into(),
             "," => PlaybackMsg::JumpToLandmark { forward: false }.into(),
@@ -158,7 +189,6 @@ impl App {
             "-" => StageMsg::Zoom(ZoomStep::Out).into(),
             "0" => StageMsg::Zoom(ZoomStep::Reset).into(),
             "?" => ShellMsg::SetDialog(Some(Dialog::Help)).into(),
-            "/" if self.ui.mode != Mode::Embed => return Some(KeyAction::OpenGallery),
             "1" => ShellMsg::SelectTab(Tab::Metrics).into(),
             "2" => ShellMsg::SelectTab(Tab::Inspector).into(),
             "3" => ShellMsg::SelectTab(Tab::Events).into(),
@@ -166,11 +196,7 @@ impl App {
             "b" | "B" => BreakpointMsg::OpenForm.into(),
             "Home" => PlaybackMsg::Seek(0).into(),
             "Enter"
-                if self
-                    .stage
-                    .tool
-                    .as_ref()
-                    .is_some_and(|active_tool| !button || active_tool.is_collecting_nodes()) =>
+                if self.stage.tool.as_ref().is_some_and(|tool| !on_button || tool.is_collecting_nodes()) =>
             {
                 StageMsg::ApplyTool.into()
             }
@@ -180,8 +206,9 @@ impl App {
                 _ => return None,
             },
             "w" | "W" => {
-                let (now, all) = (self.run.panels.now, &self.run.panels.violations);
-                match all.partition_point(|mark| mark.time <= now).checked_sub(1) {
+                // Explain the latest violation at or before the cursor.
+                let (now, violations) = (self.run.panels.now, &self.run.panels.violations);
+                match violations.partition_point(|mark| mark.time <= now).checked_sub(1) {
                     Some(index) if self.ui.sheet.is_none() => {
                         SheetMsg::Open(Some(Sheet::Witness(index))).into()
                     }
@@ -202,57 +229,60 @@ impl App {
             "h" | "H" => RunMsg::HealAll.into(),
             "v" | "V" => StageMsg::SelectTool(None).into(),
             letter => {
-                let tool = PALETTE.iter().find(|tool| tool.key.eq_ignore_ascii_case(letter));
-                match tool {
-                    Some(tool) => StageMsg::SelectTool(Some(tool.kind.to_owned())).into(),
-                    None => return None,
-                }
+                let tool = PALETTE.iter().find(|tool| tool.key.eq_ignore_ascii_case(letter))?;
+                StageMsg::SelectTool(Some(tool.kind.to_owned())).into()
             }
         };
-        let changes = matches!(
+        Some(msg)
+    }
+
+    /// Wraps a shortcut's message in an action, unless the current mode forbids the message.
+    fn shortcut_action(&self, msg: Msg) -> Option<KeyAction> {
+        let edits_run = matches!(
             msg,
             Msg::Stage(StageMsg::SelectTool(Some(_)))
                 | Msg::Run(RunMsg::HealAll | RunMsg::RemoveFault(_))
                 | Msg::Branch(_)
                 | Msg::Compare(_)
         );
-        // Before an audience only time is moved.
-        let strange =
+        // Presentation mode allows only playback and leaving the mode.
+        let blocked_by_presentation =
             self.ui.presenting && !matches!(msg, Msg::Playback(_) | Msg::Shell(ShellMsg::SetPresenting(_)));
-        if strange || changes && !self.ui.options.editable {
+        if blocked_by_presentation || edits_run && !self.ui.options.editable {
             return None;
         }
-        let works = changes
+        let needs_workbench = edits_run
             || matches!(msg, Msg::Shell(ShellMsg::SelectTab(_)) | Msg::Sheets(_) | Msg::Breakpoints(_));
-        Some(if works { KeyAction::SendInWorkbench(msg) } else { KeyAction::Send(msg) })
+        Some(if needs_workbench { KeyAction::SendInWorkbench(msg) } else { KeyAction::Send(msg) })
     }
 }
 
-/// Tab stays inside a dialog: from its last element to its first one, and back.
-fn trap_focus_in_dialog(back: bool) -> Option<KeyAction> {
+/// Wraps Tab from the dialog's last control to its first, and Shift+Tab from the first to the last.
+fn trap_focus_in_dialog(backward: bool) -> Option<KeyAction> {
     let document = browser::document();
-    let list =
+    let controls =
         document.query_selector_all(".dlg button, .dlg input, .dlg select, .dlg a, .dlg textarea").ok()?;
-    let last = list.length().checked_sub(1)?;
-    let (edge, next) = if back { (0, last) } else { (last, 0) };
+    let last = controls.length().checked_sub(1)?;
+    let (edge, next) = if backward { (0, last) } else { (last, 0) };
     let active = document.active_element();
-    let at_edge =
-        list.get(edge).is_some_and(|node| active.as_ref().is_some_and(|a| a.is_same_node(Some(&node))));
-    let outside = active.is_none_or(|a| !browser::is_inside(&a, ".dlg"));
-    let next = list.get(next).and_then(|node| node.dyn_into().ok()).filter(|_| at_edge || outside)?;
+    let at_edge = controls
+        .get(edge)
+        .is_some_and(|node| active.as_ref().is_some_and(|element| element.is_same_node(Some(&node))));
+    let outside = active.is_none_or(|element| !browser::is_inside(&element, ".dlg"));
+    let next = controls.get(next).and_then(|node| node.dyn_into().ok()).filter(|_| at_edge || outside)?;
     Some(KeyAction::Focus { element: next, click: false })
 }
 
-/// Arrow keys walk along a tab list, a toolbar or a menu.
-fn focus_neighbor(target: Option<&Element>, key: &str, which: &str) -> Option<KeyAction> {
+/// Focuses the next or previous item that matches `item_selector` in the enclosing tab list, toolbar or menu.
+fn focus_neighbor(target: Option<&Element>, key: &str, item_selector: &str) -> Option<KeyAction> {
     let step: i32 = if matches!(key, "ArrowLeft" | "ArrowUp") { -1 } else { 1 };
     let target = target?;
     let list = target.closest("[role=tablist],[role=toolbar],[role=menu]").ok()??;
-    let items = list.query_selector_all(which).ok()?;
+    let items = list.query_selector_all(item_selector).ok()?;
     let count = items.length() as i32;
-    let at = (0..count)
-        .find(|at| items.get(*at as u32).is_some_and(|n| target.is_same_node(Some(&n))))
+    let index = (0..count)
+        .find(|index| items.get(*index as u32).is_some_and(|item| target.is_same_node(Some(&item))))
         .unwrap_or(0);
-    let next = items.get((at + step).rem_euclid(count.max(1)) as u32)?;
-    Some(KeyAction::Focus { element: next.dyn_into().ok()?, click: which != "button" })
+    let next = items.get((index + step).rem_euclid(count.max(1)) as u32)?;
+    Some(KeyAction::Focus { element: next.dyn_into().ok()?, click: item_selector != "button" })
 }

@@ -9,33 +9,36 @@ use super::msg::{BrowserMsg, Msg};
 use crate::browser;
 use crate::browser::Listener;
 
-/// Hears an event that the browser has an answer of its own to, and keeps that back where the page `takes` the event. It
-/// cannot wait for the event's turn: on a busy page Yew gives way first, and the browser answers.
+/// Returns a handler that forwards an event to the app, and prevents its default action if `captures` says
+/// so.
+///
+/// The decision cannot wait for the message, because Yew yields to the browser when the page is busy, and the
+/// default action would have run by then.
 pub fn cancelable_handler(
     link: &Scope<App>,
-    takes: fn(&App, &Event) -> bool,
-    emit: fn(Event) -> BrowserMsg,
+    captures: fn(&App, &Event) -> bool,
+    to_msg: fn(Event) -> BrowserMsg,
 ) -> impl Fn(Event) + use<> {
     let link = link.clone();
     move |event| {
         if event.default_prevented() {
             return;
         }
-        if link.get_component().is_some_and(|app| takes(&app, &event)) {
+        if link.get_component().is_some_and(|app| captures(&app, &event)) {
             event.prevent_default();
         }
-        link.send_message(emit(event));
+        link.send_message(to_msg(event));
     }
 }
 
-/// What the page hears besides its own elements.
+/// Registers the listeners on the window, the document and the theme media queries.
 pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> Vec<Listener> {
     let (window, document) = (browser::window(), browser::document());
-    let emit = |story_mode: fn() -> BrowserMsg| {
+    let emit = |to_msg: fn() -> BrowserMsg| {
         let dispatch = dispatch.clone();
-        move |_: Event| dispatch.emit(story_mode().into())
+        move |_: Event| dispatch.emit(to_msg().into())
     };
-    let mut all = vec![
+    let mut listeners = vec![
         Listener::new(&document, "keydown", cancelable_handler(link, App::captures_key, BrowserMsg::KeyDown)),
         Listener::new(&document, "fullscreenchange", emit(|| BrowserMsg::FullscreenChanged)),
         Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
@@ -43,8 +46,8 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> V
     ];
     for query in ["(prefers-color-scheme: light)", "(forced-colors: active)"] {
         if let Ok(Some(list)) = window.match_media(query) {
-            all.push(Listener::new(&list, "change", emit(|| BrowserMsg::ThemeChanged)));
+            listeners.push(Listener::new(&list, "change", emit(|| BrowserMsg::ThemeChanged)));
         }
     }
-    all
+    listeners
 }

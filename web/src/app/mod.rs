@@ -48,10 +48,11 @@ use crate::sweep::model::SweepSheet;
 use crate::sweep::pool::WorkerPool;
 use crate::{browser, out_of_line};
 
-/// The page: its rooms, and what only the browser has.
+/// The root component: every feature's model, plus the browser resources.
 pub struct App {
-    /// Hears what happens. Made once: the rail is made anew whenever it is another one, and takes away what is being
-    /// typed.
+    /// Sends a message to the app. It is created once, because a new callback would rerender the setup panel
+    /// and
+    /// discard any text being typed there.
     pub dispatch: Callback<Msg>,
     pub run: Run,
     pub ui: Ui,
@@ -61,7 +62,7 @@ pub struct App {
     pub sheets: SheetData,
     pub event_log: EventLog,
     pub diagram: Diagram,
-    /// Once its sheet was open.
+    /// The seed sweep, created when its sheet first opens.
     pub sweep: Option<SweepSheet>,
 
     pub refs: Refs,
@@ -71,21 +72,23 @@ pub struct App {
     pub log_scroller: LogScroller,
     pub diagram_canvas: DiagramCanvas,
     pub workers: WorkerPool,
-    /// The page around this one, where it is in a frame.
+    /// The connection to the host page, if the app runs in an iframe.
     pub host: Option<HostConnection>,
-    /// When the latest picture was, the panels were made, and the nodes of a crowd (wall ms).
+    /// The timestamp of the latest animation frame. This and the next three fields are wall-clock times.
     last_frame_ms: f64,
+    /// When the panels were last refreshed.
     panels_updated_ms: f64,
+    /// When the nodes of a large cluster were last updated.
     nodes_updated_ms: f64,
-    /// When the latest picture's work was done (wall ms).
+    /// When the work for the latest animation frame ended.
     work_finished_ms: f64,
-    /// The next picture is to be drawn even if time stands still.
+    /// Forces a redraw on the next animation frame, even if playback is paused.
     pub needs_redraw: bool,
-    /// Nobody can see it: time stands still.
+    /// Whether the embed is scrolled out of view, which suspends playback.
     offscreen: bool,
-    /// The entry of the browser's history with which the run is kept.
+    /// The id of the browser history entry that stores this run.
     pub history_id: String,
-    /// The open dialog has stopped a run that goes on when it is closed.
+    /// Whether playback resumes when the open dialog closes.
     pub resume_after_dialog: bool,
     _animation_loop: AnimationLoop,
     listeners: Vec<Listener>,
@@ -127,41 +130,12 @@ impl Component for App {
             work_finished_ms: browser::now_ms(),
             needs_redraw: true,
             offscreen: false,
-            history_id: browser::saved_run().map_or_else(browser::new_history_id, |kept| kept.history_id),
+            history_id: browser::saved_run().map_or_else(browser::new_history_id, |saved| saved.history_id),
             resume_after_dialog: false,
             _animation_loop: animation_loop,
         };
         app.apply_url_options();
-        let playing = app.ui.options.autoplay;
-        let left = browser::saved_run().and_then(|kept| kept.cursor);
-        let (opening, mode) = initial_request();
-        app.ui.mode = mode;
-        if !browser::element_exists(":root[data-first]") {
-            app.remove_placeholder();
-        }
-        let scenario = initial_scenario(&opening, mode);
-        match opening {
-            OpenRequest::Scenario(scenario) => {
-                let scenario = app.enter_lesson(*scenario);
-                let chosen = scenario.view.cursor.is_some() && mode != Mode::Welcome;
-                let at_moment = chosen || app.ui.lesson.is_some();
-                if app.open_scenario(scenario, playing && !at_moment) && !at_moment {
-                    app.show_notes();
-                }
-            }
-            OpenRequest::Empty | OpenRequest::Remote(_) => drop(app.open_scenario(scenario, playing)),
-            OpenRequest::Invalid(bad) => {
-                app.open_paused(scenario);
-                app.resume_after_dialog = playing;
-                app.ui.dialog = Some(Dialog::BadLink(Rc::new(bad)));
-            }
-        }
-        if let Some(session) = app.run.session.as_mut() {
-            session.playback.auto_speed |= app.ui.options.auto_speed;
-            app.ui.options.speed.into_iter().for_each(|speed| session.playback.set_speed(speed));
-        }
-        app.save_run_to_history();
-        app.restore_cursor(left.filter(|_| app.ui.lesson.is_none()));
+        app.open_initial_run();
         app.open_initial_route();
         if iframe::is_framed() {
             app.connect_to_host();
@@ -173,13 +147,13 @@ impl Component for App {
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::AnimationFrame(time) => self.on_animation_frame(time),
-            Msg::TimerFired(due) => out_of_line(|| self.on_timer(due)),
-            Msg::SystemsLoaded { success: good, deferred: waited } => {
+            Msg::TimerFired(timer) => out_of_line(|| self.on_timer(timer)),
+            Msg::SystemsLoaded { success, deferred } => {
                 self.focus.previous = browser::document().active_element();
-                out_of_line(|| self.on_systems_loaded(good, waited.map(|msg| *msg)));
+                out_of_line(|| self.on_systems_loaded(success, deferred.map(|msg| *msg)));
                 true
             }
-            // A finger that is not down has nothing to move.
+            // A pointer move matters only during a drag.
             Msg::Stage(StageMsg::Pointer(pointer))
                 if pointer.phase == PointerPhase::Move && !self.stage.is_pressed() =>
             {
@@ -193,9 +167,10 @@ impl Component for App {
         self.view_page()
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        // Yew's own listeners for the wheel cannot keep the page from scrolling.
-        if let Some(stage) = self.stage_canvas().filter(|_| first).and_then(|canvas| canvas.parent_element())
+    fn rendered(&mut self, ctx: &Context<Self>, first_render: bool) {
+        // Yew registers passive listeners, which cannot prevent scrolling.
+        if let Some(stage) =
+            self.stage_canvas().filter(|_| first_render).and_then(|canvas| canvas.parent_element())
         {
             let listeners = [
                 Listener::new(
@@ -223,7 +198,43 @@ impl Component for App {
 }
 
 impl App {
-    /// The stage's canvas, once it is there.
+    /// Opens the run that the URL or the history entry asks for, at its saved cursor position.
+    fn open_initial_run(&mut self) {
+        let autoplay = self.ui.options.autoplay;
+        let saved_cursor = browser::saved_run().and_then(|saved| saved.cursor);
+        let (request, mode) = initial_request();
+        self.ui.mode = mode;
+        if !browser::element_exists(":root[data-first]") {
+            self.remove_placeholder();
+        }
+        let scenario = initial_scenario(&request, mode);
+        match request {
+            OpenRequest::Scenario(scenario) => {
+                let scenario = self.enter_lesson(*scenario);
+                let links_to_cursor = scenario.view.cursor.is_some() && mode != Mode::Welcome;
+                let start_paused = links_to_cursor || self.ui.lesson.is_some();
+                if self.open_scenario(scenario, autoplay && !start_paused) && !start_paused {
+                    self.show_notes();
+                }
+            }
+            OpenRequest::Empty | OpenRequest::Remote(_) => drop(self.open_scenario(scenario, autoplay)),
+            OpenRequest::Invalid(bad_link) => {
+                self.open_paused(scenario);
+                self.resume_after_dialog = autoplay;
+                self.ui.dialog = Some(Dialog::BadLink(Rc::new(bad_link)));
+            }
+        }
+        if let Some(session) = self.run.session.as_mut() {
+            session.playback.auto_speed |= self.ui.options.auto_speed;
+            if let Some(speed) = self.ui.options.speed {
+                session.playback.set_speed(speed);
+            }
+        }
+        self.save_run_to_history();
+        self.restore_cursor(saved_cursor.filter(|_| self.ui.lesson.is_none()));
+    }
+
+    /// Returns the stage's lower canvas, or `None` before the first render.
     pub fn stage_canvas(&self) -> Option<HtmlCanvasElement> {
         self.refs.stage_lower.cast()
     }

@@ -1,4 +1,4 @@
-//! What happens on the page: in which room, or to the page as a whole.
+//! The app's message type, which wraps the messages of every feature.
 
 use web_sys::Event;
 
@@ -18,69 +18,62 @@ use crate::spacetime::model::DiagramMsg;
 use crate::stage::model::StageMsg;
 use crate::sweep::model::SweepMsg;
 
-/// What happens on the page.
+/// A message to the root component.
 #[derive(Clone, Debug)]
 pub enum Msg {
-    /// A picture is due (wall ms).
+    /// An animation frame is due. Carries its timestamp in milliseconds.
     AnimationFrame(f64),
-    /// A delay is over.
+    /// A timer has expired.
     TimerFired(Timer),
-    /// A system has come, or could not be fetched; what waited for it, if anything.
-    SystemsLoaded { success: bool, deferred: Option<Box<Msg>> },
-    /// The browser says something.
+    /// Loading systems has finished. `deferred` is the message that was waiting for them.
+    SystemsLoaded {
+        success: bool,
+        deferred: Option<Box<Msg>>,
+    },
+    /// An event from the browser or the host page.
     Browser(BrowserMsg),
-    /// Time in the run.
+    /// Playing, seeking or a speed change.
     Playback(PlaybackMsg),
-    /// What happens in the run.
+    /// A fault, an operator action or a client command.
     Run(RunMsg),
-    /// Its set-up.
+    /// A change in the setup panel.
     Setup(SetupMsg),
-    /// Its branches.
     Branch(BranchMsg),
-    /// The run beside it.
     Compare(CompareMsg),
-    /// Its breakpoints.
     Breakpoints(BreakpointMsg),
-    /// The stage.
     Stage(StageMsg),
-    /// The charts.
     Charts(ChartMsg),
-    /// The event log.
     EventLog(EventLogMsg),
-    /// The space-time diagram.
+    /// An interaction with the space-time diagram.
     Diagram(DiagramMsg),
-    /// The sheets beside the stage.
     Sheets(SheetMsg),
-    /// The sweep over seeds.
     Sweep(SweepMsg),
-    /// The lesson.
     Lesson(LessonMsg),
-    /// Opens a scenario of the gallery, by its id.
+    /// Opens the gallery scenario with this id.
     OpenGalleryScenario(String),
-    /// What is around all that.
+    /// A change of mode, tab, dialog or selection.
     Shell(ShellMsg),
 }
 
-/// What the browser says, or the page around this one.
+/// An event that arrives from outside Yew's element tree.
 #[derive(Clone, Debug)]
 pub enum BrowserMsg {
-    /// A key went down.
     KeyDown(Event),
-    /// The wheel over the stage.
+    /// A wheel event over the stage.
     StageWheel(Event),
-    /// The wheel over the space-time diagram.
+    /// A wheel event over the space-time diagram.
     DiagramWheel(Event),
-    /// The browser would show its menu on the stage.
+    /// A `contextmenu` event on the stage.
     ContextMenu(Event),
-    /// The address has another fragment.
+    /// The user navigated within the page, with Back, Forward or a fragment link.
     UrlChanged,
-    /// The system's theme changed.
+    /// The operating system's color scheme or contrast setting changed.
     ThemeChanged,
-    /// The page has got the whole screen, or lost it.
+    /// The page entered or left fullscreen.
     FullscreenChanged,
-    /// An embed came into view, or left it.
+    /// The embed scrolled into view (`true`) or out of view.
     VisibilityChanged(bool),
-    /// The page around this one says something (JSON).
+    /// A JSON message from the host page.
     HostMessage(String),
 }
 

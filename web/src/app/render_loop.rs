@@ -1,4 +1,10 @@
-//! One picture: some of the run, the stage, the read-outs; and, a few times a second, the panels.
+//! The work of one animation frame: advancing the simulation, drawing, and sometimes refreshing the panels.
+//!
+//! The stage and the clock are drawn on canvases in every frame. The panels go through Yew's virtual DOM,
+//! which is much slower, so they refresh only a few times per second. All durations here are wall-clock time.
+
+use netsplit_lab::present::event_log::LogKind;
+use netsplit_lab::present::frame::FrameUpdate;
 
 use super::App;
 use super::timers::Timer;
@@ -9,107 +15,122 @@ use crate::stage::render::{CROWD_THRESHOLD, MAX_GLYPHS};
 use crate::util::{format, scale};
 use crate::{browser, out_of_line};
 
-/// How long the engine may work for one picture (ms).
-const BUDGET: f64 = 6.0;
-/// The same while the run is behind the chosen speed: fewer pictures, but in time.
-const BEHIND: f64 = 20.0;
-/// The time between pictures for which these are meant (ms), and how many times as long work may take where there is more.
+/// The time that the simulation may use per frame.
+const BUDGET_MS: f64 = 6.0;
+/// The budget while playback lags behind the chosen speed. It trades frame rate for simulation speed.
+const LAGGING_BUDGET_MS: f64 = 20.0;
+/// The frame interval that the budgets assume.
 const FRAME_MS: f64 = 1000.0 / 60.0;
-const STRETCH: f64 = 4.0;
-/// How often the panels are made anew while it plays (ms), and while the run is behind or the stage has a crowd to draw.
-const PANELS: (f64, f64) = (125.0, 850.0);
+/// The largest factor by which the budget grows when frames are further apart than [`FRAME_MS`].
+const MAX_BUDGET_SCALE: f64 = 4.0;
+/// The interval between panel refreshes during playback.
+const PANEL_INTERVAL_MS: f64 = 125.0;
+/// The interval between panel refreshes while playback lags or the stage is crowded.
+const SLOW_PANEL_INTERVAL_MS: f64 = 850.0;
+/// The interval between node updates in a large cluster. The panels refresh only in frames that also update
+/// the nodes, so that at most one frame in twenty is slow.
+const NODE_INTERVAL_MS: f64 = 450.0;
 
-/// Entries of the event log up to the cursor among which something worth saying is looked for.
-const LOG: usize = 24;
-/// How often the nodes of a crowd are (wall ms). Its panels are made in the same pictures, so that no more than one
-/// picture in twenty is a slow one.
-const NODES: f64 = 450.0;
+/// The number of recent event log entries that are searched for a screen reader announcement.
+const RECENT_LOG_ENTRIES: usize = 24;
 
 impl App {
-    /// True where the panels are to be drawn.
+    /// Advances and draws one frame. Returns whether the page needs to render.
     pub(super) fn on_animation_frame(&mut self, time: f64) -> bool {
-        let wall = browser::now_ms();
-        let elapsed = (time - self.last_frame_ms).clamp(0.0, 250.0);
-        (self.last_frame_ms, self.surfaces.pixel_ratio) = (time, browser::pixel_ratio());
+        let wall_ms = browser::now_ms();
+        let elapsed_ms = (time - self.last_frame_ms).clamp(0.0, 250.0);
+        self.last_frame_ms = time;
+        self.surfaces.pixel_ratio = browser::pixel_ratio();
         self.remove_placeholder();
         if self.offscreen {
             return false;
         }
-        let crowd = self.is_crowded();
+        let crowded = self.is_crowded();
         let Some(session) = self.run.session.as_mut() else { return false };
         let was_busy = session.playback.playing || session.seek_target.is_some() || session.is_catching_up();
         self.run.last_cursor = session.now();
         browser::set_crash_context(None, self.run.last_cursor);
-        let late = session.playback.lagging;
-        // While time stands still, work keeps its share of the time however few pictures the device makes.
-        let between = (wall - self.work_finished_ms) / FRAME_MS;
-        let stretch = if session.playback.playing { 1.0 } else { between.clamp(1.0, STRETCH) };
-        let budget = if late { BEHIND } else { BUDGET * stretch };
-        let panels = if late || crowd { PANELS.1 } else { PANELS.0 };
-        let moved = session.tick(elapsed, budget, browser::now_ms);
+        let lagging = session.playback.lagging;
+        // While paused, scale the budget so that seeking gets the same share of time on a device with a low
+        // frame
+        // rate.
+        let idle_frames = (wall_ms - self.work_finished_ms) / FRAME_MS;
+        let budget_scale =
+            if session.playback.playing { 1.0 } else { idle_frames.clamp(1.0, MAX_BUDGET_SCALE) };
+        let budget_ms = if lagging { LAGGING_BUDGET_MS } else { BUDGET_MS * budget_scale };
+        let panel_interval_ms = if lagging || crowded { SLOW_PANEL_INTERVAL_MS } else { PANEL_INTERVAL_MS };
+        let moved = session.tick(elapsed_ms, budget_ms, browser::now_ms);
         let playing = session.playback.playing;
-        if let Some(alarm) = session.take_stop_message() {
-            self.ui.alert = alarm;
+        if let Some(message) = session.take_stop_message() {
+            self.ui.alert = message;
         }
         self.report_breakpoint_hit();
         let Some(session) = self.run.session.as_mut() else { return false };
         let busy = playing || session.seek_target.is_some() || session.is_catching_up();
         let stopped = was_busy && !busy || session.checker_caught_up();
-        let mut whole = true;
+        let mut nodes_are_current = true;
         if moved || self.needs_redraw {
-            // Sixty times a second a crowd gets new places for its messages only.
-            let all = self.run.frame.nodes.len() <= CROWD_THRESHOLD
+            // In a large cluster, most frames update only the messages.
+            let large_cluster = self.run.frame.nodes.len() > CROWD_THRESHOLD;
+            nodes_are_current = !large_cluster
                 || self.needs_redraw
                 || !playing
-                || wall - self.nodes_updated_ms > NODES;
-            if all && self.run.frame.nodes.len() > CROWD_THRESHOLD {
-                self.nodes_updated_ms = wall;
+                || wall_ms - self.nodes_updated_ms > NODE_INTERVAL_MS;
+            if nodes_are_current && large_cluster {
+                self.nodes_updated_ms = wall_ms;
             }
-            whole = all;
-            let ids = !playing || self.run.frame.messages.len() <= MAX_GLYPHS;
-            session.update_frame(&mut self.run.frame, all, ids);
-            self.update_second_frame(all);
+            let message_ids = !playing || self.run.frame.messages.len() <= MAX_GLYPHS;
+            session.update_frame(
+                &mut self.run.frame,
+                FrameUpdate { messages_only: !nodes_are_current, message_ids },
+            );
+            self.update_second_frame(nodes_are_current);
         }
         self.stage.overlay.playing = playing;
         let resized = self.measure_if_resized();
         if moved || playing || self.needs_redraw || resized {
-            self.draw_stage(wall);
+            self.draw_stage(wall_ms);
             if (self.needs_redraw || resized) && self.ui.lesson.is_some() {
-                out_of_line(|| self.draw_goal_preview(wall));
+                out_of_line(|| self.draw_goal_preview(wall_ms));
             }
             if self.run.is_comparing() {
-                out_of_line(|| self.draw_second_stage(wall));
+                out_of_line(|| self.draw_second_stage(wall_ms));
             }
         }
         self.needs_redraw = false;
         self.diagram.needs_redraw |= resized;
-        let more =
-            self.ui.mode != Mode::Welcome && out_of_line(|| self.run_background_work(wall, budget, stretch));
-        let due = (moved && whole && wall - self.panels_updated_ms > panels) || stopped || resized;
-        if due {
+        let background_changed = self.ui.mode != Mode::Welcome
+            && out_of_line(|| self.run_background_work(wall_ms, budget_ms, budget_scale));
+        let panels_are_stale =
+            moved && nodes_are_current && wall_ms - self.panels_updated_ms > panel_interval_ms;
+        let panels_due = panels_are_stale || stopped || resized;
+        if panels_due {
             self.refresh_panels();
         }
-        let scrolled = self.ui.tab == Tab::Events && out_of_line(|| self.poll_event_log());
+        let log_scrolled = self.ui.tab == Tab::Events && out_of_line(|| self.poll_event_log());
         self.work_finished_ms = browser::now_ms();
-        due || more || scrolled
+        panels_due || background_changed || log_scrolled
     }
 
-    /// What a picture does for what a first screen has not: the diagram, the sheets, the story ahead. True where there is
-    /// more to be shown.
-    fn run_background_work(&mut self, wall: f64, budget: f64, stretch: f64) -> bool {
-        let glided = self.poll_diagram(wall);
+    /// Advances the space-time diagram, the sheets and the lookahead, none of which the welcome screen needs.
+    /// Returns whether any of them has something new to show.
+    fn run_background_work(&mut self, wall_ms: f64, budget_ms: f64, budget_scale: f64) -> bool {
+        let diagram_moved = self.poll_diagram(wall_ms);
         self.draw_diagram_if_open();
-        glided | self.advance_cap_analysis(budget) | self.poll_sweep(budget) | self.advance_lookahead(stretch)
+        diagram_moved
+            | self.advance_cap_analysis(budget_ms)
+            | self.poll_sweep(budget_ms)
+            | self.advance_lookahead(budget_scale)
     }
 
-    /// There is so much to be drawn that a picture has no time for everything.
+    /// Returns whether the stage has too many nodes or messages to draw in full detail on every frame.
     pub fn is_crowded(&self) -> bool {
         self.run.frame.nodes.len() > CROWD_THRESHOLD || self.run.frame.messages.len() > MAX_GLYPHS
     }
 
-    /// Makes what the panels show.
+    /// Takes a new snapshot of the run, and updates every model that depends on it.
     pub(super) fn refresh_panels(&mut self) {
-        let slim = self.is_compact();
+        let compact = self.is_compact();
         let Some(session) = self.run.session.as_mut() else { return };
         self.panels_updated_ms = browser::now_ms();
         session.sync_auto_speed();
@@ -117,18 +138,18 @@ impl App {
             out_of_line(|| self.check_lesson_goal());
         }
         let Some(session) = self.run.session.as_mut() else { return };
-        self.ui.compact = slim;
-        let mut panels =
-            session.panels(PanelOptions { log_entries: LOG, charts: self.ui.mode != Mode::Welcome });
-        let ids = !session.playback.playing || self.run.frame.messages.len() <= MAX_GLYPHS;
-        session.update_frame(&mut self.run.frame, true, ids);
+        self.ui.compact = compact;
+        let mut panels = session
+            .panels(PanelOptions { log_entries: RECENT_LOG_ENTRIES, charts: self.ui.mode != Mode::Welcome });
+        let message_ids = !session.playback.playing || self.run.frame.messages.len() <= MAX_GLYPHS;
+        session.update_frame(&mut self.run.frame, FrameUpdate { messages_only: false, message_ids });
         self.run.frame.sought = session.find_key(&self.charts.lookup_key).and_then(|key| key.at);
         if !session.playback.playing && session.seek_target.is_none() {
             self.run.trace_hash = session.trace_hash();
         }
         let playing = session.playback.playing;
-        let reading = browser::element_exists(".legend:hover, .legend [aria-describedby]");
-        self.stage.update_legend(&self.run.frame, playing, self.panels_updated_ms, reading);
+        let legend_in_use = browser::element_exists(".legend:hover, .legend [aria-describedby]");
+        self.stage.update_legend(&self.run.frame, playing, self.panels_updated_ms, legend_in_use);
         self.run.preview_fault_drag(&mut panels);
         self.run.refresh_last_change(match self.ui.selection {
             Selection::Node(node) if self.ui.tab == Tab::Inspector => Some(node),
@@ -136,9 +157,8 @@ impl App {
         });
         self.run.panels = panels.into();
         self.update_second_frame(true);
-        // A first screen has no panels.
-        let panelled = self.ui.mode != Mode::Welcome;
-        if panelled {
+        let has_panels = self.ui.mode != Mode::Welcome;
+        if has_panels {
             out_of_line(|| {
                 self.refresh_comparison();
                 self.refresh_sheet();
@@ -147,28 +167,39 @@ impl App {
         if self.host.is_some() {
             out_of_line(|| self.notify_host());
         }
-        if panelled {
+        if has_panels {
             out_of_line(|| {
                 self.build_diagram_slice();
                 self.diagram_canvas.has_new_data = false;
                 self.refresh_event_log();
             });
         }
+        self.announce_latest_event();
+        self.update_timeline_end();
+    }
+
+    /// Queues the latest notable event or fault for screen readers.
+    fn announce_latest_event(&mut self) {
         let log = &self.run.panels.log;
         let past = &log.rows[..log.rows.len() - log.later];
-        let newest = past.iter().rev().find(|entry| entry.kind == "notable" || entry.kind == "fault");
+        let newest =
+            past.iter().rev().find(|entry| matches!(entry.kind(), LogKind::Notable | LogKind::Fault));
         let line = newest.map(|entry| {
             let (subject, rest) = format::split_subject(&entry.node, &entry.sentence);
             (entry.event, format!("{subject}{rest}."))
         });
         let line = line.as_ref().map(|(event, line)| (*event, line.as_str()));
-        if let Some(wait) = self.ui.announcer.enqueue(line, self.panels_updated_ms) {
-            self.start_timer(Timer::Announce, wait);
+        if let Some(delay_ms) = self.ui.announcer.enqueue(line, self.panels_updated_ms) {
+            self.start_timer(Timer::Announce, delay_ms);
         }
+    }
+
+    /// Fits the timeline's axis to the simulated part of the run, unless the user is dragging on it.
+    fn update_timeline_end(&mut self) {
         if !self.run.timeline_frozen {
             let panels = &self.run.panels;
             let end = scale::timeline_end(panels.frontier, panels.duration, &panels.faults);
-            // The playhead stands elsewhere on another axis.
+            // Rescaling the axis moves the playhead.
             self.needs_redraw |= end != self.run.timeline_end;
             self.run.timeline_end = end;
         }

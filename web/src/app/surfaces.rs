@@ -1,4 +1,4 @@
-//! What the page draws on: its elements, their canvases and sizes, and where the nodes' buttons are.
+//! The DOM elements and canvases that the render loop updates directly, and their measured sizes.
 
 use web_sys::{CanvasRenderingContext2d as Canvas, Element};
 use yew::NodeRef;
@@ -10,87 +10,83 @@ use crate::playback::indicators::TimeIndicators;
 use crate::shell::mode::Mode;
 use crate::stage::render::Renderer;
 
-/// A projector's page: what is said is said in one line.
+/// Matches wide but short viewports, such as a projector's, where the layout saves vertical space.
 pub(super) const SHORT_VIEWPORT_QUERY: &str = "(max-height:699px) and (min-width:600px)";
 
-/// Elements that are written to directly.
+/// References to the elements that are accessed outside the virtual DOM.
 #[derive(Clone, Default)]
 pub struct Refs {
-    /// The whole page.
+    /// The app's root element.
     pub root: NodeRef,
-    /// The stage's lower canvas.
+    /// The lower of the stage's two stacked canvases.
     pub stage_lower: NodeRef,
-    /// Its upper one.
     pub stage_upper: NodeRef,
-    /// The time read-out.
+    /// The canvas that shows the simulated time.
     pub clock: NodeRef,
-    /// The playhead: a canvas over the lanes, or an element on the strip.
+    /// A canvas over the full timeline, or a plain element on the compact one.
     pub playhead: NodeRef,
-    /// The lanes.
     pub timeline: NodeRef,
-    /// The open sheet's drawing.
+    /// The drawing in the open sheet.
     pub sheet: NodeRef,
-    /// The compared run's stage: its lower canvas and its upper one.
+    /// The lower canvas of the second run's stage.
     pub second_stage_lower: NodeRef,
-    /// Its upper one.
     pub second_stage_upper: NodeRef,
-    /// The small stage that shows what a goal looks like: its lower canvas and its upper one.
+    /// The lower canvas of the small stage that previews a lesson's goal.
     pub preview_lower: NodeRef,
-    /// Its upper one.
     pub preview_upper: NodeRef,
-    /// The event log's list.
+    /// The event log's scrolling list.
     pub event_log: NodeRef,
     /// The space-time diagram's canvas.
     pub diagram: NodeRef,
-    /// The cursor's line on it.
+    /// The line that marks the cursor on the space-time diagram.
     pub diagram_cursor: NodeRef,
 }
 
-/// A stage's two canvases.
+/// The two stacked canvases of one stage.
 #[derive(Default)]
 pub struct StageCanvases {
     lower: CachedCanvas,
     upper: CachedCanvas,
-    /// The nodes' buttons lie over their pictures, and how many nodes had one when they were put there.
+    /// Whether the transparent node buttons are positioned over the drawn nodes.
     pub buttons_placed: bool,
-    buttons: usize,
+    /// The number of node buttons at the last render.
+    button_count: usize,
 }
 
 impl StageCanvases {
-    /// Contexts of the lower and the upper one, so large (px).
+    /// Sizes the lower and the upper canvas to `size` (CSS pixels), and returns their contexts in that order.
     pub fn contexts(
         &mut self,
-        (below, above): (&NodeRef, &NodeRef),
+        (lower, upper): (&NodeRef, &NodeRef),
         size: (f64, f64),
-        ratio: f64,
+        pixel_ratio: f64,
     ) -> Option<(Canvas, Canvas)> {
-        let (below, _) = self.lower.context(below, size, ratio)?;
-        let (above, _) = self.upper.context(above, size, ratio)?;
-        Some((below.clone(), above.clone()))
+        let (lower, _) = self.lower.context(lower, size, pixel_ratio)?;
+        let (upper, _) = self.upper.context(upper, size, pixel_ratio)?;
+        Some((lower.clone(), upper.clone()))
     }
 
-    /// The page was made anew, with so many nodes: they may have got other buttons.
-    fn on_rendered(&mut self, nodes: usize) {
-        self.buttons_placed &= std::mem::replace(&mut self.buttons, nodes) == nodes;
+    /// Marks the buttons as unplaced if a render changed their number.
+    fn on_rendered(&mut self, node_count: usize) {
+        self.buttons_placed &= std::mem::replace(&mut self.button_count, node_count) == node_count;
     }
 }
 
-/// What the page draws on.
+/// The canvases that the render loop draws on, and their sizes in CSS pixels.
 pub struct Surfaces {
-    /// Device pixels for a CSS pixel, as of the latest picture.
+    /// Device pixels per CSS pixel, as of the latest frame.
     pub pixel_ratio: f64,
     pub stage: StageCanvases,
     pub second_stage: StageCanvases,
     pub preview: StageCanvases,
     pub indicators: TimeIndicators,
-    /// The entry page's own first picture (`first.html`), while it is there.
+    /// The static preview from `first.html`, until the app replaces it.
     pub placeholder: Option<Element>,
-    /// Sizes of the stage, of the compared run's, and of the clock (px).
     pub stage_size: (f64, f64),
     pub second_stage_size: (f64, f64),
     pub clock_size: (f64, f64),
     resize_watcher: ResizeWatcher,
-    /// The elements whose sizes are watched besides the stage's.
+    /// The timeline, the second stage and the sheet's drawing. A render can replace these elements.
     watched: [Option<Element>; 3],
 }
 
@@ -113,34 +109,35 @@ impl Default for Surfaces {
 }
 
 impl Surfaces {
-    /// Watches the size of an element for as long as the page lives.
+    /// Watches an element for size changes.
     pub(super) fn watch(&self, element: &Element) {
         self.resize_watcher.watch(element);
     }
 }
 
 impl App {
-    /// The page was made anew: elements may be others.
+    /// Picks up the elements and node buttons that a render has replaced.
     pub(super) fn sync_surfaces(&mut self) {
         let Self { refs, surfaces, .. } = self;
-        let now = [&refs.timeline, &refs.second_stage_lower, &refs.sheet].map(NodeRef::cast::<Element>);
-        for (now, known) in now.into_iter().zip(&mut surfaces.watched) {
-            if now != *known {
-                now.iter().for_each(|element| surfaces.resize_watcher.watch(element));
-                *known = now;
+        let elements = [&refs.timeline, &refs.second_stage_lower, &refs.sheet].map(NodeRef::cast::<Element>);
+        for (current, watched) in elements.into_iter().zip(&mut surfaces.watched) {
+            if current != *watched {
+                current.iter().for_each(|element| surfaces.resize_watcher.watch(element));
+                *watched = current;
             }
         }
-        let count =
-            |frame: &netsplit_lab::Frame| frame.nodes.iter().filter(|node| node.status != "absent").count();
-        surfaces.stage.on_rendered(count(&self.run.frame));
-        surfaces.second_stage.on_rendered(count(&self.comparison.frame));
+        let node_count =
+            |frame: &netsplit_lab::Frame| frame.nodes.iter().filter(|node| node.is_present()).count();
+        surfaces.stage.on_rendered(node_count(&self.run.frame));
+        surfaces.second_stage.on_rendered(node_count(&self.comparison.frame));
     }
 
-    /// Sizes are asked for only where one changed. True then.
+    /// Measures the surfaces if a watched element was resized, and returns whether one was.
     pub(super) fn measure_if_resized(&mut self) -> bool {
         let changed = self.surfaces.resize_watcher.take_changed();
         if changed {
-            let size = |of: &NodeRef| of.cast::<Element>().as_ref().map_or((0.0, 0.0), browser::client_size);
+            let size =
+                |node: &NodeRef| node.cast::<Element>().as_ref().map_or((0.0, 0.0), browser::client_size);
             self.surfaces.stage_size = size(&self.refs.stage_lower);
             self.surfaces.clock_size = size(&self.refs.clock);
             self.surfaces.second_stage_size = size(&self.refs.second_stage_lower);
@@ -155,39 +152,41 @@ impl App {
         changed
     }
 
-    /// The nodes' buttons lie over their pictures, in this half of the page.
-    pub fn position_node_buttons(&self, half: &str, stage: &Renderer) {
+    /// Positions the transparent node buttons over the drawn nodes, in the pane that `pane_selector` matches.
+    pub fn position_node_buttons(&self, pane_selector: &str, renderer: &Renderer) {
         let Some(root) = self.refs.root.cast::<Element>() else { return };
-        let Ok(list) = root.query_selector_all(&format!("{half} .nodes button")) else { return };
-        for at in 0..list.length() {
-            let Some(button) = list.get(at).and_then(|n| wasm_bindgen::JsCast::dyn_into::<Element>(n).ok())
+        let Ok(buttons) = root.query_selector_all(&format!("{pane_selector} .nodes button")) else { return };
+        for index in 0..buttons.length() {
+            let Some(button) =
+                buttons.get(index).and_then(|node| wasm_bindgen::JsCast::dyn_into::<Element>(node).ok())
             else {
                 continue;
             };
             let id = button.get_attribute("data-node").and_then(|id| id.parse::<u32>().ok());
-            let Some(place) = id.and_then(|id| stage.layout.position_of(id)) else { continue };
-            let scale = stage.scale;
-            let least = if stage.layout.width * scale < 600.0 { 36.0 } else { 16.0 };
-            let size = f64::max((place.radius * 2.0 + 6.0) * scale, least);
-            browser::set_style(&button, "left", &format!("{:.1}px", place.x * scale - size / 2.0));
-            browser::set_style(&button, "top", &format!("{:.1}px", place.y * scale - size / 2.0));
+            let Some(position) = id.and_then(|id| renderer.layout.position_of(id)) else { continue };
+            let scale = renderer.scale;
+            // A narrow stage is probably on a touch screen, which needs larger targets.
+            let min_size = if renderer.layout.width * scale < 600.0 { 36.0 } else { 16.0 };
+            let size = f64::max((position.radius * 2.0 + 6.0) * scale, min_size);
+            browser::set_style(&button, "left", &format!("{:.1}px", position.x * scale - size / 2.0));
+            browser::set_style(&button, "top", &format!("{:.1}px", position.y * scale - size / 2.0));
             browser::set_style(&button, "width", &format!("{size:.1}px"));
             browser::set_style(&button, "height", &format!("{size:.1}px"));
         }
     }
 
-    /// Transport and time line share a line.
+    /// Returns whether the playback controls and the timeline share one line.
     pub(super) fn has_single_line_footer(&self) -> bool {
         match self.ui.mode {
             Mode::Welcome | Mode::Embed => true,
             Mode::Story => false,
-            // Two runs have twice as many lanes, and on a low page no room for them.
+            // A comparison doubles the number of lanes, so it needs a taller viewport.
             Mode::Workbench if self.run.is_comparing() => browser::media_matches(SHORT_VIEWPORT_QUERY),
             Mode::Workbench => browser::media_matches("(max-height:559px) and (min-width:600px)"),
         }
     }
 
-    /// No room, or no need, for the whole time line.
+    /// Returns whether the compact timeline replaces the full one.
     pub fn is_compact(&self) -> bool {
         self.has_single_line_footer()
             || self.ui.mode == Mode::Story

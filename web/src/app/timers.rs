@@ -1,54 +1,54 @@
-//! What happens after a while: a toast goes, a finger that rests opens a menu.
+//! One-shot timers, for example to hide a toast or to detect a long press.
 
 use gloo_timers::callback::Timeout;
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
 
 use super::App;
 use super::msg::Msg;
 use crate::browser;
 use crate::shell::model::Toast;
 
-/// What a delay is for.
+/// The purpose of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// The toast has been there for long enough.
+    /// Hides the toast.
     HideToast,
-    /// A finger has rested on the stage: that means a menu.
+    /// Opens the context menu after a long press on the stage.
     LongPress,
-    /// The finger that opened the menu was lifted a moment ago: its entries can be chosen.
+    /// Enables the context menu's items shortly after the finger that opened it is lifted.
     UnlockMenu,
-    /// A part of the program is long in coming: a person is told what is being waited for.
+    /// Shows a notice if a system is still loading.
     LoadingNotice,
-    /// A screen reader has had time for the line before.
+    /// Sends the next queued announcement to screen readers.
     Announce,
-    /// How the run is looked at has changed, and has stayed so: a browser takes few notes in a short time.
+    /// Saves the run to its history entry. This is debounced, because browsers rate-limit history updates.
     SaveRun,
 }
 
-/// How long it is waited until a change of the view is kept (ms).
+/// The delay before a change to the view is saved.
 pub const SAVE_DEBOUNCE_MS: f64 = 400.0;
 
-/// The delays that are under way, one of each kind.
+/// The running timers, indexed by [`Timer`].
 #[derive(Default)]
 pub struct Timers([Option<Timeout>; 6]);
 
 impl App {
-    /// Begins a delay (ms); one of the same kind that is under way is none any more.
-    pub fn start_timer(&mut self, due: Timer, ms: f64) {
+    /// Starts a timer, canceling any earlier one of the same kind.
+    pub fn start_timer(&mut self, timer: Timer, delay_ms: f64) {
         let dispatch = self.dispatch.clone();
-        self.timers.0[due as usize] =
-            Some(Timeout::new(ms as u32, move || dispatch.emit(Msg::TimerFired(due))));
+        self.timers.0[timer as usize] =
+            Some(Timeout::new(delay_ms as u32, move || dispatch.emit(Msg::TimerFired(timer))));
     }
 
-    /// A delay is over. True where something is to be drawn.
-    pub(super) fn on_timer(&mut self, due: Timer) -> bool {
-        match due {
+    /// Handles an expired timer. Returns whether the page needs to render.
+    pub(super) fn on_timer(&mut self, timer: Timer) -> bool {
+        match timer {
             Timer::HideToast => self.ui.toast.take().is_some(),
             Timer::LongPress => self.on_long_press(),
             Timer::UnlockMenu => std::mem::take(&mut self.stage.menu_locked),
             Timer::Announce => self.ui.announcer.flush(browser::now_ms()),
             Timer::LoadingNotice if self.ui.loading => {
-                self.show_toast(Toast::notice(say("fetch-waits", &[]), 4000.0));
+                self.show_toast(Toast::notice(translate("fetch-waits", &[]), 4000.0));
                 true
             }
             Timer::LoadingNotice => false,
@@ -59,7 +59,7 @@ impl App {
         }
     }
 
-    /// Says something at the lower edge, for as long as it lasts.
+    /// Shows a toast, replacing the current one.
     pub fn show_toast(&mut self, toast: Toast) {
         self.start_timer(Timer::HideToast, toast.duration_ms);
         self.ui.toast = Some(toast);

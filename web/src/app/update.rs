@@ -11,38 +11,41 @@ use crate::shell::model::Toast;
 use crate::stage::model::StageMsg;
 
 impl App {
-    /// What a person did, or the page for one.
+    /// Handles a message, unless it must wait for a system to load or the lesson forbids it. Returns whether
+    /// the page needs to render.
     pub(super) fn update_guarded(&mut self, msg: Msg) -> bool {
         if self.defer_until_loaded(&msg) {
             return false;
         }
-        if let Some(words) = self.lesson_refusal(&msg) {
-            self.show_toast(Toast::notice(words, 4000.0));
+        if let Some(reason) = self.lesson_refusal(&msg) {
+            self.show_toast(Toast::notice(reason, 4000.0));
             return true;
         }
-        let other = self.update_and_refresh(msg);
-        if other {
+        let needs_render = self.update_and_refresh(msg);
+        if needs_render {
             self.run.refresh_undo_labels();
         }
-        other
+        needs_render
     }
 
+    /// Handles frequent input events as cheaply as possible. Routes every other message to its feature, and
+    /// then refreshes the panels.
     fn update_and_refresh(&mut self, msg: Msg) -> bool {
         match msg {
             Msg::Browser(BrowserMsg::KeyDown(event)) => self.on_key_down(&event),
-            // Nothing of the run is to be made anew.
+            // Hovering over a chart does not affect the run.
             Msg::Charts(msg @ ChartMsg::SetReadout(_)) => self.charts.update(msg),
             Msg::Browser(BrowserMsg::StageWheel(event)) => {
                 self.on_stage_wheel(&event);
                 false
             }
             Msg::Stage(StageMsg::Pointer(pointer)) => {
-                let more = self.on_stage_pointer(pointer);
-                if more {
+                let changed = self.on_stage_pointer(pointer);
+                if changed {
                     self.leave_welcome_if_needed(&msg);
                     self.refresh_panels();
                 }
-                more
+                changed
             }
             Msg::Diagram(msg) if msg.is_continuous() => {
                 self.update_diagram(&msg);
@@ -69,7 +72,7 @@ impl App {
     }
 
     fn route(&mut self, msg: Msg) {
-        // Whatever else happens, the menu is done; the focus goes back.
+        // Any routed message closes the context menu.
         self.stage.menu = None;
         match msg {
             Msg::AnimationFrame(_) | Msg::TimerFired(_) | Msg::SystemsLoaded { .. } => {}
@@ -81,8 +84,9 @@ impl App {
                 ) {
                     self.start_timer(Timer::SaveRun, SAVE_DEBOUNCE_MS);
                 }
-                let said = self.run.update_playback(msg);
-                said.into_iter().for_each(|said| self.show_toast(said));
+                if let Some(toast) = self.run.update_playback(msg) {
+                    self.show_toast(toast);
+                }
             }
             Msg::Run(msg) => self.update_run(msg, None),
             Msg::Setup(msg) => self.update_setup(msg),
@@ -97,7 +101,7 @@ impl App {
             Msg::Sweep(msg) => self.update_sweep(msg),
             Msg::Lesson(msg) => self.update_lesson(&msg),
             Msg::OpenGalleryScenario(id) => {
-                // From the gallery, leaving the page is the step in the browser's history.
+                // If the gallery page is open, closing it adds the history entry.
                 if self.ui.dialog.is_none() {
                     browser::push_run_url();
                 }
@@ -120,7 +124,7 @@ impl App {
                     self.set_presenting(false);
                 }
             }
-            BrowserMsg::VisibilityChanged(seen) => self.offscreen = !seen,
+            BrowserMsg::VisibilityChanged(visible) => self.offscreen = !visible,
             BrowserMsg::HostMessage(text) => self.on_host_message(text),
             BrowserMsg::KeyDown(_)
             | BrowserMsg::StageWheel(_)

@@ -1,7 +1,7 @@
-//! The page as it is seen: every panel with the rooms that it reads.
+//! Lays out the page, passing each view the models that it reads.
 
-use netsplit_lab::lesson;
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::teach::lesson;
 use yew::prelude::*;
 
 use super::App;
@@ -43,80 +43,64 @@ use crate::widgets::icons::icon;
 use crate::widgets::terms;
 use crate::{browser, out_of_line};
 
+/// How the main area arranges the stages.
+#[derive(Clone, Copy)]
+struct StageLayout {
+    /// Two runs are shown side by side.
+    two_runs: bool,
+    /// The comparison's results fit below the two stages.
+    results_below: bool,
+}
+
 impl App {
     pub(super) fn view_page(&self) -> Html {
         let Self { run, ui, stage: stage_state, refs, dispatch, .. } = self;
         let session = run.session.as_ref();
-        let two = shows_two_runs(run, ui);
-        let wide_layout = two && browser::media_matches(RESULTS_BELOW_STAGES_QUERY);
-        // A first screen has no panels: none are made.
-        let first = ui.mode == Mode::Welcome;
-        let time = el("footer")
+        let two_runs = shows_two_runs(run, ui);
+        let results_below = two_runs && browser::media_matches(RESULTS_BELOW_STAGES_QUERY);
+        let layout = StageLayout { two_runs, results_below };
+        let welcome = ui.mode == Mode::Welcome;
+        let footer = el("footer")
             .class("time")
-            .attr("aria-label", plain("share-transport"))
-            .child(playback_controls(run, first, refs, dispatch))
+            .attr("aria-label", raw_message("share-transport"))
+            .child(playback_controls(run, welcome, refs, dispatch))
             .child(match (ui.mode, ui.compact) {
                 (Mode::Story, _) => out_of_line(|| story_timeline(run, ui, refs, dispatch)),
                 (_, true) => compact_timeline(run, ui, refs, dispatch),
                 (_, false) => out_of_line(|| timeline_view(run, ui, &self.comparison, refs, dispatch)),
             })
-            .child(first.then(|| workbench_button(dispatch)));
-        let top = match ui.mode {
+            .child(welcome.then(|| workbench_button(dispatch)));
+        let header = match ui.mode {
             Mode::Embed => out_of_line(|| embed_header(run, ui, dispatch)),
             Mode::Workbench | Mode::Welcome | Mode::Story => top_bar(run, ui, dispatch),
         };
-        let rail_class = if ui.is_drawer_open(Drawer::Setup) { "rail open" } else { "rail" };
-        let set_up = || {
-            let clients = top_bar::client_count(&run.frame) > 0 || run.scenario.workload.clients == 0;
-            fragment().child(island(self.island_props(IslandKind::SetupPanel { has_clients: clients })))
-        };
-        let rail = match &ui.lesson {
-            Some(active_lesson) => {
-                let settings =
-                    lesson::tools(&active_lesson.lesson, active_lesson.step_index).0.contains(&"settings");
-                let asked = active_lesson.required_settings();
-                let settings = if asked.is_empty() {
-                    settings.then(|| lesson_settings("details", "summary").child(set_up()))
-                } else {
-                    let few = island(self.island_props(IslandKind::LessonSettings(asked)));
-                    Some(lesson_settings("section", "h3").child(few))
-                };
-                let words = out_of_line(|| lesson_panel(run, ui, active_lesson, settings, refs, dispatch));
-                el("aside").class("rail").attr("aria-label", say("lesson-name", &[])).child(words)
-            }
-            None => {
-                el("aside").class(rail_class).attr("aria-label", plain("label-setup")).child(match first {
-                    false => set_up(),
-                    true => pattern_tabs(&run.catalog, &run.scenario.system.pattern, dispatch),
-                })
-            }
-        };
+        let rail = self.view_rail();
         let body = el("div")
-            .class(self.root_classes(two, wide_layout))
+            .class(self.root_classes(layout))
             .optional_attr("aria-busy", ui.loading.then_some(true))
             .bool_attr("inert", ui.dialog.is_some())
-            .child(top)
+            .child(header)
             .child(rail)
-            .child(self.view_main(two, wide_layout))
-            .child(if first { analysis() } else { out_of_line(|| self.view_side()) })
-            .child(time)
-            .child((!first).then(|| out_of_line(|| phone_nav(ui, dispatch))));
+            .child(self.view_main(layout))
+            .child(if welcome { empty_side_panel() } else { out_of_line(|| self.view_side()) })
+            .child(footer)
+            .child((!welcome).then(|| out_of_line(|| phone_nav(ui, dispatch))));
         el("div")
             .node_ref(&refs.root)
-            .optional_attr("data-time", session.map(|s| s.now()))
-            .optional_attr("data-events", session.map(|s| s.event_count()))
+            .optional_attr("data-time", session.map(|session| session.now()))
+            .optional_attr("data-events", session.map(|session| session.event_count()))
             .attr("data-messages", run.frame.messages.len() as u64)
             .attr("data-hash", &run.trace_hash)
-            .attr("data-playing", session.is_some_and(|s| s.playback.playing))
+            .attr("data-playing", session.is_some_and(|session| session.playback.playing))
             .child(
                 el("button")
                     .class("skip")
                     .emit_on_click(dispatch, ShellMsg::SkipToStage)
-                    .child(plain("page-to-stage")),
+                    .child(raw_message("page-to-stage")),
             )
             .child(body)
             .child(ui.dialog.is_some().then(|| {
-                out_of_line(|| dialogs::dialog_view(run, ui, dispatch, &|what| self.island_props(what)))
+                out_of_line(|| dialogs::dialog_view(run, ui, dispatch, &|kind| self.island_props(kind)))
             }))
             .child(
                 stage_state.menu.is_some().then(|| out_of_line(|| context_menu(run, stage_state, dispatch))),
@@ -128,50 +112,84 @@ impl App {
             .build()
     }
 
-    /// The stages with what lies over and under them; `two` where two runs are shown, `roomy` with room for what came of
-    /// them.
-    fn view_main(&self, two: bool, wide_layout: bool) -> El {
+    /// Builds the left column, which holds the lesson or the setup panel.
+    fn view_rail(&self) -> El {
+        let Self { run, ui, refs, dispatch, .. } = self;
+        let setup_panel = || {
+            let has_clients = top_bar::client_count(&run.frame) > 0 || run.scenario.workload.clients == 0;
+            fragment().child(island(self.island_props(IslandKind::SetupPanel { has_clients })))
+        };
+        let Some(active_lesson) = &ui.lesson else {
+            let class = if ui.is_drawer_open(Drawer::Setup) { "rail open" } else { "rail" };
+            let content = if ui.mode == Mode::Welcome {
+                pattern_tabs(&run.catalog, &run.scenario.system.pattern, dispatch)
+            } else {
+                setup_panel()
+            };
+            return el("aside").class(class).attr("aria-label", raw_message("label-setup")).child(content);
+        };
+        let (unlocked_tools, _) = lesson::tools(&active_lesson.lesson, active_lesson.step_index);
+        let required_settings = active_lesson.required_settings();
+        let settings = if required_settings.is_empty() {
+            unlocked_tools
+                .contains(&"settings")
+                .then(|| lesson_settings("details", "summary").child(setup_panel()))
+        } else {
+            let controls = island(self.island_props(IslandKind::LessonSettings(required_settings)));
+            Some(lesson_settings("section", "h3").child(controls))
+        };
+        let panel = out_of_line(|| lesson_panel(run, ui, active_lesson, settings, refs, dispatch));
+        el("aside").class("rail").attr("aria-label", translate("lesson-name", &[])).child(panel)
+    }
+
+    /// Builds the center column: the stages, and everything above and below them.
+    fn view_main(&self, layout: StageLayout) -> El {
+        let StageLayout { two_runs, results_below } = layout;
         let Self { run, ui, stage: stage_state, comparison, refs, dispatch, .. } = self;
-        let one = el("div")
+        let first_pane = el("div")
             .class("half")
-            .child(two.then(|| out_of_line(|| first_run_header(run, ui, dispatch))).flatten())
+            .child(two_runs.then(|| out_of_line(|| first_run_header(run, ui, dispatch))).flatten())
             .child(stage_view(run, ui, stage_state, refs, dispatch));
-        let other = two
+        let second_pane = two_runs
             .then(|| out_of_line(|| second_run_pane(run, ui, stage_state, comparison, refs, dispatch)))
             .flatten();
         let sheet = |open| {
             out_of_line(|| sheet_main(run, ui, &self.sheets, self.sweep.as_ref(), refs, dispatch, open))
         };
-        let both =
-            two.then(|| out_of_line(|| results::comparison_verdict(run, ui, comparison, dispatch))).flatten();
-        let (first, story_mode) = (ui.mode == Mode::Welcome, ui.mode == Mode::Story);
+        let comparison_verdict = two_runs
+            .then(|| out_of_line(|| results::comparison_verdict(run, ui, comparison, dispatch)))
+            .flatten();
+        let welcome = ui.mode == Mode::Welcome;
+        let story_mode = ui.mode == Mode::Story;
         el("main")
             .class("main")
             .child(ui.presenting.then(|| el("h1").class("sr").child(&run.scenario.title)))
             .child(scenario_notes(run, ui, dispatch, false))
-            .child((!first && !story_mode && ui.sheet.is_none()).then(|| operator_notices(run, ui, dispatch)))
+            .child(
+                (!welcome && !story_mode && ui.sheet.is_none()).then(|| operator_notices(run, ui, dispatch)),
+            )
             .child(story_mode.then(|| out_of_line(|| narration(run))))
             .child(story_mode.then(|| out_of_line(|| ending_card(run, dispatch))).flatten())
-            .child((!first).then(|| out_of_line(|| stage_toolbar(run, ui, stage_state, dispatch))))
-            .child(el("div").class("stages").child(one).child(other))
-            .child(wide_layout.then(|| out_of_line(|| comparison_results(run, comparison, true))).flatten())
+            .child((!welcome).then(|| out_of_line(|| stage_toolbar(run, ui, stage_state, dispatch))))
+            .child(el("div").class("stages").child(first_pane).child(second_pane))
+            .child(results_below.then(|| out_of_line(|| comparison_results(run, comparison, true))).flatten())
             .child(ui.sheet.map(sheet))
             .child(ui.shows_diagram().then(|| out_of_line(|| diagram_view(&self.diagram, refs, dispatch))))
             .child(match &ui.lesson {
                 Some(active_lesson) => out_of_line(|| goal_tracker(run, active_lesson, dispatch)),
-                None if first => fragment(),
-                None => both.unwrap_or_else(|| out_of_line(|| verdict_bar(run, ui, dispatch))),
+                None if welcome => fragment(),
+                None => comparison_verdict.unwrap_or_else(|| out_of_line(|| verdict_bar(run, ui, dispatch))),
             })
-            .child((!first).then(|| out_of_line(|| fault_palette(run, ui, stage_state, dispatch))))
-            .child(first.then(|| welcome_view(run, dispatch)))
+            .child((!welcome).then(|| out_of_line(|| fault_palette(run, ui, stage_state, dispatch))))
+            .child(welcome.then(|| welcome_view(run, dispatch)))
     }
 
-    /// The right panel.
+    /// Builds the right column, which holds the open sheet's details or the selected tab.
     fn view_side(&self) -> El {
         let Self { run, ui, comparison, refs, dispatch, .. } = self;
         if let Some(open) = ui.sheet {
             let sheet = sheet_side(run, ui, &self.sheets, self.sweep.as_ref(), dispatch, open);
-            return analysis().child(sheet);
+            return empty_side_panel().child(sheet);
         }
         let body = match ui.tab {
             Tab::Metrics if shows_results_in_panel(run, ui) => {
@@ -185,25 +203,26 @@ impl App {
         side_panel(run, ui, dispatch, body)
     }
 
-    /// What an island is made of.
-    fn island_props(&self, what: IslandKind) -> IslandProps {
+    /// Returns the properties for an island, a component that renders only when they change.
+    fn island_props(&self, kind: IslandKind) -> IslandProps {
         let (catalog, scenario) = (self.run.catalog.clone(), self.run.scenario.clone());
-        IslandProps { kind: what, catalog, scenario, dispatch: self.dispatch.clone() }
+        IslandProps { kind, catalog, scenario, dispatch: self.dispatch.clone() }
     }
 
-    /// What the style sheets know of the page.
-    fn root_classes(&self, two: bool, wide_layout: bool) -> String {
+    /// Returns the CSS classes that expose the app's state to the style sheets.
+    fn root_classes(&self, layout: StageLayout) -> String {
         let ui = &self.ui;
-        let (mode, oneline) = (ui.mode, self.has_single_line_footer());
+        let mode = ui.mode;
+        let single_line = self.has_single_line_footer();
         let tools = ui.lesson.as_ref().map_or_else(Vec::new, |active_lesson| {
             lesson::tools(&active_lesson.lesson, active_lesson.step_index).0
         });
-        let parts = [
+        let conditional_classes = [
             (mode == Mode::Welcome, "first"),
             (mode == Mode::Embed, "embed"),
             (mode == Mode::Story, "story"),
-            (oneline, "oneline"),
-            (mode != Mode::Welcome && (oneline || browser::media_matches(SHORT_VIEWPORT_QUERY)), "flat"),
+            (single_line, "oneline"),
+            (mode != Mode::Welcome && (single_line || browser::media_matches(SHORT_VIEWPORT_QUERY)), "flat"),
             (!ui.options.show_controls, "bare"),
             (!ui.options.editable, "fixed"),
             (ui.is_drawer_open(Drawer::Faults), "tools"),
@@ -216,25 +235,27 @@ impl App {
             (ui.sheet.is_some(), "sheeted"),
             (matches!(ui.sheet, Some(Sheet::Cap(_) | Sheet::Sweep)), "costs"),
             (ui.shows_diagram(), "times"),
-            (two, "two"),
-            (wide_layout, "roomy"),
+            (layout.two_runs, "two"),
+            (layout.results_below, "roomy"),
             (ui.selection != Selection::None || ui.is_drawer_open(Drawer::Analysis), "looked"),
         ];
         let mut class = "app".to_owned();
-        for (_, part) in parts.into_iter().filter(|(there, _)| *there) {
-            class = class + " " + part;
+        for (_, name) in conditional_classes.into_iter().filter(|(enabled, _)| *enabled) {
+            class = class + " " + name;
         }
         class
     }
 }
 
-/// What holds a lesson's settings: all of them folded, or those that a step asks for.
-fn lesson_settings(tag: &'static str, name: &'static str) -> El {
-    let folds = (tag == "details").then(|| icon("i-down", "i16"));
-    el(tag).class("sec settings").child(el(name).child(say("lesson-settings", &[])).child(folds))
+/// Builds the container for a lesson's settings: a collapsible `details` for all of them, or a `section` for
+/// those that the step requires.
+fn lesson_settings(tag: &'static str, heading_tag: &'static str) -> El {
+    let chevron = (tag == "details").then(|| icon("i-down", "i16"));
+    el(tag)
+        .class("sec settings")
+        .child(el(heading_tag).child(translate("lesson-settings", &[])).child(chevron))
 }
 
-/// The right panel without anything in it.
-fn analysis() -> El {
-    el("aside").class("side").attr("aria-label", plain("label-analysis"))
+fn empty_side_panel() -> El {
+    el("aside").class("side").attr("aria-label", raw_message("label-analysis"))
 }

@@ -1,4 +1,7 @@
-//! The page's address, and what is kept with each entry of the browser's history.
+//! The page's URL, and the run that is saved with each browser history entry.
+//!
+//! A *suffix* is the part of a URL from its `?` or `#` on. An entry's state is the string
+//! `{history_id}{link}`, where the link starts with `#`. The cursor is saved separately, in `sessionStorage`.
 
 use std::cell::RefCell;
 
@@ -7,27 +10,27 @@ use wasm_bindgen::JsValue;
 use super::crash::CRASH_CONTEXT;
 use super::window;
 
-/// `#…` of the address.
+/// Returns the URL's fragment including the `#`, or an empty string.
 pub fn url_fragment() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// `?…` of the address.
+/// Returns the URL's query including the `?`, or an empty string.
 pub fn url_query() -> String {
     window().location().search().unwrap_or_default()
 }
 
-/// What the address asks for: `?…`, then `#…`.
+/// Returns the query followed by the fragment.
 pub fn url_suffix() -> String {
     url_query() + &url_fragment()
 }
 
-/// Makes the page anew.
+/// Reloads the page.
 pub fn reload() {
     let _ = window().location().reload();
 }
 
-/// The address without `?…` and `#…`.
+/// Returns the URL without its query and fragment.
 pub fn base_url() -> String {
     let location = window().location();
     let href = location.href().unwrap_or_default();
@@ -35,119 +38,121 @@ pub fn base_url() -> String {
 }
 
 thread_local! {
-    /// What of the address leads to the run in hand.
+/// The URL suffix of the open run.
     static RUN_URL: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// What of the address leads to the run in hand, from its `?` or `#` on, also while a page lies over it.
+/// Returns the URL suffix of the open run, even while a page such as the gallery covers it.
 pub fn run_url_suffix() -> String {
     RUN_URL.with_borrow(String::clone)
 }
 
-/// Says what leads to the run in hand.
-pub fn set_run_url_suffix(address: &str) {
-    RUN_URL.with_borrow_mut(|run| address.clone_into(run));
+/// Records the URL suffix of the open run, without changing the URL.
+pub fn set_run_url_suffix(suffix: &str) {
+    RUN_URL.with_borrow_mut(|run| suffix.clone_into(run));
 }
 
-/// Puts an address, from its `?` or `#` on, in the place of this one, without a new entry in the history.
-pub fn replace_url_suffix(address: &str) {
+/// Replaces the URL's suffix without adding a history entry.
+pub fn replace_url_suffix(suffix: &str) {
     if let Ok(history) = window().history() {
-        let kept = history.state().unwrap_or(JsValue::NULL);
-        let _ = history.replace_state_with_url(&kept, "", Some(&(base_url() + address)));
+        let state = history.state().unwrap_or(JsValue::NULL);
+        let _ = history.replace_state_with_url(&state, "", Some(&(base_url() + suffix)));
     }
 }
 
 thread_local! {
-    /// The entry with which the run in hand is kept; empty where it is not.
-    static ENTRY: RefCell<String> = const { RefCell::new(String::new()) };
+/// The id under which the open run was saved, or empty if it was not saved.
+    static SAVED_HISTORY_ID: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Where the moment is kept at which a run was left: what a page says of its history while it goes is not heard.
-fn cursor_storage(entry: &str) -> Option<(web_sys::Storage, String)> {
-    Some((window().session_storage().ok()??, format!("netsplit-left-{entry}")))
+/// Returns the storage and the key for an entry's cursor. The history state cannot hold the cursor, because
+/// browsers ignore history updates while a page unloads.
+fn cursor_storage(history_id: &str) -> Option<(web_sys::Storage, String)> {
+    Some((window().session_storage().ok()??, format!("netsplit-left-{history_id}")))
 }
 
-/// A run that is kept with an entry of the browser's history.
+/// A run that was saved with a history entry.
 pub struct SavedRun {
-    /// Tells it from other entries' runs.
+    /// Distinguishes this run from those of other entries.
     pub history_id: String,
-    /// The end of its link.
+    /// The fragment of the run's link.
     pub link: String,
-    /// The moment at which it was left (ns), if that is known.
+    /// The cursor's time (ns) when the user left the run, if it was saved.
     pub cursor: Option<u64>,
 }
 
-/// A name for an entry of the history.
+/// Returns a new history id, based on the current time.
 pub fn new_history_id() -> String {
     format!("{:.0}", js_sys::Date::now())
 }
 
-/// Keeps a run, as the end of its link, with this entry of the history.
-pub fn save_run(entry: &str, run: &str) {
-    ENTRY.with_borrow_mut(|known| entry.clone_into(known));
+/// Saves a run's link fragment with the current history entry.
+pub fn save_run(history_id: &str, link: &str) {
+    SAVED_HISTORY_ID.with_borrow_mut(|saved_id| history_id.clone_into(saved_id));
     if let Ok(history) = window().history() {
-        let _ = history.replace_state(&format!("{entry}{run}").into(), "");
+        let _ = history.replace_state(&format!("{history_id}{link}").into(), "");
     }
 }
 
-/// Who comes by an address wants what it asks for: a run is kept for who reloads the page or comes back to it.
+/// Discards the saved run if the user navigated to this URL. A saved run takes precedence over the URL only
+/// after a reload, Back or Forward.
 pub fn discard_saved_run_on_navigation() {
-    let comes = window().performance().map(|performance| performance.navigation().type_());
-    if comes == Some(web_sys::PerformanceNavigation::TYPE_NAVIGATE)
+    let navigation_type = window().performance().map(|performance| performance.navigation().type_());
+    if navigation_type == Some(web_sys::PerformanceNavigation::TYPE_NAVIGATE)
         && let Ok(history) = window().history()
-        && history.state().is_ok_and(|kept| !kept.is_null())
+        && history.state().is_ok_and(|state| !state.is_null())
     {
         let _ = history.replace_state(&JsValue::NULL, "");
     }
 }
 
-/// The run that is kept with this entry.
+/// Returns the run saved with the current history entry.
 pub fn saved_run() -> Option<SavedRun> {
-    let kept = window().history().ok()?.state().ok()?.as_string()?;
-    let (entry, _) = kept.split_once('#')?;
-    let at = cursor_storage(entry).and_then(|(storage, name)| storage.get_item(&name).ok()?);
-    let left = at.and_then(|at| at.parse().ok());
-    Some(SavedRun { history_id: entry.to_owned(), link: kept[entry.len()..].to_owned(), cursor: left })
+    let state = window().history().ok()?.state().ok()?.as_string()?;
+    let (history_id, _) = state.split_once('#')?;
+    let stored = cursor_storage(history_id).and_then(|(storage, key)| storage.get_item(&key).ok()?);
+    let cursor = stored.and_then(|stored| stored.parse().ok());
+    Some(SavedRun { history_id: history_id.to_owned(), link: state[history_id.len()..].to_owned(), cursor })
 }
 
-/// The run in hand is about to be left: the moment at which it stands is kept.
+/// Saves the cursor's time. Call this before leaving the open run.
 pub fn save_cursor() {
-    let entry = ENTRY.with_borrow(String::clone);
-    if let Some((storage, name)) = cursor_storage(&entry).filter(|_| !entry.is_empty()) {
-        let now = CRASH_CONTEXT.with(|known| known.try_borrow().map_or(0, |known| known.1));
-        let _ = storage.set_item(&name, &now.to_string());
+    let history_id = SAVED_HISTORY_ID.with_borrow(String::clone);
+    if let Some((storage, key)) = cursor_storage(&history_id).filter(|_| !history_id.is_empty()) {
+        let now = CRASH_CONTEXT.with(|context| context.try_borrow().map_or(0, |context| context.cursor));
+        let _ = storage.set_item(&key, &now.to_string());
     }
 }
 
-/// What is to be opened: the run that is kept here, else what the address asks for.
+/// Returns the link of the saved run if there is one, or else the URL's suffix.
 pub fn requested_run() -> String {
-    saved_run().map_or_else(url_suffix, |kept| kept.link)
+    saved_run().map_or_else(url_suffix, |saved| saved.link)
 }
 
-/// Puts the run's fragment (or query) into the address without a new entry in the history.
-pub fn replace_run_url(hash: &str) {
-    set_run_url_suffix(hash);
-    replace_url_suffix(hash);
+/// Sets the open run's URL suffix and shows it, without adding a history entry.
+pub fn replace_run_url(suffix: &str) {
+    set_run_url_suffix(suffix);
+    replace_url_suffix(suffix);
 }
 
-/// Another fragment for the page that lies over the run, without a new entry in the history.
-pub fn replace_fragment(hash: &str) {
-    replace_url_suffix(&(url_query() + hash));
+/// Replaces the URL's fragment without adding a history entry.
+pub fn replace_fragment(fragment: &str) {
+    replace_url_suffix(&(url_query() + fragment));
 }
 
-/// Follows a link to a fragment.
-pub fn navigate_to_fragment(hash: &str) {
-    let _ = window().location().set_hash(hash);
+/// Navigates to a fragment, as if the user had clicked a link.
+pub fn navigate_to_fragment(fragment: &str) {
+    let _ = window().location().set_hash(fragment);
 }
 
-/// The run's own address again, as a new entry in the history.
+/// Adds a history entry with the open run's URL.
 pub fn push_run_url() {
     if let Ok(history) = window().history() {
         let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&(base_url() + &run_url_suffix())));
     }
 }
 
-/// Puts a scenario of the gallery into the address, or none, without a new entry in the history.
+/// Points the URL at a gallery scenario, or clears it if `id` is empty. Adds no history entry.
 pub fn set_scenario_url(id: &str) {
     replace_run_url(&if id.is_empty() { String::new() } else { format!("?scenario={id}") });
 }

@@ -8,11 +8,11 @@ use web_sys::{Element, ResizeObserver};
 
 use super::{document, window};
 
-/// Hears whether the page can be seen where it is embedded, for as long as the page lives.
-pub fn observe_visibility(mut each: impl FnMut(bool) + 'static) {
+/// Calls `on_change` whenever the embedded page scrolls into or out of view.
+pub fn observe_visibility(mut on_change: impl FnMut(bool) + 'static) {
     let callback: Closure<dyn FnMut(js_sys::Array)> = Closure::new(move |entries: js_sys::Array| {
         let last: web_sys::IntersectionObserverEntry = entries.pop().unchecked_into();
-        each(last.is_intersecting());
+        on_change(last.is_intersecting());
     });
     if let (Ok(observer), Some(root)) =
         (web_sys::IntersectionObserver::new(callback.as_ref().unchecked_ref()), document().document_element())
@@ -22,7 +22,7 @@ pub fn observe_visibility(mut each: impl FnMut(bool) + 'static) {
     callback.forget();
 }
 
-/// Notices that elements got another size. Asking them for it each time would make the browser lay out the page.
+/// Detects when elements are resized. Polling their sizes instead would force a layout on every frame.
 pub struct ResizeWatcher {
     observer: Option<ResizeObserver>,
     changed: Rc<Cell<bool>>,
@@ -30,23 +30,24 @@ pub struct ResizeWatcher {
 }
 
 impl ResizeWatcher {
-    /// Watches nothing yet.
+    /// Creates a watcher with no elements. It starts out as changed, so that the first frame measures
+    /// everything.
     pub fn new() -> Self {
         let changed = Rc::new(Cell::new(true));
-        let own = changed.clone();
-        let closure: Closure<dyn FnMut()> = Closure::new(move || own.set(true));
+        let flag = changed.clone();
+        let closure: Closure<dyn FnMut()> = Closure::new(move || flag.set(true));
         let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok();
         Self { observer, changed, _closure: closure }
     }
 
-    /// Watches this element as well.
+    /// Adds an element to the watched set.
     pub fn watch(&self, element: &Element) {
         if let Some(observer) = &self.observer {
             observer.observe(element);
         }
     }
 
-    /// Whether one changed since the last time that this was asked.
+    /// Returns whether any element was resized since the last call.
     pub fn take_changed(&self) -> bool {
         self.changed.take()
     }
@@ -58,24 +59,26 @@ impl Default for ResizeWatcher {
     }
 }
 
-/// Calls back before every picture, for as long as it lives.
+/// A `requestAnimationFrame` loop that runs until it is dropped.
 pub struct AnimationLoop {
     alive: Rc<RefCell<bool>>,
 }
 
 impl AnimationLoop {
-    /// Starts.
-    pub fn start(mut each: impl FnMut(f64) + 'static) -> Self {
+    /// Starts calling `on_frame` with each frame's timestamp in milliseconds.
+    pub fn start(mut on_frame: impl FnMut(f64) + 'static) -> Self {
         let alive = Rc::new(RefCell::new(true));
+        // The closure needs a reference to itself to request the next frame. It breaks that cycle when it
+        // stops.
         let slot: Rc<RefCell<Option<Closure<dyn FnMut(f64)>>>> = Rc::default();
-        let (own, running) = (slot.clone(), alive.clone());
+        let (closure_slot, running) = (slot.clone(), alive.clone());
         *slot.borrow_mut() = Some(Closure::new(move |time: f64| {
             if !*running.borrow() {
-                own.borrow_mut().take();
+                closure_slot.borrow_mut().take();
                 return;
             }
-            each(time);
-            request_frame(&own);
+            on_frame(time);
+            request_frame(&closure_slot);
         }));
         request_frame(&slot);
         Self { alive }
@@ -94,7 +97,7 @@ fn request_frame(slot: &Rc<RefCell<Option<Closure<dyn FnMut(f64)>>>>) {
     }
 }
 
-/// A listener that goes when this is dropped.
+/// An event listener that is removed when it is dropped.
 pub struct Listener {
     target: web_sys::EventTarget,
     name: &'static str,
@@ -103,33 +106,33 @@ pub struct Listener {
 }
 
 impl Listener {
-    /// Starts to listen.
+    /// Listens in the bubbling phase.
     pub fn new(
         target: &web_sys::EventTarget,
         name: &'static str,
-        each: impl FnMut(web_sys::Event) + 'static,
+        handler: impl FnMut(web_sys::Event) + 'static,
     ) -> Self {
-        Self::register(target, name, Closure::new(each), false)
+        Self::register(target, name, Closure::new(handler), false)
     }
 
-    /// Starts to listen before anything within the target hears of it.
+    /// Listens in the capture phase, before any of the target's descendants.
     pub fn capturing(
         target: &web_sys::EventTarget,
         name: &'static str,
-        each: impl FnMut(web_sys::Event) + 'static,
+        handler: impl FnMut(web_sys::Event) + 'static,
     ) -> Self {
-        Self::register(target, name, Closure::new(each), true)
+        Self::register(target, name, Closure::new(handler), true)
     }
 
     fn register(
         target: &web_sys::EventTarget,
         name: &'static str,
         closure: Closure<dyn FnMut(web_sys::Event)>,
-        early: bool,
+        capturing: bool,
     ) -> Self {
         let function = closure.as_ref().unchecked_ref();
-        let _ = target.add_event_listener_with_callback_and_bool(name, function, early);
-        Self { target: target.clone(), name, closure, capturing: early }
+        let _ = target.add_event_listener_with_callback_and_bool(name, function, capturing);
+        Self { target: target.clone(), name, closure, capturing }
     }
 }
 

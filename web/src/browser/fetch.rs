@@ -10,47 +10,49 @@ use super::address::base_url;
 use super::dom::document_language;
 use super::window;
 
-/// Calls back when a promise is settled, with its value if it was kept.
+/// Calls `done` with the promise's value, or with `None` if the promise is rejected.
 pub fn on_settled(promise: &JsValue, done: impl FnOnce(Option<JsValue>) + 'static) {
+    // Only one of the two handlers will run, so they share the callback.
     let done: Rc<RefCell<Option<Box<dyn FnOnce(Option<JsValue>)>>>> =
         Rc::new(RefCell::new(Some(Box::new(done))));
-    let other = done.clone();
+    let done_on_reject = done.clone();
     let take = |done: &RefCell<Option<Box<dyn FnOnce(Option<JsValue>)>>>| done.borrow_mut().take();
-    let yes = Closure::once_into_js(move |value: JsValue| {
+    let on_fulfilled = Closure::once_into_js(move |value: JsValue| {
         if let Some(done) = take(&done) {
             done(Some(value));
         }
     });
-    let no = Closure::once_into_js(move |_: JsValue| {
-        if let Some(done) = take(&other) {
+    let on_rejected = Closure::once_into_js(move |_: JsValue| {
+        if let Some(done) = take(&done_on_reject) {
             done(None);
         }
     });
     let then: Result<js_sys::Function, _> =
         js_sys::Reflect::get(promise, &"then".into()).and_then(|then| then.dyn_into());
     if let Ok(then) = then {
-        let _ = then.call2(promise, &yes, &no);
+        let _ = then.call2(promise, &on_fulfilled, &on_rejected);
     }
 }
 
-/// The address of a part of the program: the loader says where it is (`netsplitProgram`), else it has this name.
-pub fn asset_url(what: &str, name: &str) -> String {
-    let known = js_sys::Reflect::get(&js_sys::global(), &"netsplitProgram".into())
-        .and_then(|program| js_sys::Reflect::get(&program, &what.into()));
-    known.ok().and_then(|known| known.as_string()).unwrap_or_else(|| name.to_owned())
+/// Returns an asset's URL from the loader's `netsplitProgram` table, or `default_url` if `key` is not in it.
+pub fn asset_url(key: &str, default_url: &str) -> String {
+    let entry = js_sys::Reflect::get(&js_sys::global(), &"netsplitProgram".into())
+        .and_then(|program| js_sys::Reflect::get(&program, &key.into()));
+    entry.ok().and_then(|entry| entry.as_string()).unwrap_or_else(|| default_url.to_owned())
 }
 
-/// An address with all that it is relative to.
-pub fn absolute_url(address: &str) -> String {
-    web_sys::Url::new_with_base(address, &base_url()).map_or_else(|_| address.to_owned(), |url| url.href())
+/// Resolves a URL against the page's URL.
+pub fn absolute_url(url: &str) -> String {
+    web_sys::Url::new_with_base(url, &base_url()).map_or_else(|_| url.to_owned(), |resolved| resolved.href())
 }
 
-/// Loads a text that lies beside the program (see [`asset_url`]); an empty one where it is not to be had.
-pub fn fetch_asset(what: &str, name: &str, done: impl FnOnce(String) + 'static) {
-    fetch_text(&asset_url(what, name), done);
+/// Fetches a text asset (see [`asset_url`]). Passes an empty string on failure.
+pub fn fetch_asset(key: &str, default_url: &str, done: impl FnOnce(String) + 'static) {
+    fetch_text(&asset_url(key, default_url), done);
 }
 
-/// Loads the page's words; nothing where they are not to be had. The loader may have them already (`netsplitWordBytes`).
+/// Fetches the message bundle for the document's language, unless the loader has already requested it
+/// (`netsplitWordBytes`). Passes an empty string on failure.
 pub fn fetch_locale(done: impl FnOnce(String) + 'static) {
     match js_sys::Reflect::get(&js_sys::global(), &"netsplitWordBytes".into()).ok().filter(JsValue::is_object)
     {
@@ -59,19 +61,19 @@ pub fn fetch_locale(done: impl FnOnce(String) + 'static) {
     }
 }
 
-/// The text of bytes that are promised; an empty one where the promise is not kept.
-fn decode_text(bytes: &JsValue, done: impl FnOnce(String) + 'static) {
-    on_settled(bytes, |bytes| {
+/// Decodes a promise of bytes as UTF-8. Passes an empty string on failure.
+fn decode_text(promise: &JsValue, done: impl FnOnce(String) + 'static) {
+    on_settled(promise, |bytes| {
         let bytes = bytes.map(|bytes| js_sys::Uint8Array::new(&bytes).to_vec());
         done(bytes.and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default());
     });
 }
 
-/// Loads the text at an address; an empty one where it is not to be had.
-pub fn fetch_text(address: &str, done: impl FnOnce(String) + 'static) {
-    on_settled(window().fetch_with_str(address).as_ref(), move |response| {
+/// Fetches a URL as text. Passes an empty string on failure.
+pub fn fetch_text(url: &str, done: impl FnOnce(String) + 'static) {
+    on_settled(window().fetch_with_str(url).as_ref(), move |response| {
         let response = response.and_then(|response| response.dyn_into::<web_sys::Response>().ok());
-        // As bytes: a browser's own text would be copied twice more, and there is much of it.
+        // Read bytes, because `Response::text` would copy these large files twice more.
         match response.filter(web_sys::Response::ok).and_then(|response| response.array_buffer().ok()) {
             Some(bytes) => decode_text(bytes.as_ref(), done),
             None => done(String::new()),

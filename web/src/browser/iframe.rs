@@ -1,4 +1,4 @@
-//! The page around this one, where it is in a frame.
+//! Detects whether the app runs in an iframe, and communicates with the host page around it.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::*;
@@ -8,30 +8,30 @@ use super::dom::viewport_size;
 use super::style::media_matches;
 use super::{document, window};
 
-/// What the whole page needs (px): a smaller frame shows what an embed has.
+/// The width and height (px) that the workbench needs. A smaller iframe gets embed mode.
 const MIN_WORKBENCH_SIZE: (f64, f64) = (900.0, 560.0);
 
-/// Whether this page is in another one.
+/// Returns whether the app runs in an iframe.
 pub fn is_framed() -> bool {
-    // Whoever cannot be asked who is above has somebody above.
+    // If the parent is inaccessible, assume that there is one.
     !matches!(window().parent(), Ok(Some(parent)) if parent == window())
 }
 
-/// Whether it is in a frame that has no room for all of it.
+/// Returns whether the app runs in an iframe that is too small for the workbench.
 pub fn is_small() -> bool {
-    // Asking for the size makes the browser lay out the page.
+    // Measure only in an iframe, because measuring forces a layout.
     is_framed()
         .then(viewport_size)
         .is_some_and(|(width, height)| width < MIN_WORKBENCH_SIZE.0 || height < MIN_WORKBENCH_SIZE.1)
 }
 
-/// Whether the wheel belongs to the page around this one: nobody has clicked here yet.
+/// Returns whether the wheel should scroll the host page, which it does until the user focuses the iframe.
 pub fn host_owns_wheel() -> bool {
     is_framed() && !document().has_focus().unwrap_or(true)
 }
 
-/// Whether the page around this one is light, as far as it says; nothing where there is none. A page of another origin
-/// cannot be asked, and one that declares nothing is light.
+/// Returns whether the host page has a light color scheme, or `None` outside an iframe. A host counts as
+/// light if it is cross-origin or declares no scheme.
 pub fn host_is_light() -> Option<bool> {
     is_framed().then(|| {
         let frame = window().frame_element().ok().flatten();
@@ -48,32 +48,33 @@ pub fn host_is_light() -> Option<bool> {
     })
 }
 
-/// A line to the page around this one, which it gets with the first message.
+/// A message channel to the host page.
 pub struct HostChannel {
     port: MessagePort,
     _on_message: Closure<dyn FnMut(MessageEvent)>,
 }
 
 impl HostChannel {
-    /// Offers a line, with a first message as JSON; `hear` is given each message that comes, as JSON.
-    pub fn connect(first: &str, mut on_message: impl FnMut(String) + 'static) -> Option<Self> {
+    /// Posts the JSON `greeting` to the host, along with the port for further messages. `on_message` receives
+    /// each incoming message as JSON.
+    pub fn connect(greeting: &str, mut on_message: impl FnMut(String) + 'static) -> Option<Self> {
         let parent = window().parent().ok().flatten()?;
         let channel = MessageChannel::new().ok()?;
         let port = channel.port1();
         let listener: Closure<dyn FnMut(MessageEvent)> = Closure::new(move |event: MessageEvent| {
-            // What has no form in JSON says nothing here.
+            // A value that JSON cannot represent becomes an empty string.
             let text = js_sys::JSON::stringify(&event.data()).ok().and_then(|text| text.as_string());
             on_message(text.unwrap_or_default());
         });
         port.set_onmessage(Some(listener.as_ref().unchecked_ref()));
-        // It tells nothing but that netsplit is here, so anybody may hear it.
-        let first = js_sys::JSON::parse(first).ok()?;
+        // The greeting reveals nothing about the run, so any origin may receive it.
+        let greeting = js_sys::JSON::parse(greeting).ok()?;
         let ports = js_sys::Array::of1(&channel.port2());
-        parent.post_message_with_transfer(&first, "*", &ports).ok()?;
+        parent.post_message_with_transfer(&greeting, "*", &ports).ok()?;
         Some(Self { port, _on_message: listener })
     }
 
-    /// Sends a message, given as JSON.
+    /// Sends a JSON message to the host.
     pub fn send(&self, text: &str) {
         if let Ok(message) = js_sys::JSON::parse(text) {
             let _ = self.port.post_message(&message);

@@ -28,12 +28,12 @@ pub use style::*;
 use wasm_bindgen::prelude::*;
 use web_sys::{Document, Window};
 
-/// The window.
+/// Returns the global window. Panics in a web worker.
 pub fn window() -> Window {
     web_sys::window().expect("a page has a window")
 }
 
-/// The document.
+/// Returns the window's document.
 pub fn document() -> Document {
     window().document().expect("a window has a document")
 }
@@ -42,17 +42,17 @@ thread_local! {
     static CLOCK: Option<web_sys::Performance> = window().performance();
 }
 
-/// Wall time in milliseconds.
+/// Returns monotonic wall-clock time in milliseconds.
 pub fn now_ms() -> f64 {
     CLOCK.with(|clock| clock.as_ref().map_or(0.0, web_sys::Performance::now))
 }
 
-/// Says something on the console: "error" or "warn".
-pub fn log_to_console(how: &str, text: &str) {
+/// Logs `text` with the console method named `level`, such as `"error"` or `"warn"`.
+pub fn log_to_console(level: &str, text: &str) {
     let console = js_sys::Reflect::get(&js_sys::global(), &"console".into());
-    let call = console.and_then(|console| {
-        let function: js_sys::Function = js_sys::Reflect::get(&console, &how.into())?.dyn_into()?;
+    let result = console.and_then(|console| {
+        let function: js_sys::Function = js_sys::Reflect::get(&console, &level.into())?.dyn_into()?;
         function.call1(&console, &text.into())
     });
-    drop(call);
+    drop(result);
 }

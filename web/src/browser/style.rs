@@ -5,12 +5,12 @@ use web_sys::{Element, HtmlElement};
 
 use super::{document, window};
 
-/// A media query's answer.
+/// Returns whether a media query matches.
 pub fn media_matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
-/// The theme: light or not; nothing where the system decides.
+/// Forces the light or the dark theme. `None` follows the operating system.
 pub fn set_theme(light: Option<bool>) {
     let Some(root) = document().document_element() else { return };
     let _ = match light {
@@ -19,15 +19,17 @@ pub fn set_theme(light: Option<bool>) {
     };
 }
 
-/// Reads a custom property of the root.
+/// Returns the computed value of a CSS property on the root element.
 pub fn root_property(name: &str) -> String {
     let Some(root) = document().document_element() else { return String::new() };
     let style = window().get_computed_style(&root).ok().flatten();
     style.and_then(|style| style.get_property_value(name).ok()).unwrap_or_default()
 }
 
-/// Reads a colour. Where the system chooses the colours, a property holds only a colour's name: an element that wears
-/// it says what it is.
+/// Returns the color in a CSS custom property. Font properties are returned unchanged.
+///
+/// In forced-colors mode, the property holds a keyword such as `Canvas`. To resolve it, this briefly applies
+/// it to the root element and reads the computed color.
 pub fn resolve_color(name: &str) -> String {
     let value = root_property(name);
     let Some(root) = document().document_element() else { return value };
@@ -35,28 +37,29 @@ pub fn resolve_color(name: &str) -> String {
         return value;
     }
     set_style(&root, "background-color", &value);
-    let worn = root_property("background-color");
+    let resolved = root_property("background-color");
     set_style(&root, "background-color", "");
-    worn
+    resolved
 }
 
-/// Sets a property of an element's style (no inline style attribute: the page's policy forbids it).
+/// Sets a style property through the CSSOM, because the content security policy forbids `style` attributes.
 pub fn set_style(element: &Element, name: &str, value: &str) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.style().set_property(name, value);
     }
 }
 
-/// Elements say in `data-css` what their style is to be ("left:12px;width:3px"); this does it.
+/// Applies the `data-css` attribute of every element under `root`. Views use it in place of `style`, as in
+/// `data-css="left:12px;width:3px"`.
 pub fn apply_data_css(root: &Element) {
-    let Ok(list) = root.query_selector_all("[data-css]") else { return };
-    for at in 0..list.length() {
-        let Some(element) = list.get(at).and_then(|node| node.dyn_into::<HtmlElement>().ok()) else {
+    let Ok(elements) = root.query_selector_all("[data-css]") else { return };
+    for index in 0..elements.length() {
+        let Some(element) = elements.get(index).and_then(|node| node.dyn_into::<HtmlElement>().ok()) else {
             continue;
         };
-        let wanted = element.get_attribute("data-css").unwrap_or_default();
-        for part in wanted.split(';') {
-            if let Some((name, value)) = part.split_once(':') {
+        let css = element.get_attribute("data-css").unwrap_or_default();
+        for declaration in css.split(';') {
+            if let Some((name, value)) = declaration.split_once(':') {
                 let _ = element.style().set_property(name, value);
             }
         }

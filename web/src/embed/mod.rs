@@ -6,8 +6,9 @@ pub mod protocol;
 pub mod update;
 pub mod view;
 
-/// How high an embed of this width is at its best (px): title, stage, verdict, and the transport where it is shown.
-pub fn preferred_height(width: f64, controls: bool) -> f64 {
-    let around = if controls { 134.0 } else { 80.0 };
-    around + (width * 0.45).clamp(200.0, 520.0).round()
+/// Returns the ideal height (px) of an embed with this width: the stage, plus the title, the verdict and
+/// optionally the playback controls.
+pub fn preferred_height(width: f64, show_controls: bool) -> f64 {
+    let bars_height = if show_controls { 134.0 } else { 80.0 };
+    bars_height + (width * 0.45).clamp(200.0, 520.0).round()
 }

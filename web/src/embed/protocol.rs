@@ -1,56 +1,57 @@
-//! What the page around an embed may ask of it, and what it is told: `{ns: "netsplit/1", type, …}`. Times are seconds of
-//! the run.
+//! The JSON messages between an embed and its host page.
+//!
+//! Every message has the form `{ns: "netsplit/1", type, …}`. Times in messages are simulated seconds.
 
-use netsplit_lab::scenario::json::{line, parse};
+use netsplit_lab::scenario::json::{compact, parse};
 use netsplit_lab::scenario::record::Field;
 use netsplit_lab::scenario::{Action, Fault, from_value};
 use serde_json::{Map, Value, json};
 
 use crate::navigation::request::{self, OpenRequest};
 
-/// The name and version of what is spoken.
+/// The protocol's name and version, sent as `ns` in every message.
 pub const NAMESPACE: &str = "netsplit/1";
 
-/// Something that the host asks for.
+/// A command from the host page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum HostCommand {
-    /// To open a scenario; it stands still.
+    /// Opens a scenario, paused.
     Open(OpenRequest),
-    /// To play, or to stop.
+    /// Plays or pauses.
     SetPlaying(bool),
-    /// To go to an instant (ns).
+    /// Seeks to a time in nanoseconds.
     Seek(u64),
-    /// Another speed: simulated seconds for each second; nothing for the run's own pace.
+    /// Sets the speed in simulated seconds per wall-clock second. `None` selects automatic speed.
     SetSpeed(Option<f64>),
-    /// To break something now.
+    /// Injects a fault at the cursor.
     Inject(Fault),
-    /// To let the operator do something now.
+    /// Performs an operator action at the cursor.
     Act(Action),
-    /// An answer.
+    /// Requests data about the run.
     Get(Resource),
 }
 
-/// What can be asked about a run.
+/// The data that [`HostCommand::Get`] can request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Resource {
-    /// The document, with what was done by hand.
+    /// The scenario, including the user's edits.
     Scenario,
-    /// The address of this very moment.
+    /// A link to the run at the cursor.
     Link,
-    /// What happened up to the frontier.
+    /// A report on everything simulated so far.
     Report,
 }
 
-/// A message, as far as it is understood, with the `id` that its answer is to have.
+/// A parsed message from the host page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HostRequest {
-    /// The `id` of the message: what is answered bears it.
+    /// The message's `id`, which the reply echoes.
     pub id: Option<Value>,
-    /// What is asked for, or why that is not clear.
+    /// The command, or the reason why it is invalid.
     pub command: Result<HostCommand, String>,
 }
 
-/// Reads a message.
+/// Parses a JSON message from the host page.
 pub fn parse_request(text: &str) -> HostRequest {
     let message = match parse(text) {
         Ok(Value::Object(message)) => message,
@@ -63,24 +64,24 @@ pub fn parse_request(text: &str) -> HostRequest {
 fn parse_command(message: &Map<String, Value>) -> Result<HostCommand, String> {
     let text = |name: &str| message.get(name).and_then(Value::as_str);
     let number = |name: &str| {
-        let given = message.get(name).and_then(Value::as_f64).filter(|given| *given >= 0.0);
-        given.ok_or_else(|| format!("`{name}` is to be a number, not below 0"))
+        let value = message.get(name).and_then(Value::as_f64).filter(|value| *value >= 0.0);
+        value.ok_or_else(|| format!("`{name}` is to be a number, not below 0"))
     };
     if text("ns") != Some(NAMESPACE) {
         return Err(format!("`ns` is to be \"{NAMESPACE}\""));
     }
     match text("type").ok_or("`type` is missing")? {
-        // A message's `id` is that of its answer as well: a name may stand under `scenario`.
+        // `id` also identifies the reply, so a gallery id may be passed as `scenario` instead.
         "open" => match (message.get("scenario"), text("link"), text("id")) {
             (Some(Value::String(id)), ..) => Ok(HostCommand::Open(request::from_gallery(id))),
-            (Some(scenario), ..) => Ok(HostCommand::Open(request::from_json(&line(scenario), "scenario"))),
+            (Some(scenario), ..) => Ok(HostCommand::Open(request::from_json(&compact(scenario), "scenario"))),
             (None, Some(link), _) => Ok(HostCommand::Open(request::from_link(link))),
             (None, None, Some(id)) => Ok(HostCommand::Open(request::from_gallery(id))),
             (None, None, None) => Err("`open` wants a `scenario`, a `link` or an `id`".to_owned()),
         },
         "play" => Ok(HostCommand::SetPlaying(true)),
         "pause" => Ok(HostCommand::SetPlaying(false)),
-        "seek" => number("at").map(|at| HostCommand::Seek((at * 1e9).round() as u64)),
+        "seek" => number("at").map(|seconds| HostCommand::Seek((seconds * 1e9).round() as u64)),
         "speed" if text("factor") == Some("auto") => Ok(HostCommand::SetSpeed(None)),
         "speed" => match number("factor")? {
             factor if factor > 0.0 => Ok(HostCommand::SetSpeed(Some(factor))),
@@ -98,7 +99,8 @@ fn parse_command(message: &Map<String, Value>) -> Result<HostCommand, String> {
     }
 }
 
-/// An entry of the time line; what happens now needs no `at`.
+/// Parses the fault or action in the field `name`. It happens at the cursor, so its required `at` field gets
+/// a placeholder.
 fn parse_immediate<T: Field + Default>(message: &Map<String, Value>, name: &str) -> Result<T, String> {
     let mut entry = message
         .get(name)
@@ -106,10 +108,10 @@ fn parse_immediate<T: Field + Default>(message: &Map<String, Value>, name: &str)
         .cloned()
         .ok_or_else(|| format!("`{name}` is to be an object, as in a scenario's `{name}s`"))?;
     entry.insert("at".to_owned(), "0s".into());
-    from_value(&Value::Object(entry)).map_err(|unread| format!("`{name}`: {unread}"))
+    from_value(&Value::Object(entry)).map_err(|error| format!("`{name}`: {error}"))
 }
 
-/// A message of this type with these fields, as JSON.
+/// Encodes a message of type `kind` with the given fields.
 pub fn encode_message(kind: &str, fields: Value) -> String {
     let mut message = Map::new();
     message.insert("ns".to_owned(), NAMESPACE.into());
@@ -117,10 +119,10 @@ pub fn encode_message(kind: &str, fields: Value) -> String {
     if let Value::Object(fields) = fields {
         message.extend(fields);
     }
-    line(&Value::Object(message))
+    compact(&Value::Object(message))
 }
 
-/// The answer to what was asked.
+/// Encodes the reply to a request.
 pub fn encode_reply(id: Option<Value>, result: Result<Value, String>) -> String {
     let mut fields = match result {
         Ok(value) => json!({ "ok": true, "value": value }),
@@ -132,52 +134,53 @@ pub fn encode_reply(id: Option<Value>, result: Result<Value, String>) -> String 
     encode_message("reply", fields)
 }
 
-/// An instant (ns) in seconds.
-pub fn to_seconds(at: u64) -> f64 {
-    at as f64 / 1e9
+/// Converts nanoseconds to seconds.
+pub fn to_seconds(ns: u64) -> f64 {
+    ns as f64 / 1e9
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn asked(text: &str) -> Result<HostCommand, String> {
+    fn command_of(text: &str) -> Result<HostCommand, String> {
         parse_request(text).command
     }
 
     #[test]
-    fn what_is_asked_for_is_understood() {
-        let of = |rest: &str| asked(&format!(r#"{{"ns":"netsplit/1",{rest}}}"#));
-        assert_eq!(of(r#""type":"play""#), Ok(HostCommand::SetPlaying(true)));
-        assert_eq!(of(r#""type":"pause""#), Ok(HostCommand::SetPlaying(false)));
-        assert_eq!(of(r#""type":"seek","at":12.48"#), Ok(HostCommand::Seek(12_480_000_000)));
-        assert_eq!(of(r#""type":"speed","factor":0.1"#), Ok(HostCommand::SetSpeed(Some(0.1))));
-        assert_eq!(of(r#""type":"speed","factor":"auto""#), Ok(HostCommand::SetSpeed(None)));
-        assert_eq!(of(r#""type":"get","what":"link""#), Ok(HostCommand::Get(Resource::Link)));
-        let Ok(HostCommand::Inject(fault)) = of(r#""type":"inject","fault":{"kind":"crash","node":"n1"}"#)
+    fn parses_valid_commands() {
+        let command = |rest: &str| command_of(&format!(r#"{{"ns":"netsplit/1",{rest}}}"#));
+        assert_eq!(command(r#""type":"play""#), Ok(HostCommand::SetPlaying(true)));
+        assert_eq!(command(r#""type":"pause""#), Ok(HostCommand::SetPlaying(false)));
+        assert_eq!(command(r#""type":"seek","at":12.48"#), Ok(HostCommand::Seek(12_480_000_000)));
+        assert_eq!(command(r#""type":"speed","factor":0.1"#), Ok(HostCommand::SetSpeed(Some(0.1))));
+        assert_eq!(command(r#""type":"speed","factor":"auto""#), Ok(HostCommand::SetSpeed(None)));
+        assert_eq!(command(r#""type":"get","what":"link""#), Ok(HostCommand::Get(Resource::Link)));
+        let Ok(HostCommand::Inject(fault)) =
+            command(r#""type":"inject","fault":{"kind":"crash","node":"n1"}"#)
         else {
             panic!("a fault")
         };
         assert_eq!(fault.kind, "crash");
         assert!(matches!(
-            of(r#""type":"open","id":"slow-backend""#),
+            command(r#""type":"open","id":"slow-backend""#),
             Ok(HostCommand::Open(OpenRequest::Scenario(_)))
         ));
         assert!(matches!(
-            of(r#""type":"open","id":7,"scenario":"slow-backend""#),
+            command(r#""type":"open","id":7,"scenario":"slow-backend""#),
             Ok(HostCommand::Open(OpenRequest::Scenario(_)))
         ));
         assert!(matches!(
-            of(r#""type":"open","id":"no-such""#),
+            command(r#""type":"open","id":"no-such""#),
             Ok(HostCommand::Open(OpenRequest::Invalid(_)))
         ));
         let scenario = r#""type":"open","scenario":{"version":1,"system":{"pattern":"leader_election","algorithm":"raft"}}"#;
-        assert!(matches!(of(scenario), Ok(HostCommand::Open(OpenRequest::Scenario(_)))));
+        assert!(matches!(command(scenario), Ok(HostCommand::Open(OpenRequest::Scenario(_)))));
     }
 
     #[test]
-    fn what_is_not_understood_is_named() {
-        for (text, names) in [
+    fn errors_name_the_invalid_field() {
+        for (text, expected) in [
             ("", "object"),
             ("[1]", "object"),
             ("{}", "`ns`"),
@@ -193,16 +196,16 @@ mod tests {
             (r#"{"ns":"netsplit/1","type":"get","what":"cookies"}"#, "`what`"),
             (r#"{"ns":"netsplit/1","type":"open"}"#, "`open`"),
         ] {
-            let error = asked(text).unwrap_err();
-            assert!(error.contains(names), "{text}: {error}");
+            let error = command_of(text).unwrap_err();
+            assert!(error.contains(expected), "{text}: {error}");
         }
     }
 
     #[test]
-    fn an_answer_bears_the_id_of_the_question() {
-        let read = parse_request(r#"{"ns":"netsplit/1","type":"get","what":"x","id":7}"#);
-        let answer = encode_reply(read.id, Ok("y".into()));
-        assert_eq!(answer, r#"{"ns":"netsplit/1","type":"reply","ok":true,"value":"y","id":7}"#);
+    fn reply_echoes_the_request_id() {
+        let request = parse_request(r#"{"ns":"netsplit/1","type":"get","what":"x","id":7}"#);
+        let reply = encode_reply(request.id, Ok("y".into()));
+        assert_eq!(reply, r#"{"ns":"netsplit/1","type":"reply","ok":true,"value":"y","id":7}"#);
         assert!(encode_reply(None, Err("no".into())).contains(r#""ok":false,"error":"no""#));
     }
 }

@@ -1,6 +1,6 @@
 //! The bar above an embed.
 
-use netsplit_lab::text::plain;
+use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use crate::app::msg::Msg;
@@ -10,36 +10,37 @@ use crate::shell::top_bar;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
-/// The bar above an embed.
+/// Builds the header with the title, the drawer buttons and the link to the full app.
 pub fn embed_header(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
-    let toggle = |drawer: Drawer, id: &str, name: &'static str| {
+    let toggle = |drawer: Drawer, icon_id: &str, label: &'static str| {
         el("button")
             .class("btn sm")
-            .attr("aria-label", name)
+            .attr("aria-label", label)
             .attr("aria-expanded", ui.is_drawer_open(drawer))
             .emit_on_click(dispatch, ShellMsg::ToggleDrawer(drawer))
-            .child(icon(id, "i16"))
-            .child(el("span").class("word").child(name))
+            .child(icon(icon_id, "i16"))
+            .child(el("span").class("word").child(label))
     };
-    let panel = ui.options.panel.map(|_| toggle(Drawer::Analysis, "i-chart", plain("label-analysis")));
-    let faults = ui.options.editable.then(|| toggle(Drawer::Faults, "i-partition", plain("label-faults")));
-    let ask = || {
+    let panel = ui.options.panel.map(|_| toggle(Drawer::Analysis, "i-chart", raw_message("label-analysis")));
+    let faults =
+        ui.options.editable.then(|| toggle(Drawer::Faults, "i-partition", raw_message("label-faults")));
+    let refresh_on_press = || {
         let dispatch = dispatch.clone();
         Callback::from(move |_: PointerEvent| dispatch.emit(ShellMsg::RefreshExternalLink.into()))
     };
-    let focus = {
+    let refresh_on_focus = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: FocusEvent| dispatch.emit(ShellMsg::RefreshExternalLink.into()))
     };
-    let away = el("a")
+    let external_link = el("a")
         .class("btn sm away")
         .attr("href", "./")
         .attr("target", "_blank")
         .attr("rel", "noopener")
         .emit_on_click(dispatch, ShellMsg::RefreshExternalLink)
-        .on_focus(focus)
-        .on_pointer(ask(), Callback::noop(), Callback::noop())
-        .child(plain("embed-open"))
+        .on_focus(refresh_on_focus)
+        .on_pointer(refresh_on_press(), Callback::noop(), Callback::noop())
+        .child(raw_message("embed-open"))
         .child(icon("i-ext", "i16"));
     let title = top_bar::run_title(run).title;
     el("header")
@@ -47,5 +48,5 @@ pub fn embed_header(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         .child(el("h1").attr("title", &title).child(title))
         .child(panel)
         .child(faults)
-        .child(away)
+        .child(external_link)
 }

@@ -9,106 +9,112 @@ pub mod view;
 use std::sync::OnceLock;
 
 use js_sys::{Array, Intl, Object, Reflect};
-use netsplit_lab::numbers::Numbers;
-use netsplit_lab::scenario::address::parameter;
-use netsplit_lab::{numbers, text, words};
+use netsplit_lab::i18n::numbers::{self, NumberFormat};
+use netsplit_lab::i18n::{bundle, text};
+use netsplit_lab::scenario::url_params::parameter;
 use wasm_bindgen::{JsCast, JsValue};
 
 use crate::browser;
 
-/// Under this name the browser keeps what somebody chose.
+/// The `localStorage` key for the user's choice.
 const STORAGE_KEY: &str = "netsplit-language";
 
 static AVAILABLE: OnceLock<Vec<(String, String)>> = OnceLock::new();
 static EXPLICIT_CHOICE: OnceLock<String> = OnceLock::new();
 
-/// The languages that somebody can choose from: code, and name in itself. None where the page is a file of its own.
+/// Returns the code and the native name of each language. The list is empty in a standalone HTML file.
 pub fn available() -> &'static [(String, String)] {
     AVAILABLE.get().map_or(&[], Vec::as_slice)
 }
 
-/// The language that is spoken, where the page's address or somebody by hand has chosen it; empty where the browser has.
+/// Returns the current language's code if the URL or the user chose it, or an empty string if it is the
+/// browser's default.
 pub fn explicit_choice() -> &'static str {
     EXPLICIT_CHOICE.get().map_or("", String::as_str)
 }
 
-/// Notes whether a language was chosen, before the address says something else.
+/// Records whether the language was chosen explicitly. Call this at startup, before the URL changes.
 pub fn record_explicit_choice() {
-    let asked = parameter(&browser::url_suffix(), "lang").or_else(|| browser::storage_get(STORAGE_KEY));
+    let requested = parameter(&browser::url_suffix(), "lang").or_else(|| browser::storage_get(STORAGE_KEY));
     let code = text::language();
-    if asked.is_some_and(|asked| asked.split('-').next() == Some(code.as_str())) {
+    if requested.is_some_and(|requested| requested.split('-').next() == Some(code.as_str())) {
         EXPLICIT_CHOICE.get_or_init(|| code);
     }
 }
 
-/// Speaks from now on as these words do, in a page or in a worker.
-pub fn install_locale(said: String) {
-    words::fill(Box::leak(said.into_boxed_str()));
+/// Installs a message bundle and its number format, in the page or in a worker.
+pub fn install_locale(messages: String) {
+    bundle::install(Box::leak(messages.into_boxed_str()));
     let code = text::language();
     if code != "en" {
-        numbers::fill(number_format(&code));
+        numbers::install(number_format(&code));
     }
     AVAILABLE.get_or_init(read_available);
 }
 
+/// Reads the loader's `netsplitLanguages` table.
 fn read_available() -> Vec<(String, String)> {
     let text = |value: JsValue| value.as_string().unwrap_or_default();
     let pair = |pair: JsValue| {
         let pair: Array = pair.unchecked_into();
         (text(pair.get(0)), text(pair.get(1)))
     };
-    let known = Reflect::get(&js_sys::global(), &"netsplitLanguages".into());
-    let known = known.ok().and_then(|known| known.dyn_into::<Object>().ok());
-    known.map_or_else(Vec::new, |known| Object::entries(&known).iter().map(pair).collect())
+    let languages = Reflect::get(&js_sys::global(), &"netsplitLanguages".into());
+    let languages = languages.ok().and_then(|languages| languages.dyn_into::<Object>().ok());
+    languages.map_or_else(Vec::new, |languages| Object::entries(&languages).iter().map(pair).collect())
 }
 
-/// How a language writes numbers.
-fn number_format(code: &str) -> Numbers {
-    // With the digits that documents have as well.
+/// Derives a language's number format from examples that the browser formats.
+fn number_format(code: &str) -> NumberFormat {
+    // Always use Latin digits, as scenarios do.
     let locale = format!("{code}-u-nu-latn");
-    let said = |number: f64| String::from(js_sys::Number::from(number).to_locale_string(&locale));
-    let example = said(12_345.5);
-    let mut signs = example.chars().filter(|sign| !sign.is_ascii_digit());
-    let (group, point) = (signs.next().unwrap_or(','), signs.next().unwrap_or('.'));
-    let least = if said(1234.0).len() > 4 { 4 } else { 5 };
-    Numbers { point, group, least, plural }
+    let localize = |number: f64| String::from(js_sys::Number::from(number).to_locale_string(&locale));
+    let example = localize(12_345.5);
+    let mut separators = example.chars().filter(|character| !character.is_ascii_digit());
+    let (group, point) = (separators.next().unwrap_or(','), separators.next().unwrap_or('.'));
+    // Some languages group digits only in numbers with five or more.
+    let min_grouped_digits = if localize(1234.0).len() > 4 { 4 } else { 5 };
+    NumberFormat { point, group, least: min_grouped_digits, plural }
 }
 
 thread_local! {
-    static RULES: Intl::PluralRules =
+    static PLURAL_RULES: Intl::PluralRules =
         Intl::PluralRules::new(&Array::of1(&text::language().into()), &Object::new());
 }
 
+/// Returns the CLDR plural category of `number`, such as "one" or "other".
 fn plural(number: u64) -> String {
-    RULES.with(|rules| rules.select(number as f64).into())
+    PLURAL_RULES.with(|rules| rules.select(number as f64).into())
 }
 
-/// Fetches the words of another language; empty ones where they are not to be had.
+/// Fetches another language's message bundle. Passes an empty string on failure.
 pub fn fetch_locale(code: &str, done: impl FnOnce(String) + 'static) {
-    let (own, other) = (format!("words-{}.", text::language()), format!("words-{code}."));
-    let address = browser::asset_url("words", &format!("{own}txt")).replace(&own, &other);
-    browser::fetch_text(&address, done);
+    let current_name = format!("words-{}.", text::language());
+    let new_name = format!("words-{code}.");
+    let url = browser::asset_url("words", &format!("{current_name}txt")).replace(&current_name, &new_name);
+    browser::fetch_text(&url, done);
 }
 
-/// Makes the page anew in another language. Where nothing can be kept, its address says which.
+/// Reloads the page in another language. If storage is unavailable, the choice goes into the URL.
 pub fn reload_in(code: &str) {
     browser::storage_set(STORAGE_KEY, code);
-    let kept = browser::storage_get(STORAGE_KEY).as_deref() == Some(code);
-    browser::replace_url_suffix(&with_language_param(&browser::url_suffix(), (!kept).then_some(code)));
+    let stored = browser::storage_get(STORAGE_KEY).as_deref() == Some(code);
+    browser::replace_url_suffix(&with_language_param(&browser::url_suffix(), (!stored).then_some(code)));
     browser::reload();
 }
 
-/// An address, from its `?` or `#` on, that asks for this language, or for none.
-fn with_language_param(address: &str, code: Option<&str>) -> String {
-    let (search, hash) = address.split_at(address.find('#').unwrap_or(address.len()));
-    let others = |part: &str| -> Vec<String> {
-        let all = part.get(1..).unwrap_or_default().split('&');
-        all.filter(|one| !one.is_empty() && !one.starts_with("lang=")).map(str::to_owned).collect()
+/// Removes any `lang` parameter from a URL suffix, and adds one for `code` if it is given.
+fn with_language_param(suffix: &str, code: Option<&str>) -> String {
+    let (query, fragment) = suffix.split_at(suffix.find('#').unwrap_or(suffix.len()));
+    let other_params = |part: &str| -> Vec<String> {
+        let params = part.get(1..).unwrap_or_default().split('&');
+        params.filter(|param| !param.is_empty() && !param.starts_with("lang=")).map(str::to_owned).collect()
     };
-    let mut search = others(search);
-    search.extend(code.map(|code| format!("lang={code}")));
-    let parts = [("?", search), ("#", others(hash))].into_iter().filter(|(_, all)| !all.is_empty());
-    parts.map(|(sign, all)| sign.to_owned() + &all.join("&")).collect()
+    let mut query = other_params(query);
+    query.extend(code.map(|code| format!("lang={code}")));
+    let parts =
+        [("?", query), ("#", other_params(fragment))].into_iter().filter(|(_, params)| !params.is_empty());
+    parts.map(|(prefix, params)| prefix.to_owned() + &params.join("&")).collect()
 }
 
 #[cfg(test)]
@@ -116,16 +122,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_asks_for_one_language_or_none() {
-        for (address, none, spanish) in [
+    fn language_param_is_replaced_or_removed() {
+        for (suffix, removed, spanish) in [
             ("", "", "?lang=es"),
             ("?lang=de", "", "?lang=es"),
             ("?scenario=x&lang=de#s=1.a", "?scenario=x#s=1.a", "?scenario=x&lang=es#s=1.a"),
             ("#embed=1&lang=de", "#embed=1", "?lang=es#embed=1"),
         ] {
             assert_eq!(
-                (with_language_param(address, None), with_language_param(address, Some("es"))),
-                (none.into(), spanish.into())
+                (with_language_param(suffix, None), with_language_param(suffix, Some("es"))),
+                (removed.into(), spanish.into())
             );
         }
     }

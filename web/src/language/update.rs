@@ -1,6 +1,6 @@
-//! The page in another language: it is made anew around the run as it is.
+//! Switches the language by saving the run and reloading the page.
 
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
 
 use crate::app::App;
 use crate::pages::route::Route;
@@ -9,25 +9,25 @@ use crate::shell::mode::Mode;
 use crate::shell::model::ShellMsg;
 use crate::{browser, language};
 
-/// What the name of a run's entry in the browser's history begins with where it is on a first screen.
+/// A history id with this prefix makes the reloaded app return to the welcome screen.
 pub const WELCOME_HISTORY_PREFIX: &str = "first";
 
 impl App {
-    /// Fetches the words of this language; once they are there, the page is made anew.
+    /// Fetches a language's message bundle, and reloads the page in that language if the fetch succeeds.
     pub fn switch_language(&self, code: String) {
         let dispatch = self.dispatch.clone();
-        let entry = match self.ui.mode {
+        let history_id = match self.ui.mode {
             Mode::Welcome => format!("{WELCOME_HISTORY_PREFIX}{}", browser::new_history_id()),
             _ => self.history_id.clone(),
         };
         let link = self.share_link(LinkTarget::Cursor);
-        language::fetch_locale(&code.clone(), move |words| {
-            if words.is_empty() {
-                return dispatch.emit(ShellMsg::ShowToast(say("language-missing", &[])).into());
+        language::fetch_locale(&code.clone(), move |bundle| {
+            if bundle.is_empty() {
+                return dispatch.emit(ShellMsg::ShowToast(translate("language-missing", &[])).into());
             }
-            // A page that lies over the run has an entry of its own.
+            // A page such as the gallery has its own history entry, which must not store the run.
             if Route::parse(&browser::url_fragment()).is_none() {
-                browser::save_run(&entry, &link);
+                browser::save_run(&history_id, &link);
             }
             language::reload_in(&code);
         });

@@ -1,11 +1,13 @@
-//! Systems are fetched when somebody wants to see them: `cargo xtask build` cuts each out of the finished module
-//! (`xtask::split`), by the name of its folder, and a loader (`parts.js`) brings them. Where the program is in one piece
-//! everything is there.
+//! Fetches the WebAssembly modules of individual systems.
+//!
+//! `cargo xtask build` splits each system out of the compiled app (`xtask::split`) and names it after its
+//! folder. The `parts.js` loader fetches these modules. An unsplit build has no loader, so every system
+//! counts as loaded.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
-use netsplit_lab::declared;
+use netsplit_lab::catalog::declarations;
 use netsplit_lab::scenario::Scenario;
 use wasm_bindgen::prelude::*;
 
@@ -19,59 +21,74 @@ extern "C" {
     fn load(system: &str) -> Result<JsValue, JsValue>;
 }
 
-/// Where the functions stand that the page asks of every system: `xtask::split` leaves them with the page.
+/// Returns the address of the table of functions that the app calls on every system, loaded or not.
+/// `xtask::split` finds this export by name, and keeps those functions in the main module.
 #[wasm_bindgen]
 pub fn asked() -> usize {
-    declared::ASKED.as_ptr() as usize
+    declarations::ASKED.as_ptr() as usize
 }
 
-/// Whether a system is there.
+/// Returns whether a system's code is available.
 pub fn is_loaded(system: &str) -> bool {
     is_ready(system).unwrap_or(true)
 }
 
-/// The system that has an algorithm; nothing where there is no such algorithm.
+/// Returns the system that implements an algorithm, or an empty list if the algorithm is unknown.
 pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
-    declared::folder(pattern, algorithm).into_iter().collect()
+    declarations::folder(pattern, algorithm).into_iter().collect()
 }
 
-/// The systems that run a scenario: its own, and that of the run beside it.
+/// Returns the systems that a scenario needs, including the one for an active comparison.
 pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
     let system = &scenario.system;
-    let mut needs = for_algorithm(&system.pattern, &system.algorithm);
+    let mut systems = for_algorithm(&system.pattern, &system.algorithm);
     if let Some(other) = scenario.compare.as_ref().filter(|_| scenario.view.compare) {
-        needs.extend(other.algorithm.iter().flat_map(|algorithm| for_algorithm(&system.pattern, algorithm)));
+        systems
+            .extend(other.algorithm.iter().flat_map(|algorithm| for_algorithm(&system.pattern, algorithm)));
     }
-    needs
+    systems
 }
 
-/// Brings systems, all at the same time; `done` hears whether all of them are there.
+/// Loads systems in parallel, and calls `done` with whether all of them loaded.
 pub fn load_all(systems: &[&str], done: impl FnOnce(bool) + 'static) {
-    let open = Rc::new((Cell::new(systems.len()), Cell::new(true), Cell::new(Some(done))));
     if systems.is_empty() {
-        return finish_if_complete(&open);
+        return done(true);
     }
+    let batch = Rc::new(LoadBatch {
+        remaining: Cell::new(systems.len()),
+        success: Cell::new(true),
+        done: Cell::new(Some(done)),
+    });
     for system in systems {
-        let open = open.clone();
+        let batch = batch.clone();
         match load(system) {
             Ok(promise) => browser::on_settled(&promise, move |value| {
-                open.1.set(open.1.get() && value.is_some());
-                open.0.set(open.0.get() - 1);
-                finish_if_complete(&open);
+                if value.is_none() {
+                    batch.success.set(false);
+                }
+                batch.finish_one();
             }),
-            Err(_) => {
-                open.0.set(open.0.get() - 1);
-                finish_if_complete(&open);
-            }
+            // There is no loader, so the system is already part of this module.
+            Err(_) => batch.finish_one(),
         }
     }
 }
 
-/// Tells whoever waits when nothing is open any more.
-fn finish_if_complete<F: FnOnce(bool)>((open, good, done): &(Cell<usize>, Cell<bool>, Cell<Option<F>>)) {
-    if open.get() == 0
-        && let Some(done) = done.take()
-    {
-        done(good.get());
+/// The progress of one [`load_all`] call.
+struct LoadBatch<F> {
+    remaining: Cell<usize>,
+    success: Cell<bool>,
+    done: Cell<Option<F>>,
+}
+
+impl<F: FnOnce(bool)> LoadBatch<F> {
+    /// Counts one load as finished, and runs the callback after the last one.
+    fn finish_one(&self) {
+        self.remaining.set(self.remaining.get() - 1);
+        if self.remaining.get() == 0
+            && let Some(done) = self.done.take()
+        {
+            done(self.success.get());
+        }
     }
 }

@@ -1,8 +1,7 @@
-//! What waits until a system is there.
+//! Defers messages until the systems that they need have loaded.
 
-use netsplit_lab::lesson::opens as opens_step;
-use netsplit_lab::scenario::Scenario;
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::teach::lesson::opening_scenario;
 
 use super::systems;
 use crate::app::App;
@@ -25,31 +24,33 @@ use crate::shell::model::{ShellMsg, Toast};
 use crate::sweep::model::SweepMsg;
 use crate::welcome::scenarios;
 
-/// After so long a person is told what is being waited for (wall ms).
+/// The time that loading may take before a notice appears.
 const LOADING_NOTICE_DELAY_MS: f64 = 400.0;
 
 impl App {
-    /// True where a message has to wait for a system: it comes again when that is there.
+    /// Starts loading any missing systems that `msg` needs. Returns whether it deferred the message, which is
+    /// then dispatched again after loading.
     pub fn defer_until_loaded(&mut self, msg: &Msg) -> bool {
         self.defer_until_systems_loaded(&self.required_systems(msg), msg)
     }
 
-    /// The same for these systems.
-    pub fn defer_until_systems_loaded(&mut self, needs: &[&str], msg: &Msg) -> bool {
-        let missing: Vec<&str> = needs.iter().copied().filter(|system| !systems::is_loaded(system)).collect();
+    /// Like [`Self::defer_until_loaded`], but with an explicit list of systems.
+    pub fn defer_until_systems_loaded(&mut self, required: &[&str], msg: &Msg) -> bool {
+        let missing: Vec<&str> =
+            required.iter().copied().filter(|system| !systems::is_loaded(system)).collect();
         if missing.is_empty() {
             return false;
         }
         self.ui.loading = true;
         self.start_timer(Timer::LoadingNotice, LOADING_NOTICE_DELAY_MS);
         let (dispatch, msg) = (self.dispatch.clone(), Box::new(msg.clone()));
-        systems::load_all(&missing, move |good| {
-            dispatch.emit(Msg::SystemsLoaded { success: good, deferred: Some(msg) })
+        systems::load_all(&missing, move |success| {
+            dispatch.emit(Msg::SystemsLoaded { success, deferred: Some(msg) })
         });
         true
     }
 
-    /// The systems that a message needs.
+    /// Returns the systems that handling `msg` would run.
     fn required_systems(&self, msg: &Msg) -> Vec<&'static str> {
         match msg {
             Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, .. }) if self.ui.mode == Mode::Welcome => {
@@ -63,21 +64,17 @@ impl App {
             }
             Msg::Shell(ShellMsg::OpenPastedLink(text)) => systems_for_request(&request::from_link(text)),
             Msg::Browser(BrowserMsg::HostMessage(text)) => match protocol::parse_request(text).command {
-                Ok(HostCommand::Open(opening)) => systems_for_request(&opening),
+                Ok(HostCommand::Open(request)) => systems_for_request(&request),
                 _ => Vec::new(),
             },
             Msg::Browser(BrowserMsg::UrlChanged) if Route::parse(&browser::url_fragment()).is_none() => {
                 systems_for_request(&request::from_url(&browser::requested_run()))
             }
             Msg::Lesson(LessonMsg::GoToStep(step)) => {
-                let run = |active_lesson: &ActiveLesson| {
-                    opens_step(&active_lesson.document, &active_lesson.lesson, *step)
-                };
-                self.ui
-                    .lesson
-                    .as_deref()
-                    .and_then(run)
-                    .map_or_else(Vec::new, |run| systems::for_scenario(&run))
+                let scenario = self.ui.lesson.as_deref().and_then(|active: &ActiveLesson| {
+                    opening_scenario(&active.document, &active.lesson, *step)
+                });
+                scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
             }
             Msg::Sheets(SheetMsg::Open(Some(Sheet::Cap(_)))) => {
                 self.run.session.as_ref().map_or_else(Vec::new, cap_systems)
@@ -87,12 +84,12 @@ impl App {
         }
     }
 
-    /// The system of the run that is compared.
+    /// Returns the system of the second run that `msg` would open.
     fn systems_for_comparison(&self, msg: &CompareMsg) -> Vec<&'static str> {
         let system = &self.run.scenario.system;
-        let said =
-            self.run.session.as_ref().and_then(Session::compare_spec).and_then(|said| said.algorithm.clone());
-        let begun = || {
+        let spec = self.run.session.as_ref().and_then(Session::compare_spec);
+        let current_algorithm = spec.and_then(|spec| spec.algorithm.clone());
+        let default_algorithm = || {
             difference::default_comparison(*self.run.catalog, &self.run.scenario, &Difference::Algorithm)?
                 .algorithm
         };
@@ -101,29 +98,27 @@ impl App {
             CompareMsg::Toggle
             | CompareMsg::GoToDivergence
             | CompareMsg::GoToFinding { .. }
-            | CompareMsg::ClickStage { .. } => said.or_else(begun),
-            CompareMsg::SetDifference(_) => begun(),
+            | CompareMsg::ClickStage { .. } => current_algorithm.or_else(default_algorithm),
+            CompareMsg::SetDifference(_) => default_algorithm(),
         };
         algorithm.map_or_else(Vec::new, |algorithm| systems::for_algorithm(&system.pattern, &algorithm))
     }
 
-    /// A system has come, or not: what waited for it happens now.
-    pub fn on_systems_loaded(&mut self, good: bool, waited: Option<Msg>) {
+    /// Dispatches the deferred message, or shows an error if loading failed.
+    pub fn on_systems_loaded(&mut self, success: bool, deferred: Option<Msg>) {
         self.ui.loading = false;
-        match waited {
-            _ if !good => {
-                self.show_toast(Toast::notice(say("fetch-failed", &[]), 8000.0));
-            }
-            Some(msg) => self.dispatch.emit(msg),
-            None => {}
+        if !success {
+            self.show_toast(Toast::notice(translate("fetch-failed", &[]), 8000.0));
+        } else if let Some(msg) = deferred {
+            self.dispatch.emit(msg);
         }
     }
 }
 
-fn systems_for_request(opening: &OpenRequest) -> Vec<&'static str> {
-    let run = |scenario: &Scenario| match resume_lesson(scenario) {
+fn systems_for_request(request: &OpenRequest) -> Vec<&'static str> {
+    let OpenRequest::Scenario(scenario) = request else { return Vec::new() };
+    match resume_lesson(scenario) {
         Some(active_lesson) => systems::for_scenario(&active_lesson.base_scenario()),
         None => systems::for_scenario(scenario),
-    };
-    if let OpenRequest::Scenario(scenario) = opening { run(scenario) } else { Vec::new() }
+    }
 }

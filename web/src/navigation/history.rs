@@ -1,4 +1,4 @@
-//! Reload, Back and Forward keep the run: with each entry of the browser's history stands the run that was left there.
+//! Saves the run with its browser history entry, so that reload, Back and Forward restore it.
 
 use super::request::{self, OpenRequest};
 use crate::app::App;
@@ -8,12 +8,14 @@ use crate::run::session::document::LinkTarget;
 use crate::shell::mode::Mode;
 use crate::story::update::opens_story;
 
-/// What is undone or come back to may take so long before there is a picture (wall ms).
+/// The wall-clock time that restoring a cursor may take before the next frame is drawn.
 pub const SEEK_BUDGET_MS: f64 = 40.0;
 
 impl App {
-    /// Keeps the run, where one can come back to it: an embed is as its host has it, a first screen has nothing yet that could
-    /// be lost, and a page that lies over the run has an entry of its own.
+    /// Saves `link` with the current history entry.
+    ///
+    /// Does nothing in an embed, which its host controls, on the welcome screen, which has no edits to lose,
+    /// or under a page such as the gallery, which has its own entry.
     pub fn save_link_to_history(&self, link: &str) {
         if matches!(self.ui.mode, Mode::Workbench | Mode::Story)
             && Route::parse(&browser::url_fragment()).is_none()
@@ -22,40 +24,41 @@ impl App {
         }
     }
 
-    /// Keeps the run as it is now.
+    /// Saves the run's current state with the current history entry.
     pub fn save_run_to_history(&self) {
         if self.ui.mode != Mode::Welcome {
             self.save_link_to_history(&self.share_link(LinkTarget::Cursor));
         }
     }
 
-    /// Another run is open, from now on with an entry of its own.
+    /// Saves a newly opened run under a new history id.
     pub fn save_as_new_history_entry(&mut self) {
         self.history_id = browser::new_history_id();
         self.save_run_to_history();
     }
 
-    /// The run that was left at this entry, where that is another one than is open. True where one is kept here.
+    /// Opens the run saved with the current history entry, unless it is already open. Returns whether the
+    /// entry has a saved run.
     pub(super) fn restore_from_history(&mut self) -> bool {
-        let Some(kept) = browser::saved_run() else { return false };
-        if kept.history_id != self.history_id
-            && let OpenRequest::Scenario(scenario) = request::from_link(&kept.link)
+        let Some(saved) = browser::saved_run() else { return false };
+        if saved.history_id != self.history_id
+            && let OpenRequest::Scenario(scenario) = request::from_link(&saved.link)
         {
             browser::save_cursor();
             self.leave_welcome();
-            self.history_id = kept.history_id;
+            self.history_id = saved.history_id;
             self.choose_story_mode(opens_story(&request::from_url(&browser::url_suffix())));
             let scenario = self.enter_lesson(*scenario);
             self.open_paused(scenario);
-            self.restore_cursor(kept.cursor.filter(|_| self.ui.lesson.is_none()));
+            self.restore_cursor(saved.cursor.filter(|_| self.ui.lesson.is_none()));
         }
         true
     }
 
-    /// To the moment at which the run was left (ns), if that is known.
-    pub fn restore_cursor(&mut self, left: Option<u64>) {
-        if let Some((left, session)) = left.zip(self.run.session.as_mut()) {
-            session.seek_eagerly(left, SEEK_BUDGET_MS, browser::now_ms);
+    /// Seeks to a saved cursor position, if there is one.
+    pub fn restore_cursor(&mut self, cursor: Option<u64>) {
+        if let Some((cursor, session)) = cursor.zip(self.run.session.as_mut()) {
+            session.seek_eagerly(cursor, SEEK_BUDGET_MS, browser::now_ms);
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::metrics::bucket_width;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::recording::bucket_width;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::text::say;
 
 use super::request::{self, OpenRequest};
 use crate::app::App;
@@ -15,7 +15,8 @@ use crate::shell::mode::Mode;
 use crate::shell::model::{Dialog, Drawer, Selection, Tab, Toast};
 
 impl App {
-    /// Opens a scenario; what was there stays where it cannot run.
+    /// Opens a scenario and returns whether that succeeded. On failure, the current run stays open and
+    /// `open_error` is set.
     pub fn open_scenario(&mut self, scenario: Scenario, playing: bool) -> bool {
         match Session::open(scenario) {
             Ok(session) => {
@@ -37,30 +38,31 @@ impl App {
         self.open_scenario(scenario, false)
     }
 
+    /// Makes `session` the current run, and resets the state that belonged to the previous one.
     pub fn install_session(&mut self, mut session: Session, playing: bool) {
         session.playback.reduced_motion = browser::media_matches("(prefers-reduced-motion: reduce)");
         session.playback.set_playing(playing);
         if session.hash_mismatch {
-            self.show_toast(Toast::notice(say("link-differs", &[]), 10_000.0));
+            self.show_toast(Toast::notice(translate("link-differs", &[]), 10_000.0));
         }
         let system = |scenario: &Scenario| (scenario.system.algorithm.clone(), scenario.system.nodes);
         if system(&session.scenario) != system(&self.run.scenario) {
             self.stage.renderer.reset_view();
             self.run.breakpoints.reset();
         }
-        if self.run.session.as_ref().is_none_or(|before| before.duration() != session.duration()) {
+        if self.run.session.as_ref().is_none_or(|previous| previous.duration() != session.duration()) {
             self.charts.fit_window_to_bucket(bucket_width(session.duration()));
         }
         if let Some(window) = session.linked_chart_window {
             self.charts.window_secs = window;
         }
         self.resume_after_dialog = false;
-        let leads = request::has_guided_steps(&session.scenario)
+        let starts_guided_steps = request::has_guided_steps(&session.scenario)
             && session.scenario.lesson != self.run.scenario.lesson;
         self.run.scenario = session.scenario.clone().into();
         browser::set_title(&self.run.scenario.title);
         self.run.breakpoints.hit = None;
-        // A link brings its own.
+        // Breakpoints from a link replace the current ones.
         if session.breakpoints.is_empty() {
             session.breakpoints.clone_from(&self.run.breakpoints.list);
         } else {
@@ -68,36 +70,36 @@ impl App {
             self.run.breakpoints.list.clone_from(&session.breakpoints);
         }
         self.prepare_story(&mut session);
-        let selected = session.linked_selection.take();
-        let selected =
-            selected.map(|name| Selection::from_link_name(&name, &session.frame())).unwrap_or_default();
+        let selection = session.linked_selection.take();
+        let selection =
+            selection.map(|name| Selection::from_link_name(&name, &session.frame())).unwrap_or_default();
         self.run.session = Some(session);
-        // Steps that lead are to be seen.
-        if leads && self.ui.mode == Mode::Workbench {
-            (self.ui.tab, self.ui.drawer) =
-                (Tab::Inspector, if self.is_compact() { Drawer::Analysis } else { Drawer::Closed });
+        // Guided steps appear in the inspector tab.
+        if starts_guided_steps && self.ui.mode == Mode::Workbench {
+            self.ui.tab = Tab::Inspector;
+            self.ui.drawer = if self.is_compact() { Drawer::Analysis } else { Drawer::Closed };
         }
         self.run.open_error = None;
         self.reset_comparison();
         self.reset_for_new_branch();
-        self.ui.selection = selected;
+        self.ui.selection = selection;
         self.begin_lesson_step();
         self.on_run_changed();
     }
 
-    /// What an address, a link or the gallery opens.
-    pub fn open_request(&mut self, what: OpenRequest) {
-        match what {
+    /// Opens the scenario from a URL, a pasted link or the gallery, or explains why it cannot be opened.
+    pub fn open_request(&mut self, request: OpenRequest) {
+        match request {
             OpenRequest::Empty => {}
-            // It is fetched before the page is made.
+            // Remote scenarios are fetched only at startup.
             OpenRequest::Remote(_) => browser::reload(),
             OpenRequest::Scenario(scenario) => {
                 browser::save_cursor();
                 self.leave_welcome();
                 let scenario = self.enter_lesson(*scenario);
-                let at_moment = scenario.view.cursor.is_some() || self.ui.lesson.is_some();
-                self.choose_story_mode(!at_moment && !scenario.moments.is_empty());
-                if self.open_scenario(scenario, !at_moment) {
+                let start_paused = scenario.view.cursor.is_some() || self.ui.lesson.is_some();
+                self.choose_story_mode(!start_paused && !scenario.moments.is_empty());
+                if self.open_scenario(scenario, !start_paused) {
                     self.set_dialog(None);
                     self.show_notes();
                     self.clear_run_url();
@@ -107,22 +109,24 @@ impl App {
                     self.show_open_error();
                 }
             }
-            OpenRequest::Invalid(bad) => self.set_dialog(Some(Dialog::BadLink(Rc::new(bad)))),
+            OpenRequest::Invalid(bad_link) => self.set_dialog(Some(Dialog::BadLink(Rc::new(bad_link)))),
         }
     }
 
-    /// Why something does not run.
+    /// Shows a toast with the reason why the last scenario failed to open.
     pub fn show_open_error(&mut self) {
-        let said = self.run.open_error.as_ref().map(error_toast);
-        said.into_iter().for_each(|toast| self.show_toast(toast));
+        if let Some(toast) = self.run.open_error.as_ref().map(error_toast) {
+            self.show_toast(toast);
+        }
     }
 
-    /// What a scenario is about, where nothing leads through it.
+    /// Shows the scenario's description in the workbench, unless a lesson or guided steps explain it.
     pub fn show_notes(&mut self) {
-        let leads = request::has_guided_steps(&self.run.scenario) || self.ui.lesson.is_some();
-        self.ui.show_notes = !leads && self.ui.mode == Mode::Workbench;
+        let is_guided = request::has_guided_steps(&self.run.scenario) || self.ui.lesson.is_some();
+        self.ui.show_notes = !is_guided && self.ui.mode == Mode::Workbench;
     }
 
+    /// Removes the scenario from the URL, without adding a history entry.
     pub fn clear_run_url(&mut self) {
         browser::set_scenario_url("");
     }

@@ -1,37 +1,35 @@
-//! Which scenario an address asks for.
+//! Turns URLs, links, gallery ids and JSON into requests to open a scenario.
 
-use netsplit_lab::declared::shared;
-use netsplit_lab::scenario::address::{Asked, asked};
-use netsplit_lab::scenario::{Broken, Decoded, Problem, Scenario, decode, read};
-use netsplit_lab::text::{counted, say};
-use netsplit_lab::{default_scenario, gallery, text};
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::text::{self, translate, translate_count};
+use netsplit_lab::scenario::url_params::{self, UrlTarget};
+use netsplit_lab::scenario::{BrokenLink, BrokenLinkKind, Decoded, Problem, Scenario, decode, read};
+use netsplit_lab::{default_scenario, gallery};
 
-/// The pattern and algorithm that a first visit sees.
-pub const DEFAULT_SYSTEM: (&str, &str) = ("leader_election", "raft");
+/// The most validation problems to list for a broken link.
+const MAX_LISTED_PROBLEMS: usize = 12;
 
-/// What an address opens.
+/// The scenario that a URL or a link asks for.
 #[derive(Clone, Debug, PartialEq)]
 pub enum OpenRequest {
-    /// It asks for nothing: the default scenario.
+    /// No scenario was specified.
     Empty,
-    /// A scenario.
     Scenario(Box<Scenario>),
-    /// A scenario at another address, which is to be fetched (`navigation::remote`).
+    /// The URL of a scenario that `navigation::remote` has yet to fetch.
     Remote(String),
-    /// A link that cannot be opened, and why.
     Invalid(BadLink),
 }
 
-/// Why a link cannot be opened.
+/// A translated explanation of why a link cannot be opened.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BadLink {
-    /// "This link was cut short".
+    /// A headline, such as "This link was cut short".
     pub title: String,
-    /// One or two sentences.
+    /// An explanation in one or two sentences.
     pub reason: String,
-    /// Each problem of an invalid scenario: (path, what is wrong).
+    /// The validation problems, if the link contains an invalid scenario.
     pub problems: Vec<LinkProblem>,
-    /// It is a name that the gallery does not have: there is no more of it to be pasted.
+    /// Whether the scenario was requested by a name or URL, so that pasting a complete link would not help.
     pub requested_by_name: bool,
 }
 
@@ -43,99 +41,107 @@ pub struct LinkProblem {
     pub message: String,
 }
 
-/// The default scenario.
+/// Returns the scenario to open when no other is available.
 pub fn fallback_scenario() -> Scenario {
-    default_scenario(DEFAULT_SYSTEM.0, DEFAULT_SYSTEM.1)
+    default_scenario("leader_election", "raft")
 }
 
-/// Whether steps lead through a scenario, a line each. Those of a lesson have the page (`lesson::model`).
+/// Returns whether the scenario has guided steps, which are plain lines of text. Interactive lessons have
+/// objects as steps (see `lesson::model`).
 pub fn has_guided_steps(scenario: &Scenario) -> bool {
     let steps = scenario.lesson.as_ref().and_then(|lesson| lesson.get("steps")?.as_array());
     steps.is_some_and(|steps| steps.iter().any(|step| step.is_string()))
 }
 
-/// What an address asks for, from its `?` or `#` on.
-pub fn from_url(address: &str) -> OpenRequest {
-    match asked(address) {
-        Asked::Nothing => OpenRequest::Empty,
-        Asked::Link => from_link(address),
-        Asked::Gallery(id) => from_gallery(&id),
-        Asked::Source(address) => OpenRequest::Remote(address),
+/// Interprets a URL suffix, which starts at the `?` or `#`.
+pub fn from_url(suffix: &str) -> OpenRequest {
+    match url_params::target(suffix) {
+        UrlTarget::Nothing => OpenRequest::Empty,
+        UrlTarget::Link => from_link(suffix),
+        UrlTarget::Gallery(id) => from_gallery(&id),
+        UrlTarget::Source(url) => OpenRequest::Remote(url),
     }
 }
 
-/// What a fragment, or a whole link that somebody pasted, asks for.
+/// Decodes a fragment or a complete pasted link.
 pub fn from_link(text: &str) -> OpenRequest {
-    match decode(text.trim(), shared()) {
+    match decode(text.trim(), catalog()) {
         Decoded::Nothing => OpenRequest::Empty,
         Decoded::Scenario(mut scenario) => {
-            gallery::retell(&mut scenario);
+            gallery::localize(&mut scenario);
             OpenRequest::Scenario(scenario)
         }
         Decoded::Broken(broken) => OpenRequest::Invalid(explain_broken_link(&broken)),
     }
 }
 
-/// A scenario of the gallery.
+/// Looks up a gallery scenario by id.
 pub fn from_gallery(id: &str) -> OpenRequest {
     let Some(document) = gallery::document(id) else {
         return OpenRequest::Invalid(BadLink {
-            title: say("link-unknown", &[]),
+            title: translate("link-unknown", &[]),
             reason: if gallery().is_empty() {
-                say("link-no-gallery", &[])
+                translate("link-no-gallery", &[])
             } else {
-                say("link-unknown-why", &[("name", id.to_owned())])
+                translate("link-unknown-why", &[("name", id.to_owned())])
             },
             problems: Vec::new(),
             requested_by_name: true,
         });
     };
-    let mut opening = from_json(document, id);
-    if let OpenRequest::Scenario(scenario) = &mut opening {
+    let mut request = from_json(document, id);
+    if let OpenRequest::Scenario(scenario) = &mut request {
         scenario.view.story = Some(id.to_owned());
     }
-    opening
+    request
 }
 
-/// What a scenario's file says; `name` is what it was asked for by.
+/// Parses a scenario file. `name` identifies it in error messages.
 pub fn from_json(text: &str, name: &str) -> OpenRequest {
-    match read(text, shared()) {
+    match read(text, catalog()) {
         Ok(scenario) => OpenRequest::Scenario(Box::new(scenario)),
         Err(problems) => OpenRequest::Invalid(BadLink {
-            title: say("link-unfit", &[]),
-            reason: say("link-unfit-why", &[("name", name.to_owned())]),
+            title: translate("link-unfit", &[]),
+            reason: translate("link-unfit-why", &[("name", name.to_owned())]),
             problems: problems.list.iter().map(localize_problem).collect(),
             requested_by_name: true,
         }),
     }
 }
 
-/// Where a problem is, and what.
 fn localize_problem(problem: &Problem) -> LinkProblem {
-    LinkProblem { path: problem.path.clone(), message: text::problem(&problem.message) }
+    LinkProblem { path: problem.path.clone(), message: text::problem_sentence(&problem.message) }
 }
 
-/// A broken link in words for people.
-pub fn explain_broken_link(broken: &netsplit_lab::scenario::BrokenLink) -> BadLink {
+fn explain_broken_link(broken: &BrokenLink) -> BadLink {
     let (title, reason) = match &broken.reason {
-        Broken::CutShort => ("link-cut-short", "link-cut-short-why"),
-        Broken::NewerVersion(_) => ("link-newer", "link-newer-why"),
-        Broken::Garbled => ("link-garbled", "link-garbled-why"),
-        Broken::Invalid(_) => ("link-invalid", "link-invalid-why"),
-        Broken::TooLong => ("link-too-long", "link-too-long-why"),
+        BrokenLinkKind::CutShort => ("link-cut-short", "link-cut-short-why"),
+        BrokenLinkKind::NewerVersion(_) => ("link-newer", "link-newer-why"),
+        BrokenLinkKind::Garbled => ("link-garbled", "link-garbled-why"),
+        BrokenLinkKind::Invalid(_) => ("link-invalid", "link-invalid-why"),
+        BrokenLinkKind::TooLong => ("link-too-long", "link-too-long-why"),
     };
     let problems = match &broken.reason {
-        Broken::Invalid(problems) | Broken::NewerVersion(problems) => {
-            let mut list: Vec<LinkProblem> = problems.list.iter().take(12).map(localize_problem).collect();
-            let rest = problems.list.len().saturating_sub(12) + problems.more;
+        BrokenLinkKind::Invalid(problems) | BrokenLinkKind::NewerVersion(problems) => {
+            let mut list: Vec<LinkProblem> =
+                problems.list.iter().take(MAX_LISTED_PROBLEMS).map(localize_problem).collect();
+            let rest = problems.list.len().saturating_sub(MAX_LISTED_PROBLEMS) + problems.more;
             if rest > 0 {
-                list.push(LinkProblem { path: String::new(), message: counted("link-more", rest as u64) });
+                list.push(LinkProblem {
+                    path: String::new(),
+                    message: translate_count("link-more", rest as u64),
+                });
             }
             list
         }
         _ => Vec::new(),
     };
-    BadLink { title: say(title, &[]), reason: say(reason, &[]), problems, requested_by_name: false }
+    BadLink {
+        title: translate(title, &[]),
+        reason: translate(reason, &[]),
+        problems,
+        requested_by_name: false,
+    }
 }
 
 #[cfg(test)]
@@ -145,42 +151,44 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_without_a_scenario_asks_for_nothing() {
+    fn url_without_a_scenario_is_an_empty_request() {
         assert_eq!(from_url(""), OpenRequest::Empty);
         assert_eq!(from_url("?theme=light#help"), OpenRequest::Empty);
     }
 
     #[test]
-    fn a_link_opens_and_a_broken_one_says_why() {
+    fn link_opens_unless_it_is_truncated() {
         let link = format!("#s={}", encode(&fallback_scenario()));
         assert!(matches!(from_url(&link), OpenRequest::Scenario(_)));
-        let OpenRequest::Invalid(bad) = from_url(&link[..link.len() - 12]) else { panic!("cut short") };
-        assert!(bad.title.contains("cut short"), "{bad:?}");
-        assert!(!bad.reason.is_empty());
+        let OpenRequest::Invalid(bad_link) = from_url(&link[..link.len() - 12]) else { panic!("cut short") };
+        assert!(bad_link.title.contains("cut short"), "{bad_link:?}");
+        assert!(!bad_link.reason.is_empty());
     }
 
     #[test]
-    fn a_run_keeps_what_was_done_to_it_in_other_words() {
-        let OpenRequest::Scenario(mut run) = from_gallery("minority-leader") else { panic!("it is there") };
+    fn gallery_links_are_localized_and_keep_their_edits() {
+        let OpenRequest::Scenario(mut run) = from_gallery("minority-leader") else {
+            panic!("missing from the gallery")
+        };
         run.seed = Seed::Number(99);
         let reopened = |address: &str| match from_link(address) {
             OpenRequest::Scenario(reopened) => *reopened,
             other => panic!("{other:?}"),
         };
-        // As somebody has made it whose page speaks another language.
-        let mut foreign = run.clone();
-        foreign.title = "Dos líderes".to_owned();
-        foreign.moments.iter_mut().for_each(|moment| moment.text = "Un líder.".to_owned());
-        for one in [&run, &foreign] {
-            let decoded = reopened(&format!("#s={}", encode(one)));
+        // The same run, shared from a page in Spanish.
+        let mut spanish = run.clone();
+        spanish.title = "Dos líderes".to_owned();
+        spanish.moments.iter_mut().for_each(|moment| moment.text = "Un líder.".to_owned());
+        for scenario in [&run, &spanish] {
+            let decoded = reopened(&format!("#s={}", encode(scenario)));
             assert_eq!(
                 (&decoded.title, &decoded.moments, &decoded.seed),
                 (&run.title, &run.moments, &run.seed)
             );
         }
-        // Who has written texts of their own keeps them.
-        let own = reopened(&netsplit_lab::link(*foreign));
-        assert_eq!((own.title.as_str(), own.view.story), ("Dos líderes", None));
+        // Sharing treats text that differs from the gallery's as the user's own, and keeps it.
+        let customized = reopened(&netsplit_lab::link(*spanish));
+        assert_eq!((customized.title.as_str(), customized.view.story), ("Dos líderes", None));
         assert_eq!(reopened(&netsplit_lab::link(*run)).view.story.as_deref(), Some("minority-leader"));
     }
 

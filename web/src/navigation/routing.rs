@@ -1,6 +1,8 @@
-//! Pages of their own over the run. The address says which one is open; the run waits beneath it as it was.
+//! Reacts to URL changes by opening a run, or a page such as the gallery.
+//!
+//! The URL's fragment selects the page. A page covers the run, which stays unchanged beneath it.
 
-use netsplit_lab::scenario::address::{Asked, asked};
+use netsplit_lab::scenario::url_params::{self, UrlTarget};
 
 use super::request::{self, OpenRequest};
 use crate::app::App;
@@ -10,52 +12,52 @@ use crate::shell::mode::Mode;
 use crate::shell::model::Dialog;
 
 impl App {
-    /// The page that the address asks for; an embed has none.
+    /// Returns the page that the URL names. Embeds have no pages.
     fn requested_route(&self) -> Option<Route> {
         Route::parse(&browser::url_fragment()).filter(|_| self.ui.mode != Mode::Embed)
     }
 
-    /// Opens the page that is asked for at the start.
+    /// Opens the page that the URL names at startup, if any.
     pub fn open_initial_route(&mut self) {
-        let page = self.requested_route();
-        let hash = if page.is_some() { String::new() } else { browser::url_fragment() };
-        browser::set_run_url_suffix(&(browser::url_query() + &hash));
-        if self.ui.dialog.is_none() && page.is_some() {
-            self.set_dialog(page.map(Dialog::Page));
+        let route = self.requested_route();
+        let fragment = if route.is_some() { String::new() } else { browser::url_fragment() };
+        browser::set_run_url_suffix(&(browser::url_query() + &fragment));
+        if self.ui.dialog.is_none() && route.is_some() {
+            self.set_dialog(route.map(Dialog::Page));
         }
     }
 
-    /// The address has another fragment: a page opens or goes, or another run is asked for.
+    /// Opens or closes a page, or opens another run, to match the new URL.
     pub fn on_url_changed(&mut self) {
-        if let Some(place) = self.requested_route() {
-            return self.set_dialog(Some(Dialog::Page(place)));
+        if let Some(route) = self.requested_route() {
+            return self.set_dialog(Some(Dialog::Page(route)));
         }
-        // An embed has no pages: a word that leads to one leaves its run alone.
+        // In an embed, ignore links to pages, such as glossary terms.
         if Route::parse(&browser::url_fragment()).is_some() {
             return;
         }
         if matches!(self.ui.dialog, Some(Dialog::Page(_))) {
             self.set_dialog(None);
         }
-        let address = browser::url_suffix();
+        let suffix = browser::url_suffix();
         if self.restore_from_history() {
-            browser::set_run_url_suffix(&address);
-        } else if address != browser::run_url_suffix() {
-            browser::set_run_url_suffix(&address);
-            match request::from_url(&address) {
-                // Back to where a first visit began.
+            browser::set_run_url_suffix(&suffix);
+        } else if suffix != browser::run_url_suffix() {
+            browser::set_run_url_suffix(&suffix);
+            match request::from_url(&suffix) {
+                // The user went back to the URL of their first visit.
                 OpenRequest::Empty if browser::url_fragment().is_empty() && self.ui.options.allow_welcome => {
                     self.return_to_welcome()
                 }
                 other => self.open_request(other),
             }
-            if let (Asked::Gallery(id), None) = (asked(&address), &self.ui.dialog) {
+            if let (UrlTarget::Gallery(id), None) = (url_params::target(&suffix), &self.ui.dialog) {
                 browser::set_scenario_url(&id);
             }
         }
     }
 
-    /// A page has been left for the run, which is a step in the browser's history: its way back leads to the page.
+    /// Returns from a page to the run. This adds a history entry, so that Back reopens the page.
     pub fn close_route(&self) {
         if Route::parse(&browser::url_fragment()).is_some() {
             browser::push_run_url();

@@ -12,29 +12,34 @@ use crate::shell::mode::{Mode, UrlOptions};
 use crate::story::update::{opens_story, prefers_workbench};
 use crate::welcome::scenarios;
 
-/// What the address asks for, and the face that shows it.
+/// Returns the scenario request from the URL or the history entry, and the mode to show it in.
 pub fn initial_request() -> (OpenRequest, Mode) {
-    let opening = match request::from_url(&browser::requested_run()) {
+    let request = match request::from_url(&browser::requested_run()) {
         OpenRequest::Remote(source) => remote::fetched_request(&source),
         other => other,
     };
-    let known = browser::storage_get("netsplit-known").is_some();
+    let visited_before = browser::storage_get("netsplit-known").is_some();
     let options = UrlOptions::parse(&browser::url_suffix(), iframe::is_small());
-    // A first screen stays one in another language.
-    let first = browser::saved_run().is_some_and(|kept| kept.history_id.starts_with(WELCOME_HISTORY_PREFIX));
-    let mode = options.initial_mode(opening != OpenRequest::Empty && !first, known && !first);
-    // A run that is kept has a moment, at which it was left.
-    let story = match browser::saved_run() {
+    // Switching the language on the welcome screen saves the run, but must not open the workbench.
+    let returns_to_welcome =
+        browser::saved_run().is_some_and(|saved| saved.history_id.starts_with(WELCOME_HISTORY_PREFIX));
+    let mode = options.initial_mode(
+        request != OpenRequest::Empty && !returns_to_welcome,
+        visited_before && !returns_to_welcome,
+    );
+    // A saved run has a cursor, which would rule out story mode, so use the original URL.
+    let is_story = match browser::saved_run() {
         Some(_) => opens_story(&request::from_url(&browser::url_suffix())),
-        None => opens_story(&opening),
+        None => opens_story(&request),
     };
-    let story_mode = story && options.allows_story_mode(mode, prefers_workbench());
-    (opening, if story_mode { Mode::Story } else { mode })
+    let story_mode = is_story && options.allows_story_mode(mode, prefers_workbench());
+    (request, if story_mode { Mode::Story } else { mode })
 }
 
-/// The scenario that is opened.
-pub fn initial_scenario(opening: &OpenRequest, mode: Mode) -> Scenario {
-    match opening {
+/// Returns the scenario to run first. For a lesson, that is the scenario of its current step.
+
+pub fn initial_scenario(request: &OpenRequest, mode: Mode) -> Scenario {
+    match request {
         OpenRequest::Scenario(scenario) => resume_lesson(scenario)
             .map_or_else(|| Scenario::clone(scenario), |active_lesson| active_lesson.base_scenario()),
         OpenRequest::Empty if mode == Mode::Welcome => {

@@ -1,5 +1,6 @@
-//! Time and playhead, for every picture: on canvases, as the browser would lay out and paint the page for each change
-//! of an element.
+//! Draws the clock and the playhead on every animation frame.
+//!
+//! Both use canvases, because changing a DOM element would make the browser lay out and repaint the page.
 
 use web_sys::Element;
 
@@ -12,85 +13,94 @@ use crate::story::timeline;
 use crate::timeline::axis;
 use crate::util::format;
 
-/// The playhead's label (px).
-const LABEL: (f64, f64) = (64.0, 17.0);
+/// The size of the playhead's time label, in CSS pixels.
+const LABEL_WIDTH: f64 = 64.0;
+const LABEL_HEIGHT: f64 = 17.0;
 
-/// The read-outs' canvases, and what is on them.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Indicator {
+    Playhead,
+    Clock,
+}
+
+/// The canvases of the playhead and the clock, and what was last drawn on them.
 #[derive(Default)]
 pub struct TimeIndicators {
-    head: CachedCanvas,
-    /// Where the playhead's label begins (px).
-    left: f64,
+    playhead: CachedCanvas,
+    /// The x coordinate of the playhead label's left edge.
+    label_left: f64,
     clock: CachedCanvas,
-    /// Whose turn it is where they take turns: the playhead's or not.
-    playhead_is_next: Option<bool>,
-    /// The digits that are drawn.
-    time: String,
-    /// Their colour.
-    ink: String,
+    /// The only indicator to draw in this frame, or `None` to draw both.
+    turn: Option<Indicator>,
+    clock_text: String,
+    clock_color: String,
 }
 
 impl TimeIndicators {
-    /// Whether this one is to be drawn in this picture: the playhead, or the clock.
-    fn due(&self, head: bool) -> bool {
-        self.playhead_is_next.is_none_or(|playhead_is_next| playhead_is_next == head)
+    fn is_due(&self, indicator: Indicator) -> bool {
+        self.turn.is_none_or(|turn| turn == indicator)
     }
 }
 
 impl App {
+    /// Moves the playhead and the clock to the cursor.
     pub fn draw_time_indicators(&mut self) {
         let Some(session) = self.run.session.as_ref() else { return };
         let now = session.now();
-        // While a crowd is on its way, a picture has one of them, the next one the other: each canvas that changes
-        // costs the browser a third of a millisecond.
-        let busy = session.playback.playing && self.is_crowded();
-        self.surfaces.indicators.playhead_is_next =
-            busy.then(|| self.surfaces.indicators.playhead_is_next != Some(true));
-        let share = (now as f64 / self.run.timeline_end.max(1) as f64).min(1.0);
+        // Each changed canvas costs the browser about 0.3 ms, so the two alternate while a crowded run plays.
+        let alternate = session.playback.playing && self.is_crowded();
+        let indicators = &mut self.surfaces.indicators;
+        indicators.turn = alternate.then_some(match indicators.turn {
+            Some(Indicator::Playhead) => Indicator::Clock,
+            Some(Indicator::Clock) | None => Indicator::Playhead,
+        });
+        let progress = (now as f64 / self.run.timeline_end.max(1) as f64).min(1.0);
         let (left, right) = axis::gutters(self.ui.compact);
         let lookahead = session.lookahead.as_ref().filter(|_| self.ui.mode == Mode::Story);
         let x = match lookahead {
             Some(lookahead) => timeline::playhead_x(lookahead, now, self.ui.timeline_size.0),
-            None => left + (self.ui.timeline_size.0 - left - right) * share,
+            None => left + (self.ui.timeline_size.0 - left - right) * progress,
         };
         if self.ui.compact {
-            if let Some(head) = self.refs.playhead.cast::<Element>() {
-                browser::set_style(&head, "transform", &format!("translateX({x:.2}px)"));
+            if let Some(playhead) = self.refs.playhead.cast::<Element>() {
+                browser::set_style(&playhead, "transform", &format!("translateX({x:.2}px)"));
             }
-        } else if self.surfaces.indicators.due(true) {
+        } else if self.surfaces.indicators.is_due(Indicator::Playhead) {
             self.draw_playhead(x, &format::time(now));
         }
-        if self.surfaces.indicators.due(false) {
+        if self.surfaces.indicators.is_due(Indicator::Clock) {
             self.draw_clock(format::clock(now));
         }
     }
 
-    /// A line over the lanes, with its label. (As an element that moves, it would have the browser order all layers of the
-    /// page anew for each picture.)
+    /// Draws a vertical line with a time label over the timeline. A moving DOM element would make the browser
+    /// reorder the page's compositing layers on every frame.
     fn draw_playhead(&mut self, x: f64, label: &str) {
         let (width, height) = self.ui.timeline_size;
-        let own = &mut self.surfaces.indicators;
-        let Some((context, fresh)) =
-            own.head.context(&self.refs.playhead, self.ui.timeline_size, self.surfaces.pixel_ratio)
-        else {
+        let indicators = &mut self.surfaces.indicators;
+        let Some((context, is_blank)) = indicators.playhead.context(
+            &self.refs.playhead,
+            self.ui.timeline_size,
+            self.surfaces.pixel_ratio,
+        ) else {
             return;
         };
         let theme = self.stage.renderer.theme();
-        // At the edges the label stays on the page.
-        let middle = x.clamp(LABEL.0 / 2.0, (width - LABEL.0 / 2.0).max(LABEL.0 / 2.0));
-        let left = middle - LABEL.0 / 2.0;
-        if !fresh {
-            context.clear_rect(own.left - 2.0, 0.0, LABEL.0 + 4.0, height);
+        // Keep the label inside the canvas.
+        let middle = x.clamp(LABEL_WIDTH / 2.0, (width - LABEL_WIDTH / 2.0).max(LABEL_WIDTH / 2.0));
+        let left = middle - LABEL_WIDTH / 2.0;
+        if !is_blank {
+            context.clear_rect(indicators.label_left - 2.0, 0.0, LABEL_WIDTH + 4.0, height);
         }
-        own.left = left;
+        indicators.label_left = left;
         context.set_stroke_style_str(&theme.text);
         context.set_line_width(1.5);
         polyline_path(context, &[(x, 12.0), (x, height - 4.0)], false);
         context.stroke();
-        rounded_rect_path(context, left, 0.0, LABEL.0, LABEL.1, 4.0);
+        rounded_rect_path(context, left, 0.0, LABEL_WIDTH, LABEL_HEIGHT, 4.0);
         context.set_fill_style_str(&theme.text);
         context.fill();
-        if fresh {
+        if is_blank {
             context.set_font(&format!("600 11px {}", theme.font));
             context.set_text_align("center");
         }
@@ -98,39 +108,42 @@ impl App {
         let _ = context.fill_text(label, middle, 12.5);
     }
 
-    /// Only digits that changed are drawn; once a second, all of them.
+    /// Redraws the digits that changed, or the whole clock when the seconds change.
     fn draw_clock(&mut self, time: String) {
-        let own = &mut self.surfaces.indicators;
-        let Some((context, fresh)) =
-            own.clock.context(&self.refs.clock, self.surfaces.clock_size, self.surfaces.pixel_ratio)
+        let indicators = &mut self.surfaces.indicators;
+        let Some((context, is_blank)) =
+            indicators.clock.context(&self.refs.clock, self.surfaces.clock_size, self.surfaces.pixel_ratio)
         else {
             return;
         };
         let theme = self.stage.renderer.theme();
         let height = self.surfaces.clock_size.1;
-        let second = |time: &str| time.find('.').and_then(|at| time.get(..at)).map(str::to_owned);
-        let all = fresh || own.ink != theme.text || second(&own.time) != second(&time);
-        if all {
+        let whole_seconds =
+            |time: &str| time.find('.').and_then(|index| time.get(..index)).map(str::to_owned);
+        let redraw_all = is_blank
+            || indicators.clock_color != theme.text
+            || whole_seconds(&indicators.clock_text) != whole_seconds(&time);
+        if redraw_all {
             context.clear_rect(0.0, 0.0, self.surfaces.clock_size.0, height);
             context.set_font(&format!("600 {height:.0}px {}", theme.font));
             context.set_fill_style_str(&theme.text);
             context.set_text_align("center");
-            own.ink.clone_from(&theme.text);
+            indicators.clock_color.clone_from(&theme.text);
         }
-        // Digits as wide as each other, whatever the font.
-        let cell = height * 0.585;
+        // Give every digit the same width, even in a proportional font.
+        let digit_width = height * 0.585;
         let mut x = 0.0;
-        let mut drawn = own.time.chars();
-        for letter in time.chars() {
-            let wide = if letter.is_ascii_digit() { cell } else { cell * 0.5 };
-            if drawn.next() != Some(letter) || all {
-                if !all {
-                    context.clear_rect(x, 0.0, wide, height);
+        let mut previous = indicators.clock_text.chars();
+        for character in time.chars() {
+            let width = if character.is_ascii_digit() { digit_width } else { digit_width * 0.5 };
+            if previous.next() != Some(character) || redraw_all {
+                if !redraw_all {
+                    context.clear_rect(x, 0.0, width, height);
                 }
-                let _ = context.fill_text(letter.encode_utf8(&mut [0; 4]), x + wide / 2.0, height * 0.86);
+                let _ = context.fill_text(character.encode_utf8(&mut [0; 4]), x + width / 2.0, height * 0.86);
             }
-            x += wide;
+            x += width;
         }
-        own.time = time;
+        indicators.clock_text = time;
     }
 }

@@ -1,203 +1,240 @@
-//! How wall time becomes virtual time.
+//! The playback state, which converts wall-clock time to simulated time, and the playback messages.
 
-use super::speed::{clamp_speed, next_speed, round_speeds};
+use super::speed::{clamp_speed, next_faster, next_slower, round_speeds};
 use crate::run::model::Run;
 use crate::shell::model::Toast;
 use crate::util::math;
 
-/// No more wall time than this counts for one picture: a tab that was hidden does not leap.
-const LONGEST_FRAME_MS: f64 = 100.0;
-/// With reduced motion, one event at a time …
-const EVENT_MS: f64 = 250.0;
-/// … or, where the run has a pace of its own, one still picture.
-const STILL_MS: f64 = 700.0;
+/// The most wall-clock time that counts for one frame, so that a hidden tab does not jump ahead when it
+/// returns.
+const MAX_FRAME_MS: f64 = 100.0;
+/// With reduced motion, the interval between events.
+const EVENT_INTERVAL_MS: f64 = 250.0;
+/// With reduced motion and automatic speed, the interval between still frames.
+const STILL_INTERVAL_MS: f64 = 700.0;
+/// The wall-clock time over which the achieved speed is averaged.
+const LAG_WINDOW_MS: f64 = 600.0;
+/// The fraction of the chosen speed below which the lag is reported.
+const LAG_THRESHOLD: f64 = 0.93;
 
-/// Whether it plays, and how fast.
+/// Whether the run is playing, how fast, and whether the simulation keeps up.
 #[derive(Clone, Debug)]
 pub struct Playback {
-    /// It plays.
     pub playing: bool,
-    /// Simulated seconds per second.
+    /// Simulated seconds per wall-clock second.
     pub speed: f64,
-    /// The run chooses the speed, where its pace is known; otherwise a hand has, or an address, a document, a host.
+    /// Whether the lookahead chooses the speed. It is off once the user, a link or the host page sets one.
     pub auto_speed: bool,
-    /// No tweening: event by event.
+    /// Whether playback moves in discrete steps instead of animating.
     pub reduced_motion: bool,
-    carry: f64,
-    waited: f64,
-    asked: f64,
-    got: f64,
-    window: f64,
-    ratio: Option<f64>,
-    /// The latest picture's work did not come as far as it should have.
+    /// The fraction of a nanosecond left over from the previous frame.
+    carry_ns: f64,
+    /// With reduced motion, the wall-clock time since the last step.
+    since_step_ms: f64,
+    /// The simulated time that frames requested in the current lag window.
+    window_requested_ns: f64,
+    /// The simulated time that those frames covered.
+    window_achieved_ns: f64,
+    /// The wall-clock length of the current lag window.
+    window_ms: f64,
+    /// The result of the last lag window, if it was below [`LAG_THRESHOLD`].
+    achieved_fraction: Option<f64>,
+    /// Whether the latest frame ran out of time before it reached its target.
     pub lagging: bool,
 }
 
 impl Playback {
-    /// Standing still at this speed.
+    /// Creates a paused playback with a fixed speed.
     pub fn new(speed: f64) -> Self {
         Self {
             playing: false,
             speed: clamp_speed(speed),
             auto_speed: false,
             reduced_motion: false,
-            carry: 0.0,
-            waited: 0.0,
-            asked: 0.0,
-            got: 0.0,
-            window: 0.0,
-            ratio: None,
+            carry_ns: 0.0,
+            since_step_ms: 0.0,
+            window_requested_ns: 0.0,
+            window_achieved_ns: 0.0,
+            window_ms: 0.0,
+            achieved_fraction: None,
             lagging: false,
         }
     }
 
-    /// Standing still at the speed that a document says; without one the run chooses its own, and goes at this one until more is
-    /// known.
-    pub fn from_document(speed: Option<f64>, usual: f64) -> Self {
-        Self { auto_speed: speed.is_none(), ..Self::new(speed.unwrap_or(usual)) }
+    /// Creates a paused playback with a document's speed. Without one, the speed is automatic, and
+    /// `default_speed` applies until the lookahead has a result.
+    pub fn from_document(speed: Option<f64>, default_speed: f64) -> Self {
+        Self { auto_speed: speed.is_none(), ..Self::new(speed.unwrap_or(default_speed)) }
     }
 
-    /// Where the cursor should be after `wall_ms` more.
+    /// Returns the cursor position after `wall_ms` of playback from `now_ns`, capped at `end_ns`.
     pub fn next_cursor(&mut self, now_ns: u64, wall_ms: f64, end_ns: u64) -> u64 {
-        let step = wall_ms.clamp(0.0, LONGEST_FRAME_MS) * 1e6 * self.speed + self.carry;
+        let step = wall_ms.clamp(0.0, MAX_FRAME_MS) * 1e6 * self.speed + self.carry_ns;
         let whole = step.floor();
-        self.carry = step - whole;
+        self.carry_ns = step - whole;
         now_ns.saturating_add(whole as u64).min(end_ns)
     }
 
-    /// Whether one more event is due in reduced motion, or one more still picture.
-    pub fn step_due(&mut self, wall_ms: f64, still: bool) -> bool {
-        self.waited += wall_ms;
-        let due = self.waited >= if still { STILL_MS } else { EVENT_MS };
+    /// With reduced motion, returns whether it is time for the next event or still frame.
+    pub fn step_due(&mut self, wall_ms: f64, shows_stills: bool) -> bool {
+        self.since_step_ms += wall_ms;
+        let due = self.since_step_ms >= if shows_stills { STILL_INTERVAL_MS } else { EVENT_INTERVAL_MS };
         if due {
-            self.waited = 0.0;
+            self.since_step_ms = 0.0;
         }
         due
     }
 
-    /// Takes note of how far a picture's work came.
-    pub fn record_frame(&mut self, asked_ns: u64, got_ns: u64, wall_ms: f64) {
-        self.lagging = got_ns < asked_ns;
-        self.asked += asked_ns as f64;
-        self.got += got_ns as f64;
-        self.window += wall_ms;
-        if self.window >= 600.0 {
-            let ratio = if self.asked > 0.0 { self.got / self.asked } else { 1.0 };
-            self.ratio = (ratio < 0.93).then_some(ratio);
-            (self.asked, self.got, self.window) = (0.0, 0.0, 0.0);
+    /// Records how much simulated time a frame requested and how much it covered.
+    pub fn record_frame(&mut self, requested_ns: u64, achieved_ns: u64, wall_ms: f64) {
+        self.lagging = achieved_ns < requested_ns;
+        self.window_requested_ns += requested_ns as f64;
+        self.window_achieved_ns += achieved_ns as f64;
+        self.window_ms += wall_ms;
+        if self.window_ms >= LAG_WINDOW_MS {
+            let fraction = if self.window_requested_ns > 0.0 {
+                self.window_achieved_ns / self.window_requested_ns
+            } else {
+                1.0
+            };
+            self.achieved_fraction = (fraction < LAG_THRESHOLD).then_some(fraction);
+            self.restart_lag_window();
         }
     }
 
-    /// Share of the chosen speed that is reached, where it is less than all of it.
+    /// Returns the fraction of the chosen speed that playback achieves, or `None` if it keeps up or is
+    /// paused.
     pub fn achieved_fraction(&self) -> Option<f64> {
-        self.ratio.filter(|_| self.playing)
+        self.achieved_fraction.filter(|_| self.playing)
     }
 
-    /// Plays or stops.
+    /// Plays or pauses.
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing;
-        self.carry = 0.0;
+        self.carry_ns = 0.0;
         self.reset_lag_stats();
     }
 
-    /// A speed by hand.
+    /// Sets a fixed speed and turns off automatic speed.
     pub fn set_speed(&mut self, speed: f64) {
-        (self.speed, self.auto_speed) = (clamp_speed(speed), false);
+        self.speed = clamp_speed(speed);
+        self.auto_speed = false;
         self.reset_lag_stats();
     }
 
-    /// The speed that another playback had, and who chose it.
-    pub fn copy_speed_from(&mut self, before: &Self) {
-        (self.speed, self.auto_speed) = (before.speed, before.auto_speed);
+    /// Copies the speed, and whether it is automatic.
+    pub fn copy_speed_from(&mut self, other: &Self) {
+        (self.speed, self.auto_speed) = (other.speed, other.auto_speed);
     }
 
-    /// What the run's own pace has come to, as one would say it: the nearest round speed.
+    /// Displays an automatic speed as the nearest round speed.
     pub fn display_auto_speed(&mut self, speed: f64) {
-        let far = |round: &f64| math::log10(round / speed).abs();
-        if let Some(near) = round_speeds().min_by(|a, b| far(a).total_cmp(&far(b))) {
-            self.speed = near;
+        let distance = |round: &f64| math::log10(round / speed).abs();
+        if let Some(nearest) = round_speeds().min_by(|a, b| distance(a).total_cmp(&distance(b))) {
+            self.speed = nearest;
         }
+    }
+
+    fn restart_lag_window(&mut self) {
+        self.window_requested_ns = 0.0;
+        self.window_achieved_ns = 0.0;
+        self.window_ms = 0.0;
     }
 
     fn reset_lag_stats(&mut self) {
-        (self.asked, self.got, self.window, self.ratio) = (0.0, 0.0, 0.0, None);
+        self.restart_lag_window();
+        self.achieved_fraction = None;
         self.lagging = false;
     }
 
-    /// The next speed of 1, 2, 5, 10 … up or down.
-    pub fn step_speed(&mut self, up: bool) {
-        self.set_speed(next_speed(self.speed, up));
+    /// Switches to the next round speed above the current one.
+    pub fn speed_up(&mut self) {
+        self.set_speed(next_faster(self.speed));
+    }
+
+    /// Switches to the next round speed below the current one.
+    pub fn slow_down(&mut self) {
+        self.set_speed(next_slower(self.speed));
     }
 }
 
-/// What a hand does to time.
+/// A playback command. Times are simulated nanoseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum PlaybackMsg {
-    /// Play or pause.
     TogglePlay,
-    /// One event on or back.
-    StepEvent { forward: bool },
-    /// To an instant (ns).
+    /// Pauses and moves by one event.
+    StepEvent {
+        forward: bool,
+    },
+    /// Seeks to a time without pausing.
     Seek(u64),
-    /// To an instant (ns), and stop there.
+    /// Pauses and seeks to a time.
     PauseAt(u64),
-    /// So much on or back (ns), and stop there.
+    /// Pauses and seeks by an offset.
     PauseAndSeekBy(i64),
-    /// So much on or back (ns); what plays goes on.
+    /// Seeks by an offset without pausing.
     SeekBy(i64),
-    /// To the next thing worth seeing, or the previous one.
-    JumpToLandmark { forward: bool },
-    /// A speed (simulated seconds per second).
+    /// Jumps to the next or previous fault, violation or story moment.
+    JumpToLandmark {
+        forward: bool,
+    },
+    /// Sets the speed, in simulated seconds per wall-clock second.
     SetSpeed(f64),
-    /// The next round speed, up or down.
-    StepSpeed { faster: bool },
-    /// The run chooses its speed, or the one that it has now stays.
+    /// Switches to the next or previous round speed.
+    StepSpeed {
+        faster: bool,
+    },
+    /// Turns automatic speed on, or keeps the current speed fixed.
     SetAutoSpeed(bool),
-    /// To the story's next moment, or the one before.
-    JumpToMoment { forward: bool },
-    /// The playhead is being dragged, or was let go: the time line keeps its length meanwhile.
+    /// Jumps to the story's next or previous moment.
+    JumpToMoment {
+        forward: bool,
+    },
+    /// Starts or ends a playhead drag. The timeline does not rescale during one.
     SetScrubbing(bool),
 }
 
 impl Run {
-    /// Moves time. What a jump leads to in the run beside this one is said, since no panel shows it.
+    /// Handles a playback message. Returns a toast if a jump lands on a violation in the second run, which no
+    /// panel would show.
     pub fn update_playback(&mut self, msg: PlaybackMsg) -> Option<Toast> {
-        if let PlaybackMsg::SetScrubbing(held) = msg {
-            self.timeline_frozen = held;
+        if let PlaybackMsg::SetScrubbing(scrubbing) = msg {
+            self.timeline_frozen = scrubbing;
         }
         let session = self.session.as_mut()?;
         match msg {
             PlaybackMsg::TogglePlay => session.toggle_play(),
             PlaybackMsg::StepEvent { forward } => session.step(forward),
-            PlaybackMsg::Seek(to) => session.seek(to),
-            PlaybackMsg::PauseAt(to) => {
+            PlaybackMsg::Seek(time) => session.seek(time),
+            PlaybackMsg::PauseAt(time) => {
                 session.playback.set_playing(false);
-                session.seek(to);
+                session.seek(time);
             }
-            PlaybackMsg::PauseAndSeekBy(by) | PlaybackMsg::SeekBy(by) => {
+            PlaybackMsg::PauseAndSeekBy(offset) | PlaybackMsg::SeekBy(offset) => {
                 if matches!(msg, PlaybackMsg::PauseAndSeekBy(_)) {
                     session.playback.set_playing(false);
                 }
-                // A key that is held down goes on from where the last press is still on its way to.
-                let to = session.seek_target.unwrap_or(session.now()).saturating_add_signed(by);
-                session.seek(to);
+                // With key repeat, continue from the target of the unfinished seek.
+                let time = session.seek_target.unwrap_or(session.now()).saturating_add_signed(offset);
+                session.seek(time);
             }
             PlaybackMsg::JumpToLandmark { forward } => {
                 session.jump_to_landmark(forward);
-                // Only what is there can be asked: the part that compares is.
-                let words = session.second_run().and_then(|_| session.second_run_finding_at_cursor());
-                return words.map(|words| Toast::notice(words, 12_000.0));
+                // Check for a second run first, so that the comparison code runs only when it is needed.
+                let description = session.second_run().and_then(|_| session.second_run_finding_at_cursor());
+                return description.map(|description| Toast::notice(description, 12_000.0));
             }
             PlaybackMsg::SetSpeed(speed) => session.playback.set_speed(speed),
-            PlaybackMsg::StepSpeed { faster: up } => session.playback.step_speed(up),
-            PlaybackMsg::SetAutoSpeed(own) => session.playback.auto_speed = own,
+            PlaybackMsg::StepSpeed { faster: true } => session.playback.speed_up(),
+            PlaybackMsg::StepSpeed { faster: false } => session.playback.slow_down(),
+            PlaybackMsg::SetAutoSpeed(enabled) => session.playback.auto_speed = enabled,
             PlaybackMsg::JumpToMoment { forward } => session.jump_to_moment(forward),
             PlaybackMsg::SetScrubbing(_) => {}
         }
         None
     }
 
-    /// To an instant (ns), and stops there.
+    /// Pauses and seeks to `time`, in nanoseconds.
     pub fn pause_at(&mut self, time: u64) {
         self.update_playback(PlaybackMsg::PauseAt(time));
     }
@@ -209,18 +246,18 @@ mod tests {
     use crate::playback::speed::{default_for_latency, from_slider, to_slider};
 
     #[test]
-    fn wall_time_becomes_virtual_time_without_loss() {
+    fn cursor_accumulates_fractional_nanoseconds() {
         let mut playback = Playback::new(0.001);
         let mut now = 0;
         for _ in 0..1000 {
             now = playback.next_cursor(now, 16.6667, u64::MAX);
         }
-        // 16.667 s of wall time at a thousandth are 16.667 ms; carried fractions are never lost.
+        // 16.667 s at a speed of 0.001 is 16.667 ms.
         assert!((now as i64 - 16_666_700).abs() <= 1, "{now}");
     }
 
     #[test]
-    fn a_hidden_tab_does_not_leap_and_the_end_is_the_end() {
+    fn cursor_is_capped_by_frame_length_and_end_of_run() {
         let mut playback = Playback::new(1.0);
         assert_eq!(playback.next_cursor(0, 60_000.0, u64::MAX), 100_000_000);
         assert_eq!(playback.next_cursor(0, 60.0, 5), 5);
@@ -229,10 +266,10 @@ mod tests {
     #[test]
     fn speeds_move_in_round_steps() {
         let mut playback = Playback::new(0.1);
-        playback.step_speed(true);
+        playback.speed_up();
         assert!((playback.speed - 0.2).abs() < 1e-9);
-        playback.step_speed(false);
-        playback.step_speed(false);
+        playback.slow_down();
+        playback.slow_down();
         assert!((playback.speed - 0.05).abs() < 1e-9);
         playback.set_speed(f64::NAN);
         assert!((playback.speed - 1.0).abs() < 1e-9);
@@ -242,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn a_slow_engine_is_admitted() {
+    fn lag_is_reported_only_while_playing() {
         let mut playback = Playback::new(1.0);
         playback.set_playing(true);
         for _ in 0..50 {
@@ -258,12 +295,12 @@ mod tests {
         let mut playback = Playback { auto_speed: true, ..Playback::new(0.05) };
         playback.display_auto_speed(0.0137);
         assert!(playback.auto_speed && (playback.speed - 0.01).abs() < 1e-9, "{}", playback.speed);
-        playback.step_speed(true);
+        playback.speed_up();
         assert!(!playback.auto_speed && (playback.speed - 0.02).abs() < 1e-9, "{}", playback.speed);
     }
 
     #[test]
-    fn the_first_speed_suits_the_network() {
+    fn default_speed_scales_with_latency() {
         assert!((default_for_latency(10_000_000) - 0.05).abs() < 1e-9);
         assert!((default_for_latency(50_000_000) - 0.2).abs() < 1e-9);
     }

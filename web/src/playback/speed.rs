@@ -2,49 +2,52 @@
 
 use crate::util::math;
 
-/// The slowest and the fastest speed.
-pub const SPEED_RANGE: (f64, f64) = (0.001, 100.0);
-/// Steps of a speed slider.
+const MIN_SPEED: f64 = 0.001;
+const MAX_SPEED: f64 = 100.0;
+/// The relative difference below which two speeds count as equal.
+const TOLERANCE: f64 = 1e-6;
+/// The distance, in decades, within which the slider snaps to a round speed.
+const SNAP_DISTANCE: f64 = 0.035;
+/// The slider's maximum position.
 pub const SLIDER_STEPS: f64 = 1000.0;
 
+/// Limits a speed to the supported range. NaN and infinity become real time.
 pub(super) fn clamp_speed(speed: f64) -> f64 {
-    if speed.is_finite() { speed.clamp(SPEED_RANGE.0, SPEED_RANGE.1) } else { 1.0 }
+    if speed.is_finite() { speed.clamp(MIN_SPEED, MAX_SPEED) } else { 1.0 }
 }
 
-/// All round speeds: 1, 2, 5 in each decade.
+/// Returns the round speeds in ascending order: 0.001, 0.002, 0.005, 0.01 and so on.
 pub fn round_speeds() -> impl Iterator<Item = f64> {
     (-3..=2)
         .flat_map(|decade| [1.0, 2.0, 5.0].map(|step| step * math::pow(10.0, f64::from(decade))))
-        .filter(|s| *s <= SPEED_RANGE.1)
+        .filter(|speed| *speed <= MAX_SPEED)
 }
 
-pub(super) fn next_speed(speed: f64, up: bool) -> f64 {
-    let near = 1e-6;
-    if up {
-        round_speeds().find(|s| *s > speed * (1.0 + near)).unwrap_or(SPEED_RANGE.1)
-    } else {
-        round_speeds().filter(|s| *s < speed * (1.0 - near)).last().unwrap_or(SPEED_RANGE.0)
-    }
+pub(super) fn next_faster(speed: f64) -> f64 {
+    round_speeds().find(|round| *round > speed * (1.0 + TOLERANCE)).unwrap_or(MAX_SPEED)
 }
 
-/// A slider's place (0 to [`SLIDER_STEPS`]) for a speed.
+pub(super) fn next_slower(speed: f64) -> f64 {
+    round_speeds().filter(|round| *round < speed * (1.0 - TOLERANCE)).last().unwrap_or(MIN_SPEED)
+}
+
+/// Converts a speed to a slider position from 0 to [`SLIDER_STEPS`].
 pub fn to_slider(speed: f64) -> f64 {
-    math::log10(clamp_speed(speed) / SPEED_RANGE.0) / math::log10(SPEED_RANGE.1 / SPEED_RANGE.0)
-        * SLIDER_STEPS
+    math::log10(clamp_speed(speed) / MIN_SPEED) / math::log10(MAX_SPEED / MIN_SPEED) * SLIDER_STEPS
 }
 
-/// The speed at a slider's place; near a round one it is that one.
-pub fn from_slider(place: f64) -> f64 {
-    let raw =
-        SPEED_RANGE.0 * math::pow(SPEED_RANGE.1 / SPEED_RANGE.0, (place / SLIDER_STEPS).clamp(0.0, 1.0));
-    round_speeds().find(|s| math::log10(raw / s).abs() < 0.035).unwrap_or_else(|| {
-        let size = math::pow(10.0, math::log10(raw).floor() - 1.0);
-        (raw / size).round() * size
+/// Converts a slider position to a nearby round speed, or else to a speed with two significant digits.
+pub fn from_slider(position: f64) -> f64 {
+    let exact = MIN_SPEED * math::pow(MAX_SPEED / MIN_SPEED, (position / SLIDER_STEPS).clamp(0.0, 1.0));
+    round_speeds().find(|round| math::log10(exact / round).abs() < SNAP_DISTANCE).unwrap_or_else(|| {
+        let precision = math::pow(10.0, math::log10(exact).floor() - 1.0);
+        (exact / precision).round() * precision
     })
 }
 
-/// A speed at which a message that takes `latency_ns` can be followed by eye.
+/// Returns a round speed at which a message with this latency is on screen for about 200 ms or more, long
+/// enough to follow.
 pub fn default_for_latency(latency_ns: u64) -> f64 {
-    let raw = latency_ns as f64 / 200e6;
-    round_speeds().filter(|s| *s <= raw * 1.02).last().unwrap_or(SPEED_RANGE.0).clamp(0.005, 1.0)
+    let exact = latency_ns as f64 / 200e6;
+    round_speeds().filter(|round| *round <= exact * 1.02).last().unwrap_or(MIN_SPEED).clamp(0.005, 1.0)
 }

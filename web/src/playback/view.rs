@@ -1,7 +1,7 @@
-//! Play, pause, single events, the time, the speed.
+//! The playback controls: play, step, the clock, undo and the speed slider.
 
-use netsplit_lab::scenario::json::number;
-use netsplit_lab::text::{counted, plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::scenario::json::parse_number;
 use yew::prelude::*;
 
 use super::model::{Playback, PlaybackMsg};
@@ -21,39 +21,33 @@ use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::{self, icon};
 
-/// The row of controls. A `first` screen has play and the clock alone; they stay who they are when the workbench opens.
-pub fn playback_controls(run: &Run, first: bool, refs: &Refs, dispatch: &Callback<Msg>) -> El {
+/// Builds the row of controls.
+///
+/// The welcome screen shows only the play button and the clock. The other controls leave empty slots, so that
+/// these two keep their DOM nodes when the workbench opens.
+pub fn playback_controls(run: &Run, welcome: bool, refs: &Refs, dispatch: &Callback<Msg>) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
     let playing = session.playback.playing;
-    let state = plain(if session.seek_target.is_some() {
-        "state-simulating"
-    } else if playing {
-        "state-playing"
-    } else if run.breakpoints.hit.is_some_and(|hit| hit.time == session.now()) {
-        "state-breakpoint"
-    } else if session.finished() {
-        "state-end"
-    } else if session.now() == 0 {
-        "state-start"
-    } else if run.panels.violations.iter().chain(&run.panels.breaches).any(|mark| mark.time == session.now())
-    {
-        "state-violation"
-    } else {
-        "state-paused"
-    });
+    let state = raw_message(state_message_id(run, session));
     let (label, play_icon) = if playing {
         let bars = el("path").attr("d", "M7.500 6h3v12h-3zM13.500 6h3v12h-3z");
         ("transport-pause", icons::decorative_svg("0 0 24 24", "i i20".to_owned()).child(bars))
     } else {
         ("transport-play", icon("i-play", "i20"))
     };
-    let goes = |class, label, title, msg: PlaybackMsg, id| {
-        (!first).then(|| button(class, label, title).emit_on_click(dispatch, msg).child(icon(id, "")))
+    let seek_button = |class, label, title, msg: PlaybackMsg, icon_id| {
+        (!welcome).then(|| button(class, label, title).emit_on_click(dispatch, msg).child(icon(icon_id, "")))
     };
     el("div")
         .class("ctrl")
-        .child(goes("btn sq opt", "transport-start", "transport-start", PlaybackMsg::Seek(0), "i-restart"))
-        .child(goes(
+        .child(seek_button(
+            "btn sq opt",
+            "transport-start",
+            "transport-start",
+            PlaybackMsg::Seek(0),
+            "i-restart",
+        ))
+        .child(seek_button(
             "btn sq",
             "transport-back",
             "transport-back-key",
@@ -65,7 +59,7 @@ pub fn playback_controls(run: &Run, first: bool, refs: &Refs, dispatch: &Callbac
                 .emit_on_click(dispatch, PlaybackMsg::TogglePlay)
                 .child(play_icon),
         )
-        .child(goes(
+        .child(seek_button(
             "btn sq",
             "transport-on",
             "transport-on-key",
@@ -79,29 +73,50 @@ pub fn playback_controls(run: &Run, first: bool, refs: &Refs, dispatch: &Callbac
                 .child(el("span").class("sr").child(format::clock(session.now())))
                 .child(el("small").child(state)),
         )
-        .child((!first).then(|| others(run, session, dispatch)))
+        .child((!welcome).then(|| workbench_controls(run, session, dispatch)))
 }
 
+/// Returns the id of the message under the clock, which says why playback is or is not moving.
+fn state_message_id(run: &Run, session: &Session) -> &'static str {
+    let now = session.now();
+    if session.seek_target.is_some() {
+        "state-simulating"
+    } else if session.playback.playing {
+        "state-playing"
+    } else if run.breakpoints.hit.is_some_and(|hit| hit.time == now) {
+        "state-breakpoint"
+    } else if session.finished() {
+        "state-end"
+    } else if now == 0 {
+        "state-start"
+    } else if run.panels.violations.iter().chain(&run.panels.breaches).any(|mark| mark.time == now) {
+        "state-violation"
+    } else {
+        "state-paused"
+    }
+}
+
+/// Builds an icon button. `label` and `title` are message ids.
 fn button(class: &'static str, label: &'static str, title: &'static str) -> El {
-    el("button").class(class).attr("aria-label", plain(label)).attr("title", plain(title))
+    el("button").class(class).attr("aria-label", raw_message(label)).attr("title", raw_message(title))
 }
 
-/// The controls after the clock.
-fn others(run: &Run, session: &Session, dispatch: &Callback<Msg>) -> El {
-    let guided = session.lookahead.is_some();
+/// Builds the controls to the right of the clock.
+fn workbench_controls(run: &Run, session: &Session, dispatch: &Callback<Msg>) -> El {
+    let has_lookahead = session.lookahead.is_some();
     fragment()
-        .child(guided.then(|| pace_label(run)))
+        .child(has_lookahead.then(|| pace_label(run)))
         .child(session.can_extend().then(|| {
-            let length = say("run-longer", &[("time", format::duration(session.duration()))]);
+            let label = translate("run-longer", &[("time", format::duration(session.duration()))]);
             el("button")
                 .class("btn line longer")
                 .emit_on_click(dispatch, SetupMsg::DoubleDuration)
                 .child(icon("i-plus", "i16"))
-                .child(length)
+                .child(label)
         }))
         .child(el("span").class("grow"))
-        .child(jump(run, dispatch))
-        .child(guided.then(|| moment_stepper(run, dispatch)).flatten())
+        .child(landmark_stepper(run, dispatch))
+        .child(has_lookahead.then(|| moment_stepper(run, dispatch)).flatten())
         .child(
             button("btn sq opt", "breaks-title", "breaks-title-key")
                 .emit_on_click(dispatch, BreakpointMsg::OpenForm)
@@ -113,72 +128,83 @@ fn others(run: &Run, session: &Session, dispatch: &Callback<Msg>) -> El {
         .child(history_button(run, dispatch, HistoryStep::Undo, "btn sq opt"))
         .child(history_button(run, dispatch, HistoryStep::Redo, "btn sq opt"))
         .child(el("span").class("sep opt"))
-        .child(el("span").class("muted opt").child(counted("transport-events", session.event_count())))
+        .child(
+            el("span").class("muted opt").child(translate_count("transport-events", session.event_count())),
+        )
         .child(el("span").class("sep opt"))
-        .child(guided.then(|| pace_toggle(run, dispatch)))
-        .child(speed(&session.playback, dispatch))
+        .child(has_lookahead.then(|| pace_toggle(run, dispatch)))
+        .child(speed_control(&session.playback, dispatch))
 }
 
-/// One step back, or forward again, named after what it undoes or does again.
+/// Builds the undo or redo button. Its label describes the change that it would revert or apply.
 pub fn history_button(run: &Run, dispatch: &Callback<Msg>, step: HistoryStep, class: &'static str) -> El {
-    let (word, key, id, msg) = match step {
-        HistoryStep::Undo => (plain("button-undo"), plain("key-undo"), "i-undo", Msg::from(ShellMsg::Undo)),
-        HistoryStep::Redo => (plain("button-redo"), plain("key-redo"), "i-redo", Msg::from(ShellMsg::Redo)),
+    let (verb, shortcut, icon_id, msg) = match step {
+        HistoryStep::Undo => {
+            (raw_message("button-undo"), raw_message("key-undo"), "i-undo", Msg::from(ShellMsg::Undo))
+        }
+        HistoryStep::Redo => {
+            (raw_message("button-redo"), raw_message("key-redo"), "i-redo", Msg::from(ShellMsg::Redo))
+        }
     };
-    let what = run.step_label(step);
-    let name = what.map_or_else(|| word.to_owned(), |what| format!("{word}: {what}"));
+    let change = run.step_label(step);
+    let label = change.map_or_else(|| verb.to_owned(), |change| format!("{verb}: {change}"));
     el("button")
         .class(class)
-        .attr("title", format!("{name}, {key}"))
-        .attr("aria-label", name)
+        .attr("title", format!("{label}, {shortcut}"))
+        .attr("aria-label", label)
         .bool_attr("disabled", !run.history.can_step(step))
         .emit_on_click(dispatch, msg)
-        .child(icon(id, ""))
+        .child(icon(icon_id, ""))
 }
 
-/// From one thing worth seeing to the next.
-fn jump(run: &Run, dispatch: &Callback<Msg>) -> El {
-    let (at, all) = (run.panels.landmarks_passed, run.panels.landmark_count);
-    let to = |forward: bool, id: &str, label: &'static str| {
-        let button =
-            el("button").class("btn sq").attr("aria-label", plain(label)).attr("title", plain(label));
-        button.emit_on_click(dispatch, PlaybackMsg::JumpToLandmark { forward }).child(icon(id, "i16"))
+/// Builds the previous and next landmark buttons, with a counter between them.
+fn landmark_stepper(run: &Run, dispatch: &Callback<Msg>) -> El {
+    let (passed, total) = (run.panels.landmarks_passed, run.panels.landmark_count);
+    let jump_button = |forward: bool, icon_id: &str, label: &'static str| {
+        let button = el("button")
+            .class("btn sq")
+            .attr("aria-label", raw_message(label))
+            .attr("title", raw_message(label));
+        button.emit_on_click(dispatch, PlaybackMsg::JumpToLandmark { forward }).child(icon(icon_id, "i16"))
     };
     el("span")
         .class("jump opt")
-        .child(to(false, "i-left", "transport-previous"))
-        .child(el("span").child(say(
+        .child(jump_button(false, "i-left", "transport-previous"))
+        .child(el("span").child(translate(
             "transport-mark",
-            &[("number", format::count(at as u64)), ("all", format::count(all as u64))],
+            &[("number", format::count(passed as u64)), ("all", format::count(total as u64))],
         )))
-        .child(to(true, "i-right", "transport-next"))
+        .child(jump_button(true, "i-right", "transport-next"))
 }
 
-fn speed(playback: &Playback, dispatch: &Callback<Msg>) -> El {
-    let (speed, own) = (playback.speed, playback.auto_speed);
-    let place = speed::to_slider(speed);
+/// Builds the speed slider, and the dropdown that replaces it in narrow layouts.
+fn speed_control(playback: &Playback, dispatch: &Callback<Msg>) -> El {
+    let Playback { speed, auto_speed, .. } = *playback;
+    let position = speed::to_slider(speed);
     let oninput = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: InputEvent| {
             dispatch.emit(
-                PlaybackMsg::SetSpeed(speed::from_slider(number(&input_value(&event)).unwrap_or(600.0)))
-                    .into(),
+                PlaybackMsg::SetSpeed(speed::from_slider(
+                    parse_number(&input_value(&event)).unwrap_or(600.0),
+                ))
+                .into(),
             );
         })
     };
     let text = format::relative_speed(speed);
-    let range = el("input")
+    let slider = el("input")
         .attr("type", "range")
         .attr("min", "0")
         .attr("max", SLIDER_STEPS.to_string())
         .attr("step", "1")
-        .value(format!("{place:.0}"))
-        .attr("data-css", format!("--v:{:.1}%", place / SLIDER_STEPS * 100.0))
-        .attr("aria-label", plain("transport-speed"))
+        .value(format!("{position:.0}"))
+        .attr("data-css", format!("--v:{:.1}%", position / SLIDER_STEPS * 100.0))
+        .attr("aria-label", raw_message("transport-speed"))
         .attr("aria-valuetext", &text)
         .on_input(oninput);
-    let mark = |(at, label): (usize, &'static str)| {
-        let x = 7.0 + 162.0 * at as f64 / 5.0;
+    let tick = |(index, label): (usize, &'static str)| {
+        let x = 7.0 + 162.0 * index as f64 / 5.0;
         el("text")
             .class("ax")
             .attr("x", format!("{x:.1}"))
@@ -186,23 +212,23 @@ fn speed(playback: &Playback, dispatch: &Callback<Msg>) -> El {
             .attr("text-anchor", "middle")
             .child(label)
     };
-    let marks = [".001", ".01", ".1", "1", "10", "100"].into_iter().enumerate();
-    let ruler = el("svg").attr("viewBox", "0 0 176 20").attr("aria-hidden", true).children(marks.map(mark));
-    let list = el("select")
+    let ticks = [".001", ".01", ".1", "1", "10", "100"].into_iter().enumerate();
+    let ruler = el("svg").attr("viewBox", "0 0 176 20").attr("aria-hidden", true).children(ticks.map(tick));
+    let select = el("select")
         .class("select sm")
-        .attr("aria-label", plain("transport-speed"))
+        .attr("aria-label", raw_message("transport-speed"))
         .emit_on_change(dispatch, |text| {
-            number(&text).map_or(PlaybackMsg::SetAutoSpeed(true), PlaybackMsg::SetSpeed)
+            parse_number(&text).map_or(PlaybackMsg::SetAutoSpeed(true), PlaybackMsg::SetSpeed)
         })
-        .child(option("auto".to_owned(), say("pace-runs", &[]), own))
+        .child(option("auto".to_owned(), translate("pace-runs", &[]), auto_speed))
         .children(speed::round_speeds().map(|round| {
-            let chosen = !own && (round - speed).abs() < round * 0.01;
-            option(round.to_string(), format::speed(round), chosen)
+            let selected = !auto_speed && (round - speed).abs() < round * 0.01;
+            option(round.to_string(), format::speed(round), selected)
         }));
     el("div")
         .class("speed")
-        .child(el("span").child(plain("transport-speed")))
-        .child(el("div").class("track").child(range).child(ruler))
+        .child(el("span").child(raw_message("transport-speed")))
+        .child(el("div").class("track").child(slider).child(ruler))
         .child(el("b").class("opt").child(text))
-        .child(dropdown("pick chooser", list))
+        .child(dropdown("pick chooser", select))
 }

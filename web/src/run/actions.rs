@@ -1,7 +1,7 @@
-//! What hands do to what happens in the run, and what follows from it for the rest of the page.
+//! Messages that edit the run, and the [`Effects`] that an edit has on the rest of the page.
 
+use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Action, Fault, Problems, Target};
-use netsplit_lab::text::say;
 
 use super::model::{Run, error_toast};
 use super::session::Session;
@@ -9,52 +9,66 @@ use crate::faults::tool;
 use crate::shell::model::{Selection, Toast};
 use crate::timeline::fault_drag::DragHandle;
 
-/// What a hand does to what happens in the run.
+/// An edit to the run. Each index refers to the scenario's list of faults.
 #[derive(Clone, Debug, PartialEq)]
 pub enum RunMsg {
-    /// Breaks something.
+    /// Injects a fault at the cursor.
     InjectFault(Fault),
-    /// The operator does something.
+    /// Performs an operator action at the cursor.
     PerformAction(Action),
-    /// Ends a fault, by its index.
+    /// Ends a fault at the cursor.
     HealFault(usize),
-    /// Ends every fault.
+    /// Ends every active fault at the cursor.
     HealAll,
-    /// Takes a fault out of the run, by its index.
+    /// Deletes a fault, as if it had never happened.
     RemoveFault(usize),
-    /// Puts another fault in the place of the one with this index.
-    ReplaceFault { index: usize, fault: Fault },
-    /// Has a client ask at a node what was typed: the line, and the node's name.
-    SendCommand { command: String, node: String },
-    /// A hand takes a fault's block: index, part, place (px), time in a pixel (ns).
-    StartFaultDrag { index: usize, handle: DragHandle, x: f64, ns_per_px: f64 },
+    ReplaceFault {
+        index: usize,
+        fault: Fault,
+    },
+    /// Sends a console command to the node with this name.
+    SendCommand {
+        command: String,
+        node: String,
+    },
+    /// Starts dragging a fault's block on the timeline, with the pointer at `x` (px).
+    StartFaultDrag {
+        index: usize,
+        handle: DragHandle,
+        x: f64,
+        ns_per_px: f64,
+    },
     /// Moves the dragged block to this x coordinate (px). NaN puts it back where the drag started.
     DragFaultTo(f64),
     /// Ends the drag and applies the new times.
     EndFaultDrag,
-    /// A block by keys: index, part, so much (ns).
-    NudgeFault { index: usize, handle: DragHandle, delta_ns: i64 },
+    /// Moves or resizes a fault's block with the keyboard.
+    NudgeFault {
+        index: usize,
+        handle: DragHandle,
+        delta_ns: i64,
+    },
 }
 
-/// What came of a deed, for the rest of the page.
+/// The updates that other features must make after an edit. `App::apply_effects` carries them out.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Effects {
-    /// The run may have another document now.
+    /// The scenario may have changed.
     pub run_changed: bool,
-    /// Another course of events is shown: what was looked at in the one before may not be there.
+    /// Another branch is now current, so the selection and cached views may be invalid.
     pub branch_switched: bool,
-    /// Another run was laid beside the one that is shown.
+    /// A second run was opened for comparison.
     pub comparison_started: bool,
-    /// What is selected from now on.
+    /// The new selection.
     pub select: Option<Selection>,
-    /// The fault that was made, by its index.
+    /// The index of the fault that was injected.
     pub new_fault: Option<usize>,
-    /// What is said of it.
+    /// Feedback for the user.
     pub toast: Option<Toast>,
 }
 
 impl Effects {
-    /// The run may have another document now.
+    /// Reports that the scenario may have changed, and nothing else.
     pub fn run_changed() -> Self {
         Self { run_changed: true, ..Self::default() }
     }
@@ -71,7 +85,7 @@ impl Effects {
 }
 
 impl Run {
-    /// Does something to what happens.
+    /// Applies an edit to the run.
     pub fn update(&mut self, msg: RunMsg) -> Effects {
         match msg {
             RunMsg::InjectFault(fault) => self.inject(fault),
@@ -79,23 +93,23 @@ impl Run {
             RunMsg::HealFault(index) => self.try_edit(|session| session.heal(index)).1,
             RunMsg::HealAll => {
                 let count = self.try_edit(Session::heal_all).0.unwrap_or(0);
-                let words = if count == 0 { "done-none-healed" } else { "done-all-healed" };
-                Effects { run_changed: true, ..Effects::notice(say(words, &[]), 3000.0) }
+                let message_id = if count == 0 { "done-none-healed" } else { "done-all-healed" };
+                Effects { run_changed: true, ..Effects::notice(translate(message_id, &[]), 3000.0) }
             }
             RunMsg::RemoveFault(index) => match self.try_edit(|session| session.remove_fault(index)) {
-                (None, refused) => refused,
+                (None, failure) => failure,
                 (Some(()), _) => Effects {
                     run_changed: true,
                     select: Some(Selection::None),
-                    ..Effects::undoable(say("done-fault-out", &[]), 5000.0)
+                    ..Effects::undoable(translate("done-fault-out", &[]), 5000.0)
                 },
             },
             RunMsg::ReplaceFault { index, fault } => {
                 self.try_edit(|session| session.edit_fault(index, fault)).1
             }
-            RunMsg::SendCommand { command: line, node } => self.send_command(&line, &node),
-            RunMsg::StartFaultDrag { index, handle: part, x: at, ns_per_px: scale } => {
-                self.start_fault_drag(index, part, at, scale);
+            RunMsg::SendCommand { command, node } => self.send_command(&command, &node),
+            RunMsg::StartFaultDrag { index, handle, x, ns_per_px } => {
+                self.start_fault_drag(index, handle, x, ns_per_px);
                 Effects::default()
             }
             RunMsg::DragFaultTo(x) => {
@@ -105,39 +119,40 @@ impl Run {
             RunMsg::EndFaultDrag => {
                 self.end_fault_drag().map_or_else(Effects::default, |edit| self.update(edit))
             }
-            RunMsg::NudgeFault { index, handle: part, delta_ns: by } => {
-                self.nudge_fault(index, part, by).map_or_else(Effects::default, |put| self.update(put))
-            }
+            RunMsg::NudgeFault { index, handle, delta_ns } => self
+                .nudge_fault(index, handle, delta_ns)
+                .map_or_else(Effects::default, |edit| self.update(edit)),
         }
     }
 
-    /// A fault, or what the algorithm has of its own under this name.
+    /// Injects a fault. The palette also offers operator actions as tools, so if `fault.kind` names one, this
+    /// performs that action instead.
     fn inject(&mut self, fault: Fault) -> Effects {
         if let (Some(action), Target::Node(node)) = (self.find_action(&fault.kind), &fault.target) {
             let action = Action { kind: action.kind.clone(), node: Some(node.clone()), ..Action::default() };
             return self.update(RunMsg::PerformAction(action));
         }
-        let (made, done) = self.try_edit(|session| session.inject(tool::to_document_fault(fault)));
-        Effects { new_fault: made, ..done }
+        let (new_fault, effects) = self.try_edit(|session| session.inject(tool::to_document_fault(fault)));
+        Effects { new_fault, ..effects }
     }
 
-    fn send_command(&mut self, line: &str, node: &str) -> Effects {
+    fn send_command(&mut self, command: &str, node: &str) -> Effects {
         let Some(session) = self.session.as_mut() else { return Effects::default() };
-        match session.send_command(line, node) {
-            Err(trouble) => Effects::notice(trouble, 6000.0),
+        match session.send_command(command, node) {
+            Err(error) => Effects::notice(error, 6000.0),
             Ok(_) if session.playback.playing => Effects::run_changed(),
-            Ok(_) => Effects { run_changed: true, ..Effects::undoable(say("done-asked", &[]), 4000.0) },
+            Ok(_) => Effects { run_changed: true, ..Effects::undoable(translate("done-asked", &[]), 4000.0) },
         }
     }
 
-    /// Does something to the run; where it cannot be done, it is said why.
+    /// Runs `edit` on the session. Returns its value, or `None` together with an error toast.
     pub fn try_edit<R>(
         &mut self,
-        act: impl FnOnce(&mut Session) -> Result<R, Problems>,
+        edit: impl FnOnce(&mut Session) -> Result<R, Problems>,
     ) -> (Option<R>, Effects) {
         let Some(session) = self.session.as_mut() else { return (None, Effects::default()) };
-        match act(session) {
-            Ok(done) => (Some(done), Effects::run_changed()),
+        match edit(session) {
+            Ok(value) => (Some(value), Effects::run_changed()),
             Err(problems) => {
                 (None, Effects { toast: Some(error_toast(&problems)), ..Effects::run_changed() })
             }

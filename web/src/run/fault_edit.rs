@@ -1,4 +1,4 @@
-//! Faults' blocks on the time line, in a hand or by keys.
+//! Moves and resizes faults on the timeline, by dragging or with the keyboard.
 
 use netsplit_lab::scenario::Duration;
 
@@ -8,27 +8,29 @@ use super::session::panels::Panels;
 use crate::timeline::fault_drag::{self, DragHandle, FaultDrag};
 
 impl Run {
-    /// Whether nothing ends the fault before the run's end. Nothing for what chaos makes: it is not in the document's list.
+    /// Returns whether the fault lasts until the end of the run. Returns `None` for a fault that chaos mode
+    /// generated, because it is not in the scenario and cannot be edited.
     fn is_open_ended(&self, index: usize) -> Option<bool> {
         let fault = self.session.as_ref()?.fault(index)?;
         Some(fault.lasts.is_none() && self.catalog.fault(&fault.kind).is_some_and(|decl| decl.has_duration))
     }
 
+    /// Returns the start and end time of the fault's block.
     fn fault_interval(&self, index: usize) -> Option<(u64, u64)> {
         self.panels.faults.iter().find(|fault| fault.index == index).map(|fault| (fault.from, fault.to))
     }
 
-    /// A hand takes a block at a place (px), where a pixel is `scale` ns.
-    pub(super) fn start_fault_drag(&mut self, index: usize, part: DragHandle, at: f64, scale: f64) {
-        if let (Some(_), Some(was)) = (self.is_open_ended(index), self.fault_interval(index)) {
+    /// Starts dragging a block, with the pointer at `x` (px).
+    pub(super) fn start_fault_drag(&mut self, index: usize, handle: DragHandle, x: f64, ns_per_px: f64) {
+        if let (Some(_), Some(original)) = (self.is_open_ended(index), self.fault_interval(index)) {
             self.just_dragged = false;
             self.fault_drag = Some(FaultDrag {
                 fault_index: index,
-                handle: part,
-                start_x: at,
-                ns_per_px: scale,
-                original: was,
-                current: was,
+                handle,
+                start_x: x,
+                ns_per_px,
+                original,
+                current: original,
             });
             self.timeline_frozen = true;
         }
@@ -36,47 +38,56 @@ impl Run {
 
     /// Ends the drag. Returns the edit that gives the fault its new times, if they changed.
     pub(super) fn end_fault_drag(&mut self) -> Option<RunMsg> {
-        let grab = self.fault_drag.take()?;
+        let drag = self.fault_drag.take()?;
         self.timeline_frozen = false;
         // The browser fires a click after a drag, which must not select the fault.
-        self.just_dragged = grab.current != grab.original;
-        self.just_dragged.then(|| self.retime_fault(grab.fault_index, grab.handle, grab.current)).flatten()
+        self.just_dragged = drag.current != drag.original;
+        self.just_dragged.then(|| self.retime_fault(drag.fault_index, drag.handle, drag.current)).flatten()
     }
 
     /// Moves the dragged block to an x coordinate (px).
-    pub(super) fn drag_fault_to(&mut self, at: f64) {
-        let Some(mut grab) = self.fault_drag.take() else { return };
-        let open = self.is_open_ended(grab.fault_index).unwrap_or_default();
-        let edge = if grab.handle == DragHandle::End { grab.original.1 } else { grab.original.0 };
-        let by = fault_drag::snap_to_millisecond(edge, ((at - grab.start_x) * grab.ns_per_px) as i64);
-        // A click trembles; what is not a number is a drag that was taken away.
-        let moved = (at - grab.start_x).abs() >= 2.0;
-        grab.current = if moved {
-            fault_drag::dragged_interval(grab.original, grab.handle, by, open, self.panels.duration)
+    pub(super) fn drag_fault_to(&mut self, x: f64) {
+        let Some(mut drag) = self.fault_drag.take() else { return };
+        let open_ended = self.is_open_ended(drag.fault_index).unwrap_or_default();
+        let edge = if drag.handle == DragHandle::End { drag.original.1 } else { drag.original.0 };
+        let delta_ns = fault_drag::snap_to_millisecond(edge, ((x - drag.start_x) * drag.ns_per_px) as i64);
+        // Ignore the jitter of a click. A NaN, which cancels the drag, also fails this comparison.
+        let moved = (x - drag.start_x).abs() >= 2.0;
+        drag.current = if moved {
+            fault_drag::dragged_interval(
+                drag.original,
+                drag.handle,
+                delta_ns,
+                open_ended,
+                self.panels.duration,
+            )
         } else {
-            grab.original
+            drag.original
         };
-        self.fault_drag = Some(grab);
+        self.fault_drag = Some(drag);
     }
 
-    /// By keys: so much (ns).
-    pub(super) fn nudge_fault(&self, index: usize, part: DragHandle, by: i64) -> Option<RunMsg> {
-        let (open, was) = (self.is_open_ended(index)?, self.fault_interval(index)?);
-        if part == DragHandle::End && was.0 == was.1 {
+    /// Returns the edit that shifts a block or one of its edges by `delta_ns`, if that changes anything.
+    pub(super) fn nudge_fault(&self, index: usize, handle: DragHandle, delta_ns: i64) -> Option<RunMsg> {
+        let open_ended = self.is_open_ended(index)?;
+        let (from, to) = self.fault_interval(index)?;
+        if handle == DragHandle::End && from == to {
             return None;
         }
-        let by = fault_drag::snap_to_millisecond(if part == DragHandle::End { was.1 } else { was.0 }, by);
-        let now = fault_drag::dragged_interval(was, part, by, open, self.panels.duration);
-        if now == was { None } else { self.retime_fault(index, part, now) }
+        let edge = if handle == DragHandle::End { to } else { from };
+        let delta_ns = fault_drag::snap_to_millisecond(edge, delta_ns);
+        let nudged =
+            fault_drag::dragged_interval((from, to), handle, delta_ns, open_ended, self.panels.duration);
+        if nudged == (from, to) { None } else { self.retime_fault(index, handle, nudged) }
     }
 
-    /// The fault at this time.
-    fn retime_fault(&self, index: usize, part: DragHandle, (from, to): (u64, u64)) -> Option<RunMsg> {
+    /// Returns the edit that gives a fault a new interval.
+    fn retime_fault(&self, index: usize, handle: DragHandle, (from, to): (u64, u64)) -> Option<RunMsg> {
         let mut fault = self.session.as_ref()?.fault(index)?;
-        // The part of it that is beyond the run's end stays as long as it is.
+        // Blocks are clipped to the run, so take the real end from the fault.
         let end = fault.lasts.map(|lasts| fault.at.0 + lasts.0);
         fault.at = Duration(from);
-        match part {
+        match handle {
             DragHandle::Whole => {}
             DragHandle::Start => fault.lasts = end.map(|end| Duration(end.saturating_sub(from))),
             DragHandle::End if to >= self.panels.duration => fault.lasts = None,
@@ -85,16 +96,16 @@ impl Run {
         Some(RunMsg::ReplaceFault { index, fault })
     }
 
-    /// Whether the click on a block only ended its drag; asked once.
+    /// Returns whether the current click merely ended a drag, and clears that state.
     pub fn take_drag_click(&mut self) -> bool {
         std::mem::take(&mut self.just_dragged)
     }
 
-    /// What is in a hand is shown where the hand has it.
+    /// Moves the dragged block in `panels` to the pointer. The run itself changes only when the drag ends.
     pub fn preview_fault_drag(&self, panels: &mut Panels) {
-        let Some(grab) = &self.fault_drag else { return };
-        if let Some(fault) = panels.faults.iter_mut().find(|fault| fault.index == grab.fault_index) {
-            (fault.from, fault.to) = grab.current;
+        let Some(drag) = &self.fault_drag else { return };
+        if let Some(fault) = panels.faults.iter_mut().find(|fault| fault.index == drag.fault_index) {
+            (fault.from, fault.to) = drag.current;
         }
     }
 }

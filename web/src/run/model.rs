@@ -1,14 +1,12 @@
-//! The open run: what it is, what is known of it, and what time and hands do to it. Plain Rust.
-//!
-//! - `run::actions`: what hands do to what happens in it;
-//! - `shape`: a fault's block on the time line, in a hand.
+//! The state of the open run that views read.
 
-use netsplit_lab::changes::Changed;
-use netsplit_lab::declared::shared;
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::text::{self, translate};
+use netsplit_lab::present::node_diff::NodeDiff;
+use netsplit_lab::run::branches::diff::describe_edit;
 use netsplit_lab::scenario::catalogue::{ActionDecl, Catalogue, FaultDecl};
 use netsplit_lab::scenario::{Problems, Scenario};
-use netsplit_lab::text::say;
-use netsplit_lab::{Frame, MessageFrame, differs, text};
+use netsplit_lab::{Frame, MessageFrame};
 
 use super::session::Session;
 use super::session::panels::Panels;
@@ -26,53 +24,51 @@ pub struct LastChange {
     pub node: u32,
     /// The number of events up to the cursor when this was computed.
     events: u64,
-    pub changes: Option<Changed>,
+    pub changes: Option<NodeDiff>,
 }
 
-/// The open run.
+/// The open run: its session, the latest snapshots of it, and its undo history.
 pub struct Run {
-    /// What there is to choose from.
+    /// The available systems and faults.
     pub catalog: Shared<&'static Catalogue>,
-    /// It runs; nothing where what was opened cannot.
+    /// The running simulation, or `None` if no scenario could be opened.
     pub session: Option<Session>,
-    /// Its document, as it was opened and set up.
+    /// The scenario as it was opened, including changes to the setup.
     pub scenario: Shared<Scenario>,
-    /// Why it does not run.
+    /// The reason why the last attempt to open a scenario failed.
     pub open_error: Option<Problems>,
-    /// The picture at the cursor.
+    /// The nodes, links and messages at the cursor.
     pub frame: Frame,
-    /// What the panels show; made a few times a second.
+    /// The snapshot for the panels, refreshed a few times per second.
     pub panels: Shared<Panels>,
-    /// The trace hash, as of when it last stood still.
+    /// The trace hash at the cursor, updated only while playback is paused.
     pub trace_hash: String,
-    /// Where the time line ends (ns).
+    /// The time at the right edge of the timeline, in nanoseconds.
     pub timeline_end: u64,
-    /// Something on the time line is in a hand: it keeps its length.
+    /// Whether a drag is in progress, during which the timeline must not rescale.
     pub timeline_frozen: bool,
-    /// What was done to it.
     pub history: UndoHistory,
     /// A description of the change that undo would revert.
     undo_label: Option<String>,
     /// A description of the change that redo would apply.
     redo_label: Option<String>,
-    /// Where it is told to stop.
     pub breakpoints: Breakpoints,
-    /// What the last event at the selected node changed in it, and at which node and event that was asked.
+    /// The effect of the selected node's most recent event.
     pub last_change: Option<LastChange>,
-    /// The event that was picked last: what shows events shows this one.
+    /// The event that the event log and the space-time diagram highlight.
     pub selected_event: Option<u64>,
-    /// The cursor as of the latest picture (ns).
+    /// The cursor as of the latest animation frame, in nanoseconds.
     pub last_cursor: u64,
-    /// The fault whose block is in a hand.
+    /// The fault block that is being dragged.
     pub(super) fault_drag: Option<FaultDrag>,
-    /// A block was let go of just now, somewhere else.
+    /// Whether a drag has just moved a block, so that the following click must be ignored.
     pub(super) just_dragged: bool,
 }
 
 impl Default for Run {
     fn default() -> Self {
         Self {
-            catalog: shared().into(),
+            catalog: catalog().into(),
             session: None,
             scenario: request::fallback_scenario().into(),
             open_error: None,
@@ -95,50 +91,52 @@ impl Default for Run {
 }
 
 impl Run {
-    /// A run that is open, with its picture.
+    /// Creates a run around an open session.
     #[cfg(test)]
     pub fn with_session(session: Session) -> Self {
         Self { frame: session.frame(), session: Some(session), ..Self::default() }
     }
 
-    /// Whether another run is laid beside it.
+    /// Returns whether a second run is open for comparison.
     pub fn is_comparing(&self) -> bool {
         self.session.as_ref().is_some_and(|session| session.second_run().is_some())
     }
 
-    /// The number of the node with this name.
+    /// Returns the id of the node with this name.
     pub fn node_id(&self, name: &str) -> Option<u32> {
         self.frame.nodes.iter().find(|node| node.name == name).map(|node| node.id)
     }
 
-    /// A message with its name, which the pictures of a crowd leave out.
+    /// Returns a copy of `message` with its id filled in. Frames of a crowded stage omit the ids.
     pub fn with_message_id(&self, message: &MessageFrame) -> MessageFrame {
-        let full =
+        let full_frame =
             self.session.as_ref().filter(|_| message.id.is_empty() && !message.lost).map(Session::frame);
-        let found = full.and_then(|frame| frame.messages.into_iter().find(|other| other.same(message)));
+        let found = full_frame
+            .and_then(|frame| frame.messages.into_iter().find(|other| other.is_same_message(message)));
         found.unwrap_or_else(|| message.clone())
     }
 
-    /// An action of the algorithm that is shown.
+    /// Looks up an operator action of the current algorithm.
     pub fn find_action(&self, kind: &str) -> Option<&'static ActionDecl> {
         let catalog: &'static Catalogue = &self.catalog;
         params::algorithm_of(catalog, &self.scenario)?.actions.iter().find(|action| action.kind == kind)
     }
 
-    /// A fault, or an action of the algorithm, as a tool.
+    /// Looks up a palette tool, which is a fault or an operator action.
     pub fn find_tool(&self, kind: &str) -> Option<FaultDecl> {
         let fault = tool::available_faults(&self.catalog).find(|decl| decl.kind == kind);
         fault.or_else(|| self.find_action(kind).map(action_as_tool))
     }
 
-    /// Makes anew what a step back would undo, and a step forward do again, in words.
+    /// Recomputes the descriptions on the undo and redo buttons.
     pub fn refresh_undo_labels(&mut self) {
-        let words = |step: HistoryStep| {
-            let (now, next) = self.history.peek(step)?;
-            let (before, after) = if step == HistoryStep::Undo { (next, now) } else { (now, next) };
-            Some(differs::step(before, after)).filter(|what| !what.is_empty())
+        let describe = |step: HistoryStep| {
+            let (current, target) = self.history.peek(step)?;
+            let (before, after) =
+                if step == HistoryStep::Undo { (target, current) } else { (current, target) };
+            Some(describe_edit(before, after)).filter(|description| !description.is_empty())
         };
-        (self.undo_label, self.redo_label) = (words(HistoryStep::Undo), words(HistoryStep::Redo));
+        (self.undo_label, self.redo_label) = (describe(HistoryStep::Undo), describe(HistoryStep::Redo));
     }
 
     /// Describes the change that this step would undo or redo, if there is one.
@@ -149,8 +147,8 @@ impl Run {
         }
     }
 
-    /// What the last event changed in the node that is looked at, if one is. It is made by replay, so only while the run
-    /// stands still: while it plays nobody could read it.
+    /// Updates [`Self::last_change`] for the inspected node. This needs a replay, so it happens only while
+    /// playback is paused.
     pub fn refresh_last_change(&mut self, node: Option<u32>) {
         let Some(session) = self.session.as_mut() else { return };
         let Some(node) = node.filter(|_| !session.playback.playing && session.seek_target.is_none()) else {
@@ -164,21 +162,21 @@ impl Run {
     }
 }
 
-/// Why something cannot be done to a run, for people.
+/// Returns a toast that explains why an edit was rejected.
 pub fn error_toast(problems: &Problems) -> Toast {
-    // What a hand did is no document to it: where in one the problem lies says nothing.
-    let words = match problems.list.first() {
-        None => say("refused", &[]),
+    // The user made the edit on the stage, so a path such as `faults[2]` would mean nothing to them.
+    let message = match problems.list.first() {
+        None => translate("refused", &[]),
         Some(first) if first.path.starts_with("faults") => {
-            say("refused-fault", &[("why", text::problem(&first.message))])
+            translate("refused-fault", &[("why", text::problem_sentence(&first.message))])
         }
         Some(first) if first.path.starts_with("actions") => {
-            say("refused-action", &[("why", text::problem(&first.message))])
+            translate("refused-action", &[("why", text::problem_sentence(&first.message))])
         }
         Some(first) => {
-            let why = text::problem(&first.message);
-            if first.path.is_empty() { why } else { format!("{}: {why}", first.path) }
+            let reason = text::problem_sentence(&first.message);
+            if first.path.is_empty() { reason } else { format!("{}: {reason}", first.path) }
         }
     };
-    Toast::notice(words, 8000.0)
+    Toast::notice(message, 8000.0)
 }

@@ -1,3 +1,5 @@
+//! Tests of playback and fault editing through the run's messages.
+
 use netsplit_lab::default_scenario;
 use netsplit_lab::scenario::{Duration, Fault, Target};
 
@@ -10,16 +12,16 @@ use crate::playback::model::PlaybackMsg;
 use crate::shell::model::Selection;
 use crate::timeline::fault_drag::DragHandle;
 
-/// Raft after two seconds, standing still.
+/// Returns a Raft run that is paused at 2 s.
 fn raft() -> Run {
     let mut session = Session::open(default_scenario("leader_election", "raft")).expect("valid");
     session.seek_eagerly(2_000_000_000, f64::MAX, || 0.0);
     let mut run = Run::with_session(session);
-    look(&mut run);
+    refresh(&mut run);
     run
 }
 
-fn look(run: &mut Run) {
+fn refresh(run: &mut Run) {
     let session = run.session.as_mut().expect("open");
     run.panels = session.panels(PanelOptions { log_entries: 1, charts: true }).into();
     run.frame = session.frame();
@@ -36,7 +38,7 @@ fn crash(node: &str) -> RunMsg {
 }
 
 #[test]
-fn time_moves_and_stops_where_it_is_told_to() {
+fn playback_messages_move_the_cursor_and_set_the_speed() {
     let mut run = raft();
     run.update_playback(PlaybackMsg::TogglePlay);
     assert!(session(&run).playback.playing);
@@ -58,24 +60,24 @@ fn time_moves_and_stops_where_it_is_told_to() {
 }
 
 #[test]
-fn what_is_broken_can_be_healed_moved_and_taken_out() {
+fn faults_can_be_injected_moved_and_removed() {
     let mut run = raft();
-    assert_eq!(run.update(RunMsg::HealAll).toast.expect("said").text, "Nothing to heal.");
-    let done = run.update(crash("n3"));
-    assert_eq!((done.new_fault, done.run_changed), (Some(0), true));
+    assert_eq!(run.update(RunMsg::HealAll).toast.expect("a toast").text, "Nothing to heal.");
+    let effects = run.update(crash("n3"));
+    assert_eq!((effects.new_fault, effects.run_changed), (Some(0), true));
     let refused = run.update(crash("n99"));
-    assert!(refused.new_fault.is_none() && refused.toast.is_some_and(|said| said.text.contains("n99")));
-    look(&mut run);
-    // By keys a fifth of a second earlier; by a hand a tenth of a second later.
-    let at = |run: &Run| session(run).fault(0).expect("there").at.0;
-    let was = at(&run);
+    assert!(refused.new_fault.is_none() && refused.toast.is_some_and(|toast| toast.text.contains("n99")));
+    refresh(&mut run);
+    // Nudge the fault 200 ms earlier, and then drag it 100 ms later.
+    let fault_start = |run: &Run| session(run).fault(0).expect("the fault exists").at.0;
+    let before = fault_start(&run);
     assert!(
         run.update(RunMsg::NudgeFault { index: 0, handle: DragHandle::Whole, delta_ns: -200_000_000 })
             .run_changed
     );
-    assert!(at(&run).abs_diff(was - 200_000_000) <= 1_000_000);
-    look(&mut run);
-    let was = at(&run);
+    assert!(fault_start(&run).abs_diff(before - 200_000_000) <= 1_000_000);
+    refresh(&mut run);
+    let before = fault_start(&run);
     run.update(RunMsg::StartFaultDrag {
         index: 0,
         handle: DragHandle::Whole,
@@ -84,14 +86,14 @@ fn what_is_broken_can_be_healed_moved_and_taken_out() {
     });
     assert!(run.timeline_frozen && run.update(RunMsg::DragFaultTo(110.0)) == Effects::default());
     assert!(run.update(RunMsg::EndFaultDrag).run_changed && run.take_drag_click() && !run.take_drag_click());
-    assert!(at(&run).abs_diff(was + 100_000_000) <= 1_000_000 && !run.timeline_frozen);
-    let done = run.update(RunMsg::RemoveFault(0));
-    assert_eq!(done.select, Some(Selection::None));
+    assert!(fault_start(&run).abs_diff(before + 100_000_000) <= 1_000_000 && !run.timeline_frozen);
+    let effects = run.update(RunMsg::RemoveFault(0));
+    assert_eq!(effects.select, Some(Selection::None));
     assert!(session(&run).fault(0).is_none());
 }
 
 #[test]
-fn a_tool_is_a_fault_or_an_action_of_the_algorithm() {
+fn tools_include_faults_and_operator_actions() {
     let mut run = Run::default();
     assert_eq!(run.find_tool("crash").map(|tool| tool.kind), Some("crash".to_owned()));
     assert_eq!(run.find_tool("remove_node").map(|tool| tool.kind), Some("remove_node".to_owned()));

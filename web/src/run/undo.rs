@@ -1,12 +1,12 @@
-//! What was done to the run, to undo and to do again.
+//! The undo history, which stores a snapshot of the scenario for each edit.
 
 use std::rc::Rc;
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::document::View;
 
-/// Steps that are kept.
-const MOST: usize = 64;
+/// The maximum number of undo steps.
+const MAX_STEPS: usize = 64;
 
 /// A direction in the undo history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,7 +15,7 @@ pub enum HistoryStep {
     Redo,
 }
 
-/// A document, and where its cursor stood when something else took its place (ns).
+/// A scenario, and the cursor's time (ns) when it stopped being the current one.
 #[derive(Clone, Debug)]
 struct Entry {
     document: Rc<Scenario>,
@@ -23,75 +23,75 @@ struct Entry {
 }
 
 impl Entry {
-    /// Whether it is this document, whichever of its courses of events is shown.
-    fn is(&self, document: &Scenario) -> bool {
-        let mut own = Scenario::clone(&self.document);
-        own.view = View::default();
-        own == *document
+    /// Returns whether this entry equals `document`, whose view must already be cleared.
+    fn matches(&self, document: &Scenario) -> bool {
+        let mut stored = Scenario::clone(&self.document);
+        stored.view = View::default();
+        stored == *document
     }
 }
 
-/// The course of documents.
+/// The current scenario, with the undo and redo stacks around it.
 #[derive(Clone, Debug, Default)]
 pub struct UndoHistory {
     past: Vec<Entry>,
-    now: Option<Entry>,
+    current: Option<Entry>,
     future: Vec<Entry>,
 }
 
 impl UndoHistory {
-    /// The run has this document now; its cursor stood at `left` before. The same one again, at whatever moment of it,
-    /// is no step. True where it is one.
-    pub fn record(&mut self, mut document: Scenario, left: u64) -> bool {
-        // Where one stands in a run, and how one looks at it, is no change of it; which course of events is shown is
-        // known again when one comes back.
+    /// Records `document` as the current scenario, and saves `cursor` with the previous one. Returns whether
+    /// this added an undo step, which a change to the view alone does not.
+    pub fn record(&mut self, mut document: Scenario, cursor: u64) -> bool {
+        // Compare without the view. Keep only the parts of it that undo restores.
         let View { branch, compare, story, .. } = std::mem::take(&mut document.view);
-        let shown = View { branch, compare, story, ..View::default() };
+        let restored_view = View { branch, compare, story, ..View::default() };
         document.semantics = None;
-        if let Some(now) = self.now.as_mut().filter(|now| now.is(&document)) {
-            if now.document.view != shown {
-                document.view = shown;
-                now.document = Rc::new(document);
+        if let Some(current) = self.current.as_mut().filter(|current| current.matches(&document)) {
+            if current.document.view != restored_view {
+                document.view = restored_view;
+                current.document = Rc::new(document);
             }
             return false;
         }
-        document.view = shown;
-        if let Some(mut now) = self.now.take() {
-            now.cursor = left;
-            self.past.push(now);
-            if self.past.len() > MOST {
+        document.view = restored_view;
+        if let Some(mut current) = self.current.take() {
+            current.cursor = cursor;
+            self.past.push(current);
+            if self.past.len() > MAX_STEPS {
                 self.past.remove(0);
             }
         }
-        self.now = Some(Entry { document: Rc::new(document), cursor: 0 });
+        self.current = Some(Entry { document: Rc::new(document), cursor: 0 });
         self.future.clear();
         true
     }
 
-    /// One step back, or forward again: the document, and where to go in it at least. `left` is where the cursor stands.
-    pub fn step(&mut self, step: HistoryStep, left: u64) -> Option<(Rc<Scenario>, u64)> {
+    /// Undoes or redoes one step, saving `cursor` with the current scenario. Returns the scenario to open and
+    /// its saved cursor.
+    pub fn step(&mut self, step: HistoryStep, cursor: u64) -> Option<(Rc<Scenario>, u64)> {
         let (from, to) = if step == HistoryStep::Undo {
             (&mut self.past, &mut self.future)
         } else {
             (&mut self.future, &mut self.past)
         };
         let next = from.pop()?;
-        if let Some(mut now) = self.now.take() {
-            now.cursor = left;
-            to.push(now);
+        if let Some(mut current) = self.current.take() {
+            current.cursor = cursor;
+            to.push(current);
         }
-        self.now = Some(next.clone());
+        self.current = Some(next.clone());
         Some((next.document, next.cursor))
     }
 
-    /// Whether there is something to undo, or to do again.
+    /// Returns whether there is a step to undo or redo.
     pub fn can_step(&self, step: HistoryStep) -> bool {
         self.next(step).is_some()
     }
 
-    /// The document that is there now, and the one that a step leads to.
+    /// Returns the current scenario and the one that `step` would restore.
     pub fn peek(&self, step: HistoryStep) -> Option<(&Scenario, &Scenario)> {
-        Some((&self.now.as_ref()?.document, &self.next(step)?.document))
+        Some((&self.current.as_ref()?.document, &self.next(step)?.document))
     }
 
     fn next(&self, step: HistoryStep) -> Option<&Entry> {
@@ -112,17 +112,17 @@ mod tests {
     }
 
     fn seed(step: Option<(Rc<Scenario>, u64)>) -> Option<(String, u64)> {
-        step.map(|(document, left)| (document.seed.to_string(), left))
+        step.map(|(document, cursor)| (document.seed.to_string(), cursor))
     }
 
     #[test]
-    fn steps_go_back_and_forth_until_something_new_is_done() {
+    fn a_new_edit_clears_the_redo_stack() {
         let mut history = UndoHistory::default();
         assert!(history.step(HistoryStep::Undo, 0).is_none());
-        (1..=3).for_each(|at| assert!(history.record(run(at), at * 10)));
-        let mut again = run(3);
-        again.view.speed = Some(2.0);
-        assert!(!history.record(again, 99));
+        (1..=3).for_each(|index| assert!(history.record(run(index), index * 10)));
+        let mut same_run = run(3);
+        same_run.view.speed = Some(2.0);
+        assert!(!history.record(same_run, 99));
         assert_eq!(seed(history.step(HistoryStep::Undo, 35)), Some(("2".to_owned(), 30)));
         assert_eq!(seed(history.step(HistoryStep::Undo, 30)), Some(("1".to_owned(), 20)));
         assert!(!history.can_step(HistoryStep::Undo) && history.can_step(HistoryStep::Redo));
@@ -133,10 +133,10 @@ mod tests {
     }
 
     #[test]
-    fn only_so_many_steps_are_kept() {
+    fn history_is_limited_to_max_steps() {
         let mut history = UndoHistory::default();
-        (0..200).for_each(|at| assert!(history.record(run(at), 0)));
-        let back = std::iter::from_fn(|| history.step(HistoryStep::Undo, 0)).count();
-        assert_eq!(back, MOST);
+        (0..200).for_each(|index| assert!(history.record(run(index), 0)));
+        let undo_count = std::iter::from_fn(|| history.step(HistoryStep::Undo, 0)).count();
+        assert_eq!(undo_count, MAX_STEPS);
     }
 }

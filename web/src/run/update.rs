@@ -1,8 +1,8 @@
 //! Applies edits, undo and redo to the run, and propagates their effects to the other features.
 
-use netsplit_lab::differs;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::branches::diff::describe_edit;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::text::say;
 
 use super::actions::{Effects, RunMsg};
 use super::session::Session;
@@ -16,41 +16,41 @@ use crate::shell::model::{Dialog, Selection, Toast};
 use crate::stage::render::Line;
 
 impl App {
-    /// Does something to what happens in the run; `line` is what a hand drew for it.
+    /// Applies an edit to the run. `line` is the line that the user drew on the stage to create a partition.
     pub fn update_run(&mut self, msg: RunMsg, line: Option<Line>) {
-        let mut done = self.run.update(msg);
-        if let Some(made) = done.new_fault.take() {
+        let mut effects = self.run.update(msg);
+        if let Some(fault_index) = effects.new_fault.take() {
             if let Some(line) = line {
-                self.stage.overlay.drawn_lines.insert(made, line);
+                self.stage.overlay.drawn_lines.insert(fault_index, line);
             }
             if matches!(self.ui.dialog, Some(Dialog::Faults)) {
                 self.set_dialog(None);
             }
         }
-        self.apply_effects(done);
+        self.apply_effects(effects);
     }
 
-    /// What follows from a deed for the other rooms.
-    pub fn apply_effects(&mut self, done: Effects) {
-        if done.branch_switched {
+    /// Updates the other features after an edit.
+    pub fn apply_effects(&mut self, effects: Effects) {
+        if effects.branch_switched {
             self.reset_for_new_branch();
         }
-        if done.comparison_started {
+        if effects.comparison_started {
             self.reset_comparison();
         }
-        if let Some(selection) = done.select {
+        if let Some(selection) = effects.select {
             self.ui.selection = selection;
         }
-        let left = done.run_changed && self.on_run_changed();
-        if let Some(said) = done.toast.filter(|_| !left) {
-            self.show_toast(said);
+        let announced_branch = effects.run_changed && self.on_run_changed();
+        if let Some(toast) = effects.toast.filter(|_| !announced_branch) {
+            self.show_toast(toast);
         }
     }
 
-    /// What reproduces the run is kept for the case that the engine stops by itself, and to be undone. True where the run as
-    /// it was stays as a branch, which is said.
+    /// Invalidates cached views, and records the changed run for undo, the browser history and crash reports.
+    /// Returns whether the change created a branch, which this announces in a toast.
     pub fn on_run_changed(&mut self) -> bool {
-        let left = self.run.session.as_mut().and_then(|session| session.take_new_branch_name());
+        let new_branch_name = self.run.session.as_mut().and_then(|session| session.take_new_branch_name());
         self.sheets.invalidate();
         self.diagram.invalidate();
         self.event_log.invalidate();
@@ -58,23 +58,23 @@ impl App {
         self.run.session.iter_mut().for_each(Session::refresh_lookahead);
         if let Some(session) = self.run.session.as_ref() {
             if self.run.history.record(session.document_without_cursor(), self.run.last_cursor) {
-                // What a toast offered to undo is no longer the latest step.
+                // The toast's Undo button would now undo a different step.
                 self.ui.toast = self.ui.toast.take().filter(|toast| !toast.undoable);
             }
             let now = session.now();
-            // Nobody has changed anything of what a first visit plays.
+            // The unedited welcome scenario needs no link of its own.
             let untouched = self.ui.mode == Mode::Welcome && !self.run.history.can_step(HistoryStep::Undo);
             let link = if untouched { browser::url_suffix() } else { self.share_link(LinkTarget::Cursor) };
             self.save_link_to_history(&link);
             browser::set_crash_context(Some(link), now);
         }
-        let Some(name) = left else { return false };
-        let words = say("branch-left", &[("name", name)]);
-        self.show_toast(Toast::undoable(words, 8000.0));
+        let Some(name) = new_branch_name else { return false };
+        let message = translate("branch-left", &[("name", name)]);
+        self.show_toast(Toast::undoable(message, 8000.0));
         true
     }
 
-    /// Another course of events is shown: what was looked at in the one before may not be there.
+    /// Clears the selection, the tool and other state that may not be valid on another branch.
     pub fn reset_for_new_branch(&mut self) {
         self.stage.renderer.clear_history();
         self.diagram.reset();
@@ -85,38 +85,45 @@ impl App {
         self.ui.announcer.reset();
     }
 
-    /// One step of what was done back, or forward again; the cursor stays where it is if the run has been so far.
+    /// Undoes or redoes one edit.
     pub fn undo_or_redo(&mut self, step: HistoryStep) {
-        let back = step == HistoryStep::Undo;
+        let is_undo = step == HistoryStep::Undo;
         let Some(session) = self.run.session.as_ref() else { return };
-        // The step before may still be on its way to where it belongs.
+        // The previous step's seek may not have finished.
         let now = session.seek_target.unwrap_or(session.now());
         let playback = session.playback.clone();
-        let was = session.document();
-        let Some((document, left)) = self.run.history.step(step, now) else { return };
-        // A run that differs in its faults only goes on being looked at where it is.
-        let alike = document.system == was.system
-            && document.workload == was.workload
-            && document.network == was.network
-            && document.seed == was.seed;
-        let kept = (self.ui.selection.clone(), self.stage.tool.clone());
+        let previous = session.document();
+        let Some((document, saved_cursor)) = self.run.history.step(step, now) else { return };
+        // If the setup is unchanged, keep the cursor and the selection.
+        let same_setup = document.system == previous.system
+            && document.workload == previous.workload
+            && document.network == previous.network
+            && document.seed == previous.seed;
+        let selection = self.ui.selection.clone();
+        let tool = self.stage.tool.clone();
         if self.open_scenario(Scenario::clone(&document), playback.playing) {
             if let Some(session) = self.run.session.as_mut() {
                 session.playback.copy_speed_from(&playback);
-                session.seek_eagerly(if alike { now } else { left }, SEEK_BUDGET_MS, browser::now_ms);
+                session.seek_eagerly(
+                    if same_setup { now } else { saved_cursor },
+                    SEEK_BUDGET_MS,
+                    browser::now_ms,
+                );
             }
-            if alike && !matches!(kept.0, Selection::Fault(_)) {
-                (self.ui.selection, self.stage.tool) = kept;
+            if same_setup && !matches!(selection, Selection::Fault(_)) {
+                self.ui.selection = selection;
+                self.stage.tool = tool;
             }
         }
-        let (before, after) = if back { (&*document, &was) } else { (&was, &*document) };
-        let what = differs::step(before, after);
-        let id = match (back, what.is_empty()) {
+        let (before, after) = if is_undo { (&*document, &previous) } else { (&previous, &*document) };
+        let description = describe_edit(before, after);
+
+        let id = match (is_undo, description.is_empty()) {
             (true, true) => "undone",
             (true, false) => "undone-what",
             (false, true) => "redone",
             (false, false) => "redone-what",
         };
-        self.show_toast(Toast::notice(say(id, &[("what", what)]), 4000.0));
+        self.show_toast(Toast::notice(translate(id, &[("what", description)]), 4000.0));
     }
 }

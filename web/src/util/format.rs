@@ -1,64 +1,64 @@
-//! Times, numbers and speeds in words.
+//! Formats times, numbers and speeds in the current language. The examples show English output.
 
-use netsplit_lab::text::{counted, decimal, group, point, say};
+use netsplit_lab::i18n::numbers::{decimal_separator, format_decimal, group_digits};
+use netsplit_lab::i18n::text::{translate, translate_count};
 
 use super::math;
 
-pub use netsplit_lab::text::count;
+pub use netsplit_lab::i18n::numbers::format_count as count;
 
-/// "00:12.480", or "1:02:03.480" from an hour on.
+/// Formats a time as "00:12.480", or as "1:02:03.480" from one hour on.
 pub fn clock(ns: u64) -> String {
     let ms = ns / 1_000_000;
     let (hours, minutes, seconds, ms) = (ms / 3_600_000, ms / 60_000 % 60, ms / 1000 % 60, ms % 1000);
     if hours > 0 {
-        format!("{hours}:{minutes:02}:{seconds:02}{}{ms:03}", point())
+        format!("{hours}:{minutes:02}:{seconds:02}{}{ms:03}", decimal_separator())
     } else {
-        format!("{minutes:02}:{seconds:02}{}{ms:03}", point())
+        format!("{minutes:02}:{seconds:02}{}{ms:03}", decimal_separator())
     }
 }
 
-/// An instant on the time line: "12.48 s", "3 min 2 s".
+/// Formats a time as "12.48 s", or as "3 min 2 s" from two minutes on.
 pub fn time(ns: u64) -> String {
     if ns < 120_000_000_000 {
-        let parts = (ns + 5_000_000) / 10_000_000;
-        format!("{}{}{:02} s", parts / 100, point(), parts % 100)
+        let hundredths = (ns + 5_000_000) / 10_000_000;
+        format!("{}{}{:02} s", hundredths / 100, decimal_separator(), hundredths % 100)
     } else {
         let seconds = ns / 1_000_000_000;
         format!("{} min {} s", seconds / 60, seconds % 60)
     }
 }
 
-/// An instant to the millisecond: "12.480 s".
+/// Formats a time to the millisecond: "12.480 s".
 pub fn precise_time(ns: u64) -> String {
-    format!("{} s", decimal(ns as f64 / 1e9, 3))
+    format!("{} s", format_decimal(ns as f64 / 1e9, 3))
 }
 
-/// A length of time: "850 ns", "1.5 ms", "12.48 s".
+/// Formats a duration in a suitable unit: "850 ns", "1.5 ms", "12.5 s".
 pub fn duration(ns: u64) -> String {
     if ns == 0 {
         return "0 s".to_owned();
     }
-    let (size, unit) = match ns {
+    let (unit_ns, unit) = match ns {
         0..1_000 => (1.0, "ns"),
         1_000..1_000_000 => (1e3, "µs"),
         1_000_000..1_000_000_000 => (1e6, "ms"),
         1_000_000_000..120_000_000_000 => (1e9, "s"),
         _ => (60e9, "min"),
     };
-    format!("{} {unit}", number(ns as f64 / size))
+    format!("{} {unit}", number(ns as f64 / unit_ns))
 }
 
-/// Three significant digits without trailing zeros: "0.153", "12.5", "320", "1.2 k" is left to [`count`].
+/// Formats a number with about three significant digits and no trailing zeros: "0.153", "12.5", "1,234".
 pub fn number(value: f64) -> String {
     if !value.is_finite() {
         return "–".to_owned();
     }
-    let size = value.abs();
-    let places = match size {
-        s if s >= 100.0 => 0,
-        s if s >= 10.0 => 1,
-        s if s >= 1.0 => 2,
-        s if s > 0.0 => (2 - math::log10(s).floor() as i32).clamp(0, 9) as usize,
+    let places = match value.abs() {
+        100.0.. => 0,
+        10.0.. => 1,
+        1.0.. => 2,
+        magnitude if magnitude > 0.0 => (2 - math::log10(magnitude).floor() as i32).clamp(0, 9) as usize,
         _ => 0,
     };
     let text = format!("{value:.places$}");
@@ -66,51 +66,53 @@ pub fn number(value: f64) -> String {
         let text = text.trim_end_matches('0').trim_end_matches('.');
         if text == "-0" { "0".to_owned() } else { localize_decimal(text) }
     } else {
-        group(&text)
+        group_digits(&text)
     }
 }
 
-/// A number in English form without groups ("0.25") as the page writes it.
+/// Replaces the point in a number such as "0.25" with the current decimal separator.
 pub fn localize_decimal(number: &str) -> String {
-    number.replace('.', point().encode_utf8(&mut [0; 4]))
+    number.replace('.', decimal_separator().encode_utf8(&mut [0; 4]))
 }
 
-/// "0.1×".
+/// Formats a speed as a factor: "0.1×".
 pub fn speed(value: f64) -> String {
     format!("{}×", number(value))
 }
 
-/// "1/200 of real time", "real time", "10× real time".
+/// Describes a speed relative to real time: "1/200 of real time", "real time", "10× real time".
 pub fn relative_speed(value: f64) -> String {
-    let slower = (1.0 / value.max(1e-6)).round();
+    let divisor = (1.0 / value.max(1e-6)).round();
     if (value - 1.0).abs() < 1e-9 {
-        say("speed-real", &[])
-    } else if value < 1.0 && (slower * value - 1.0).abs() < 1e-6 {
-        counted("speed-slower", slower as u64)
+        translate("speed-real", &[])
+    } else if value < 1.0 && (divisor * value - 1.0).abs() < 1e-6 {
+        translate_count("speed-slower", divisor as u64)
     } else {
-        say("speed-times", &[("speed", speed(value))])
+        translate("speed-times", &[("speed", speed(value))])
     }
 }
 
-/// "62%".
-pub fn percent(share: f64) -> String {
-    say("share-in-percent", &[("percent", format!("{:.0}", (share * 100.0).clamp(0.0, 100.0)))])
+/// Formats a fraction from 0 to 1 as a percentage: "62%".
+pub fn percent(fraction: f64) -> String {
+    translate("share-in-percent", &[("percent", format!("{:.0}", (fraction * 100.0).clamp(0.0, 100.0)))])
 }
 
-/// An id as words: "leader_election" is "Leader election".
+/// Converts an id such as "leader_election" to "Leader election".
 pub fn sentence_case(id: &str) -> String {
     let words = id.replace('_', " ");
-    let mut letters = words.chars();
-    // The tables of all letters are 10 KB of the page; these are the ones of Western Europe.
-    let first = letters.next().map(|first| match u8::try_from(first) {
+    let mut chars = words.chars();
+    // Capitalize only Latin-1 letters, because the Unicode case tables would add 10 KB to the download.
+    let first = chars.next().map(|first| match u8::try_from(first) {
         Ok(letter @ (0xe0..=0xf6 | 0xf8..=0xfe)) => char::from(letter - 0x20),
         _ => first.to_ascii_uppercase(),
     });
-    first.into_iter().chain(letters).collect()
+    first.into_iter().chain(chars).collect()
 }
 
-/// Who an entry of the event log is about, and the rest of its sentence. A sentence about somebody else is
-/// told as what this node says.
+/// Splits a log entry into its node's name and the text that follows the name.
+///
+/// If the sentence starts with another node's name, a colon separates the two, as in "c2: n1 could not
+/// serve".
 pub fn split_subject<'a>(node: &'a str, sentence: &'a str) -> (&'a str, String) {
     if node.is_empty() {
         return ("", sentence.to_owned());
@@ -120,10 +122,10 @@ pub fn split_subject<'a>(node: &'a str, sentence: &'a str) -> (&'a str, String) 
     {
         return (node, rest.to_owned());
     }
-    let first = sentence.split([' ', ',', ':']).next().unwrap_or_default();
-    let name =
-        first.starts_with(|c: char| c.is_ascii_lowercase()) && first.ends_with(|c: char| c.is_ascii_digit());
-    (node, if name { format!(": {sentence}") } else { format!(" {sentence}") })
+    let first_word = sentence.split([' ', ',', ':']).next().unwrap_or_default();
+    let starts_with_node_name = first_word.starts_with(|c: char| c.is_ascii_lowercase())
+        && first_word.ends_with(|c: char| c.is_ascii_digit());
+    (node, if starts_with_node_name { format!(": {sentence}") } else { format!(" {sentence}") })
 }
 
 #[cfg(test)]
@@ -131,10 +133,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_speed_is_said_beside_real_time() {
-        let said = [0.001, 0.005, 0.03, 1.0, 10.0].map(relative_speed);
+    fn speeds_are_relative_to_real_time() {
+        let descriptions = [0.001, 0.005, 0.03, 1.0, 10.0].map(relative_speed);
         assert_eq!(
-            said,
+            descriptions,
             ["1/1,000 of real time", "1/200 of real time", "0.03× real time", "real time", "10× real time"]
         );
     }
@@ -173,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn sentences_have_a_subject() {
+    fn log_entries_are_split_after_the_node_name() {
         assert_eq!(split_subject("n1", "n1 votes for n2"), ("n1", " votes for n2".to_owned()));
         assert_eq!(split_subject("n1", "is leader of term 1"), ("n1", " is leader of term 1".to_owned()));
         assert_eq!(split_subject("c2", "n1 could not serve"), ("c2", ": n1 could not serve".to_owned()));

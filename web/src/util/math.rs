@@ -1,11 +1,13 @@
-//! Mathematics for pictures and sliders; no result of it enters a run. In the browser it is the browser's own, so
-//! that nothing of it has to be downloaded.
+//! Floating-point functions for drawing and sliders.
+//!
+//! In the browser, these call JavaScript's `Math`, which keeps their implementations out of the download.
+//! Results can differ between platforms, so they must never influence a simulation.
 
 #[cfg(target_arch = "wasm32")]
-use js_sys::Math as own;
+use js_sys::Math as platform;
 
 #[cfg(not(target_arch = "wasm32"))]
-mod own {
+mod platform {
     //! For native tests.
     pub fn sin(x: f64) -> f64 {
         x.sin()
@@ -24,27 +26,23 @@ mod own {
     }
 }
 
-/// Sine.
 pub fn sin(x: f64) -> f64 {
-    own::sin(x)
+    platform::sin(x)
 }
 
-/// Cosine.
 pub fn cos(x: f64) -> f64 {
-    own::cos(x)
+    platform::cos(x)
 }
 
-/// The angle of (x, y).
+/// Returns the angle of the vector `(x, y)` in radians.
 pub fn atan2(y: f64, x: f64) -> f64 {
-    own::atan2(y, x)
+    platform::atan2(y, x)
 }
 
-/// A power.
 pub fn pow(base: f64, exponent: f64) -> f64 {
-    own::pow(base, exponent)
+    platform::pow(base, exponent)
 }
 
-/// The decimal logarithm.
 pub fn log10(x: f64) -> f64 {
-    own::log10(x)
+    platform::log10(x)
 }

@@ -1,37 +1,42 @@
-//! Axes and ticks.
+//! Chooses round tick values and ranges for chart axes and the timeline.
 
 use super::math;
 
-/// Round steps so that at most `most` of them span `range`.
-pub fn round_step(range: f64, most: usize) -> f64 {
+/// Returns the smallest step of 1, 2 or 5 times a power of ten that covers `range` in at most `max_steps`
+/// steps.
+pub fn round_step(range: f64, max_steps: usize) -> f64 {
     if !(range.is_finite() && range > 0.0) {
         return 1.0;
     }
-    let raw = range / most.max(1) as f64;
-    let size = math::pow(10.0, math::log10(raw).floor());
-    let factor = [1.0, 2.0, 5.0, 10.0].into_iter().find(|f| f * size >= raw * 0.999_999).unwrap_or(10.0);
-    factor * size
+    let min_step = range / max_steps.max(1) as f64;
+    let magnitude = math::pow(10.0, math::log10(min_step).floor());
+    let factor = [1.0, 2.0, 5.0, 10.0]
+        .into_iter()
+        .find(|factor| factor * magnitude >= min_step * 0.999_999)
+        .unwrap_or(10.0);
+    factor * magnitude
 }
 
-/// Ticks of a linear axis from 0: the values, the last at or above `max`.
-pub fn linear_ticks(max: f64, most: usize) -> Vec<f64> {
-    let step = round_step(if max > 0.0 { max } else { 1.0 }, most);
+/// Returns evenly spaced ticks from 0 to the first one at or above `max`.
+pub fn linear_ticks(max: f64, max_steps: usize) -> Vec<f64> {
+    let step = round_step(if max > 0.0 { max } else { 1.0 }, max_steps);
     let count = ((max / step) - 1e-9).ceil().max(1.0) as usize;
-    (0..=count).map(|at| at as f64 * step).collect()
+    (0..=count).map(|index| index as f64 * step).collect()
 }
 
-/// Decades of a logarithmic axis that hold everything from `min` to `max`.
+/// Returns the powers of ten that enclose the range from `min` to `max`.
 pub fn log_ticks(min: f64, max: f64) -> Vec<f64> {
     let low = math::log10(min.max(1e-9)).floor() as i32;
     let high = (math::log10(max.max(min).max(1e-9)).ceil() as i32).max(low + 1);
     (low..=high).map(|decade| math::pow(10.0, f64::from(decade))).collect()
 }
 
-/// Ticks in time between two instants (ns): at most `most`, at round places.
-pub fn time_ticks(from: u64, to: u64, most: usize) -> Vec<u64> {
+/// Returns ticks at round times between `from` and `to` (ns), about `max_steps` of them at most.
+pub fn time_ticks(from: u64, to: u64, max_steps: usize) -> Vec<u64> {
     let range = to.saturating_sub(from) as f64;
     let minute = 60e9;
-    let step = if range / most.max(1) as f64 > 10e9 {
+    // Steps above 10 s follow the clock (15 s, 30 s, 1 min) instead of powers of ten.
+    let step = if range / max_steps.max(1) as f64 > 10e9 {
         [
             15e9,
             30e9,
@@ -44,25 +49,30 @@ pub fn time_ticks(from: u64, to: u64, most: usize) -> Vec<u64> {
             240.0 * minute,
         ]
         .into_iter()
-        .find(|s| range / s <= most as f64)
+        .find(|step| range / step <= max_steps as f64)
         .unwrap_or(480.0 * minute)
     } else {
-        round_step(range, most)
+        round_step(range, max_steps)
     }
     .max(1.0) as u64;
     let first = from.div_ceil(step) * step;
-    (0..).map(|at| first + at * step).take_while(|at| *at <= to).take(64).collect()
+    (0..).map(|index| first + index * step).take_while(|time| *time <= to).take(64).collect()
 }
 
-/// Where the time line ends: a run is far longer than what has been simulated of it at first, so it shows a
-/// round span around that, and whatever is scheduled.
+/// Returns the time at which the timeline's axis ends.
+///
+/// At first, only a small part of the run has been simulated. The axis therefore grows in round steps that
+/// cover the frontier, a margin, and every scheduled fault.
 pub fn timeline_end(frontier: u64, duration: u64, faults: &[netsplit_lab::FaultBlock]) -> u64 {
     let second = 1_000_000_000;
-    let scheduled =
-        faults.iter().map(|f| if f.to < duration { f.to } else { f.from + second }).max().unwrap_or(0);
+    let scheduled = faults
+        .iter()
+        .map(|fault| if fault.to < duration { fault.to } else { fault.from + second })
+        .max()
+        .unwrap_or(0);
     let needed = (frontier + frontier / 8).max(scheduled);
-    let round = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600].map(|s| s * second);
-    round.into_iter().find(|end| *end >= needed).unwrap_or(duration).min(duration)
+    let round_ends = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600].map(|seconds| seconds * second);
+    round_ends.into_iter().find(|end| *end >= needed).unwrap_or(duration).min(duration)
 }
 
 #[cfg(test)]
@@ -77,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn the_time_line_grows_with_the_run() {
+    fn timeline_grows_with_the_frontier() {
         let minute = 60_000_000_000;
         assert_eq!(timeline_end(0, minute, &[]), 2_000_000_000);
         assert_eq!(timeline_end(4_000_000_000, minute, &[]), 5_000_000_000);
@@ -88,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn time_has_seconds_and_minutes() {
+    fn time_ticks_use_round_seconds_and_minutes() {
         assert_eq!(time_ticks(0, 18_000_000_000, 9).len(), 10);
         assert_eq!(time_ticks(0, 60_000_000_000, 12)[1], 5_000_000_000);
         assert_eq!(time_ticks(0, 600_000_000_000, 10)[1], 60_000_000_000);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-/// Something that is shared and compared by identity.
+/// An `Rc` whose equality is pointer equality, so that Yew can compare large properties cheaply.
 #[derive(Debug)]
 pub struct Shared<T>(pub Rc<T>);
 

@@ -1,6 +1,6 @@
 //! Generic form controls: switches, dropdowns and text fields with validation.
 
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use super::dom::{El, el};
 use super::icons::icon;
 use crate::browser;
 
-/// A switch.
+/// Builds an on/off switch.
 pub fn switch(label: &String, checked: bool) -> El {
     el("button")
         .class("switch")
@@ -18,17 +18,17 @@ pub fn switch(label: &String, checked: bool) -> El {
         .attr("aria-checked", checked)
 }
 
-/// A list with its arrow.
+/// Wraps a `select` element and adds the arrow icon.
 pub fn dropdown(class: &'static str, select: El) -> El {
     el("span").class(class).child(select).child(icon("i-down", "i16"))
 }
 
-/// An entry of a list.
+/// Builds an `option` element.
 pub fn option(value: String, name: String, selected: bool) -> El {
     el("option").attr("value", value).selected(selected).child(name)
 }
 
-/// What a field or a list was set to.
+/// Returns the value of the `input` or `select` element that fired `event`.
 pub fn input_value(event: &Event) -> String {
     if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
         return input.value();
@@ -36,53 +36,56 @@ pub fn input_value(event: &Event) -> String {
     event.target_dyn_into::<HtmlSelectElement>().map(|select| select.value()).unwrap_or_default()
 }
 
-/// A field whose text `on` hears once it is typed. What is being typed stays while the page is made anew around it, as it is
-/// some times a second while the run plays; `id` tells the field from others.
+/// Builds a text field that calls `on_change` when the user commits a value.
+///
+/// The page renders several times per second during playback. To survive that, uncommitted text is read back
+/// from the DOM, where the unique `id` identifies the field.
 pub fn text_field(id: &str, value: String, on_change: Callback<Event>) -> El {
     let draft = browser::draft_text(id);
-    let begins = Callback::from(|event: InputEvent| mark(event.target_dyn_into(), true));
-    let ends = Callback::from(move |event: Event| {
-        mark(event.target_dyn_into(), false);
+    let on_input = Callback::from(|event: InputEvent| {
+        if let Some(field) = event.target_dyn_into::<Element>() {
+            let _ = field.set_attribute(browser::TYPING_ATTRIBUTE, "");
+        }
+    });
+    let on_commit = Callback::from(move |event: Event| {
+        if let Some(field) = event.target_dyn_into::<Element>() {
+            let _ = field.remove_attribute(browser::TYPING_ATTRIBUTE);
+        }
         on_change.emit(event);
     });
     el("input")
         .attr("type", "text")
         .attr("data-field", id.to_owned())
         .value(draft.unwrap_or(value))
-        .on_input(begins)
-        .on_change(ends)
+        .on_input(on_input)
+        .on_change(on_commit)
 }
 
-fn mark(field: Option<Element>, typing: bool) {
-    let _ = field.map(|field| match typing {
-        true => field.set_attribute(browser::TYPING_ATTRIBUTE, ""),
-        false => field.remove_attribute(browser::TYPING_ATTRIBUTE),
-    });
-}
-
-/// What a length of time looks like.
+/// Returns a description of valid durations, for [`set_validation_error`].
 pub fn duration_hint() -> &'static str {
-    plain("control-a-span")
+    raw_message("control-a-span")
 }
 
-/// Says under a field's row, and once aloud, what would be `possible` where what was typed is not; takes that away where
-/// it is. The focus stays where it is.
-pub fn set_validation_error(event: &Event, possible: Option<&str>) {
+/// Shows and announces an error under the field that fired `event`, without moving the focus. `expected`
+/// describes the valid values, and `None` clears the error.
+pub fn set_validation_error(event: &Event, expected: Option<&str>) {
     let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
     let row = input.closest(".prow,.law,.kv,.aimbar,.sh").ok().flatten();
-    let words = possible
-        .map(|possible| say("control-wrong", &[("value", input.value()), ("possible", possible.to_owned())]));
-    for (of, name) in [(Some(input.unchecked_into()), "aria-description"), (row, "data-wrong")] {
-        let Some(of): Option<Element> = of else { continue };
-        let _ = match &words {
-            Some(words) => of.set_attribute(name, words),
-            None => of.remove_attribute(name),
+    let message = expected.map(|expected| {
+        translate("control-wrong", &[("value", input.value()), ("possible", expected.to_owned())])
+    });
+    for (element, attribute) in [(Some(input.unchecked_into()), "aria-description"), (row, "data-wrong")] {
+        let Some(element): Option<Element> = element else { continue };
+        let _ = match &message {
+            Some(message) => element.set_attribute(attribute, message),
+            None => element.remove_attribute(attribute),
         };
     }
-    browser::announce(words.as_deref().unwrap_or_default());
+    browser::announce(message.as_deref().unwrap_or_default());
 }
 
-/// Tab stops at one of many; the arrows reach the others.
-pub fn roving_tabindex(here: bool) -> &'static str {
-    if here { "0" } else { "-1" }
+/// Returns the `tabindex` for an item in a group where Tab reaches only the active item and the arrow keys
+/// reach the rest.
+pub fn roving_tabindex(is_active: bool) -> &'static str {
+    if is_active { "0" } else { "-1" }
 }

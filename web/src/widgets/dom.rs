@@ -1,8 +1,8 @@
-//! Elements, made by plain calls: `el("button").class("btn").with("Undo").sends(on, PageDeed::Undo)`.
+//! A builder for virtual DOM elements: `el("button").class("btn").emit_on_click(dispatch, ShellMsg::Undo)`.
 //!
-//! Yew's `html!` writes a page of code for each element at the place where it stands; the page is downloaded before
-//! it can be looked at, so elements are made here once and every place only calls. What comes out is the same: an
-//! alternative that is not taken leaves an empty list in its place, so that its neighbours stay who they are.
+//! Yew's `html!` macro expands to a lot of code for every element, which adds to the download. This builder
+//! produces the same nodes with one call per attribute or child. As with `html!`, an absent child becomes an
+//! empty list, so its siblings keep their positions and their DOM nodes.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,7 +17,7 @@ use yew::virtual_dom::{AttributeOrProperty, Attributes, Key, Listener, VList, VT
 
 use super::controls;
 
-/// An element, or a fragment where its tag is empty.
+/// An element under construction, or a fragment if its tag is empty.
 #[must_use]
 pub struct El(Box<Parts>);
 
@@ -32,7 +32,7 @@ struct Parts {
     node: NodeRef,
 }
 
-/// An element.
+/// Starts an element with this tag.
 pub fn el(tag: &'static str) -> El {
     El(Box::new(Parts {
         tag,
@@ -46,36 +46,35 @@ pub fn el(tag: &'static str) -> El {
     }))
 }
 
-/// Several things in a row, or nothing.
+/// Starts a list of siblings with no wrapper element. An empty fragment renders nothing.
 pub fn fragment() -> El {
     el("")
 }
 
 impl El {
-    /// An attribute.
+    /// Sets an attribute.
     pub fn attr(self, name: &'static str, value: impl IntoAttr) -> Self {
         self.attribute(name, Some(value.into_attr()))
     }
 
-    /// An attribute that may be missing.
+    /// Sets an attribute if `value` is `Some`.
     pub fn optional_attr(self, name: &'static str, value: Option<impl IntoAttr>) -> Self {
         self.attribute(name, value.map(IntoAttr::into_attr))
     }
 
-    /// An attribute that is there or not.
+    /// Sets a boolean attribute such as `disabled`, which is either present or absent.
     pub fn bool_attr(self, name: &'static str, enabled: bool) -> Self {
         self.attribute(name, enabled.then_some(AttrValue::Static(name)))
     }
 
-    /// Whether an entry of a list is the chosen one. As a property: what the attribute says no longer counts once a
-    /// person has chosen.
+    /// Sets the `selected` property. The attribute would have no effect after the user has made a choice.
     pub fn selected(mut self, enabled: bool) -> Self {
         self.0.names.push("selected");
         self.0.values.push(Some(AttributeOrProperty::Property(JsValue::from_bool(enabled))));
         self
     }
 
-    /// Whether a choice is the one that is made; as a property, as [`El::selected`].
+    /// Sets the `checked` property, for the same reason as [`El::selected`].
     pub fn checked(mut self, enabled: bool) -> Self {
         self.0.names.push("checked");
         self.0.values.push(Some(AttributeOrProperty::Property(JsValue::from_bool(enabled))));
@@ -88,36 +87,36 @@ impl El {
         self
     }
 
-    /// Its classes.
+    /// Sets the `class` attribute.
     pub fn class(self, class: impl IntoAttr) -> Self {
         self.attr("class", class)
     }
 
-    /// What a field holds.
+    /// Sets a form field's value.
     pub fn value(mut self, value: impl IntoAttr) -> Self {
         self.0.value = Some(value.into_attr());
         self
     }
 
-    /// Tells it from its neighbours.
+    /// Sets the key that identifies this element among its siblings.
     pub fn key(mut self, key: String) -> Self {
         self.0.key = Some(key.into());
         self
     }
 
-    /// Where it can be found later.
+    /// Binds `node` to the rendered DOM element.
     pub fn node_ref(mut self, node: &NodeRef) -> Self {
         self.0.node = node.clone();
         self
     }
 
-    /// Something inside.
+    /// Appends a child.
     pub fn child(mut self, content: impl Content) -> Self {
         self.0.children.push(content.into_html());
         self
     }
 
-    /// A list of things inside.
+    /// Appends a list of children as one fragment.
     pub fn children(self, items: impl IntoIterator<Item = Self>) -> Self {
         let mut list = fragment();
         for item in items {
@@ -126,54 +125,50 @@ impl El {
         self.child(list)
     }
 
-    /// What a click says: a room's deed becomes the page's message.
-    pub fn emit_on_click<T: Clone + 'static>(self, dispatch: &Callback<T>, what: impl Into<T>) -> Self {
-        self.emit_clone_on_click(dispatch, what.into())
+    /// Dispatches `msg` on a click. A feature's message is converted to the callback's message type.
+    pub fn emit_on_click<T: Clone + 'static>(self, dispatch: &Callback<T>, msg: impl Into<T>) -> Self {
+        self.emit_clone_on_click(dispatch, msg.into())
     }
 
-    fn emit_clone_on_click<T: Clone + 'static>(self, dispatch: &Callback<T>, what: T) -> Self {
+    // Separate from `emit_on_click`, so that it is compiled once instead of once per feature's message type.
+    fn emit_clone_on_click<T: Clone + 'static>(self, dispatch: &Callback<T>, msg: T) -> Self {
         let dispatch = dispatch.clone();
-        self.on_click(Callback::from(move |_| dispatch.emit(what.clone())))
+        self.on_click(Callback::from(move |_| dispatch.emit(msg.clone())))
     }
 
-    /// What a field or a list says when it was set.
-    pub fn emit_on_change<T: 'static, D: Into<T> + 'static>(
+    /// Dispatches the message that `to_msg` builds from the field's new value.
+    pub fn emit_on_change<T: 'static, M: Into<T> + 'static>(
         self,
         dispatch: &Callback<T>,
-        make: fn(String) -> D,
+        to_msg: fn(String) -> M,
     ) -> Self {
         let dispatch = dispatch.clone();
         self.on_change(Callback::from(move |event: Event| {
-            dispatch.emit(make(controls::input_value(&event)).into());
+            dispatch.emit(to_msg(controls::input_value(&event)).into());
         }))
     }
 
-    /// Hears a click.
     pub fn on_click(self, callback: Callback<MouseEvent>) -> Self {
         self.listener(Rc::new(onclick::Wrapper::new(callback)))
     }
 
-    /// Hears that it was set.
     pub fn on_change(self, callback: Callback<Event>) -> Self {
         self.listener(Rc::new(onchange::Wrapper::new(callback)))
     }
 
-    /// Hears that it is being set.
     pub fn on_input(self, callback: Callback<InputEvent>) -> Self {
         self.listener(Rc::new(oninput::Wrapper::new(callback)))
     }
 
-    /// Hears that it got the focus.
     pub fn on_focus(self, callback: Callback<FocusEvent>) -> Self {
         self.listener(Rc::new(onfocus::Wrapper::new(callback)))
     }
 
-    /// Hears a key.
     pub fn on_key_down(self, callback: Callback<KeyboardEvent>) -> Self {
         self.listener(Rc::new(onkeydown::Wrapper::new(callback)))
     }
 
-    /// Hears the pointer: down, moved, up.
+    /// Handles the three phases of a drag. `up` also receives `pointercancel`.
     pub fn on_pointer(
         self,
         down: Callback<PointerEvent>,
@@ -186,7 +181,7 @@ impl El {
             .listener(Rc::new(onpointercancel::Wrapper::new(up)))
     }
 
-    /// Hears the pointer over it, and that it left.
+    /// Handles the pointer moving over the element and leaving it.
     pub fn on_hover(self, moved: Callback<PointerEvent>, out: Callback<PointerEvent>) -> Self {
         self.listener(Rc::new(onpointermove::Wrapper::new(moved)))
             .listener(Rc::new(onpointerout::Wrapper::new(out)))
@@ -197,15 +192,15 @@ impl El {
         self
     }
 
-    /// What Yew shows.
+    /// Converts the element to a virtual DOM node.
     pub fn build(self) -> Html {
-        let Parts { tag: name, names, values, listeners, mut children, value, key, node } = *self.0;
-        if name.is_empty() {
+        let Parts { tag: tag_name, names, values, listeners, mut children, value, key, node } = *self.0;
+        if tag_name.is_empty() {
             return VList::with_children(children, key).into();
         }
-        let mut tag = VTag::new(name);
+        let mut tag = VTag::new(tag_name);
         if !names.is_empty() {
-            tag.attributes = Attributes::Dynamic { keys: kept(&names), values: values.into() };
+            tag.attributes = Attributes::Dynamic { keys: intern_names(&names), values: values.into() };
         }
         if !listeners.is_empty() {
             tag.set_listeners(listeners.into());
@@ -215,8 +210,8 @@ impl El {
         }
         tag.key = key;
         tag.node_ref = node;
-        if let Some(inside) = tag.children_mut() {
-            *inside = match children.len() {
+        if let Some(slot) = tag.children_mut() {
+            *slot = match children.len() {
                 1 => children.remove(0),
                 _ => VList::with_children(children, None).into(),
             };
@@ -225,34 +220,33 @@ impl El {
     }
 }
 
-/// The same names at the same address: Yew then compares value by value. There are as many as the views have kinds of
-/// element.
-fn kept(names: &[&'static str]) -> &'static [&'static str] {
+/// Returns the same slice for the same attribute names, which lets Yew diff only the values.
+///
+/// The slices are leaked, but their number is bounded by the distinct elements in the views' source code.
+fn intern_names(names: &[&'static str]) -> &'static [&'static str] {
     thread_local! {
-        static KEPT: RefCell<Vec<&'static [&'static str]>> = const { RefCell::new(Vec::new()) };
+        static INTERNED: RefCell<Vec<&'static [&'static str]>> = const { RefCell::new(Vec::new()) };
     }
-    let same = |known: &[&'static str]| {
-        known.len() == names.len() && known.iter().zip(names).all(|(a, b)| std::ptr::eq(*a, *b))
+    let matches_names = |candidate: &[&'static str]| {
+        candidate.len() == names.len() && candidate.iter().zip(names).all(|(a, b)| std::ptr::eq(*a, *b))
     };
-    KEPT.with_borrow_mut(|kept| match kept.iter().find(|known| same(known)) {
-        Some(known) => known,
+    INTERNED.with_borrow_mut(|interned| match interned.iter().find(|candidate| matches_names(candidate)) {
+        Some(candidate) => candidate,
         None => {
             let new: &'static [&'static str] = Vec::leak(names.to_vec());
-            kept.push(new);
+            interned.push(new);
             new
         }
     })
 }
 
-/// What can be an attribute's value or a text.
+/// A value that can be used as an attribute or as text.
 pub trait IntoAttr {
-    /// As Yew has it.
     fn into_attr(self) -> AttrValue;
 }
 
-/// What can be inside an element.
+/// A value that can be an element's child.
 pub trait Content {
-    /// As Yew has it.
     fn into_html(self) -> Html;
 }
 
@@ -286,7 +280,7 @@ impl IntoAttr for u64 {
     }
 }
 
-macro_rules! texts {
+macro_rules! impl_text_content {
     ($($kind:ty)*) => {$(
         impl Content for $kind {
             fn into_html(self) -> Html {
@@ -296,7 +290,7 @@ macro_rules! texts {
     )*};
 }
 
-texts!(&'static str String &String);
+impl_text_content!(&'static str String &String);
 
 impl Content for El {
     fn into_html(self) -> Html {
@@ -328,15 +322,15 @@ mod tests {
     }
 
     #[test]
-    fn an_element_is_what_html_would_make() {
-        let made = el("li")
+    fn builder_matches_the_html_macro() {
+        let element = el("li")
             .class("c")
             .bool_attr("hidden", false)
             .optional_attr("title", None::<String>)
             .child("a")
             .child(None);
-        let made = made.key("k".to_owned()).build();
-        let tag = tag(&made);
+        let element = element.key("k".to_owned()).build();
+        let tag = tag(&element);
         assert_eq!(tag.tag(), "li");
         assert_eq!(tag.attributes.iter().collect::<Vec<_>>(), [("class", "c")]);
         assert_eq!(tag.key, Some("k".into()));
@@ -344,17 +338,17 @@ mod tests {
     }
 
     #[test]
-    fn a_single_child_is_no_list_and_nothing_is_an_empty_one() {
-        let made = el("p").child("a").build();
-        assert!(matches!(tag(&made).children(), Some(Html::VText(_))));
+    fn single_child_is_unwrapped_and_empty_fragment_is_an_empty_list() {
+        let element = el("p").child("a").build();
+        assert!(matches!(tag(&element).children(), Some(Html::VText(_))));
         assert_eq!(fragment().build(), html! {});
         assert_eq!(fragment().children([]).build(), html! { <>{ html! {} }</> });
     }
 
     #[test]
-    fn names_of_attributes_are_kept_once() {
+    fn attribute_names_are_interned() {
         let names = ["class", "title"];
-        assert!(std::ptr::eq(kept(&names), kept(&names)));
-        assert_ne!(kept(&names), kept(&names[..1]));
+        assert!(std::ptr::eq(intern_names(&names), intern_names(&names)));
+        assert_ne!(intern_names(&names), intern_names(&names[..1]));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::dom::{El, el};
 
-/// A run's mark: each has a shape of its own.
+/// Builds the marker for the run with this index, centered on `(x, y)`: a diamond, a square or a triangle.
 pub fn run_marker(run: usize, x: f64, y: f64) -> El {
     let d = match run {
         0 => format!("M{x} {}l6.500 6.500-6.500 6.500-6.500-6.500z", y - 6.5),
@@ -12,7 +12,7 @@ pub fn run_marker(run: usize, x: f64, y: f64) -> El {
     path(["rm ra", "rm rb", "rm rc"][run.min(2)], d)
 }
 
-/// A run's mark beside a word.
+/// Builds a run's marker as an inline icon.
 pub fn run_marker_icon(run: usize) -> El {
     el("svg")
         .class("rk")
@@ -21,38 +21,39 @@ pub fn run_marker_icon(run: usize) -> El {
         .child(run_marker(run, 0.0, 0.0))
 }
 
-/// About how wide the words beside a lane's marks are.
-pub fn estimate_text_width(words: &str) -> f64 {
-    6.0 * words.chars().count() as f64
+/// Estimates the width (px) of a label in a timeline lane.
+pub fn estimate_text_width(text: &str) -> f64 {
+    6.0 * text.chars().count() as f64
 }
 
-/// Pixels.
+/// Formats a coordinate with one decimal.
 pub fn px(value: f64) -> String {
     format!("{value:.1}")
 }
 
-/// A rectangle.
+/// Builds a `rect` element.
 pub fn rect(class: &'static str, x: f64, y: f64, width: f64, height: String) -> El {
     el("rect").class(class).attr("x", px(x)).attr("y", px(y)).attr("width", px(width)).attr("height", height)
 }
 
-/// A text.
+/// Starts a `text` element.
 pub fn svg_text(class: &'static str, x: String, y: String) -> El {
     el("text").class(class).attr("x", x).attr("y", y)
 }
 
-/// A line.
+/// Builds a `path` element from its path data.
 pub fn path(class: &'static str, d: String) -> El {
     el("path").class(class).attr("d", d)
 }
 
-/// Slanted lines across a block.
+/// Fills a rectangle with up to 400 diagonal lines, 6 px apart.
 pub fn hatch(x: f64, y: f64, width: f64, height: f64) -> El {
     let lines = (width / 6.0) as usize;
-    let slant = |at: usize| {
-        let at = x + at as f64 * 6.0;
-        let foot = (at - height * 0.6).max(x);
-        format!("M{at:.1} {y}L{foot:.1} {:.1}", y + (at - foot) / 0.6)
+    let slant = |index: usize| {
+        let top_x = x + index as f64 * 6.0;
+        // Lines near the left edge end there, above the bottom.
+        let bottom_x = (top_x - height * 0.6).max(x);
+        format!("M{top_x:.1} {y}L{bottom_x:.1} {:.1}", y + (top_x - bottom_x) / 0.6)
     };
     path("fhatch", (1..lines.min(400)).map(slant).collect())
 }

@@ -1,12 +1,12 @@
-//! Words that explain themselves. Each is a link into the glossary; what it means is said where it stands: under a pointer, with
-//! the focus, and at the first touch.
+//! Links from technical terms to the glossary, and the tooltip that defines a term on hover, focus or first
+//! tap.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
 use gloo_timers::callback::Timeout;
-use netsplit_lab::text::plain;
+use netsplit_lab::i18n::text::raw_message;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 use yew::prelude::*;
@@ -15,13 +15,13 @@ use super::dom::{Content, El, el, fragment};
 use crate::browser::Listener;
 use crate::{browser, pages};
 
-/// A word with its entry in the glossary (`static/glossary.json`), by its id.
-pub fn term_link(id: &'static str, words: impl Content) -> El {
-    el("a").class("term").attr("href", format!("#glossary/{id}")).attr("data-term", id).child(words)
+/// Builds a link to the entry with this id in `static/glossary.json`.
+pub fn term_link(id: &'static str, label: impl Content) -> El {
+    el("a").class("term").attr("href", format!("#glossary/{id}")).attr("data-term", id).child(label)
 }
 
-/// Terms that are explained wherever they stand in a label or a sentence: the messages that say how they are written, each
-/// named after its term.
+/// The terms that are linked automatically in labels and sentences. Each message id is `explained-` plus the
+/// glossary id, and the message lists the term's spellings, separated by commas.
 const TERMS: [&str; 52] = [
     "explained-acknowledged",
     "explained-anti-entropy",
@@ -77,148 +77,167 @@ const TERMS: [&str; 52] = [
     "explained-zxid",
 ];
 
-/// Every form of every term as it is written, in small letters, with the term's id.
-fn forms() -> &'static [(&'static str, &'static str)] {
-    static FORMS: OnceLock<Vec<(&str, &str)>> = OnceLock::new();
-    FORMS.get_or_init(|| {
-        let of = |message: &&'static str| {
+/// Returns every lowercase spelling of every term, paired with the term's glossary id.
+fn spellings() -> &'static [(&'static str, &'static str)] {
+    static SPELLINGS: OnceLock<Vec<(&str, &str)>> = OnceLock::new();
+    SPELLINGS.get_or_init(|| {
+        let spellings_of = |message: &&'static str| {
             let id = message.trim_start_matches("explained-");
-            plain(message).split(", ").map(move |form| (form, id))
+            raw_message(message).split(", ").map(move |spelling| (spelling, id))
         };
-        TERMS.iter().flat_map(of).collect()
+        TERMS.iter().flat_map(spellings_of).collect()
     })
 }
 
-/// A text whose first word of the glossary explains itself.
+/// Renders `text` with its first glossary term as a link.
 pub fn link_first_term(text: &str) -> El {
-    let Some((at, end, id)) = known(text) else { return fragment().child(text.to_owned()) };
-    let part = |from: usize, to: usize| text[from..to].to_owned();
-    fragment().child(part(0, at)).child(term_link(id, part(at, end))).child(part(end, text.len()))
+    let Some(TermMatch { start, end, id }) = find_first_term(text) else {
+        return fragment().child(text.to_owned());
+    };
+    let slice = |from: usize, to: usize| text[from..to].to_owned();
+    fragment().child(slice(0, start)).child(term_link(id, slice(start, end))).child(slice(end, text.len()))
 }
 
-/// What explains a heading that is part of a picture: a link that lies over it, as wide as its letters are.
+/// Builds a transparent link to lay over a heading that is part of a drawing, if the heading contains a term.
 pub fn heading_overlay(heading: &str) -> Option<El> {
-    let (.., id) = known(heading)?;
-    let wide = format!("width:{}px", heading.chars().count() * 61 / 10);
+    let id = find_first_term(heading)?.id;
+    // Assume 6.1 px per character.
+    let width_css = format!("width:{}px", heading.chars().count() * 61 / 10);
     let link = el("a").class("term over").attr("href", format!("#glossary/{id}")).attr("data-term", id);
-    Some(link.attr("aria-label", heading.to_owned()).attr("data-css", wide))
+    Some(link.attr("aria-label", heading.to_owned()).attr("data-css", width_css))
 }
 
-/// The first word of a text that is explained, and the longest there: from where to where, and the term's id.
-fn known(text: &str) -> Option<(usize, usize, &'static str)> {
-    let low = text.to_ascii_lowercase();
-    let whole = |at: usize, end: usize| {
-        let letter = |c: Option<char>| c.is_some_and(|c| c.is_alphanumeric() || c == '-');
-        !letter(low[..at].chars().next_back()) && !letter(low[end..].chars().next())
-    };
-    let place = |(word, id): &(&'static str, &'static str)| {
-        let places = low.match_indices(word).map(|(at, _)| (at, at + word.len()));
-        places.into_iter().find(|(at, end)| whole(*at, *end)).map(|(at, end)| (at, end, *id))
-    };
-    forms().iter().filter_map(place).min_by_key(|(at, end, _)| (*at, std::cmp::Reverse(*end)))
+/// The byte range of a term in a text, and the term's glossary id.
+struct TermMatch {
+    start: usize,
+    end: usize,
+    id: &'static str,
 }
 
-/// What explains the words of the page.
+/// Finds the first term that appears as whole words in `text`. If several start at the same position, the
+/// longest wins.
+fn find_first_term(text: &str) -> Option<TermMatch> {
+    let lowercase = text.to_ascii_lowercase();
+    let is_word_char = |c: Option<char>| c.is_some_and(|c| c.is_alphanumeric() || c == '-');
+    let is_whole_word = |term: &TermMatch| {
+        !is_word_char(lowercase[..term.start].chars().next_back())
+            && !is_word_char(lowercase[term.end..].chars().next())
+    };
+    let first_match = |&(spelling, id): &(&'static str, &'static str)| {
+        lowercase
+            .match_indices(spelling)
+            .map(|(start, _)| TermMatch { start, end: start + spelling.len(), id })
+            .find(is_whole_word)
+    };
+    spellings().iter().filter_map(first_match).min_by_key(|term| (term.start, std::cmp::Reverse(term.end)))
+}
+
+/// Returns the component that shows the tooltip for every term link on the page.
 pub fn tooltip_host() -> Html {
-    html! { <Explainer /> }
+    html! { <TermTooltip /> }
 }
 
-/// A pointer that only passes over a word does not ask for it (ms).
-const SOON: u32 = 180;
-/// So long it may take from the word to what is said of it (ms).
-const LATE: u32 = 300;
+/// The hover time before the tooltip opens, so that a passing pointer does not trigger it.
+const SHOW_DELAY_MS: u32 = 180;
+/// The time that the pointer has to move from a term to its tooltip.
+const HIDE_DELAY_MS: u32 = 300;
 
-/// Which word is being explained, and which will be soon.
+/// The term link whose tooltip is open, and the timer that will change it.
 struct TooltipState {
-    shown: UseStateSetter<Option<Element>>,
-    word: RefCell<Option<Element>>,
-    soon: RefCell<Option<Timeout>>,
+    set_visible_link: UseStateSetter<Option<Element>>,
+    link: RefCell<Option<Element>>,
+    pending_change: RefCell<Option<Timeout>>,
 }
 
 impl TooltipState {
-    /// Explains a word, or none any more, after so long (ms).
-    fn show_after(self: &Rc<Self>, word: Option<Element>, after: u32) {
-        if *self.word.borrow() == word {
-            return self.stay();
+    /// Opens the tooltip for `link` after a delay, or closes it if `link` is `None`.
+    fn show_after(self: &Rc<Self>, link: Option<Element>, delay_ms: u32) {
+        if *self.link.borrow() == link {
+            return self.cancel_pending_change();
         }
-        let own = self.clone();
+        let state = self.clone();
         let apply = move || {
-            if let Some(before) = own.word.replace(word.clone()) {
-                let _ = before.remove_attribute("aria-describedby");
+            if let Some(previous) = state.link.replace(link.clone()) {
+                let _ = previous.remove_attribute("aria-describedby");
             }
-            if let Some(word) = &word {
-                let _ = word.set_attribute("aria-describedby", "explained");
-                point(word);
+            if let Some(link) = &link {
+                let _ = link.set_attribute("aria-describedby", "explained");
+                position_tooltip(link);
             }
-            own.shown.set(word.clone());
+            state.set_visible_link.set(link.clone());
         };
-        self.soon.replace(Some(Timeout::new(after, apply)));
+        self.pending_change.replace(Some(Timeout::new(delay_ms, apply)));
     }
 
-    /// What is shown stays.
-    fn stay(&self) {
-        self.soon.take();
+    fn cancel_pending_change(&self) {
+        self.pending_change.take();
     }
 
     fn on_event(self: &Rc<Self>, event: &Event) {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let within =
+        let closest =
             |selector: &str| target.as_ref().and_then(|target| target.closest(selector).ok().flatten());
-        let word = within("[data-term]");
-        let finger = event.dyn_ref::<PointerEvent>().is_some_and(|pointer| pointer.pointer_type() == "touch");
-        let open = self.word.borrow().is_some();
+        let link = closest("[data-term]");
+        let is_touch =
+            event.dyn_ref::<PointerEvent>().is_some_and(|pointer| pointer.pointer_type() == "touch");
+        let is_open = self.link.borrow().is_some();
         match event.type_().as_str() {
             "keydown" => {
                 let escape = event.dyn_ref::<KeyboardEvent>().is_some_and(|key| key.key() == "Escape");
-                if open && escape {
-                    // It takes nothing else with it.
+                if is_open && escape {
+                    // Keep Escape from also closing a dialog or clearing the selection.
                     event.prevent_default();
                     self.show_after(None, 0);
                 }
             }
-            // The first touch explains, the second one leads on.
-            "click" if finger && word.is_some() && *self.word.borrow() != word => {
+            // The first tap opens the tooltip, and the second follows the link.
+            "click" if is_touch && link.is_some() && *self.link.borrow() != link => {
                 event.prevent_default();
-                self.show_after(word, 0);
+                self.show_after(link, 0);
             }
-            "click" if word.is_some() => self.show_after(None, 0),
-            "pointerover" if finger => {}
-            _ if within(".explained").is_some() => self.stay(),
-            "pointerover" if word.is_some() => self.show_after(word, if open { 0 } else { SOON }),
-            "pointerover" if browser::focused_element().is_some_and(|has| has.has_attribute("data-term")) => {
-            }
-            "pointerover" => self.show_after(None, LATE),
-            "focusin" => self.show_after(word, 0),
-            "pointerdown" if word.is_none() => self.show_after(None, 0),
+            "click" if link.is_some() => self.show_after(None, 0),
+            "pointerover" if is_touch => {}
+            _ if closest(".explained").is_some() => self.cancel_pending_change(),
+            "pointerover" if link.is_some() => self.show_after(link, if is_open { 0 } else { SHOW_DELAY_MS }),
+            // A tooltip that the keyboard opened stays open when the pointer moves.
+            "pointerover"
+                if browser::focused_element().is_some_and(|focused| focused.has_attribute("data-term")) => {}
+            "pointerover" => self.show_after(None, HIDE_DELAY_MS),
+            "focusin" => self.show_after(link, 0),
+            "pointerdown" if link.is_none() => self.show_after(None, 0),
             _ => {}
         }
     }
 }
 
-/// Tells the style sheet where a word is: what is said of it stands below, or above where the page ends soon.
-fn point(word: &Element) {
+/// Sets the CSS variables that place the tooltip below `link`, or above it near the bottom of the viewport.
+fn position_tooltip(link: &Element) {
     let Some(root) = browser::document().document_element() else { return };
-    let (area, (_, height)) = (word.get_bounding_client_rect(), browser::viewport_size());
-    let below = area.bottom() < height * 0.6;
+    let rect = link.get_bounding_client_rect();
+    let (_, height) = browser::viewport_size();
+    let below = rect.bottom() < height * 0.6;
     let (top, bottom) =
-        (format!("{:.0}px", area.bottom() + 6.0), format!("{:.0}px", height - area.top() + 6.0));
-    let free = || "auto".to_owned();
-    let (top, bottom) = if below { (top, free()) } else { (free(), bottom) };
+        (format!("{:.0}px", rect.bottom() + 6.0), format!("{:.0}px", height - rect.top() + 6.0));
+    let auto = || "auto".to_owned();
+    let (top, bottom) = if below { (top, auto()) } else { (auto(), bottom) };
     for (name, value) in
-        [("--word-x", format!("{:.0}px", area.left())), ("--word-top", top), ("--word-low", bottom)]
+        [("--word-x", format!("{:.0}px", rect.left())), ("--word-top", top), ("--word-low", bottom)]
     {
         browser::set_style(&root, name, &value);
     }
 }
 
-/// Explains the words of the page.
+/// Listens for events on term links anywhere in the document, and renders the open tooltip.
 #[component]
-fn Explainer() -> Html {
-    let shown = use_state_eq(|| None::<Element>);
-    let setter = shown.setter();
+fn TermTooltip() -> Html {
+    let visible_link = use_state_eq(|| None::<Element>);
+    let setter = visible_link.setter();
     use_effect_with((), move |()| {
-        let tooltip =
-            Rc::new(TooltipState { shown: setter, word: RefCell::default(), soon: RefCell::default() });
+        let tooltip = Rc::new(TooltipState {
+            set_visible_link: setter,
+            link: RefCell::default(),
+            pending_change: RefCell::default(),
+        });
         let events = ["pointerover", "pointerdown", "focusin", "click", "keydown"];
         let listeners = events.map(|name| {
             let tooltip = tooltip.clone();
@@ -226,8 +245,8 @@ fn Explainer() -> Html {
         });
         move || drop(listeners)
     });
-    match &*shown {
-        Some(word) => pages::term_tooltip(word),
+    match &*visible_link {
+        Some(link) => pages::term_tooltip(link),
         None => html! {},
     }
 }
@@ -238,17 +257,18 @@ mod tests {
     use crate::pages::terms;
 
     #[test]
-    fn the_first_word_is_explained_and_the_longest_there() {
-        let word = |text: &'static str| known(text).map(|(at, end, id)| (&text[at..end], id));
-        assert_eq!(word("Election timeout, least"), Some(("Election timeout", "election-timeout")));
-        assert_eq!(word("Partitioned for 3.2 s"), Some(("Partitioned", "partition")));
-        assert_eq!(word("term 3, no majority"), Some(("term", "term")));
-        assert_eq!(word("Determined, and leased"), None);
+    fn finds_the_first_and_longest_term() {
+        let first_term =
+            |text: &'static str| find_first_term(text).map(|term| (&text[term.start..term.end], term.id));
+        assert_eq!(first_term("Election timeout, least"), Some(("Election timeout", "election-timeout")));
+        assert_eq!(first_term("Partitioned for 3.2 s"), Some(("Partitioned", "partition")));
+        assert_eq!(first_term("term 3, no majority"), Some(("term", "term")));
+        assert_eq!(first_term("Determined, and leased"), None);
     }
 
     #[test]
-    fn every_word_has_its_term() {
+    fn every_linked_term_is_in_the_glossary() {
         let terms = terms::parse(include_str!("../../../static/glossary.json"));
-        assert!(forms().iter().all(|(_, id)| terms.iter().any(|term| term.id == *id)));
+        assert!(spellings().iter().all(|(_, id)| terms.iter().any(|term| term.id == *id)));
     }
 }

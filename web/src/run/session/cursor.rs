@@ -4,46 +4,55 @@ use super::{EVENTS_PER_CHUNK, Session};
 use crate::story::lookahead::Lookahead;
 
 impl Session {
-    /// One picture's worth of work: `clock` gives wall milliseconds, `budget_ms` is how long it may take.
-    /// True where the cursor moved.
+    /// Advances playback or a pending seek by one animation frame, and returns whether the cursor moved.
+    ///
+    /// `wall_ms` is the time since the previous frame. The simulation may run for about `budget_ms`, or twice
+    /// that while seeking, as measured by `clock`.
     pub fn tick(&mut self, wall_ms: f64, budget_ms: f64, clock: impl Fn() -> f64) -> bool {
-        let before = (self.branches.current().now(), self.branches.current().events());
-        let played = self.playback.playing && self.seek_target.is_none();
-        self.sync_breakpoints(played);
+        let (start_time, start_events) = (self.now(), self.event_count());
+        let is_playing = self.playback.playing && self.seek_target.is_none();
+        self.sync_breakpoints(is_playing);
         if self.catch_up_second_run(budget_ms * 2.0, &clock) {
-            // The run beside is being brought up to this one, which waits.
-        } else if let Some(goal) = self.seek_target {
-            self.continue_seek(goal, budget_ms * 2.0, &clock);
+            // The main run waits until the second run has caught up.
+        } else if let Some(target) = self.seek_target {
+            self.continue_seek(target, budget_ms * 2.0, &clock);
         } else if self.playback.playing {
-            let lookahead = self.lookahead.as_ref().filter(|_| self.playback.auto_speed);
-            if self.playback.reduced_motion {
-                let still = lookahead.map(|lookahead| lookahead.next_still_frame(before.0));
-                if self.playback.step_due(wall_ms, still.is_some()) {
-                    match still {
-                        Some(to) => self.advance_to(to, f64::MAX, &clock),
-                        None => self.step_with_breakpoints(),
-                    }
-                }
-            } else {
-                let paced = lookahead.and_then(|lookahead| lookahead.next_cursor(before.0, wall_ms));
-                let end = self.branches.current().duration();
-                let target = paced.unwrap_or_else(|| self.playback.next_cursor(before.0, wall_ms, end));
-                self.advance_to(target, budget_ms, &clock);
-                let got = self.branches.current().now().saturating_sub(before.0);
-                self.playback.record_frame(target.saturating_sub(before.0), got, wall_ms);
-            }
-            self.hit_breakpoint = self.branches.current_mut().take_stop();
-            if self.branches.current().finished() || self.hit_breakpoint.is_some() {
-                self.playback.set_playing(false);
-            }
+            self.play_frame(wall_ms, budget_ms, &clock);
         }
         self.pause_when_condition_met();
         self.sync_second_run();
-        self.run_checker(before.0, played);
+        self.run_checker(start_time, is_playing);
         self.viewed_until = self.viewed_until.max(self.now());
-        before != (self.branches.current().now(), self.branches.current().events())
+        (start_time, start_events) != (self.now(), self.event_count())
     }
 
+    /// Plays for one frame, and pauses at a breakpoint or at the end of the run.
+    fn play_frame(&mut self, wall_ms: f64, budget_ms: f64, clock: &impl Fn() -> f64) {
+        let start = self.now();
+        let lookahead = self.lookahead.as_ref().filter(|_| self.playback.auto_speed);
+        if self.playback.reduced_motion {
+            let next_still = lookahead.map(|lookahead| lookahead.next_still_frame(start));
+            if self.playback.step_due(wall_ms, next_still.is_some()) {
+                match next_still {
+                    Some(time) => self.advance_to(time, f64::MAX, clock),
+                    None => self.step_with_breakpoints(),
+                }
+            }
+        } else {
+            let auto_target = lookahead.and_then(|lookahead| lookahead.next_cursor(start, wall_ms));
+            let end = self.duration();
+            let target = auto_target.unwrap_or_else(|| self.playback.next_cursor(start, wall_ms, end));
+            self.advance_to(target, budget_ms, clock);
+            let achieved = self.now().saturating_sub(start);
+            self.playback.record_frame(target.saturating_sub(start), achieved, wall_ms);
+        }
+        self.hit_breakpoint = self.branches.current_mut().stop_conditions_mut().take_hit();
+        if self.finished() || self.hit_breakpoint.is_some() {
+            self.playback.set_playing(false);
+        }
+    }
+
+    /// Simulates toward `target` until it is reached or the budget is spent.
     fn advance_to(&mut self, target: u64, budget_ms: f64, clock: &impl Fn() -> f64) {
         let start = clock();
         loop {
@@ -55,43 +64,52 @@ impl Session {
         }
     }
 
-    /// So much of the way to where the cursor is to be.
-    fn continue_seek(&mut self, goal: u64, budget_ms: f64, clock: &impl Fn() -> f64) {
-        self.advance_to(goal, budget_ms, clock);
+    /// Continues a pending seek. A landmark search ends early, at the first landmark that it finds.
+    fn continue_seek(&mut self, target: u64, budget_ms: f64, clock: &impl Fn() -> f64) {
+        self.advance_to(target, budget_ms, clock);
         if let Some(from) = self.landmark_search_from
             && let Some(found) = self.landmarks().into_iter().find(|mark| *mark > from)
         {
             self.seek(found);
-        } else if self.branches.current().now() >= goal || self.branches.current().finished() {
-            (self.seek_target, self.landmark_search_from) = (None, None);
+        } else if self.branches.current().now() >= target || self.branches.current().finished() {
+            self.cancel_seek();
         }
     }
 
-    /// To an instant, and so much of the way at once: a run of usual size is never seen at its start.
-    pub fn seek_eagerly(&mut self, to: u64, budget_ms: f64, clock: impl Fn() -> f64) {
-        self.seek(to);
-        if let Some(goal) = self.seek_target {
-            self.continue_seek(goal, budget_ms, &clock);
+    /// Abandons any pending seek or landmark search.
+    pub(super) fn cancel_seek(&mut self) {
+        self.seek_target = None;
+        self.landmark_search_from = None;
+    }
+
+    /// Seeks, and spends up to `budget_ms` on it right away. A typical run arrives before the next frame, so
+    /// its start never flashes on screen.
+    pub fn seek_eagerly(&mut self, time: u64, budget_ms: f64, clock: impl Fn() -> f64) {
+        self.seek(time);
+        if let Some(target) = self.seek_target {
+            self.continue_seek(target, budget_ms, &clock);
         }
     }
 
-    /// Plays or stops; at the end it starts anew.
+    /// Plays or pauses. At the end of the run, playback restarts from the beginning.
     pub fn toggle_play(&mut self) {
         if !self.playback.playing && self.branches.current().finished() {
             self.seek(self.lookahead.as_ref().map_or(0, Lookahead::start_time));
         }
-        (self.seek_target, self.landmark_search_from) = (None, None);
+        self.cancel_seek();
         self.playback.set_playing(!self.playback.playing);
     }
 
-    /// To the previous or the next thing worth seeing: a violation, a fault, a point of the story; beyond what is simulated
-    /// it is looked for.
+    /// Pauses and jumps to the next or previous landmark. If no later landmark is known yet, this simulates
+    /// ahead to find one.
     pub fn jump_to_landmark(&mut self, forward: bool) {
         self.playback.set_playing(false);
-        let (now, marks) = (self.now(), self.landmarks());
-        let at = marks.partition_point(|mark| if forward { *mark <= now } else { *mark < now });
-        match if forward { marks.get(at) } else { marks[..at].last() } {
-            Some(mark) => self.seek(*mark),
+        let now = self.now();
+        let landmarks = self.landmarks();
+        let split = landmarks.partition_point(|time| if forward { *time <= now } else { *time < now });
+        let nearest = if forward { landmarks.get(split) } else { landmarks[..split].last() };
+        match nearest {
+            Some(time) => self.seek(*time),
             None if forward => {
                 self.seek(self.duration());
                 self.landmark_search_from = self.seek_target.map(|_| now);
@@ -100,35 +118,43 @@ impl Session {
         }
     }
 
+    /// Returns the sorted times of the faults, violations and story moments simulated so far, including the
+    /// second run's violations.
     pub(super) fn landmarks(&self) -> Vec<u64> {
-        let mut marks = self.branches.current().landmarks();
-        if let Some(beside) = &self.second_run {
-            let x = beside.experiment();
-            marks.extend([x.violations(), x.breach_marks()].iter().flatten().map(|(_, time)| *time));
-            netsplit_lab::small::sort_by_key(&mut marks, |mark| *mark);
-            marks.dedup();
+        let mut times = self.branches.current().event_log().landmarks();
+        if let Some(second_run) = &self.second_run {
+            let checks = second_run.experiment().checks();
+            times.extend(
+                [checks.violations(), checks.invariant_violation_marks()]
+                    .iter()
+                    .flatten()
+                    .map(|(_, time)| *time),
+            );
+            netsplit_lab::small::sort_by_key(&mut times, |time| *time);
+            times.dedup();
         }
-        marks
+        times
     }
 
-    /// To an instant; far ahead it takes several pictures.
-    pub fn seek(&mut self, to: u64) {
+    /// Moves the cursor to `time`. Beyond the simulated part of the run, [`Self::tick`] completes the seek
+    /// over several frames.
+    pub fn seek(&mut self, time: u64) {
         self.landmark_search_from = None;
-        let to = to.min(self.branches.current().duration());
-        if to > self.branches.current().frontier() {
-            self.seek_target = Some(to);
+        let time = time.min(self.branches.current().duration());
+        if time > self.branches.current().frontier() {
+            self.seek_target = Some(time);
         } else {
             self.seek_target = None;
-            self.branches.current_mut().seek(to);
+            self.branches.current_mut().seek(time);
             self.sync_second_run();
         }
     }
 
-    /// One event on or back.
+    /// Pauses and moves by one event.
     pub fn step(&mut self, forward: bool) {
         self.playback.set_playing(false);
         self.seek_target = None;
-        if forward && !self.branches.current().waits().is_empty() {
+        if forward && !self.branches.current().stop_conditions().goal_progress().is_empty() {
             self.step_with_breakpoints();
         } else if forward {
             self.branches.current_mut().step();
@@ -138,10 +164,10 @@ impl Session {
         self.sync_second_run();
     }
 
-    /// To an event, by its number and instant.
+    /// Pauses and moves the cursor to the event with this number, which happens at `time`.
     pub fn go_to_event(&mut self, event: u64, time: u64) {
         self.playback.set_playing(false);
-        (self.seek_target, self.landmark_search_from) = (None, None);
+        self.cancel_seek();
         self.branches.current_mut().seek(time.saturating_sub(1));
         self.branches.current_mut().run_to_event(event);
         self.sync_second_run();

@@ -1,6 +1,6 @@
 //! Exports the session as a scenario or a link, and reopens it with another setup.
 
-use netsplit_lab::breakpoints;
+use netsplit_lab::run::breakpoints;
 use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
 
 use super::Session;
@@ -14,13 +14,13 @@ pub enum LinkTarget {
 }
 
 impl Session {
-    /// The same run from its start with another set-up: what was injected by hand stays.
+    /// Opens a new session at time zero, with the setup changed by `change`. Injected faults are kept.
     ///
     /// # Errors
-    /// Every problem of the changed scenario.
+    /// Returns the validation problems of the changed scenario.
     pub fn reopen_with(&self, change: &mut dyn FnMut(&mut Scenario)) -> Result<Self, Problems> {
         let mut scenario = self.document();
-        scenario.view.leave_moment();
+        scenario.view.clear_cursor();
         scenario.semantics = None;
         let before = scenario.clone();
         change(&mut scenario);
@@ -31,21 +31,21 @@ impl Session {
         Ok(next)
     }
 
-    /// The scenario with everything done by hand, all branches, the cursor and the hash.
+    /// Returns the scenario with the user's edits, all branches, the cursor and the trace hash.
     pub fn document(&self) -> Scenario {
         let mut scenario = self.branches.scenario();
         scenario.view.compare = self.comparing;
         scenario
     }
 
-    /// The same without the cursor. To find the cursor, a part of the run would be made again.
+    /// Like [`Self::document`], but without the cursor, which would take a partial replay to compute.
     pub fn document_without_cursor(&self) -> Scenario {
-        let mut scenario = self.branches.timeless();
+        let mut scenario = self.branches.document();
         scenario.view.compare = self.comparing;
         scenario
     }
 
-    /// The course of events that is shown, as a document of its own.
+    /// Returns the current branch as a standalone scenario.
     pub fn current_branch_document(&self) -> Scenario {
         let mut scenario = self.branches.current().scenario();
         scenario.compare = self.branches.compare().cloned();
@@ -53,18 +53,21 @@ impl Session {
         scenario
     }
 
-    /// The link's fragment, `#s=…`, to this moment or to the start of the run, with what is selected, by its name, and the
-    /// time that charts show (s).
-    pub fn link(&self, target: LinkTarget, selected: Option<String>, window: u64) -> String {
+    /// Returns the URL fragment (`#s=…`) that reopens this run, with the named selection and the charts' time
+    /// window.
+    pub fn link(&self, target: LinkTarget, selection: Option<String>, chart_window_secs: u64) -> String {
         let mut scenario = self.document();
         if target == LinkTarget::Start {
             (scenario.view.cursor, scenario.view.trace_hash) = (None, None);
         }
-        (scenario.view.selection, scenario.view.window) = (selected, Some(Duration::from_secs(window)));
+        scenario.view.selection = selection;
+        scenario.view.window = Some(Duration::from_secs(chart_window_secs));
         scenario.view.speed = Some(self.playback.speed).filter(|_| !self.playback.auto_speed);
-        let said =
-            self.breakpoints.iter().filter_map(|point| breakpoints::spec(self.branches.current(), point));
-        scenario.view.breakpoints = said.take(limits::BREAKPOINTS).collect();
+        let specs = self
+            .breakpoints
+            .iter()
+            .filter_map(|breakpoint| breakpoints::to_spec(self.branches.current(), breakpoint));
+        scenario.view.breakpoints = specs.take(limits::BREAKPOINTS).collect();
         netsplit_lab::link(scenario)
     }
 }

@@ -1,120 +1,134 @@
-//! What a hand does to the run. Where it alters what somebody has seen, that course of events stays as a branch.
+//! Edits to the run and its branches.
+//!
+//! An edit that changes events the user has already seen creates a new branch, and the old events stay on the
+//! previous one. Such an edit fails if the branch limit has been reached.
 
+use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Action, Fault, Problems};
-use netsplit_lab::text::say;
 use netsplit_lab::{BranchFrame, Experiment};
 
 use super::{EVENTS_PER_CHUNK, Session};
 use crate::inspector::command;
 
 impl Session {
-    /// Breaks something now. Gives the fault's index.
+    /// Injects a fault at the cursor and returns its index.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Fails if the fault is invalid.
     pub fn inject(&mut self, fault: Fault) -> Result<usize, Problems> {
-        let index = self.apply_edit(|x| x.inject(fault))?;
+        let index = self.apply_edit(|experiment| experiment.inject(fault))?;
         self.reveal_edit();
         Ok(index)
     }
 
-    /// Lets the operator do something now.
+    /// Performs an operator action at the cursor and returns its index.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Fails if the action is invalid.
     pub fn perform_action(&mut self, action: Action) -> Result<usize, Problems> {
-        let index = self.apply_edit(|x| x.act(action))?;
+        let index = self.apply_edit(|experiment| experiment.inject_action(action))?;
         self.reveal_edit();
         Ok(index)
     }
 
-    /// Has a client ask what a person typed, at a node: one that the node can be reached from, if there is any.
+    /// Parses a console command and has a client send it to `node`. Prefers a client that no partition
+    /// separates from that node.
     ///
     /// # Errors
-    /// What is wrong with it, for people.
+    /// Returns a translated message if the node, a client or a valid command is missing.
     pub fn send_command(&mut self, line: &str, node: &str) -> Result<usize, String> {
         let frame = self.frame();
-        let id = |name: &str| frame.nodes.iter().find(|known| known.name == name).map(|known| known.id);
-        let Some(asked) = id(node) else { return Err(say("console-no-node", &[("node", node.to_owned())])) };
-        let clients = || frame.nodes.iter().filter(|known| known.client);
-        let apart = |client: u32| {
-            let side = |sides: &Vec<Vec<u32>>, id: u32| sides.iter().position(|side| side.contains(&id));
-            frame.partitions.iter().any(|cut| side(&cut.sides, client) != side(&cut.sides, asked))
+        let node_id = |name: &str| {
+            frame.nodes.iter().find(|candidate| candidate.name == name).map(|candidate| candidate.id)
         };
-        let client = clients().find(|client| !apart(client.id)).or_else(|| clients().next());
-        let Some(client) = client else { return Err(say("console-no-client", &[])) };
-        let offered = command::supported_operations(self.branches.current().document());
-        let operation = command::parse(line, node, &client.name, offered)?;
-        let index = self.apply_edit(|x| x.operate(operation)).map_err(|problems| problems.to_string())?;
+        let Some(target) = node_id(node) else {
+            return Err(translate("console-no-node", &[("node", node.to_owned())]));
+        };
+        let clients = || frame.nodes.iter().filter(|candidate| candidate.client);
+        let is_partitioned = |client: u32| {
+            let side_of = |sides: &Vec<Vec<u32>>, id: u32| sides.iter().position(|side| side.contains(&id));
+            frame
+                .partitions
+                .iter()
+                .any(|partition| side_of(&partition.sides, client) != side_of(&partition.sides, target))
+        };
+        let client = clients().find(|client| !is_partitioned(client.id)).or_else(|| clients().next());
+        let Some(client) = client else { return Err(translate("console-no-client", &[])) };
+        let supported = command::supported_operations(self.branches.current().document());
+        let operation = command::parse(line, node, &client.name, supported)?;
+        let index = self
+            .apply_edit(|experiment| experiment.inject_operation(operation))
+            .map_err(|problems| problems.to_string())?;
         self.reveal_edit();
         Ok(index)
     }
 
-    /// Ends a fault now.
+    /// Ends a fault at the cursor.
     ///
     /// # Errors
-    /// Where there are as many branches as there may be.
+    /// Fails at the branch limit.
     pub fn heal(&mut self, index: usize) -> Result<(), Problems> {
-        self.apply_edit(|x| {
-            x.end_fault(index);
+        self.apply_edit(|experiment| {
+            experiment.end_fault(index);
             Ok(())
         })?;
         self.reveal_edit();
         Ok(())
     }
 
-    /// Ends every fault that is in force. Gives how many there were.
+    /// Ends every active fault and returns how many there were.
     ///
     /// # Errors
-    /// Where there are as many branches as there may be.
+    /// Fails at the branch limit.
     pub fn heal_all(&mut self) -> Result<usize, Problems> {
         let active = self.active_faults();
-        self.apply_edit(|x| {
-            active.iter().for_each(|index| x.end_fault(*index));
+        self.apply_edit(|experiment| {
+            active.iter().for_each(|index| experiment.end_fault(*index));
             Ok(())
         })?;
         self.reveal_edit();
         Ok(active.len())
     }
 
-    /// Puts another fault in a fault's place. While a hand shapes one fault, all its steps make one branch.
+    /// Replaces a fault.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Fails if the new fault is invalid.
     pub fn edit_fault(&mut self, index: usize, fault: Fault) -> Result<(), Problems> {
-        self.amend_fault(index, |x| x.edit_fault(index, fault))
+        self.amend_fault(index, |experiment| experiment.edit_fault(index, fault))
     }
 
-    /// Takes a fault out of the run.
+    /// Deletes a fault.
     ///
     /// # Errors
-    /// Where there are as many branches as there may be.
+    /// Fails at the branch limit.
     pub fn remove_fault(&mut self, index: usize) -> Result<(), Problems> {
-        self.amend_fault(index, |x| {
-            x.remove_fault(index);
+        self.amend_fault(index, |experiment| {
+            experiment.remove_fault(index);
             Ok(())
         })
     }
 
+    /// Edits a fault. Consecutive edits to the same fault share one branch.
     fn amend_fault(
         &mut self,
         index: usize,
         change: impl FnOnce(&mut Experiment) -> Result<(), Problems>,
     ) -> Result<(), Problems> {
-        if self.fault_being_edited == Some((self.branches.shown(), index)) {
+        if self.fault_being_edited == Some((self.branches.current_id(), index)) {
             self.cancel_seek();
             self.branches.amend(change)?;
             return self.rebuild_second_run();
         }
         self.apply_edit(change)?;
-        self.fault_being_edited = self.new_branch_name.is_some().then(|| (self.branches.shown(), index));
+        self.fault_being_edited = self.new_branch_name.is_some().then(|| (self.branches.current_id(), index));
         Ok(())
     }
 
-    /// Another course of events that does not differ yet.
+    /// Creates a branch that is identical to the current one, and returns its id.
     ///
     /// # Errors
-    /// Where there are as many as there may be.
+    /// Fails at the branch limit.
     pub fn fork(&mut self) -> Result<u32, Problems> {
         self.cancel_seek();
         self.fault_being_edited = None;
@@ -124,10 +138,10 @@ impl Session {
         Ok(id)
     }
 
-    /// Shows another course of events, at the same moment.
+    /// Switches to another branch, keeping the cursor's time.
     ///
     /// # Errors
-    /// What is wrong with a branch that a link brought along.
+    /// Fails if the branch came from a link and is invalid.
     pub fn switch_branch(&mut self, id: u32) -> Result<(), Problems> {
         self.cancel_seek();
         self.fault_being_edited = None;
@@ -139,36 +153,38 @@ impl Session {
         Ok(())
     }
 
-    /// Gives a branch another name; false where that is taken or none.
+    /// Renames a branch. Returns `false` if the name is empty or taken.
     pub fn rename_branch(&mut self, id: u32, name: &str) -> bool {
         self.branches.rename(id, name)
     }
 
-    /// Takes a branch out.
+    /// Deletes a branch.
     ///
     /// # Errors
-    /// What is wrong with its parent, if a link brought that along.
+    /// Fails if the branch's parent came from a link and is invalid.
     pub fn delete_branch(&mut self, id: u32) -> Result<(), Problems> {
         self.cancel_seek();
-        let (now, shown) = (self.now(), self.branches.shown());
+        let now = self.now();
+        let previous_id = self.branches.current_id();
         self.branches.delete(id)?;
-        if self.branches.shown() != shown {
+        if self.branches.current_id() != previous_id {
             self.viewed_until = self.branches.current().frontier();
             self.seek(now);
         }
         self.rebuild_second_run()
     }
 
-    /// A course of events.
+    /// Returns the name, parent and other details of a branch.
     pub fn branch_info(&self, id: u32) -> Option<BranchFrame> {
         self.branches.list().into_iter().find(|branch| branch.id == id)
     }
 
-    /// The name of the branch that the latest change has made, once.
+    /// Takes the name of the branch that the latest edit created, if it created one.
     pub fn take_new_branch_name(&mut self) -> Option<String> {
         self.new_branch_name.take()
     }
 
+    /// Applies `change` to the current branch, or to a new one if the user has seen events beyond the cursor.
     fn apply_edit<R>(
         &mut self,
         change: impl FnOnce(&mut Experiment) -> Result<R, Problems>,
@@ -176,21 +192,17 @@ impl Session {
         self.cancel_seek();
         self.fault_being_edited = None;
         if self.viewed_until <= self.now() {
-            self.branches.forget_the_future();
+            self.branches.discard_future();
         }
-        let (answer, left) = self.branches.act(change)?;
-        self.new_branch_name = left.and_then(|id| self.branch_info(id)).map(|branch| branch.name);
+        let (value, new_branch) = self.branches.edit(change)?;
+        self.new_branch_name = new_branch.and_then(|id| self.branch_info(id)).map(|branch| branch.name);
         self.viewed_until = self.now();
         self.rebuild_second_run()?;
-        Ok(answer)
+        Ok(value)
     }
 
-    /// The run is about to become another one from here on.
-    fn cancel_seek(&mut self) {
-        (self.seek_target, self.landmark_search_from) = (None, None);
-    }
-
-    /// What a hand did takes effect a nanosecond after the cursor: while the run stands still, it is shown at once.
+    /// Makes an edit visible while paused. Edits take effect 1 ns after the cursor, so this advances that
+    /// far.
     fn reveal_edit(&mut self) {
         if !self.playback.playing {
             let next = self.branches.current().now() + 1;

@@ -1,7 +1,8 @@
-//! A link shows its reader what its maker saw.
+//! Tests that a shared link shows the recipient exactly what the sender saw.
 
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
-use netsplit_lab::{Frame, declared, default_scenario};
+use netsplit_lab::{Frame, default_scenario};
 
 use super::Session;
 use super::document::LinkTarget;
@@ -11,7 +12,7 @@ use crate::verdict::model::{Tone, verdict_cells};
 
 const SECOND: u64 = 1_000_000_000;
 
-/// Lets it work until it stands still.
+/// Ticks until seeking has finished and the second run has caught up.
 fn settle(session: &mut Session) {
     while session.seek_target.is_some() || session.is_catching_up() {
         session.tick(16.0, f64::INFINITY, || 0.0);
@@ -25,13 +26,14 @@ fn open(scenario: Scenario) -> Session {
     session
 }
 
-fn follow(link: &str) -> Session {
-    let Decoded::Scenario(scenario) = decode(link, declared::shared()) else { panic!("a link") };
+fn open_link(link: &str) -> Session {
+    let Decoded::Scenario(scenario) = decode(link, catalog()) else { panic!("the link should decode") };
     open(*scenario)
 }
 
-/// Balancers, one of whose backends falls silent; the other run is better at first only.
-fn scenario() -> Scenario {
+/// Returns a load balancing scenario in which one backend pauses. Two choices beats round robin only at
+/// first.
+fn paused_backend_scenario() -> Scenario {
     let mut scenario = default_scenario("load_balancing", "round_robin");
     (scenario.workload.mode, scenario.workload.rate) = (Mode::Open, 60.0);
     let mut pause = Fault::new(Duration::from_secs(6), "pause");
@@ -40,8 +42,8 @@ fn scenario() -> Scenario {
     scenario
 }
 
-/// Everything that the page makes sentences and numbers of.
-fn seen(session: &mut Session) -> Vec<String> {
+/// Returns all the data that the page turns into text and numbers.
+fn visible_state(session: &mut Session) -> Vec<String> {
     let panels = session.panels(PanelOptions { log_entries: 24, charts: true });
     let frame = session.frame();
     let cells = verdict_cells(
@@ -51,52 +53,52 @@ fn seen(session: &mut Session) -> Vec<String> {
         &frame,
         &panels.faults,
     );
-    let mut seen = vec![format!("{panels:?}"), format!("{cells:?}"), format!("{frame:?}")];
+    let mut state = vec![format!("{panels:?}"), format!("{cells:?}"), format!("{frame:?}")];
     if let Some(results) = session.comparison_results() {
-        seen.push(format!("{:?} {:?}", results.titles, results.compared_until));
-        seen.push(format!("{:?} {:?} {:?}", results.charts, results.bands, results.amounts));
-        seen.push(format!("{:?} {:?} {:?}", results.latency_curves, results.rows, results.verdicts));
-        seen.push(format!("{:?} {:?}", results.consistency, results.breaches));
+        state.push(format!("{:?} {:?}", results.titles, results.compared_until));
+        state.push(format!("{:?} {:?} {:?}", results.charts, results.bands, results.amounts));
+        state.push(format!("{:?} {:?} {:?}", results.latency_curves, results.rows, results.verdicts));
+        state.push(format!("{:?} {:?}", results.consistency, results.breaches));
     }
-    seen
+    state
 }
 
 #[test]
-fn a_shared_comparison_says_the_same() {
-    let mut maker = open(scenario());
-    maker
+fn link_reproduces_a_comparison() {
+    let mut sender = open(paused_backend_scenario());
+    sender
         .start_comparison(Compare { algorithm: Some("two_choices".to_owned()), ..Compare::default() })
         .expect("valid");
-    for (seen_up_to, moment) in [(20, 5), (20, 12), (9, 9)] {
-        maker.seek(seen_up_to * SECOND);
-        settle(&mut maker);
-        maker.seek(moment * SECOND);
-        settle(&mut maker);
-        let mut reader = follow(&maker.link(LinkTarget::Cursor, None, 10));
-        assert_eq!(reader.now(), moment * SECOND);
-        for (mine, theirs) in seen(&mut maker).iter().zip(seen(&mut reader)) {
-            assert_eq!(*mine, theirs, "at {moment} s of {seen_up_to} s");
+    for (viewed_until, cursor) in [(20, 5), (20, 12), (9, 9)] {
+        sender.seek(viewed_until * SECOND);
+        settle(&mut sender);
+        sender.seek(cursor * SECOND);
+        settle(&mut sender);
+        let mut recipient = open_link(&sender.link(LinkTarget::Cursor, None, 10));
+        assert_eq!(recipient.now(), cursor * SECOND);
+        for (sent, received) in visible_state(&mut sender).iter().zip(visible_state(&mut recipient)) {
+            assert_eq!(*sent, received, "at {cursor} s of {viewed_until} s");
         }
     }
 }
 
 #[test]
-fn a_link_of_one_run_says_the_same() {
+fn link_reproduces_a_run_and_its_selection() {
     let mut scenario = default_scenario("leader_election", "raft");
     let mut crash = Fault::new(Duration::from_secs(8), "crash");
     crash.target = Target::Node("n1".to_owned());
     scenario.faults.push(crash);
-    let mut maker = open(scenario);
-    maker.seek(15 * SECOND);
-    settle(&mut maker);
-    maker.seek(7 * SECOND);
-    let frame = maker.frame();
+    let mut sender = open(scenario);
+    sender.seek(15 * SECOND);
+    settle(&mut sender);
+    sender.seek(7 * SECOND);
+    let frame = sender.frame();
     let node = Selection::Node(frame.nodes[2].id);
-    let mut reader = follow(&maker.link(LinkTarget::Cursor, node.to_link_name(&frame), 30));
-    assert_eq!(seen(&mut maker), seen(&mut reader));
-    let selected = reader.linked_selection.take().expect("it travels");
+    let mut recipient = open_link(&sender.link(LinkTarget::Cursor, node.to_link_name(&frame), 30));
+    assert_eq!(visible_state(&mut sender), visible_state(&mut recipient));
+    let selected = recipient.linked_selection.take().expect("the link includes the selection");
     assert_eq!(
-        (Selection::from_link_name(&selected, &reader.frame()), reader.linked_chart_window),
+        (Selection::from_link_name(&selected, &recipient.frame()), recipient.linked_chart_window),
         (node, Some(30))
     );
     let message = Selection::Message(Box::new(frame.messages[0].clone()));
@@ -107,30 +109,35 @@ fn a_link_of_one_run_says_the_same() {
     }
 }
 
-/// Nobody is answered, and nothing has failed yet.
+/// Requests that hang count as unanswered, even before they time out.
 #[test]
-fn clients_that_hang_are_not_answered() {
+fn hanging_requests_lower_availability() {
     for (pattern, algorithm) in [("leader_election", "raft"), ("load_balancing", "round_robin")] {
         let mut scenario = default_scenario(pattern, algorithm);
         scenario.workload.timeout = Duration::from_secs(30);
-        let mut all = Fault::new(Duration::from_secs(8), "pause");
-        all.target = Target::Role(if pattern == "leader_election" { "server" } else { "backend" }.to_owned());
-        scenario.faults.push(all);
+        let mut pause_all = Fault::new(Duration::from_secs(8), "pause");
+        pause_all.target =
+            Target::Role(if pattern == "leader_election" { "server" } else { "backend" }.to_owned());
+        scenario.faults.push(pause_all);
         let mut session = open(scenario);
-        let mut cell = |at: u64| {
-            session.seek(at * SECOND / 10);
+        let mut availability_at = |tenths: u64| {
+            session.seek(tenths * SECOND / 10);
             settle(&mut session);
             let panels = session.panels(PanelOptions::default());
             let cells =
                 verdict_cells(None, &panels.operations, panels.availability_grade, &Frame::default(), &[]);
             (cells[1].tone, cells[1].title.clone())
         };
-        assert_eq!(cell(79), (Tone::Ok, "100% answered in the last second".to_owned()), "{algorithm}");
-        // Less than a second later most of the last second is from before.
-        let (tone, title) = cell(89);
+        assert_eq!(
+            availability_at(79),
+            (Tone::Ok, "100% answered in the last second".to_owned()),
+            "{algorithm}"
+        );
+        // The one-second window still includes answers from before the pause.
+        let (tone, title) = availability_at(89);
         assert!(tone == Tone::Warn && !title.starts_with("100%"), "{algorithm}: {title}");
-        assert_eq!(cell(95), (Tone::Warn, "No answer in the last second".to_owned()));
-        let (tone, title) = cell(600);
+        assert_eq!(availability_at(95), (Tone::Warn, "No answer in the last second".to_owned()));
+        let (tone, title) = availability_at(600);
         assert!(tone != Tone::Ok && title.ends_with("in the whole run"), "{algorithm}: {title}");
     }
 }

@@ -10,6 +10,10 @@
 //!   other, and a violation in either pauses both.
 //! - `story` drives the lookahead, `panels` takes snapshots for the views, and `document` exports the run as
 //!   a scenario or a link.
+//!
+//! The *cursor* is the simulated time on display, and the *frontier* is the latest time simulated so far. A
+//! *breach* is a violation of a system's invariant, as opposed to a consistency violation that clients
+//! observe. Times are in nanoseconds.
 
 mod cursor;
 pub mod document;
@@ -23,11 +27,13 @@ mod story;
 #[cfg(test)]
 mod tests;
 
-use netsplit_lab::breakpoints::Breakpoint;
-use netsplit_lab::changes::Changed;
+use netsplit_lab::present::frame::FrameUpdate;
+use netsplit_lab::present::node_diff::{NodeDiff, last_node_diff};
+use netsplit_lab::run::breakpoints::{self, Breakpoint};
 use netsplit_lab::scenario::{Fault, Problems, Scenario, limits};
 use netsplit_lab::{
-    Around, Branches, Breach, Cap, Experiment, Finding, Frame, Legend, LogEntry, Row, breakpoints, changes,
+    Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, InvariantViolation, LegendEntry,
+    LogEntry, WitnessContext,
 };
 
 use self::second_run::SecondRun;
@@ -37,74 +43,77 @@ use crate::playback::speed::default_for_latency;
 use crate::setup::distributions;
 use crate::story::lookahead::{Lookahead, WaitCondition};
 
-/// Events that run between two looks at the clock.
+/// The number of events to simulate between checks of the time budget.
 const EVENTS_PER_CHUNK: u64 = 512;
 
-/// A scenario that is open.
+/// An open scenario and its simulation.
 pub struct Session {
-    /// The run with its branches.
     branches: Branches,
-    /// The run that it is compared with, where that is shown.
+    /// The run that is displayed beside this one in a comparison.
     second_run: Option<SecondRun>,
-    /// Both are to be shown.
+    /// Whether the comparison is turned on.
     comparing: bool,
-    /// What they are to differ in, as far as that was chosen.
+    /// The kind of difference that the user chose for the comparison.
     pub chosen_difference: Option<Difference>,
-    /// How far somebody has looked at the line that is shown (ns).
+    /// The latest time that the user has seen on the current branch.
     viewed_until: u64,
-    /// The line and the fault in it that a hand is shaping.
+    /// The branch id and the fault index of the edit in progress. Further edits to that fault amend the
+    /// branch.
     fault_being_edited: Option<(u32, usize)>,
-    /// The name of the branch that the latest change has made.
+    /// The name of the branch that the latest edit created.
     new_branch_name: Option<String>,
-    /// What was opened, with what was changed in the set-up since.
+    /// The scenario as it was opened, including changes to the setup.
     pub scenario: Scenario,
-    /// Playing and speed.
     pub playback: Playback,
-    /// What lies ahead, once somebody has asked for it.
+    /// A copy of the run that simulates ahead of the cursor, created on demand.
     pub lookahead: Option<Lookahead>,
-    /// Kinds of message.
-    pub legend: Vec<Legend>,
-    /// Lanes of the time line: (id, label).
+    /// The system's message types.
+    pub legend: Vec<LegendEntry>,
+    /// The id and label of each timeline lane.
     pub lanes: Vec<(String, String)>,
-    /// Kinds of violation that the playback has stopped at.
+    /// The kinds of violation that have already paused playback. Each kind pauses it only once.
     reported_kinds: Vec<&'static str>,
-    /// What is to be said about a stop.
+    /// The explanation for the latest pause at a violation.
     stop_message: Option<String>,
-    /// Where it stops by itself while it plays, and the one that it has just stopped at.
     pub breakpoints: Vec<Breakpoint>,
+    /// The index of the breakpoint that has just paused playback.
     hit_breakpoint: Option<usize>,
+    /// Whether the panels were last refreshed while the checker was behind the frontier.
     checker_behind: bool,
+    /// Whether the checker caught up during the latest tick.
     checker_caught_up: bool,
-    /// Where the cursor is to be, while the engine still works towards it.
+    /// The target of a seek that is still being simulated.
     pub seek_target: Option<u64>,
-    /// It works towards the next thing worth seeing after this instant.
+    /// If set, the pending seek ends at the first landmark after this time.
     landmark_search_from: Option<u64>,
-    /// What is waited for.
+    /// The lesson goal at which playback pauses.
     wait_condition: WaitCondition,
-    /// When all of it came true, as far as the playback has stopped for it (ns).
+    /// The time at which that goal was met, once playback has paused for it.
     condition_met_at: Option<u64>,
-    /// The link's own hash was not reached.
+    /// Whether the run's trace hash differs from the one stored in its link.
     pub hash_mismatch: bool,
-    /// What a link says is selected.
+    /// The name of the selection stored in the link.
     pub linked_selection: Option<String>,
-    /// How much time its charts show (s).
+    /// The charts' time window stored in the link, in seconds.
     pub linked_chart_window: Option<u64>,
 }
 
 impl Session {
-    /// Opens a scenario; its own cursor is worked towards.
+    /// Opens a scenario and moves to its saved cursor position.
     ///
     /// # Errors
-    /// Every problem of the scenario.
+    /// Returns the scenario's validation problems.
     pub fn open(mut scenario: Scenario) -> Result<Self, Problems> {
-        // From here on they are the page's: another set-up may do without the nodes that they name.
-        let said = std::mem::take(&mut scenario.view.breakpoints);
-        let (selected, window) = (scenario.view.selection.take(), scenario.view.window.take());
-        let mut lines = Branches::open(&scenario)?;
-        let experiment = lines.current_mut();
+        // Take these out of the scenario, because a later change to the setup may remove the nodes that they
+        // name.
+        let breakpoint_specs = std::mem::take(&mut scenario.view.breakpoints);
+        let linked_selection = scenario.view.selection.take();
+        let window = scenario.view.window.take();
+        let mut branches = Branches::open(&scenario)?;
+        let experiment = branches.current_mut();
         let latency = distributions::typical_value(&scenario.network.latency);
-        experiment.begin();
-        let differs = experiment.agrees() == Some(false);
+        experiment.seek_to_opening();
+        let hash_mismatch = experiment.matches_saved_hash() == Some(false);
         let mut session = Self {
             second_run: None,
             comparing: scenario.view.compare && scenario.compare.is_some(),
@@ -114,132 +123,141 @@ impl Session {
             new_branch_name: None,
             reported_kinds: Vec::new(),
             stop_message: None,
-            breakpoints: if said.is_empty() { Vec::new() } else { breakpoints::of_specs(experiment, &said) },
+            breakpoints: if breakpoint_specs.is_empty() {
+                Vec::new()
+            } else {
+                breakpoints::from_specs(experiment, &breakpoint_specs)
+            },
             hit_breakpoint: None,
             checker_behind: false,
             checker_caught_up: false,
-            legend: experiment.legend(),
-            lanes: experiment.lanes(),
+            legend: experiment.instance().legend(),
+            lanes: experiment.instance().lanes(),
             playback: Playback::from_document(scenario.view.speed, default_for_latency(latency)),
             lookahead: None,
             seek_target: None,
             landmark_search_from: None,
             wait_condition: WaitCondition::default(),
             condition_met_at: None,
-            hash_mismatch: differs,
-            linked_selection: selected,
+            hash_mismatch,
+            linked_selection,
             linked_chart_window: window.map(|window| window.nanos() / 1_000_000_000),
             scenario,
-            branches: lines,
+            branches,
         };
         session.rebuild_second_run()?;
         Ok(session)
     }
 
-    /// What the last event at a node changed in it.
-    pub fn last_change_at(&mut self, node: u32) -> Option<Changed> {
-        changes::changed(self.branches.current_mut(), node)
+    /// Returns the state changes that a node's most recent event caused.
+    pub fn last_change_at(&mut self, node: u32) -> Option<NodeDiff> {
+        last_node_diff(self.branches.current_mut(), node)
     }
 
-    /// What every model says up to the cursor.
-    pub fn check_all_models(&self, steps: u64) -> Vec<Row> {
-        self.branches.current().judged(steps)
+    /// Checks the history up to the cursor against every consistency model, within a budget of `steps`.
+    pub fn check_all_models(&self, steps: u64) -> Vec<CheckResult> {
+        self.branches.current().checks().results(steps)
     }
 
-    /// An invariant that was broken.
-    pub fn breach(&self, index: usize) -> Option<Breach> {
-        self.branches.current().breach(index)
+    /// Returns the invariant violation with this index.
+    pub fn breach(&self, index: usize) -> Option<InvariantViolation> {
+        self.branches.current().checks().invariant_violation(index)
     }
 
-    /// Runs that say what partitions cost.
-    pub fn cap_analysis(&self) -> Option<Cap> {
-        Cap::new(self.branches.current())
+    /// Starts an analysis of what the run's partitions cost in consistency and availability.
+    pub fn cap_analysis(&self) -> Option<CapAnalysis> {
+        CapAnalysis::new(self.branches.current())
     }
 
-    /// The scenarios of these runs.
+    /// Returns the scenarios that [`Self::cap_analysis`] runs.
     pub fn cap_scenarios(&self) -> Vec<Scenario> {
-        Cap::scenarios(self.branches.current())
+        CapAnalysis::scenarios(self.branches.current())
     }
 
-    /// A violation, explained.
+    /// Explains the consistency violation with this index.
     pub fn finding(&self, index: usize) -> Option<Finding> {
-        self.branches.current().finding(index)
+        self.branches.current().checks().finding(index)
     }
 
-    /// The operations around a violation.
-    pub fn witness_context(&self, index: usize) -> Option<Around> {
-        self.branches.current().around(index)
+    /// Returns the operations surrounding the consistency violation with this index.
+    pub fn witness_context(&self, index: usize) -> Option<WitnessContext> {
+        self.branches.current().checks().witness_context(index)
     }
 
-    /// The newest answers to what was asked by hand, oldest first.
+    /// Returns the latest replies to console commands, oldest first.
     pub fn console_replies(&self) -> Vec<LogEntry> {
-        self.branches.current().log_around(Some("answer"), 6, 0).rows
+        self.branches.current().event_log().page(Some("answer"), 6, 0).rows
     }
 
-    /// The document's faults that are in force now.
+    /// Returns the indices of the scenario's faults that are active at the cursor. Faults from chaos mode are
+    /// excluded.
     pub fn active_faults(&self) -> Vec<usize> {
         let now = self.branches.current().now();
-        let listed = self.branches.current().document().faults.len();
+        let scenario_fault_count = self.branches.current().document().faults.len();
         let faults = self.branches.current().faults();
-        faults.iter().filter(|f| f.index < listed && f.from <= now && now < f.to).map(|f| f.index).collect()
+        faults
+            .iter()
+            .filter(|fault| fault.index < scenario_fault_count && fault.from <= now && now < fault.to)
+            .map(|fault| fault.index)
+            .collect()
     }
 
-    /// A fault of the course of events that is shown.
+    /// Returns a fault of the current branch.
     pub fn fault(&self, index: usize) -> Option<Fault> {
         self.branches.current().document().faults.get(index).cloned()
     }
 
-    /// The run itself, to ask it what only few parts of the page show.
+    /// Returns the current branch's experiment, for queries that have no wrapper here.
     pub fn experiment(&self) -> &Experiment {
         self.branches.current()
     }
 
-    /// The picture now.
+    /// Builds the frame at the cursor.
     pub fn frame(&self) -> Frame {
         self.branches.current().frame()
     }
 
-    /// Brings a picture up to now: see [`Experiment::glance`].
-    pub fn update_frame(&self, frame: &mut Frame, all: bool, ids: bool) {
-        self.branches.current().glance(frame, all, ids);
+    /// Updates an earlier frame to the cursor, which is cheaper than building a new one.
+    pub fn update_frame(&self, frame: &mut Frame, update: FrameUpdate) {
+        self.branches.current().update_frame(frame, update);
     }
 
-    /// Everything about a node.
+    /// Returns a node's full state, for the inspector.
     pub fn inspect_node(&self, node: u32) -> netsplit_lab::NodeFrame {
         self.branches.current().inspect(node)
     }
 
-    /// Where the key of this name is, in a system that splits its keys.
+    /// Locates a key in a sharded system.
     pub fn find_key(&self, key: &str) -> Option<netsplit_lab::KeyFrame> {
-        self.branches.current().find(key)
+        self.branches.current().locate_key(key)
     }
 
-    /// The cursor (ns).
+    /// Returns the cursor's time.
     pub fn now(&self) -> u64 {
         self.branches.current().now()
     }
 
-    /// The run's length (ns).
+    /// Returns the length of the run.
     pub fn duration(&self) -> u64 {
         self.branches.current().duration()
     }
 
-    /// Events up to the cursor.
+    /// Returns the number of events up to the cursor.
     pub fn event_count(&self) -> u64 {
         self.branches.current().events()
     }
 
-    /// The trace hash at the cursor.
+    /// Returns the trace hash at the cursor.
     pub fn trace_hash(&self) -> String {
         self.branches.current().trace_hash()
     }
 
-    /// The end of the run is reached.
+    /// Returns whether the cursor is at the end of the run.
     pub fn finished(&self) -> bool {
         self.branches.current().finished()
     }
 
-    /// It is over because its time is, and there may be more of it.
+    /// Returns whether the run has reached its duration and that duration can be increased.
     pub fn can_extend(&self) -> bool {
         self.now() >= self.duration() && self.duration() < limits::DURATION.0
     }

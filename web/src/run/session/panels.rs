@@ -1,9 +1,9 @@
 //! The snapshot of the run that the panels display.
 
-use netsplit_lab::operator::Remedy;
+use netsplit_lab::check::remedy::Remedy;
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::{
-    Amounts, Band, BranchFrame, Chart, Consistency, Experiment, FaultBlock, Grade, LogPage, Plot,
+    AmountLane, Band, BranchFrame, Chart, Consistency, Experiment, FaultBlock, Grade, LogPage, Plot,
 };
 
 use super::Session;
@@ -34,7 +34,10 @@ pub struct Grades {
 
 impl Grades {
     pub fn of(experiment: &Experiment) -> Self {
-        Self { violations: experiment.violation_grades(), breaches: experiment.breach_grades() }
+        Self {
+            violations: experiment.checks().violation_grades(),
+            breaches: experiment.checks().invariant_violation_grades(),
+        }
     }
 }
 
@@ -47,48 +50,44 @@ pub struct PanelOptions {
     pub charts: bool,
 }
 
-/// What the panels show; made a few times a second.
+/// A snapshot of the run for the panels, taken a few times per second. Times are in nanoseconds.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Panels {
-    /// The cursor (ns).
+    /// The cursor's time.
     pub now: u64,
-    /// Simulated so far (ns).
+    /// The latest time simulated so far.
     pub frontier: u64,
-    /// The run's length (ns).
     pub duration: u64,
-    /// Clients' operations.
     pub operations: OperationCounts,
     /// The number of landmarks (faults, violations and story moments) up to the cursor.
     pub landmarks_passed: usize,
     /// The number of landmarks simulated so far.
     pub landmark_count: usize,
-    /// What clients saw, judged up to the cursor.
+    /// The checker's verdict on the client history up to the cursor.
     pub consistency: Option<Consistency>,
-    /// Operations that nothing explains: event and instant (ns).
+    /// The consistency violations found so far.
     pub violations: Vec<EventMark>,
-    /// Invariants that were broken: event and instant (ns).
+    /// The invariant violations found so far.
     pub breaches: Vec<EventMark>,
-    /// What each of the violations comes to, and each of the breaches.
     pub grades: Grades,
-    /// What it says about the promise to answer that some requests were not answered just now.
+    /// Whether the recently unanswered requests violate an availability guarantee.
     pub availability_grade: Option<Grade>,
-    /// The step that an operator has to take before the system serves again.
+    /// The operator action that the system needs before it can serve requests again.
     pub remedy: Option<Remedy>,
-    /// Settings that make no sense together.
+    /// Warnings about conflicting settings.
     pub warnings: Vec<String>,
-    /// Faults as blocks.
     pub faults: Vec<FaultBlock>,
-    /// Bands of the lanes.
+    /// The intervals drawn in the timeline's lanes.
     pub bands: Vec<Band>,
-    /// Amounts of the lanes under them.
-    pub amounts: Vec<Amounts>,
-    /// Charts.
+    /// The timeline lanes that plot a quantity.
+    pub amounts: Vec<AmountLane>,
+    /// Metrics over time.
     pub charts: Vec<Chart>,
-    /// Measures against each other.
+    /// Metrics plotted against each other.
     pub plots: Vec<Plot>,
-    /// The event log around the cursor.
+    /// The latest event log entries up to the cursor.
     pub log: LogPage,
-    /// Courses of events, the main one first.
+    /// All branches, starting with the main one.
     pub branches: Vec<BranchFrame>,
 }
 
@@ -96,49 +95,54 @@ impl Session {
     /// Takes a snapshot of the data that the panels display.
     pub fn panels(&mut self, options: PanelOptions) -> Panels {
         let PanelOptions { log_entries, charts } = options;
-        self.checker_behind = !self.branches.current_mut().judge(8 * CHECKER_STEPS_PER_FRAME);
-        let now = self.branches.current().now();
-        let marks = self.landmarks();
+        self.checker_behind = !self.branches.current_mut().run_checker(8 * CHECKER_STEPS_PER_FRAME);
+        let experiment = self.branches.current();
+        let now = experiment.now();
+        let landmarks = self.landmarks();
         Panels {
-            landmarks_passed: marks.partition_point(|mark| *mark <= now),
-            landmark_count: marks.len(),
+            landmarks_passed: landmarks.partition_point(|time| *time <= now),
+            landmark_count: landmarks.len(),
             now,
-            frontier: self.branches.current().frontier(),
-            duration: self.branches.current().duration(),
+            frontier: experiment.frontier(),
+            duration: experiment.duration(),
             operations: self.operation_counts(),
-            consistency: self.branches.current().consistency(),
-            violations: EventMark::from_pairs(self.branches.current().violations()),
-            breaches: EventMark::from_pairs(self.branches.current().breach_marks()),
-            grades: Grades::of(self.branches.current()),
-            availability_grade: self.branches.current().unanswered(),
-            remedy: self.branches.current().remedy(),
-            warnings: self.branches.current().setting_warnings(),
-            faults: self.branches.current().faults(),
-            bands: self.branches.current().bands(),
-            amounts: self.branches.current().amounts(),
-            charts: if charts { out_of_line(|| self.branches.current().charts()) } else { Vec::new() },
-            plots: if charts { out_of_line(|| self.branches.current().plots()) } else { Vec::new() },
-            log: self.branches.current().log_around(None, log_entries, 0),
+            consistency: experiment.checks().consistency(),
+            violations: EventMark::from_pairs(experiment.checks().violations()),
+            breaches: EventMark::from_pairs(experiment.checks().invariant_violation_marks()),
+            grades: Grades::of(experiment),
+            availability_grade: experiment.checks().unanswered_grade(),
+            remedy: experiment.remedy(),
+            warnings: experiment.diagnostics().setting_warnings(),
+            faults: experiment.faults(),
+            bands: experiment.time_series().bands(),
+            amounts: experiment.time_series().amounts(),
+            charts: if charts { out_of_line(|| experiment.time_series().charts()) } else { Vec::new() },
+            plots: if charts { out_of_line(|| experiment.time_series().plots()) } else { Vec::new() },
+            log: experiment.event_log().page(None, log_entries, 0),
             branches: self.branches.list(),
         }
     }
 
     fn operation_counts(&self) -> OperationCounts {
-        let x = self.branches.current();
-        let (tally, whole) = (x.tally(), x.finished());
-        let (mut ok, mut failed, mut waiting) = (tally.ok, tally.failed, tally.waiting(x.now()));
-        if whole || x.document().workload.warm_up > Duration::ZERO {
-            (ok, failed, waiting) = x.answered();
-        }
-        let (span_ok, span_failed) = if whole { (ok, failed) } else { tally.recent(x.now()) };
+        let experiment = self.branches.current();
+        let tally = experiment.tally();
+        let finished = experiment.finished();
+        // The running tally includes the warm-up, so recount if there is one, and for the final result.
+        let (ok, failed, overdue) = if finished || experiment.document().workload.warm_up > Duration::ZERO {
+            experiment.operation_counts()
+        } else {
+            (tally.ok, tally.failed, tally.overdue_count(experiment.now()))
+        };
+        let (window_ok, window_failed) =
+            if finished { (ok, failed) } else { tally.last_second(experiment.now()) };
         OperationCounts {
             ok,
             failed,
-            open: tally.open(),
-            overdue: waiting,
-            covers_whole_run: whole,
-            window_ok: span_ok,
-            window_failed: span_failed,
+            open: tally.open_count(),
+            overdue,
+            covers_whole_run: finished,
+            window_ok,
+            window_failed,
         }
     }
 }

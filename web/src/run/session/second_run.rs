@@ -1,9 +1,13 @@
-//! The run that is compared with the one that is shown: locked to its clock, on the same seed, traffic and faults.
+//! The second run of a comparison. It has the same seed, workload and faults as the main run, and follows its
+//! cursor.
 
-use netsplit_lab::compare::{Both, Curve, Row, Verdicts, titles};
+use netsplit_lab::batch::compare::{
+    Comparison, LatencyCurve, MetricComparison, VerdictComparison, default_titles,
+};
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::text::{translate, translate_count};
 use netsplit_lab::scenario::{Compare, Problems};
-use netsplit_lab::text::{counted, say};
-use netsplit_lab::{Amounts, Band, Chart, Consistency, Experiment, Grade, Legend, declared};
+use netsplit_lab::{AmountLane, Band, Chart, Consistency, Experiment, Grade, LegendEntry};
 
 use super::panels::{EventMark, Grades};
 use super::stops::{CHECKER_STEPS_PER_FRAME, StopReason};
@@ -25,74 +29,75 @@ impl<T> From<(T, T)> for Pair<T> {
     }
 }
 
-/// The other run.
+/// The run that the main run is compared with.
 pub struct SecondRun {
     experiment: Experiment,
-    /// What each run is called.
+    /// The display names of both runs.
     pub titles: Pair<String>,
-    /// Kinds of message.
-    pub legend: Vec<Legend>,
-    /// Lanes of the time line: (id, label).
+    /// The system's message types.
+    pub legend: Vec<LegendEntry>,
+    /// The id and label of each timeline lane.
     pub lanes: Vec<(String, String)>,
-    /// Kinds of violation that the playback has stopped at, and up to where they were looked for (ns).
+    /// The kinds of violation in this run that have already paused playback.
     reported_kinds: Vec<&'static str>,
+    /// The time up to which violations have been considered for a pause.
     checked_until: u64,
 }
 
 impl SecondRun {
-    /// The run itself.
     pub fn experiment(&self) -> &Experiment {
         &self.experiment
     }
 }
 
 impl Session {
-    /// The run beside this one.
+    /// Returns the second run, if a comparison is open.
     pub fn second_run(&self) -> Option<&SecondRun> {
         self.second_run.as_ref()
     }
 
-    /// Both runs, to be asked how they differ.
-    pub fn both_runs(&self) -> Option<Both<'_>> {
-        let beside = self.second_run.as_ref()?;
-        let titles = (beside.titles.a.as_str(), beside.titles.b.as_str());
-        Some(Both { a: self.branches.current(), b: &beside.experiment, titles })
+    /// Returns both runs, for queries about their differences.
+    pub fn both_runs(&self) -> Option<Comparison<'_>> {
+        let second_run = self.second_run.as_ref()?;
+        let titles = (second_run.titles.a.as_str(), second_run.titles.b.as_str());
+        Some(Comparison { a: self.branches.current(), b: &second_run.experiment, titles })
     }
 
-    /// What the document compares the run with.
+    /// Returns the scenario's definition of the second run.
     pub fn compare_spec(&self) -> Option<&Compare> {
         self.branches.compare()
     }
 
-    /// What they differ in.
+    /// Returns what distinguishes the second run from the main one.
     pub fn difference(&self) -> Option<Difference> {
         let scenario = self.branches.current().document();
         self.compare_spec()
             .map(|compare| Difference::infer(scenario, compare, self.chosen_difference.as_ref()))
     }
 
-    /// Shows another run beside this one.
+    /// Opens a second run beside the main one.
     ///
     /// # Errors
-    /// What is wrong with that; then nothing changes.
+    /// Fails if `compare` is invalid, and restores the previous comparison settings.
     pub fn start_comparison(&mut self, compare: Compare) -> Result<(), Problems> {
-        let before = (self.branches.compare().cloned(), self.comparing);
+        let previous_spec = self.branches.compare().cloned();
+        let was_comparing = self.comparing;
         self.branches.set_compare(Some(compare));
         self.comparing = true;
-        let done = self.rebuild_second_run();
-        if done.is_err() {
-            self.branches.set_compare(before.0);
-            self.comparing = before.1;
+        let result = self.rebuild_second_run();
+        if result.is_err() {
+            self.branches.set_compare(previous_spec);
+            self.comparing = was_comparing;
         }
-        done
+        result
     }
 
-    /// Shows this run alone; what it was compared with is kept.
+    /// Closes the second run, but keeps its definition in the scenario.
     pub fn stop_comparison(&mut self) {
         (self.comparing, self.second_run) = (false, None);
     }
 
-    /// Makes the run beside this one anew, where there is to be one; it catches up later.
+    /// Recreates the second run if the comparison is on. It catches up during the following ticks.
     pub(super) fn rebuild_second_run(&mut self) -> Result<(), Problems> {
         if self.comparing && self.branches.compare().is_some() {
             return self.open_second_run();
@@ -103,53 +108,52 @@ impl Session {
 
     fn open_second_run(&mut self) -> Result<(), Problems> {
         let title = self.branches.compare().map(|compare| compare.title.clone()).unwrap_or_default();
-        let experiment = self.branches.other(self.second_run.as_ref().map(SecondRun::experiment))?;
-        let mut titles = titles(self.branches.current(), &experiment);
-        let both = self.difference_titles(&experiment).unwrap_or_default();
-        if !both.0.is_empty() {
-            titles = both;
+        let experiment =
+            self.branches.compared_experiment(self.second_run.as_ref().map(SecondRun::experiment))?;
+        let mut titles = Pair::from(default_titles(self.branches.current(), &experiment));
+        if let Some(specific) =
+            self.difference_titles(&experiment).map(Pair::from).filter(|titles| !titles.a.is_empty())
+        {
+            titles = specific;
         }
         if !title.is_empty() {
-            titles.1 = title;
+            titles.b = title;
         }
-        let (legend, lanes) = (experiment.legend(), experiment.lanes());
-        // What has happened there before it is shown stops nothing.
-        let looked = self.branches.current().now();
-        self.second_run = Some(SecondRun {
-            experiment,
-            titles: titles.into(),
-            legend,
-            lanes,
-            reported_kinds: Vec::new(),
-            checked_until: looked,
-        });
+        let (legend, lanes) = (experiment.instance().legend(), experiment.instance().lanes());
+        // Violations before the current time must not pause playback.
+        let checked_until = self.branches.current().now();
+        self.second_run =
+            Some(SecondRun { experiment, titles, legend, lanes, reported_kinds: Vec::new(), checked_until });
         Ok(())
     }
 
-    /// What tells two runs of one algorithm apart: their branches, how many nodes they have, or a parameter.
+    /// Returns titles for two runs of the same algorithm, based on their branch, node count or differing
+    /// parameter.
     fn difference_titles(&self, other: &Experiment) -> Option<(String, String)> {
         let (a, b) = (self.branches.current().document(), other.document());
-        let algorithm = params::algorithm_of(declared::shared(), a)?;
+        let algorithm = params::algorithm_of(catalog(), a)?;
         Some(match self.difference()? {
             Difference::Algorithm => return None,
             Difference::Branch(name) => {
-                let own = self.branches.list().into_iter().find(|line| line.id == self.branches.shown());
-                (branch_title(&own?.name), name)
+                let current =
+                    self.branches.list().into_iter().find(|branch| branch.id == self.branches.current_id());
+                (branch_title(&current?.name), name)
             }
             Difference::Nodes => {
-                let nodes = |scenario| counted("count-nodes", algorithm.node_count(scenario).into());
+                let nodes = |scenario| translate_count("count-nodes", algorithm.node_count(scenario).into());
                 (nodes(a), nodes(b))
             }
             Difference::Param(id) => {
                 let decl = algorithm.params.iter().find(|decl| decl.id == id)?;
-                let words =
+                let value =
                     |scenario| params::describe_value(decl, &params::get(scenario, Section::System, decl));
-                (format!("{} {}", decl.label, words(a)), words(b))
+                (format!("{} {}", decl.label, value(a)), value(b))
             }
         })
     }
 
-    /// Goes on with the run beside this one, if it is not as far, for so long (ms). True while it is behind.
+    /// Simulates the second run toward the main run's frontier, for up to `budget_ms`. Returns whether it is
+    /// still behind.
     pub(super) fn catch_up_second_run(&mut self, budget_ms: f64, clock: &impl Fn() -> f64) -> bool {
         let (frontier, now) = (self.branches.current().frontier(), self.branches.current().now());
         let Some(SecondRun { experiment, .. }) = &mut self.second_run else { return false };
@@ -170,103 +174,109 @@ impl Session {
         false
     }
 
-    /// Whether the run beside this one is still being brought up to it.
+    /// Returns whether the second run is behind the main run's frontier.
     pub fn is_catching_up(&self) -> bool {
         let frontier = self.branches.current().frontier();
-        self.second_run
-            .as_ref()
-            .is_some_and(|b| b.experiment.frontier() < frontier && !b.experiment.finished())
+        self.second_run.as_ref().is_some_and(|second_run| {
+            second_run.experiment.frontier() < frontier && !second_run.experiment.finished()
+        })
     }
 
-    /// Puts the run beside this one to the same instant, as far as it has been simulated.
+    /// Moves the second run's cursor to the main run's, as far as that is cheap.
     pub(super) fn sync_second_run(&mut self) {
         let now = self.branches.current().now();
         let Some(SecondRun { experiment, .. }) = &mut self.second_run else { return };
-        // What is just a picture ahead is done at once; more than that in pieces.
+        // This covers a typical frame. `catch_up_second_run` closes any larger gap.
         if now > experiment.frontier() && experiment.now() == experiment.frontier() {
             experiment.advance(now, 4 * EVENTS_PER_CHUNK);
         } else if experiment.now() != now && now <= experiment.frontier() {
             experiment.seek(now);
         }
-        experiment.judge(EVENTS_PER_CHUNK);
+        experiment.run_checker(EVENTS_PER_CHUNK);
     }
 
-    /// Goes on with the verdict on the run beside this one: what is to stop the playback, which was at an instant before.
-    pub(super) fn check_second_run(&mut self, before: u64, played: bool) -> Option<StopReason> {
+    /// Advances the second run's checker. During playback, returns the first new violation since
+    /// `tick_start`.
+    pub(super) fn check_second_run(&mut self, tick_start: u64, is_playing: bool) -> Option<StopReason> {
         let now = self.branches.current().now();
-        let SecondRun { experiment, reported_kinds: met, checked_until: looked, .. } =
-            self.second_run.as_mut()?;
-        let done = experiment.judge(CHECKER_STEPS_PER_FRAME);
-        if !played {
-            *looked = now;
+        let SecondRun { experiment, reported_kinds, checked_until, .. } = self.second_run.as_mut()?;
+        let caught_up = experiment.run_checker(CHECKER_STEPS_PER_FRAME);
+        if !is_playing {
+            *checked_until = now;
             return None;
         }
         let to = experiment.now().min(now);
-        let found = StopReason::first_between(experiment, met, before.min(*looked), to);
-        // What a verdict that lags behind finds later is met all the same.
-        if done {
-            *looked = to;
+        let found = StopReason::first_between(experiment, reported_kinds, tick_start.min(*checked_until), to);
+        // If the checker is behind, search this interval again on the next tick.
+        if caught_up {
+            *checked_until = to;
         }
         found
     }
 
-    /// What is said where a violation of the run beside this one has stopped the playback.
-    pub(super) fn second_run_stop_message(&mut self, found: &StopReason) -> Option<String> {
-        let SecondRun { experiment, reported_kinds: met, .. } = self.second_run.as_mut()?;
-        met.extend(found.kind);
-        found.describe(experiment).map(|words| say("stop-beside", &[("what", words)]))
+    /// Marks a violation in the second run as reported, and returns the message for the pause.
+    pub(super) fn second_run_stop_message(&mut self, reason: &StopReason) -> Option<String> {
+        let SecondRun { experiment, reported_kinds, .. } = self.second_run.as_mut()?;
+        reported_kinds.extend(reason.kind);
+        reason.describe(experiment).map(|description| translate("stop-beside", &[("what", description)]))
     }
 
-    /// What broke in the run beside this one, by its place in the list.
-    pub fn describe_second_run_finding(&self, index: usize, breach: bool) -> Option<String> {
-        let beside = self.second_run.as_ref()?;
-        let words = StopReason { time: 0, index, kind: None, is_breach: breach }.describe(&beside.experiment);
-        words.map(|words| say("beside-broke", &[("what", words)]))
+    /// Describes the second run's invariant violation (if `is_breach`) or consistency violation with this
+    /// index.
+    pub fn describe_second_run_finding(&self, index: usize, is_breach: bool) -> Option<String> {
+        let second_run = self.second_run.as_ref()?;
+        let description =
+            StopReason { time: 0, index, kind: None, is_breach }.describe(&second_run.experiment);
+        description.map(|description| translate("beside-broke", &[("what", description)]))
     }
 
-    /// What broke in the run beside this one at this very instant.
+    /// Describes the second run's violation at the cursor, if there is one.
     pub fn second_run_finding_at_cursor(&self) -> Option<String> {
-        let (x, now) = (&self.second_run.as_ref()?.experiment, self.now());
-        let at = |marks: Vec<(u64, u64)>| marks.iter().position(|(_, time)| *time == now);
-        let odd = at(x.violations()).map(|index| (index, false));
-        let (index, breach) = odd.or(at(x.breach_marks()).map(|index| (index, true)))?;
-        self.describe_second_run_finding(index, breach)
+        let experiment = &self.second_run.as_ref()?.experiment;
+        let now = self.now();
+        let index_at_cursor = |marks: Vec<(u64, u64)>| marks.iter().position(|(_, time)| *time == now);
+        let (index, is_breach) = match index_at_cursor(experiment.checks().violations()) {
+            Some(index) => (index, false),
+            None => (index_at_cursor(experiment.checks().invariant_violation_marks())?, true),
+        };
+        self.describe_second_run_finding(index, is_breach)
     }
 
-    /// Lays a branch beside the one that is shown: the later one of the two is the second.
+    /// Compares the current branch with the branch `id`.
     ///
     /// # Errors
-    /// Where there is no such branch, or it cannot be made.
+    /// Fails if the branch does not exist or is invalid.
     pub fn compare_with_branch(&mut self, id: u32) -> Result<(), Problems> {
-        let shown = self.branches.shown();
-        let main = self.branches.list().first().map(|line| line.id);
-        // The main line has no name to be compared by; nor is a run compared with itself.
-        let (first, second) = match (Some(id) == main, id == shown) {
-            (true, false) => (id, shown),
-            (false, true) => (self.branch_info(id).and_then(|branch| branch.parent).unwrap_or(shown), id),
-            _ => (shown, id),
+        let current = self.branches.current_id();
+        let main = self.branches.list().first().map(|branch| branch.id);
+        // The second run is referenced by name, and the main branch has none, so it always goes first. If
+        // `id` is the current branch, compare it with its parent.
+        let (first, second) = match (Some(id) == main, id == current) {
+            (true, false) => (id, current),
+            (false, true) => (self.branch_info(id).and_then(|branch| branch.parent).unwrap_or(current), id),
+            _ => (current, id),
         };
-        if first != shown {
+        if first != current {
             self.switch_branch(first)?;
         }
         let branch = self.branch_info(second).map(|branch| branch.name);
         self.start_comparison(Compare { branch, ..Compare::default() })
     }
 
-    /// How both runs differ, as far as they were simulated.
+    /// Compares both runs up to the cursor.
     pub fn comparison_results(&self) -> Option<ComparisonResults> {
-        let (both, beside) = (self.both_runs()?, self.second_run.as_ref()?);
+        let (both, second_run) = (self.both_runs()?, self.second_run.as_ref()?);
         Some(ComparisonResults {
-            titles: beside.titles.clone(),
-            bands: both.b.bands(),
-            amounts: both.b.amounts(),
+            titles: second_run.titles.clone(),
+            bands: both.b.time_series().bands(),
+            amounts: both.b.time_series().amounts(),
             charts: both.charts(),
             latency_curves: both.curves().into(),
             rows: both.rows(),
             verdicts: both.verdicts(),
-            consistency: Pair { a: both.a.consistency(), b: both.b.consistency() },
-            violations: EventMark::from_pairs(both.b.violations()),
-            breaches: EventMark::from_pairs(both.b.breach_marks()),
+            consistency: Pair { a: both.a.checks().consistency(), b: both.b.checks().consistency() },
+            violations: EventMark::from_pairs(both.b.checks().violations()),
+            breaches: EventMark::from_pairs(both.b.checks().invariant_violation_marks()),
             grades: Grades::of(both.b),
             worst_breaches: [both.a, both.b].map(worst_breach_grade),
             compared_until: both.a.now().min(both.b.now()),
@@ -274,39 +284,45 @@ impl Session {
     }
 }
 
-/// What the invariants come to that a run broke up to its cursor: a broken promise, if one of them is.
+/// Returns `Broken` if any invariant violation up to the cursor has that grade, or else the grade of the
+/// first.
 fn worst_breach_grade(run: &Experiment) -> Option<Grade> {
-    let mut grades = run.breaches().into_iter().filter(|it| it.time <= run.now()).map(|it| it.grade);
+    let mut grades = run
+        .checks()
+        .invariant_violations()
+        .into_iter()
+        .filter(|breach| breach.time <= run.now())
+        .map(|breach| breach.grade);
     let first = grades.next()?;
     Some(if grades.any(|grade| grade == Grade::Broken) { Grade::Broken } else { first })
 }
 
-/// How two runs differ.
+/// A snapshot of the comparison for the panels.
 pub struct ComparisonResults {
-    /// What each is called.
+    /// The display names of both runs.
     pub titles: Pair<String>,
-    /// Bands of the second run's lanes.
+    /// The intervals in the second run's timeline lanes.
     pub bands: Vec<Band>,
-    /// Amounts of its lanes under them.
-    pub amounts: Vec<Amounts>,
-    /// Charts with a line for each run.
+    /// The second run's timeline lanes that plot a quantity.
+    pub amounts: Vec<AmountLane>,
+    /// Charts with one line per run.
     pub charts: Vec<Chart>,
-    /// How latency is distributed in each.
-    pub latency_curves: Pair<Curve>,
-    /// Numbers of both.
-    pub rows: Vec<Row>,
-    /// What became of the promises.
-    pub verdicts: Vec<Verdicts>,
-    /// What clients saw in each.
+    /// The latency distribution of each run.
+    pub latency_curves: Pair<LatencyCurve>,
+    /// Summary metrics of both runs.
+    pub rows: Vec<MetricComparison>,
+    /// The outcome of each guarantee in both runs.
+    pub verdicts: Vec<VerdictComparison>,
+    /// The checker's verdict on each run's client history.
     pub consistency: Pair<Option<Consistency>>,
-    /// Operations of the second run that nothing explains: event and instant (ns).
+    /// The second run's consistency violations.
     pub violations: Vec<EventMark>,
-    /// Invariants that it broke: event and instant (ns).
+    /// The second run's invariant violations.
     pub breaches: Vec<EventMark>,
-    /// What each of the ones and of the others comes to.
+    /// The grades of `violations` and `breaches`.
     pub grades: Grades,
-    /// What the invariants that each broke by now come to, the worst of them.
+    /// The worst grade among each run's invariant violations up to the cursor.
     pub worst_breaches: [Option<Grade>; 2],
-    /// Up to where both are counted (ns).
+    /// The time up to which the results count both runs.
     pub compared_until: u64,
 }

@@ -4,7 +4,8 @@ use super::Session;
 use crate::story::lookahead::Lookahead;
 
 impl Session {
-    /// Whether somebody is to go ahead: for the run's own pace, or for its story. Nobody does where the engine has enough to do.
+    /// Returns whether automatic speed or the story needs more lookahead. It is suspended while playback
+    /// lags.
     pub fn needs_lookahead(&self) -> bool {
         let wanted = self.playback.auto_speed || !self.scenario.moments.is_empty();
         wanted
@@ -12,7 +13,7 @@ impl Session {
             && self.lookahead.as_ref().is_none_or(|lookahead| !lookahead.complete)
     }
 
-    /// Goes ahead for so long (ms). True where more is known.
+    /// Runs the lookahead for up to `budget_ms`. Returns whether it has new results.
     pub fn advance_lookahead(&mut self, budget_ms: f64, clock: impl Fn() -> f64) -> bool {
         if self.lookahead.is_none() {
             self.lookahead = Lookahead::new(self.branches.current().document(), &self.wait_condition, None);
@@ -20,7 +21,7 @@ impl Session {
         self.lookahead.as_mut().is_some_and(|lookahead| lookahead.advance(budget_ms, &clock))
     }
 
-    /// Another course of events may be shown: what is known of it is known anew.
+    /// Restarts the lookahead if the scenario or the goal has changed.
     pub fn refresh_lookahead(&mut self) {
         let document = self.branches.current().document();
         if self.lookahead.as_ref().is_some_and(|lookahead| !lookahead.matches(document, &self.wait_condition))
@@ -29,29 +30,29 @@ impl Session {
         }
     }
 
-    /// To where the story opens, if it takes no longer than this (ms) to find that out. A first moment that has an instant is
-    /// near already.
+    /// Seeks to the start of the story, if the lookahead finds it within `budget_ms`. No search is needed if
+    /// the first moment has a fixed time.
     pub fn seek_to_story_start(&mut self, budget_ms: f64, clock: impl Fn() -> f64) {
         let mut lookahead = Lookahead::new(self.branches.current().document(), &self.wait_condition, None);
-        let timed = self.scenario.moments.first().is_some_and(|moment| moment.at.is_some());
-        let search = lookahead.as_mut().filter(|_| !timed);
-        if let Some(opens) = search.and_then(|lookahead| lookahead.find_start(budget_ms, &clock)) {
-            self.seek(opens);
+        let has_fixed_time = self.scenario.moments.first().is_some_and(|moment| moment.at.is_some());
+        let search = lookahead.as_mut().filter(|_| !has_fixed_time);
+        if let Some(start) = search.and_then(|lookahead| lookahead.find_start(budget_ms, &clock)) {
+            self.seek(start);
         }
         self.lookahead = lookahead;
     }
 
-    /// To the story's next moment, or the one before; where there is no story, to the next thing worth seeing.
+    /// Jumps to the story's next or previous moment, or to a landmark if no moment lies ahead.
     pub fn jump_to_moment(&mut self, forward: bool) {
         let (now, end) = (self.seek_target.unwrap_or(self.now()), self.duration());
         let story = self.lookahead.as_ref().filter(|lookahead| lookahead.next_moment(now).is_some());
         match story.map(|lookahead| lookahead.seek_target(now, forward, end)) {
-            Some(to) => self.seek(to),
+            Some(time) => self.seek(time),
             None => self.jump_to_landmark(forward),
         }
     }
 
-    /// The speed that the run's own pace has here is the one that is shown.
+    /// Updates the displayed speed to the automatic speed at the cursor.
     pub fn sync_auto_speed(&mut self) {
         let speed = self.lookahead.as_ref().and_then(|lookahead| lookahead.speed_at(self.now()));
         if let Some(speed) = speed.filter(|_| self.playback.auto_speed) {

@@ -1,6 +1,6 @@
-//! What the page's keys and buttons do to a run, without a page.
+//! Tests of landmarks, automatic pauses and operator actions, run without a browser.
 
-use netsplit_lab::declared::shared;
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Action, Decoded, Duration, Scenario, decode, read};
 use netsplit_lab::{Experiment, Grade, default_scenario, gallery};
 
@@ -9,92 +9,99 @@ use super::document::LinkTarget;
 
 const SECOND: u64 = 1_000_000_000;
 
-fn session(id: &str) -> Session {
+fn open_from_gallery(id: &str) -> Session {
     let entry = gallery().iter().find(|entry| entry.id == id).expect("in the gallery");
-    Session::open(read(entry.json, shared()).expect("valid")).expect("it opens")
+    Session::open(read(entry.json, catalog()).expect("valid")).expect("it opens")
 }
 
-/// Pictures go by until nothing moves any more, or it stops.
-fn watch(session: &mut Session, playing: bool) {
-    let mut wall = 0.0;
+/// Ticks until any seek has finished and playback has paused.
+fn tick_until_idle(session: &mut Session, playing: bool) {
+    let mut wall_ms = 0.0;
     session.playback.speed = 50.0;
     session.playback.set_playing(playing);
     while session.seek_target.is_some() || session.playback.playing {
-        wall += 16.0;
-        session.tick(wall, 1e9, || 0.0);
+        wall_ms += 16.0;
+        session.tick(wall_ms, 1e9, || 0.0);
     }
 }
 
-fn to_end(session: &mut Session) {
+fn seek_to_end(session: &mut Session) {
     session.seek(session.duration());
-    watch(session, false);
+    tick_until_idle(session, false);
 }
 
-/// Where the keys lead from the start on.
-fn visited(session: &mut Session) -> Vec<u64> {
-    to_end(session);
+/// Returns the times that the "next landmark" key visits, starting from time zero.
+fn visit_landmarks(session: &mut Session) -> Vec<u64> {
+    seek_to_end(session);
     session.seek(0);
-    let mut all = Vec::new();
+    let mut times = Vec::new();
     loop {
         let before = session.now();
         session.jump_to_landmark(true);
         if session.now() == before || session.finished() {
-            return all;
+            return times;
         }
-        all.push(session.now());
+        times.push(session.now());
     }
 }
 
-fn said(x: &Experiment, what: &str) -> u64 {
-    let lines = x.log(0, 100_000);
+fn time_of_log_entry(experiment: &Experiment, text: &str) -> u64 {
+    let lines = experiment.event_log().entries(0, 100_000);
     lines
         .iter()
-        .find(|line| line.sentence.contains(what))
-        .unwrap_or_else(|| panic!("nobody says {what}"))
+        .find(|line| line.sentence.contains(text))
+        .unwrap_or_else(|| panic!("no log entry contains {text:?}"))
         .time
 }
 
 #[test]
-fn the_keys_visit_the_points_of_a_story_among_its_violations() {
-    let mut lost = session("acknowledged-then-gone");
-    let marks = visited(&mut lost);
-    let x = lost.experiment();
-    let violations = x.violations();
-    assert!(!violations.is_empty() && violations.iter().all(|(_, time)| marks.contains(time)));
-    for what in ["discards an acknowledged write", "acknowledged writes are gone", "it leads epoch 2"] {
-        assert!(marks.contains(&said(x, what)), "{what}");
+fn landmarks_include_story_moments_faults_and_violations() {
+    let mut lost = open_from_gallery("acknowledged-then-gone");
+    let landmarks = visit_landmarks(&mut lost);
+    let experiment = lost.experiment();
+    let violations = experiment.checks().violations();
+    assert!(!violations.is_empty() && violations.iter().all(|(_, time)| landmarks.contains(time)));
+    for text in ["discards an acknowledged write", "acknowledged writes are gone", "it leads epoch 2"] {
+        assert!(landmarks.contains(&time_of_log_entry(experiment, text)), "{text}");
     }
-    assert!(marks.contains(&(5 * SECOND)) && marks.contains(&(15 * SECOND)), "the fault begins and ends");
+    assert!(
+        landmarks.contains(&(5 * SECOND)) && landmarks.contains(&(15 * SECOND)),
+        "the fault begins and ends"
+    );
 
-    let mut fenced = session("late-client-fencing");
-    let marks = visited(&mut fenced);
-    assert!(marks.contains(&said(fenced.experiment(), "refused n1: 33 < 34")), "{marks:?}");
+    let mut fenced = open_from_gallery("late-client-fencing");
+    let landmarks = visit_landmarks(&mut fenced);
+    assert!(
+        landmarks.contains(&time_of_log_entry(fenced.experiment(), "refused n1: 33 < 34")),
+        "{landmarks:?}"
+    );
 }
 
 #[test]
-fn only_what_was_promised_stops_the_playback() {
-    // Replicas that drift apart promise nothing else; acknowledged writes that go with a failover were never safe.
+fn only_violated_guarantees_pause_playback() {
+    // Neither system guarantees what it violates: one lets replicas diverge, and the other may lose
+    // acknowledged writes in a failover.
     for id in ["drift-apart", "acknowledged-then-gone"] {
-        let mut session = session(id);
-        watch(&mut session, true);
-        let grades = session.experiment().violation_grades();
+        let mut session = open_from_gallery(id);
+        tick_until_idle(&mut session, true);
+        let grades = session.experiment().checks().violation_grades();
         assert!(session.finished() && session.take_stop_message().is_none(), "stopped at {}", session.now());
         assert!(!grades.is_empty() && grades.iter().all(|grade| *grade == Grade::NeverPromised));
     }
-    let mut broken = session("broken-log-not-persisted");
-    watch(&mut broken, true);
-    assert!(!broken.finished() && broken.take_stop_message().is_some());
-    assert!(broken.experiment().breach_grades().contains(&Grade::Broken));
+    let mut buggy = open_from_gallery("broken-log-not-persisted");
+    tick_until_idle(&mut buggy, true);
+    assert!(!buggy.finished() && buggy.take_stop_message().is_some());
+    assert!(buggy.experiment().checks().invariant_violation_grades().contains(&Grade::Broken));
 }
 
 #[test]
-fn servers_join_and_leave_by_hand_and_travel_in_the_link() {
-    let act = |kind: &str, node: Option<&str>| Action {
+fn membership_changes_survive_a_link_round_trip() {
+    let action = |kind: &str, node: Option<&str>| Action {
         kind: kind.to_owned(),
         node: node.map(str::to_owned),
         ..Action::default()
     };
-    for (pattern, algorithm, joins, leaves) in [
+    for (pattern, algorithm, new_node, leave_action) in [
         ("leader_election", "raft", "n6", "remove_node"),
         ("load_balancing", "round_robin", "b5", "decommission"),
         ("sharding", "consistent_hashing", "n6", "decommission"),
@@ -104,19 +111,19 @@ fn servers_join_and_leave_by_hand_and_travel_in_the_link() {
         let mut session = Session::open(scenario).expect("it opens");
         let status = |session: &Session| {
             let frame = session.frame();
-            frame.nodes.iter().find(|node| node.name == joins).map(|node| node.status.clone())
+            frame.nodes.iter().find(|node| node.name == new_node).map(|node| node.status.clone())
         };
         assert_eq!(status(&session).as_deref(), Some("absent"), "{algorithm}");
-        session.perform_action(act("add_node", None)).expect("one joins");
-        let who = if pattern == "load_balancing" { "b1" } else { "n2" };
-        session.perform_action(act(leaves, Some(who))).expect("one leaves");
-        to_end(&mut session);
+        session.perform_action(action("add_node", None)).expect("a node can join");
+        let leaving_node = if pattern == "load_balancing" { "b1" } else { "n2" };
+        session.perform_action(action(leave_action, Some(leaving_node))).expect("a node can leave");
+        seek_to_end(&mut session);
         assert_eq!(status(&session).as_deref(), Some("up"), "{algorithm}");
         let link = session.link(LinkTarget::Cursor, None, 10);
-        let Decoded::Scenario(read) = decode(&link, shared()) else { panic!("a scenario: {link}") };
-        assert_eq!(read.actions.len(), 2, "{algorithm}");
-        let mut again = Session::open(*read).expect("it opens");
-        to_end(&mut again);
-        assert_eq!(again.trace_hash(), session.trace_hash(), "{algorithm}");
+        let Decoded::Scenario(decoded) = decode(&link, catalog()) else { panic!("cannot decode {link}") };
+        assert_eq!(decoded.actions.len(), 2, "{algorithm}");
+        let mut reopened = Session::open(*decoded).expect("it opens");
+        seek_to_end(&mut reopened);
+        assert_eq!(reopened.trace_hash(), session.trace_hash(), "{algorithm}");
     }
 }
