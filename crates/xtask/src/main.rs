@@ -5,7 +5,7 @@
 //! - [`split`]: the page's WebAssembly in pieces: the page, and each system
 //! - [`html`]: the entry page, from the same `web/index.html` that Trunk reads
 //! - [`languages`]: what the page says, in every language
-//! - [`scenarios`]: a small page for each scenario
+//! - [`scenario_pages`]: a small page for each scenario
 //! - [`cards`]: the small pictures of the gallery
 //! - [`preview`]: what chats and search engines show of a page
 //! - [`checks`]: `test`, and its table of times
@@ -24,7 +24,7 @@ mod languages;
 mod page;
 mod preview;
 mod renew;
-mod scenarios;
+mod scenario_pages;
 mod setup;
 mod size;
 mod soak;
@@ -88,7 +88,7 @@ fn dispatch(command: &str, args: &[String]) -> Outcome {
             let address = listener.local_addr().map_err(|error| error.to_string())?;
             say(&format!("serve: open http://{address}/ (stop with Ctrl-C)"));
             std::thread::spawn(|| {
-                let made = scenarios::gallery().and_then(|all| cards::make(&page::dist(), &all, false));
+                let made = scenario_pages::gallery().and_then(|all| cards::make(&page::dist(), &all, false));
                 made.unwrap_or_else(|why| say(&format!("page: the gallery has no new pictures: {why}")));
             });
             netsplit_serve::serve(&listener, netsplit_serve::Folder(page::dist()));

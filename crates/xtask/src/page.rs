@@ -10,7 +10,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use crate::html::{self, Link};
 use crate::languages::{FIRST, Languages};
 use crate::preview::Preview;
-use crate::{Outcome, cards, cargo, command, root, run, say, scenarios, setup, split, target_dir};
+use crate::{Outcome, cards, cargo, command, root, run, say, scenario_pages, setup, split, target_dir};
 
 /// The names that Trunk gives as well, so that a worker can find its program under either.
 const NAME: &str = "netsplit-web";
@@ -123,8 +123,8 @@ fn declarations(types: &str) -> String {
 
 /// The gallery's scenarios, by id, each with a page of its own in a folder.
 fn gallery(folder: &Path, site: Option<&str>) -> Outcome<Vec<(String, String)>> {
-    let scenarios = scenarios::gallery()?;
-    scenarios::write(folder, site, &scenarios)?;
+    let scenarios = scenario_pages::gallery()?;
+    scenario_pages::write(folder, site, &scenarios)?;
     Ok(scenarios)
 }
 
@@ -232,7 +232,7 @@ fn pieces(out: &Path) -> Outcome {
     say(&format!("{NAME}: splitting the WebAssembly"));
     let trouble = |error: io::Error| format!("{}: {error}", out.display());
     let (wasm, script) = (out.join(format!("{NAME}_bg.wasm")), out.join(format!("{NAME}.js")));
-    let pieces = split::split(&fs::read(&wasm).map_err(trouble)?, &scenarios::played()?)?;
+    let pieces = split::split(&fs::read(&wasm).map_err(trouble)?, &scenario_pages::played()?)?;
     // With its names, for profiles and for whoever asks what is where.
     fs::rename(&wasm, out.with_extension("named.wasm")).map_err(trouble)?;
     fs::write(out.with_extension("pieces.txt"), &pieces.listing).map_err(trouble)?;
@@ -313,7 +313,7 @@ fn entry_page(out: &Path, site: Option<&str>, languages: &Languages, words: &[u8
     let source = source.replace("Loading the simulator", &format!("Loading the simulator, {size} MB"));
     let description = html::description(&source).ok_or("web/index.html has no description")?;
     let preview =
-        Preview { title: "netsplit", description: &description, path: "", picture: scenarios::PICTURE };
+        Preview { title: "netsplit", description: &description, path: "", picture: scenario_pages::PICTURE };
     let source = source.replace("</title>", &format!("</title>\n    {}", preview.tags(site)));
     let first = languages.first(out, Some(&version))?;
     let first = format!("src=\"{FIRST}?v={}\"", self::version(&[first.as_bytes()]));
