@@ -1,31 +1,179 @@
-//! The tests in real browsers, and whatever else runs in their folder. A test that fails is run once more, alone, after
-//! all others: one that passes then has raced, and says nothing against the page.
+//! Runs the browser tests and the other Node.js scripts in `tests/browser`.
+//!
+//! Tests run in parallel *lanes*. A lane is a Node.js process (`lane.mjs`) with one browser, which keeps
+//! taking the next test file that no other lane has claimed. Afterwards, each failed test is retried alone.
+//! If it passes then, it is reported as flaky and does not fail the run.
 
 use std::cmp::Reverse;
+use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use crate::{Outcome, cli, command, page, root, run, say, setup};
+use crate::shell::{command, log, run};
+use crate::workspace::{build_cli, root};
+use crate::{Result, page, setup};
 
-/// Where the tests are.
-pub const FOLDER: &str = "tests/browser";
-/// Files that run at a time: one waits for its page while the other works.
-const LANES: usize = 2;
+/// The folder of the browser tests, relative to the repository root.
+pub const TESTS_FOLDER: &str = "tests/browser";
+/// The number of lanes. With two, one can use the CPU while the other waits for its page.
+const LANE_COUNT: usize = 2;
 
-/// A test that failed: its file, and its name (empty: the file as a whole).
+/// Environment variables, as pairs of name and value.
+pub type EnvVars = Vec<(&'static str, OsString)>;
+
+/// Runs the whole test suite in Chromium. Returns the names of the flaky tests.
+pub fn run_chromium_tests(extra_env_vars: &[(&'static str, &str)]) -> Result<Vec<String>> {
+    let mut env_vars = prepare_environment(setup::ensure_headless_chrome()?)?;
+    env_vars.extend(extra_env_vars.iter().map(|(name, value)| (*name, OsString::from(value))));
+    run_with_retries("chromium", &root().join(TESTS_FOLDER), &env_vars)
+}
+
+/// Runs the smoke test in another browser engine, which `env_vars` locates. Returns the names of the flaky
+/// tests.
+pub fn run_smoke_test(engine: &str, mut env_vars: EnvVars) -> Result<Vec<String>> {
+    env_vars.push(("ENGINE", engine.into()));
+    env_vars.extend(prepare_environment(setup::ensure_headless_chrome()?)?);
+    run_with_retries(engine, &root().join(TESTS_FOLDER).join("engines"), &env_vars)
+}
+
+/// Runs a screenshot or benchmark script in [`TESTS_FOLDER`]. These use the full browser, not the headless
+/// shell.
+pub fn run_script(script: &str, args: &[String]) -> Result {
+    let env_vars = prepare_environment(setup::ensure_chrome()?)?;
+    run(command("node").current_dir(root().join(TESTS_FOLDER)).arg(script).args(args).envs(env_vars))
+}
+
+/// Installs the browser driver and builds the CLI, whose results the tests compare with the page's. Returns
+/// the variables that tell the scripts where the browser, the page and the CLI are.
+fn prepare_environment(chrome: PathBuf) -> Result<EnvVars> {
+    setup::ensure_npm_packages(TESTS_FOLDER, "the browser driver")?;
+    Ok(vec![
+        ("CHROME", chrome.into()),
+        ("NETSPLIT_DIST", page::dist().into()),
+        ("NETSPLIT_CLI", build_cli()?.into()),
+    ])
+}
+
+/// Runs the tests in `folder`, then retries each failure alone. Stops at the first test that fails twice.
+/// Returns the names of the flaky tests.
+///
+/// `run_name` names the results folder, so that concurrent runs do not overwrite each other's files.
+fn run_with_retries(run_name: &str, folder: &Path, env_vars: &[(&str, OsString)]) -> Result<Vec<String>> {
+    let node_command = || {
+        let mut node = command("node");
+        // If `NODE_TEST_CONTEXT` were inherited, Node.js would act as a child of another test runner.
+        node.current_dir(folder).env_remove("NODE_TEST_CONTEXT").envs(env_vars.iter().cloned());
+        node.args(["--test-reporter=spec", "--test-reporter-destination=stdout"]);
+        // The unit tests below cause failures on purpose, which would look like real ones in the log.
+        if cfg!(test) {
+            node.stdout(Stdio::null());
+        }
+        node
+    };
+    let files = list_test_files(folder)?;
+    let report = run_lanes(node_command, &files, &folder.join("test-results").join(run_name))?;
+    let failures = parse_failures(&files, &report);
+
+    let mut flaky_tests = Vec::new();
+    for (index, failure) in failures.iter().enumerate() {
+        log(&format!("retrying alone: {failure}"));
+        if run(node_command().args(["--test", "--test-timeout=1500000"]).args(failure.retry_args())).is_err()
+        {
+            let note = match failures.len() - index - 1 {
+                0 => String::new(),
+                remaining => format!(" ({remaining} more failed and were not retried)"),
+            };
+            return Err(format!("failed twice: {failure}{note}"));
+        }
+        flaky_tests.push(failure.to_string());
+    }
+    Ok(flaky_tests)
+}
+
+/// Lists the test files in `folder`, largest first, so that the lanes finish at about the same time.
+fn list_test_files(folder: &Path) -> Result<Vec<String>> {
+    let mut files: Vec<String> = fs::read_dir(folder)
+        .map_err(|error| format!("{}: {error}", folder.display()))?
+        .flatten()
+        .map(|entry| entry.file_name().to_string_lossy().into_owned())
+        .filter(|name| name.ends_with(".test.mjs"))
+        .collect();
+    files.sort_by_cached_key(|file| {
+        let size = fs::metadata(folder.join(file)).map_or(0, |metadata| metadata.len());
+        (Reverse(size), file.clone())
+    });
+    Ok(files)
+}
+
+/// Runs each file once, in one of the lanes. Returns the concatenated reports of all lanes.
+fn run_lanes(node_command: impl Fn() -> Command, files: &[String], results_dir: &Path) -> Result<String> {
+    let io_error = |error: std::io::Error| format!("{}: {error}", results_dir.display());
+    // A lane claims a test file by creating a marker in this folder, so it must start out empty.
+    if results_dir.exists() {
+        fs::remove_dir_all(results_dir).map_err(io_error)?;
+    }
+    fs::create_dir_all(results_dir).map_err(io_error)?;
+
+    let scripts_dir = root().join(TESTS_FOLDER);
+    let mut lanes = Vec::new();
+    for lane in 0..LANE_COUNT.min(files.len()) {
+        let report_path = results_dir.join(format!("lane-{lane}.txt"));
+        let mut node = node_command();
+        node.arg(format!("--test-reporter={}", scripts_dir.join("outcomes.mjs").display()));
+        node.arg(format!("--test-reporter-destination={}", report_path.display()));
+        node.arg(scripts_dir.join("lane.mjs")).arg(results_dir).args(files);
+        let child = node.spawn().map_err(|error| format!("`node` could not be started: {error}"))?;
+        lanes.push((child, report_path));
+    }
+
+    let mut report = String::new();
+    for (mut child, report_path) in lanes {
+        // The exit status is not needed: if a lane crashes, its current file lacks an `ended` line and so
+        // fails.
+        child.wait().map_err(io_error)?;
+        report += &fs::read_to_string(report_path).unwrap_or_default();
+    }
+    Ok(report)
+}
+
+/// Extracts the failures from a report written by `outcomes.mjs`. Each line has a file name, a tab and an
+/// event:
+///
+/// - `failed`, a tab and a test name: that test failed.
+/// - `broke`: the file failed to load, timed out or left an uncaught error.
+/// - `ended`: all of the file's tests have run.
+///
+/// A file that broke or never ended counts as a single failure.
+fn parse_failures(files: &[String], report: &str) -> Vec<Failure> {
+    let mut failures = Vec::new();
+    for file in files {
+        let failure = |test_name: &str| Failure { file: file.clone(), test_name: test_name.into() };
+        let events: Vec<&str> =
+            report.lines().filter_map(|line| line.strip_prefix(file)?.strip_prefix('\t')).collect();
+        if events.contains(&"ended") && !events.contains(&"broke") {
+            failures.extend(events.iter().filter_map(|event| event.strip_prefix("failed\t")).map(failure));
+        } else {
+            failures.push(failure(""));
+        }
+    }
+    failures
+}
+
+/// A failed test or test file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Failure {
     file: String,
-    name: String,
+    /// Empty if the file failed as a whole.
+    test_name: String,
 }
 
 impl Failure {
-    /// What makes Node run this one and no other.
-    fn args(&self) -> Vec<String> {
+    /// Returns the arguments for `node --test` that select only this test or file.
+    fn retry_args(&self) -> Vec<String> {
         let mut args = Vec::new();
-        if !self.name.is_empty() {
-            args.push(format!("--test-name-pattern=^{}$", escape(&self.name)));
+        if !self.test_name.is_empty() {
+            args.push(format!("--test-name-pattern=^{}$", escape_regex(&self.test_name)));
         }
         args.push(self.file.clone());
         args
@@ -34,214 +182,105 @@ impl Failure {
 
 impl std::fmt::Display for Failure {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Self { file, name } = self;
-        if name.is_empty() { f.write_str(file) } else { write!(f, "{file}: {name}") }
+        let Self { file, test_name } = self;
+        if test_name.is_empty() { f.write_str(file) } else { write!(f, "{file}: {test_name}") }
     }
 }
 
-/// A text as a regular expression of JavaScript that matches it.
-fn escape(text: &str) -> String {
-    let mut out = String::new();
-    for letter in text.chars() {
-        if r"\^$.*+?()[]{}|/".contains(letter) {
-            out.push('\\');
+/// Escapes the characters that are special in a JavaScript regular expression.
+fn escape_regex(text: &str) -> String {
+    let mut escaped = String::new();
+    for character in text.chars() {
+        if r"\^$.*+?()[]{}|/".contains(character) {
+            escaped.push('\\');
         }
-        out.push(letter);
+        escaped.push(character);
     }
-    out
-}
-
-/// Every test; the names of those that failed once and passed alone.
-pub fn test(variables: &[(&'static str, &str)]) -> Outcome<Vec<String>> {
-    let mut environment = environment(setup::headless()?)?.to_vec();
-    environment.extend(variables.iter().map(|(name, value)| (*name, PathBuf::from(value))));
-    judge("chromium", &root().join(FOLDER), &environment)
-}
-
-/// The short test in another engine than Chromium's; `environment` says where that is.
-pub fn engine(name: &str, mut environment: Vec<(&'static str, PathBuf)>) -> Outcome<Vec<String>> {
-    environment.push(("ENGINE", name.into()));
-    environment.extend(self::environment(setup::headless()?)?);
-    judge(name, &root().join(FOLDER).join("engines"), &environment)
-}
-
-/// The files of a folder's tests. The longest come first, so that no lane is left alone with one at the end.
-fn tests(folder: &Path) -> Outcome<Vec<String>> {
-    let mut files: Vec<String> = fs::read_dir(folder)
-        .map_err(|error| format!("{}: {error}", folder.display()))?
-        .flatten()
-        .map(|entry| entry.file_name().to_string_lossy().into_owned())
-        .filter(|name| name.ends_with(".test.mjs"))
-        .collect();
-    files.sort_by_cached_key(|file| {
-        (Reverse(fs::metadata(folder.join(file)).map_or(0, |file| file.len())), file.clone())
-    });
-    Ok(files)
-}
-
-/// Runs tests of a folder, and those that fail once more. `name` keeps its notes apart from those of a run beside it.
-fn judge(name: &str, folder: &Path, environment: &[(&str, PathBuf)]) -> Outcome<Vec<String>> {
-    let node = || {
-        let mut node = command("node");
-        // A test of this very tool is no part of a test run of Node's.
-        node.current_dir(folder).env_remove("NODE_TEST_CONTEXT").envs(environment.iter().cloned());
-        node.args(["--test-reporter=spec", "--test-reporter-destination=stdout"]);
-        // What such a test has fail on purpose would read like a failure of the check.
-        if cfg!(test) {
-            node.stdout(Stdio::null());
-        }
-        node
-    };
-    let files = tests(folder)?;
-    let outcomes = in_lanes(node, &files, &folder.join("test-results").join(name))?;
-    let failures = failures(&files, &outcomes);
-    let mut raced = Vec::new();
-    for (done, failure) in failures.iter().enumerate() {
-        say(&format!("once more, alone: {failure}"));
-        if run(node().args(["--test", "--test-timeout=1500000"]).args(failure.args())).is_err() {
-            let rest = match failures.len() - done - 1 {
-                0 => String::new(),
-                more => format!(" ({more} more that failed were not tried again)"),
-            };
-            return Err(format!("failed twice: {failure}{rest}"));
-        }
-        raced.push(failure.to_string());
-    }
-    Ok(raced)
-}
-
-/// Runs each file once (`lane.mjs`), and gives what `outcomes.mjs` has written.
-fn in_lanes(node: impl Fn() -> Command, files: &[String], results: &Path) -> Outcome<String> {
-    let trouble = |error: std::io::Error| format!("{}: {error}", results.display());
-    if results.exists() {
-        fs::remove_dir_all(results).map_err(trouble)?;
-    }
-    fs::create_dir_all(results).map_err(trouble)?;
-    let scripts = root().join(FOLDER);
-    let mut lanes = Vec::new();
-    for lane in 0..LANES.min(files.len()) {
-        let told = results.join(format!("lane-{lane}.txt"));
-        let mut node = node();
-        node.arg(format!("--test-reporter={}", scripts.join("outcomes.mjs").display()));
-        node.arg(format!("--test-reporter-destination={}", told.display()));
-        node.arg(scripts.join("lane.mjs")).arg(results).args(files);
-        lanes.push((node.spawn().map_err(|error| format!("`node` could not be started: {error}"))?, told));
-    }
-    let mut outcomes = String::new();
-    for (mut lane, told) in lanes {
-        // How it has ended does not count: a file of which it has told no end has failed.
-        lane.wait().map_err(trouble)?;
-        outcomes += &fs::read_to_string(told).unwrap_or_default();
-    }
-    Ok(outcomes)
-}
-
-/// What has failed, by the lines of `outcomes.mjs`: a file that has not come to a good end, else each of its tests that failed.
-fn failures(files: &[String], outcomes: &str) -> Vec<Failure> {
-    let mut failures = Vec::new();
-    for file in files {
-        let failure = |name: &str| Failure { file: file.clone(), name: name.into() };
-        let told: Vec<&str> =
-            outcomes.lines().filter_map(|line| line.strip_prefix(file)?.strip_prefix('\t')).collect();
-        if told.contains(&"ended") && !told.contains(&"broke") {
-            failures.extend(told.iter().filter_map(|line| line.strip_prefix("failed\t")).map(failure));
-        } else {
-            failures.push(failure(""));
-        }
-    }
-    failures
-}
-
-/// What the scripts need: a browser, the page, the command line beside it (tests compare the two).
-fn environment(chrome: PathBuf) -> Outcome<[(&'static str, PathBuf); 3]> {
-    setup::npm(FOLDER, "the browser driver")?;
-    Ok([("CHROME", chrome), ("NETSPLIT_DIST", page::dist()), ("NETSPLIT_CLI", cli()?)])
-}
-
-/// Runs a script of the tests' folder with what it needs. Pictures and benchmarks are made in the whole browser.
-pub fn script(args: &[String]) -> Outcome {
-    let environment = environment(setup::chrome()?)?;
-    run(command("node").current_dir(root().join(FOLDER)).args(args).envs(environment))
+    escaped
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
+    const PASSING_FILE: &str = "import { test } from 'node:test';\ntest('passes', () => {});\n";
+    /// The second test fails on its first run only. Its name needs escaping in a regular expression.
+    const FLAKY_FILE: &str = "import { test } from 'node:test';
+        import { existsSync, writeFileSync } from 'node:fs';
+        test('also passes', () => {});
+        test('flaky (a \"row\": 1 + 1)', () => {
+          if (existsSync('marker')) return;
+          writeFileSync('marker', '');
+          throw new Error('first attempt');
+        });\n";
+    const FAILING_FILE: &str = "import { test } from 'node:test';
+        test('fails', () => { throw new Error('always'); });\n";
+
+    /// Creates a temporary folder from pairs of file name and content.
+    fn create_folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
         let folder = std::env::temp_dir().join(format!("netsplit-{name}-{}", std::process::id()));
         fs::create_dir_all(&folder).unwrap();
-        for (file, text) in files {
-            fs::write(folder.join(file), text).unwrap();
+        for (file, code) in files {
+            fs::write(folder.join(file), code).unwrap();
         }
         folder
     }
 
-    const FINE: &str = "import { test } from 'node:test';\ntest('fine', () => {});\n";
-    /// Fails until its mark is there.
-    const RACES: &str = "import { test } from 'node:test';
-        import { existsSync, writeFileSync } from 'node:fs';
-        test('fine too', () => {});
-        test('races (a \"row\": 1 + 1)', () => {
-          if (existsSync('mark')) return;
-          writeFileSync('mark', '');
-          throw new Error('too soon');
-        });\n";
-    const BROKEN: &str = "import { test } from 'node:test';
-        test('broken', () => { throw new Error('always'); });\n";
-
     #[test]
-    fn what_fails_once_has_raced_and_is_named() {
-        let folder = folder("raced", &[("a.test.mjs", FINE), ("b.test.mjs", RACES)]);
-        let raced = judge("test", &folder, &[]);
+    fn test_that_passes_on_retry_is_reported_as_flaky() {
+        let folder = create_folder("flaky", &[("a.test.mjs", PASSING_FILE), ("b.test.mjs", FLAKY_FILE)]);
+        let flaky_tests = run_with_retries("test", &folder, &[]);
         fs::remove_dir_all(folder).unwrap();
-        assert_eq!(raced.unwrap(), ["b.test.mjs: races (a \"row\": 1 + 1)"]);
+        assert_eq!(flaky_tests.unwrap(), ["b.test.mjs: flaky (a \"row\": 1 + 1)"]);
     }
 
     #[test]
-    fn what_fails_twice_is_not_forgiven() {
-        let folder = folder("broken", &[("a.test.mjs", RACES), ("b.test.mjs", BROKEN)]);
-        let outcome = judge("test", &folder, &[]);
+    fn test_that_fails_twice_fails_the_run() {
+        let folder = create_folder("failing", &[("a.test.mjs", FLAKY_FILE), ("b.test.mjs", FAILING_FILE)]);
+        let result = run_with_retries("test", &folder, &[]);
         fs::remove_dir_all(folder).unwrap();
-        assert_eq!(outcome.unwrap_err(), "failed twice: b.test.mjs: broken");
+        assert_eq!(result.unwrap_err(), "failed twice: b.test.mjs: fails");
     }
 
     #[test]
-    fn a_file_that_comes_to_no_good_end_is_not_forgiven() {
-        for (name, text) in [
-            ("unloaded", "throw new Error('no');"),
+    fn file_that_does_not_finish_cleanly_fails_the_run() {
+        for (case, code) in [
+            ("load-error", "throw new Error('no');"),
             ("killed", "test('dies', () => { process.kill(process.pid, 'SIGKILL'); });"),
             (
-                "uncaught",
-                "test('leaves', () => { setImmediate(() => { throw new Error('late'); }); });
+                "uncaught-error",
+                "test('throws later', () => { setImmediate(() => { throw new Error('late'); }); });
                 test('waits', () => new Promise((done) => setTimeout(done, 50)));",
             ),
-            ("untidy", "test('fine', () => {}); after(() => { throw new Error('after'); });"),
+            ("hook-error", "test('passes', () => {}); after(() => { throw new Error('after'); });"),
         ] {
-            let text = format!("import {{ after, test }} from 'node:test';\n{text}\n");
-            let folder = folder(name, &[("a.test.mjs", &text), ("b.test.mjs", FINE)]);
-            let outcome = judge("test", &folder, &[]);
+            let code = format!("import {{ after, test }} from 'node:test';\n{code}\n");
+            let folder = create_folder(case, &[("a.test.mjs", &code), ("b.test.mjs", PASSING_FILE)]);
+            let result = run_with_retries("test", &folder, &[]);
             fs::remove_dir_all(folder).unwrap();
-            assert_eq!(outcome.unwrap_err(), "failed twice: a.test.mjs", "{name}");
+            assert_eq!(result.unwrap_err(), "failed twice: a.test.mjs", "{case}");
         }
     }
 
     #[test]
-    fn each_file_runs_once_and_its_hooks_are_its_own() {
-        let text = |name: &str| {
+    fn each_file_runs_once_and_hooks_do_not_leak_between_files() {
+        // Each file's hook appends the file's letter to a shared log.
+        let code = |letter: &str| {
             format!(
                 "import {{ afterEach, test }} from 'node:test';
                 import {{ appendFileSync }} from 'node:fs';
-                afterEach(() => appendFileSync('ran', '{name}'));
-                test('{name}', () => {{}});\n"
+                afterEach(() => appendFileSync('log', '{letter}'));
+                test('{letter}', () => {{}});\n"
             )
         };
-        let files = ["a", "b", "c", "d", "e"].map(|name| (format!("{name}.test.mjs"), text(name)));
-        let folder = folder("once", &files.each_ref().map(|(file, text)| (file.as_str(), text.as_str())));
-        let raced = judge("test", &folder, &[]);
-        let mut ran = fs::read(folder.join("ran")).unwrap();
+        let files = ["a", "b", "c", "d", "e"].map(|letter| (format!("{letter}.test.mjs"), code(letter)));
+        let files = files.each_ref().map(|(file, code)| (file.as_str(), code.as_str()));
+        let folder = create_folder("once", &files);
+        let flaky_tests = run_with_retries("test", &folder, &[]);
+        let mut logged_letters = fs::read(folder.join("log")).unwrap();
         fs::remove_dir_all(folder).unwrap();
-        ran.sort_unstable();
-        assert_eq!((raced.unwrap(), &ran[..]), (Vec::new(), &b"abcde"[..]));
+        logged_letters.sort_unstable();
+        assert_eq!(flaky_tests, Ok(Vec::new()));
+        assert_eq!(logged_letters, b"abcde");
     }
 }

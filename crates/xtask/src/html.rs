@@ -1,92 +1,117 @@
-//! The entry page. `web/index.html` is written for Trunk; this reads the same `<link data-trunk …>` tags and
-//! puts in their place what a static host needs: relative addresses only, and nothing inline, so that a
-//! strict content security policy can be part of the page.
+//! HTML helpers for the generated pages: Trunk's tags, the content security policy and escaping.
+//!
+//! `web/index.html` declares its assets in `<link data-trunk …>` tags, so that both the Trunk bundler and
+//! xtask can build it. xtask's output must work under any path on any static host, and under a strict policy.
+//! It therefore has no root-relative URLs and no inline scripts or styles.
 
-use crate::Outcome;
+use crate::Result;
 
-/// Nothing inline, nothing evaluated but WebAssembly, data from any https address (for `?src=`). Files come from this
-/// place; that cannot be all that the policy says, for in a sandboxed frame `'self'` matches nothing in WebKit (its bug
-/// 316847), and what the place is called only its host knows.
+/// The content security policy of every page. It forbids inline code and `eval`, but allows WebAssembly.
+///
+/// Data may come from any origin, because `?src=` loads a scenario from a URL. Scripts and images only come
+/// from the site itself, but `'self'` is not enough for them: in a sandboxed frame, it matches nothing in
+/// WebKit (bug 316847). The site's origin is unknown at build time, so the policy allows `http:` and
+/// `https:`.
 const POLICY: &str = "default-src 'self' http: https:; script-src 'self' http: https: 'wasm-unsafe-eval'; \
     img-src 'self' http: https: data: blob:; object-src 'none'; base-uri 'none'; form-action 'none'";
 
-/// One `<link data-trunk …>` tag: what it asks for.
+/// A parsed `<link data-trunk …>` tag. Paths are relative to `web/`.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Link {
-    /// The program itself.
+pub enum TrunkLink {
+    /// The Rust application.
     Rust,
-    /// A style sheet, relative to `web/`.
+    /// A style sheet.
     Css(String),
-    /// An icon, relative to `web/`.
+    /// The site's icon.
     Icon(String),
-    /// A file to copy as it is.
-    File(String),
-    /// A file whose text takes the tag's place, relative to `web/`.
+    /// A file to copy unchanged.
+    CopyFile(String),
+    /// A file whose content replaces the tag.
     Inline(String),
 }
 
-/// The page, with each such tag replaced by what `place` gives for it.
-pub fn transform(source: &str, mut place: impl FnMut(Link) -> Outcome<String>) -> Outcome<String> {
+/// Replaces each Trunk tag in `source` with the HTML that `replacement` returns, then calls [`finalize`].
+pub fn replace_trunk_links(
+    source: &str,
+    mut replacement: impl FnMut(TrunkLink) -> Result<String>,
+) -> Result<String> {
     let mut page = String::with_capacity(source.len() + 1024);
     let mut rest = source;
     while let Some(start) = rest.find("<link data-trunk") {
-        let length = rest[start..].find('>').ok_or("web/index.html: a <link data-trunk> tag has no end")? + 1;
+        let length = rest[start..].find('>').ok_or("web/index.html: unclosed <link data-trunk> tag")? + 1;
         let tag = &rest[start..start + length];
         page.push_str(&rest[..start]);
-        page.push_str(&place(parse(tag)?)?);
+        page.push_str(&replacement(parse_trunk_link(tag)?)?);
         rest = &rest[start + length..];
     }
     page.push_str(rest);
-
-    guarded(&page)
+    finalize(&page)
 }
 
-/// A page with the policy in it; refused where it breaks it.
-pub fn guarded(page: &str) -> Outcome<String> {
-    const CHARSET: &str = "<meta charset=\"utf-8\" />";
-    let (head, rest) = page.split_once(CHARSET).ok_or("a page has no charset declaration")?;
-    let policy = format!("\n    <meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\" />");
-    let page = [head, CHARSET, &policy, rest].concat();
-    strict(&page)?;
+/// Adds the content security policy to a page and removes its blank lines. Fails if the page has inline code
+/// or a root-relative URL.
+pub fn finalize(page: &str) -> Result<String> {
+    const CHARSET_TAG: &str = "<meta charset=\"utf-8\" />";
+    let (before, after) = page.split_once(CHARSET_TAG).ok_or("a page has no charset declaration")?;
+    let policy_tag = format!("\n    <meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\" />");
+    let page = [before, CHARSET_TAG, &policy_tag, after].concat();
+    validate(&page)?;
     Ok(page.lines().filter(|line| !line.trim().is_empty()).collect::<Vec<_>>().join("\n") + "\n")
 }
 
-/// What a page says of itself in its head.
-pub fn description(page: &str) -> Option<String> {
+/// Returns the content of a page's `<meta name="description">` tag.
+pub fn meta_description(page: &str) -> Option<String> {
     let start = page.find("<meta name=\"description\"")?;
     attribute(page[start..].split('>').next()?, "content")
 }
 
-fn parse(tag: &str) -> Outcome<Link> {
+/// Escapes text for use in an HTML element or in a quoted attribute.
+pub fn escape(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '&' => escaped.push_str("&amp;"),
+            '<' => escaped.push_str("&lt;"),
+            '>' => escaped.push_str("&gt;"),
+            '"' => escaped.push_str("&quot;"),
+            '\'' => escaped.push_str("&#39;"),
+            _ => escaped.push(character),
+        }
+    }
+    escaped
+}
+
+fn parse_trunk_link(tag: &str) -> Result<TrunkLink> {
     let href = || attribute(tag, "href").ok_or_else(|| format!("web/index.html: no href in {tag}"));
     match attribute(tag, "rel").as_deref() {
-        Some("rust") => Ok(Link::Rust),
-        Some("css") => href().map(Link::Css),
-        Some("icon") => href().map(Link::Icon),
-        Some("copy-file") => href().map(Link::File),
-        Some("inline") => href().map(Link::Inline),
-        _ => Err(format!("web/index.html: `cargo xtask build` does not know {tag}")),
+        Some("rust") => Ok(TrunkLink::Rust),
+        Some("css") => href().map(TrunkLink::Css),
+        Some("icon") => href().map(TrunkLink::Icon),
+        Some("copy-file") => href().map(TrunkLink::CopyFile),
+        Some("inline") => href().map(TrunkLink::Inline),
+        _ => Err(format!("web/index.html: `cargo xtask build` does not support {tag}")),
     }
 }
 
+/// Returns the value of a double-quoted attribute.
 fn attribute(tag: &str, name: &str) -> Option<String> {
-    let start = tag.find(&format!(" {name}=\""))? + name.len() + 3;
-    let length = tag[start..].find('"')?;
-    Some(tag[start..start + length].to_owned())
+    let (_, after_quote) = tag.split_once(&format!(" {name}=\""))?;
+    let (value, _) = after_quote.split_once('"')?;
+    Some(value.to_owned())
 }
 
-/// The policy would silently block these, so they are refused here.
-fn strict(page: &str) -> Outcome {
-    let script_inline = page.match_indices("<script").any(|(at, _)| {
-        let tag = page[at..].split('>').next().unwrap_or_default();
+/// Rejects markup that would fail silently once the page is deployed.
+fn validate(page: &str) -> Result {
+    let has_inline_script = page.match_indices("<script").any(|(start, _)| {
+        let tag = page[start..].split('>').next().unwrap_or_default();
         !tag.contains(" src=")
     });
-    if script_inline || page.contains("<style") || page.contains(" style=\"") {
-        return Err("a page has an inline script or style, which its own policy forbids".into());
+    if has_inline_script || page.contains("<style") || page.contains(" style=\"") {
+        return Err("a page has an inline script or style, which the content security policy blocks".into());
     }
-    for absolute in ["href=\"/", "src=\"/"] {
-        if page.contains(absolute) {
-            return Err(format!("a page has {absolute}…\", which would not work below another path"));
+    for root_relative in ["href=\"/", "src=\"/"] {
+        if page.contains(root_relative) {
+            return Err(format!("a page has {root_relative}…\", which breaks if the site is in a subfolder"));
         }
     }
     Ok(())
@@ -99,26 +124,27 @@ mod tests {
     const HEAD: &str = "<head><meta charset=\"utf-8\" />";
 
     #[test]
-    fn tags_are_replaced_and_the_policy_added() {
+    fn trunk_links_are_replaced_and_the_policy_is_added() {
         let source = format!("{HEAD}<link data-trunk rel=\"css\" href=\"a.css\" /><p>x</p>");
-        let mut seen = Vec::new();
-        let page = transform(&source, |link| {
-            seen.push(link);
+        let mut links = Vec::new();
+        let page = replace_trunk_links(&source, |link| {
+            links.push(link);
             Ok("<link rel=\"stylesheet\" href=\"a.css\" />".into())
         })
         .unwrap();
-        assert_eq!(seen, [Link::Css("a.css".into())]);
+        assert_eq!(links, [TrunkLink::Css("a.css".into())]);
         assert!(page.contains("Content-Security-Policy") && page.contains("<p>x</p>"));
         assert!(!page.contains("data-trunk"));
     }
 
     #[test]
-    fn what_the_policy_would_block_is_refused() {
-        for bad in
+    fn inline_code_and_root_relative_urls_are_rejected() {
+        let build = |markup: &str| replace_trunk_links(&format!("{HEAD}{markup}"), |_| Ok(String::new()));
+        for invalid in
             ["<script>x()</script>", "<p style=\"color:red\">", "<style>p{}</style>", "<a href=\"/x\">"]
         {
-            assert!(transform(&format!("{HEAD}{bad}"), |_| Ok(String::new())).is_err(), "{bad}");
+            assert!(build(invalid).is_err(), "{invalid}");
         }
-        assert!(transform(&format!("{HEAD}<script src=\"a.js\"></script>"), |_| Ok(String::new())).is_ok());
+        assert!(build("<script src=\"a.js\"></script>").is_ok());
     }
 }

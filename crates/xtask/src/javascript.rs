@@ -1,24 +1,26 @@
 //! Lints JavaScript with ESLint, and checks its JSDoc types with `tsc --checkJs`.
 //!
-//! ESLint reads every file, and `tsc` reads every file that is not a test. Files that predate these checks are
-//! listed in `js-lint/exempt.txt`.
+//! ESLint reads every file, and `tsc` reads every file that is not a test. Files that predate these checks
+//! are listed in `js-lint/exempt.txt`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::{Outcome, command, root, setup};
+use crate::shell::command;
+use crate::workspace::root;
+use crate::{Result, setup};
 
 /// The folder with the tools' lock file and configuration.
-const TOOLS: &str = "crates/xtask/js-lint";
-const EXEMPT: &str = include_str!("../js-lint/exempt.txt");
+const TOOLS_FOLDER: &str = "crates/xtask/js-lint";
+const EXEMPT_FILES: &str = include_str!("../js-lint/exempt.txt");
 const EXTENSIONS: [&str; 3] = ["js", "mjs", "cjs"];
 /// Folders that hold downloaded or generated files.
 const SKIPPED_FOLDERS: [&str; 4] = ["dist", "node_modules", "target", "test-results"];
 
 /// Checks the JavaScript files in the `project` folder. The error contains the tools' diagnostics.
-pub fn check(project: &Path) -> Outcome {
-    setup::npm(TOOLS, "ESLint and TypeScript")?;
+pub fn check(project: &Path) -> Result {
+    setup::ensure_npm_packages(TOOLS_FOLDER, "ESLint and TypeScript")?;
     let mut files = Vec::new();
     find_files(project, "", &mut files).map_err(|error| format!("{}: {error}", project.display()))?;
     files.retain(|file| !is_exempt(file));
@@ -28,7 +30,8 @@ pub fn check(project: &Path) -> Outcome {
     check_types(project, &files)
 }
 
-/// Collects the JavaScript files below `folder`. Their paths start with `prefix`, and use `/` on every platform.
+/// Collects the JavaScript files below `folder`. Their paths start with `prefix`, and use `/` on every
+/// platform.
 fn find_files(folder: &Path, prefix: &str, files: &mut Vec<String>) -> std::io::Result<()> {
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
@@ -45,26 +48,26 @@ fn find_files(folder: &Path, prefix: &str, files: &mut Vec<String>) -> std::io::
 }
 
 fn is_exempt(file: &str) -> bool {
-    EXEMPT.lines().any(|line| line == file)
+    EXEMPT_FILES.lines().any(|line| line == file)
 }
 
 fn is_test(file: &str) -> bool {
     file.contains(".test.") || file.split('/').any(|folder| folder == "tests")
 }
 
-fn eslint(project: &Path, files: &[String]) -> Outcome {
+fn eslint(project: &Path, files: &[String]) -> Result {
     if files.is_empty() {
         return Ok(());
     }
     let mut eslint = node_tool("eslint/bin/eslint.js", project);
-    eslint.arg("--config").arg(root().join(TOOLS).join("eslint.config.mjs"));
+    eslint.arg("--config").arg(root().join(TOOLS_FOLDER).join("eslint.config.mjs"));
     match diagnostics(eslint.args(["--max-warnings", "0"]).args(files))? {
         Some(report) => Err(format!("ESLint found problems\n{report}")),
         None => Ok(()),
     }
 }
 
-fn check_types(project: &Path, files: &[String]) -> Outcome {
+fn check_types(project: &Path, files: &[String]) -> Result {
     if files.is_empty() {
         return Ok(());
     }
@@ -74,8 +77,8 @@ fn check_types(project: &Path, files: &[String]) -> Outcome {
     tsc.args(["--types", "node", "--typeRoots"]).arg(node_modules().join("@types"));
     let report = diagnostics(tsc.args(files))?.unwrap_or_default();
 
-    // `tsc` also reports errors in the exempt files that new code imports. An error starts with `FILE(LINE,COLUMN)`,
-    // and continues on indented lines.
+    // `tsc` also reports errors in the exempt files that new code imports. An error starts with
+    // `FILE(LINE,COLUMN)`, and continues on indented lines.
     let mut errors = Vec::new();
     let mut in_exempt_file = false;
     for line in report.lines() {
@@ -90,7 +93,7 @@ fn check_types(project: &Path, files: &[String]) -> Outcome {
 }
 
 fn node_modules() -> PathBuf {
-    root().join(TOOLS).join("node_modules")
+    root().join(TOOLS_FOLDER).join("node_modules")
 }
 
 fn node_tool(script: &str, project: &Path) -> Command {
@@ -100,7 +103,7 @@ fn node_tool(script: &str, project: &Path) -> Command {
 }
 
 /// Runs a checker. Returns its output if it fails, and `None` if it passes.
-fn diagnostics(checker: &mut Command) -> Outcome<Option<String>> {
+fn diagnostics(checker: &mut Command) -> Result<Option<String>> {
     let output = checker.output().map_err(|error| format!("`node` could not be started: {error}"))?;
     if output.status.success() {
         return Ok(None);
@@ -116,16 +119,16 @@ mod tests {
     const UNTYPED: &str = "export function twice(value) { return value * 2; }\n";
     const UNUSED_VARIABLE: &str = "const unused = 1;\n";
 
-    fn check_project(files: &[(&str, &str)]) -> Outcome {
+    fn check_project(files: &[(&str, &str)]) -> Result {
         let project = std::env::temp_dir().join(format!("netsplit-js-{}", std::process::id()));
         for (file, code) in files {
             let path = project.join(file);
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, code).unwrap();
         }
-        let outcome = check(&project);
+        let result = check(&project);
         fs::remove_dir_all(project).unwrap();
-        outcome
+        result
     }
 
     #[test]
@@ -137,17 +140,17 @@ mod tests {
         assert!(error.contains("web/new.js(1,23): error TS7006"), "{error}");
 
         let exempt = format!("{UNUSED_VARIABLE}{UNTYPED}");
-        let outcome = check_project(&[
+        let result = check_project(&[
             ("web/embed.js", &exempt),
             ("web/new.js", "import { twice } from './embed.js';\ndocument.title = String(twice(2));\n"),
             ("tests/browser/new.test.mjs", UNTYPED),
         ]);
-        assert_eq!(outcome, Ok(()));
+        assert_eq!(result, Ok(()));
     }
 
     #[test]
     fn every_exempt_file_exists() {
-        for file in EXEMPT.lines().filter(|line| !line.starts_with('#')) {
+        for file in EXEMPT_FILES.lines().filter(|line| !line.starts_with('#')) {
             assert!(root().join(file).is_file(), "remove {file} from exempt.txt");
         }
     }

@@ -1,5 +1,9 @@
-//! What the page says, in every language that has a folder in `static/locales`: a file of words and a glossary for each, of
-//! which a page fetches one; and what the page's own scripts have to know of them.
+//! Writes the page's translations, for every language that has a folder in `static/locales`.
+//!
+//! Each language has a bundle of messages and scenarios (`words-<code>.txt`) and a glossary
+//! (`glossary.<code>.json`). A visitor downloads only one language. Two scripts run before the bundle
+//! arrives, so their data is embedded in them: `first.js` selects the language, and `boot.js` translates the
+//! loading screen.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -8,164 +12,201 @@ use std::path::Path;
 use netsplit_words::{ENGLISH, Language};
 use serde_json::{Map, Value, json};
 
-use crate::{Outcome, root};
+use crate::workspace::{read_web_file, root};
+use crate::{Result, gallery};
 
-/// The script that chooses one.
-pub const FIRST: &str = "first.js";
-/// Messages that are said before the words are there, without what their ids begin with.
-const EARLY: [&str; 3] = ["loading", "failed", "needs"];
+/// The script that selects the visitor's language before the first paint.
+pub const SELECTOR_SCRIPT: &str = "first.js";
+/// The ids of the messages that `boot.js` shows, without their `boot-` prefix.
+const BOOT_MESSAGE_IDS: [&str; 3] = ["loading", "failed", "needs"];
 
-/// All languages.
+/// A map from English text to its translation.
+type Dictionary = BTreeMap<String, String>;
+
+/// Every language with its code, English first.
 pub struct Languages(Vec<(String, Language)>);
 
 impl Languages {
-    /// Gathers them.
-    pub fn gather() -> Outcome<Self> {
-        let codes = netsplit_words::languages(&root())?;
-        let gather = |code: String| Ok((code.clone(), netsplit_words::gather(&root(), &code)?));
-        codes.into_iter().map(gather).collect::<Outcome<_>>().map(Self)
-    }
-
-    /// Puts the files of words, the glossaries and the systems' fidelity notes into a folder. Gives the content of all of them.
-    pub fn write(&self, folder: &Path) -> Outcome<Vec<u8>> {
-        let english = glossary("glossary.json")?;
-        let fidelity = Value::from(netsplit_words::fidelity::gather(&root())?).to_string();
-        fs::write(folder.join("fidelity.json"), &fidelity)
-            .map_err(|error| format!("fidelity.json: {error}"))?;
-        let mut all = fidelity.into_bytes();
-        for (code, words) in &self.0 {
-            let name = format!("glossary.{code}.json");
-            let terms =
-                if code == ENGLISH { english.clone() } else { translated(&english, glossary(&name)?) };
-            for (name, content) in
-                [(format!("words-{code}.txt"), words.text()), (name, Value::from(terms).to_string())]
-            {
-                fs::write(folder.join(&name), &content).map_err(|error| format!("{name}: {error}"))?;
-                all.extend(content.into_bytes());
-            }
+    pub fn load() -> Result<Self> {
+        let mut languages = Vec::new();
+        for code in netsplit_words::languages(&root())? {
+            let language = netsplit_words::load(&root(), &code)?;
+            languages.push((code, language));
         }
-        Ok(all)
+        Ok(Self(languages))
     }
 
-    /// Puts the script that chooses a language into a folder; the files of words have this version in their address, or none.
-    /// Gives what the script says.
-    pub fn first(&self, folder: &Path, version: Option<&str>) -> Outcome<String> {
-        let trouble = |error: std::io::Error| format!("{FIRST}: {error}");
-        let name = |(code, words): &(String, Language)| (code.clone(), words.say("language-name").into());
-        let names: Map<String, Value> = self.0.iter().map(name).collect();
-        let version = version.map_or_else(String::new, |version| format!("?v={version}"));
-        let script = fs::read_to_string(root().join("web").join(FIRST)).map_err(trouble)?;
-        let script = script
-            .replace("__LANGUAGES__", &Value::from(names).to_string())
-            .replace("?v=__VERSION__", &version);
-        fs::write(folder.join(FIRST), &script).map_err(trouble)?;
+    /// Writes the bundles, the glossaries and the systems' fidelity notes into `out_dir`. Returns the
+    /// concatenated content of those files, for hashing.
+    pub fn write_files(&self, out_dir: &Path) -> Result<Vec<u8>> {
+        let mut written_bytes = Vec::new();
+        let mut write = |name: &str, content: String| {
+            written_bytes.extend(content.as_bytes());
+            fs::write(out_dir.join(name), content).map_err(|error| format!("{name}: {error}"))
+        };
+
+        let english_terms = read_glossary("glossary.json")?;
+        write("fidelity.json", Value::from(netsplit_words::fidelity::load(&root())?).to_string())?;
+        for (code, language) in &self.0 {
+            let glossary_name = format!("glossary.{code}.json");
+            let terms = if code == ENGLISH {
+                english_terms.clone()
+            } else {
+                merge_glossary(&english_terms, read_glossary(&glossary_name)?)
+            };
+            write(&format!("words-{code}.txt"), language.bundle())?;
+            write(&glossary_name, Value::from(terms).to_string())?;
+        }
+        Ok(written_bytes)
+    }
+
+    /// Fills in the placeholders of [`SELECTOR_SCRIPT`], writes it into `out_dir`, and returns its content.
+    /// The script preloads a bundle, with `version` in the URL if one is given.
+    pub fn write_selector_script(&self, out_dir: &Path, version: Option<&str>) -> Result<String> {
+        let mut names_by_code = Map::new();
+        for (code, language) in &self.0 {
+            names_by_code.insert(code.clone(), language.message("language-name").into());
+        }
+        let query = version.map_or_else(String::new, |version| format!("?v={version}"));
+        let script = read_web_file(SELECTOR_SCRIPT)?
+            .replace("__LANGUAGES__", &Value::from(names_by_code).to_string())
+            .replace("?v=__VERSION__", &query);
+        fs::write(out_dir.join(SELECTOR_SCRIPT), &script)
+            .map_err(|error| format!("{SELECTOR_SCRIPT}: {error}"))?;
         Ok(script)
     }
 
-    /// What the loader says, as JavaScript: by language, by id. `picture` has the texts of the first picture, which is English, in
-    /// their order: 0 for what is the same in any language.
-    pub fn early(&self) -> Outcome<String> {
-        let web = root().join("web");
-        let read =
-            |name: &str| fs::read_to_string(web.join(name)).map_err(|error| format!("web/{name}: {error}"));
-        let (picture, starts) = (read("first.html")?, read("starts.txt")?);
-        let shown = starts.lines().next().and_then(|line| line.split_once(' ')).map_or("", |(_, id)| id);
-        let english = self.0.iter().find(|(code, _)| code == ENGLISH).ok_or("there is no English")?;
-        let of = |(code, words): &(String, Language)| {
-            let say = |id: &&str| {
-                let text = words.say(&format!("boot-{id}")).unwrap_or_default();
-                ((*id).to_owned(), text.replace('\u{1}', "{ $").replace('\u{2}', " }").into())
-            };
-            let mut texts: Map<String, Value> = EARLY.iter().map(say).collect();
-            if code != ENGLISH {
-                let own = same(&english.1, words, shown);
-                texts.insert(
-                    "picture".to_owned(),
-                    texts_of(&picture).map(|text| turned(&text, &own)).collect(),
-                );
+    /// Returns the messages of `boot.js` as a JSON object, keyed by language code and then by message id.
+    ///
+    /// While the page loads, a first visit shows `web/first.html`, a pre-rendered English snapshot of the
+    /// default scenario. Every other language has an extra key, `picture`, with one entry for each text node
+    /// of that snapshot (see [`translate_text_node`]).
+    pub fn boot_messages_json(&self) -> Result<String> {
+        let snapshot = read_web_file("first.html")?;
+        let scenario_id = gallery::default_scenario_id()?;
+        let (_, english) =
+            self.0.iter().find(|(code, _)| code == ENGLISH).ok_or("the English locale is missing")?;
+
+        let mut messages_by_code = Map::new();
+        for (code, language) in &self.0 {
+            let mut messages = Map::new();
+            for id in BOOT_MESSAGE_IDS {
+                // A compiled message has U+0001 and U+0002 around each argument. `boot.js` expects
+                // `{ $name }`.
+                let text = language.message(&format!("boot-{id}")).unwrap_or_default();
+                messages.insert(id.to_owned(), text.replace('\u{1}', "{ $").replace('\u{2}', " }").into());
             }
-            (code.clone(), Value::from(texts))
-        };
-        Ok(Value::from(self.0.iter().map(of).collect::<Map<String, Value>>()).to_string())
+            if code != ENGLISH {
+                let dictionary = build_dictionary(english, language, &scenario_id);
+                let entries = text_nodes(&snapshot).map(|text| translate_text_node(&text, &dictionary));
+                messages.insert("picture".to_owned(), entries.collect());
+            }
+            messages_by_code.insert(code.clone(), Value::from(messages));
+        }
+        Ok(Value::from(messages_by_code).to_string())
     }
 }
 
-/// English texts with those of another language: messages, and what a scenario says.
-fn same(english: &Language, own: &Language, scenario: &str) -> BTreeMap<String, String> {
-    // What can be set may have a name that means something else there ("Share").
-    let set = |id: &str| {
-        id.split('-').any(|part| ["fault", "network", "workload", "param", "group"].contains(&part))
-    };
-    let lines = |words: &Language| -> BTreeMap<String, String> {
-        let lines =
-            words.messages.lines().filter_map(|line| line.split_once('\0')).filter(|(id, _)| !set(id));
-        lines.map(|(id, text)| (id.to_owned(), text.to_owned())).collect()
-    };
-    let known = lines(own);
-    let message = |(id, text): (String, String)| Some((text, known.get(&id)?.clone()));
-    let mut all: BTreeMap<String, String> = lines(english).into_iter().filter_map(message).collect();
-    let document = |words: &Language| -> Value {
-        let line = words.gallery.lines().find_map(|line| line.strip_prefix(scenario)?.strip_prefix('\t'));
-        line.and_then(|text| serde_json::from_str(text).ok()).unwrap_or_default()
-    };
-    pairs(&document(english), &document(own), &mut all);
-    all
+/// Pairs the English messages, and the texts of one scenario, with their translations in `language`.
+fn build_dictionary(english: &Language, language: &Language, scenario_id: &str) -> Dictionary {
+    let translations = messages_without_settings(language);
+    let mut dictionary = Dictionary::new();
+    for (id, english_text) in messages_without_settings(english) {
+        if let Some(translation) = translations.get(id) {
+            dictionary.insert(english_text.to_owned(), (*translation).to_owned());
+        }
+    }
+    let english_document = scenario_document(english, scenario_id);
+    add_string_pairs(&english_document, &scenario_document(language, scenario_id), &mut dictionary);
+    dictionary
 }
 
-/// The texts of two values of one shape.
-fn pairs(english: &Value, own: &Value, all: &mut BTreeMap<String, String>) {
-    match (english, own) {
-        (Value::String(text), Value::String(own)) => drop(all.insert(text.clone(), own.clone())),
-        (Value::Object(fields), own) => fields.iter().for_each(|(name, value)| pairs(value, &own[name], all)),
+/// Returns a language's messages by id. Settings are left out, because the label of a setting can be the same
+/// English word as another message but have a different meaning, such as "Share".
+fn messages_without_settings(language: &Language) -> BTreeMap<&str, &str> {
+    const SETTING_SEGMENTS: [&str; 5] = ["fault", "network", "workload", "param", "group"];
+    let is_setting = |id: &str| id.split('-').any(|segment| SETTING_SEGMENTS.contains(&segment));
+    let messages = language.messages.lines().filter_map(|line| line.split_once('\0'));
+    messages.filter(|(id, _)| !is_setting(id)).collect()
+}
+
+/// Returns a scenario's document in `language`, or `null` if there is no such scenario.
+fn scenario_document(language: &Language, scenario_id: &str) -> Value {
+    let json = language.gallery.lines().find_map(|line| line.strip_prefix(scenario_id)?.strip_prefix('\t'));
+    json.and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default()
+}
+
+/// Adds each string in `english` to `dictionary`, paired with the string at the same path in `translated`.
+/// Arrays are skipped.
+fn add_string_pairs(english: &Value, translated: &Value, dictionary: &mut Dictionary) {
+    match (english, translated) {
+        (Value::String(english_text), Value::String(translation)) => {
+            dictionary.insert(english_text.clone(), translation.clone());
+        }
+        (Value::Object(fields), _) => {
+            for (name, value) in fields {
+                add_string_pairs(value, &translated[name], dictionary);
+            }
+        }
         _ => {}
     }
 }
 
-/// What stands between the tags of a page's part, but for spaces.
-fn texts_of(html: &str) -> impl Iterator<Item = String> {
-    let texts = html.split('<').filter_map(|part| part.split_once('>')).map(|(_, text)| text);
-    let plain = |text: &str| text.replace("&lt;", "<").replace("&quot;", "\"").replace("&amp;", "&");
-    texts.filter(|text| !text.trim().is_empty()).map(plain)
+/// Returns the non-blank text nodes of an HTML fragment, unescaped and in document order.
+fn text_nodes(html: &str) -> impl Iterator<Item = String> {
+    let texts = html.split('<').filter_map(|chunk| chunk.split_once('>')).map(|(_tag, text)| text);
+    let unescape = |text: &str| text.replace("&lt;", "<").replace("&quot;", "\"").replace("&amp;", "&");
+    texts.filter(|text| !text.trim().is_empty()).map(unescape)
 }
 
-/// A text in another language; nothing of one that is not known there, 0 where there is no word in it.
-fn turned(text: &str, own: &BTreeMap<String, String>) -> Value {
-    let bare = text.trim();
-    let word = |part: &str| part.len() > 2 && part.bytes().all(|byte| byte.is_ascii_alphabetic());
-    match own.get(bare) {
-        Some(own) if own == bare => 0.into(),
-        None if bare == "netsplit" => 0.into(),
-        Some(own) => text.replace(bare, own).into(),
-        None if bare.split(' ').any(word) => "".into(),
-        None => 0.into(),
+/// Returns the string that replaces a text node, or the number 0 if `boot.js` should leave the node
+/// unchanged.
+///
+/// Text without a translation is cleared if it contains a word, so that no English shows. Other text, such as
+/// a number or a node name, is the same in every language.
+fn translate_text_node(text: &str, dictionary: &Dictionary) -> Value {
+    const UNCHANGED: i32 = 0;
+    let trimmed = text.trim();
+    let is_word = |token: &str| token.len() > 2 && token.bytes().all(|byte| byte.is_ascii_alphabetic());
+    match dictionary.get(trimmed) {
+        Some(translation) if translation == trimmed => UNCHANGED.into(),
+        Some(translation) => text.replace(trimmed, translation).into(),
+        None if trimmed == "netsplit" => UNCHANGED.into(),
+        None if trimmed.split(' ').any(is_word) => "".into(),
+        None => UNCHANGED.into(),
     }
 }
 
-/// The terms of a file in `static/`.
-fn glossary(name: &str) -> Outcome<Vec<Value>> {
-    let text =
+/// Reads the terms of a glossary file in `static/`.
+fn read_glossary(name: &str) -> Result<Vec<Value>> {
+    let json =
         fs::read_to_string(root().join("static").join(name)).map_err(|error| format!("{name}: {error}"))?;
-    serde_json::from_str(&text).map_err(|error| format!("{name}: {error}"))
+    serde_json::from_str(&json).map_err(|error| format!("{name}: {error}"))
 }
 
-/// Terms in another language with what belongs to the English ones in any: scenarios, source, and the English names, by which
-/// they are looked for as well.
-fn translated(english: &[Value], mut own: Vec<Value>) -> Vec<Value> {
-    for term in &mut own {
-        let Some(known) = english.iter().find(|known| known["id"] == term["id"]) else { continue };
-        let name = |term: &Value| term["term"].as_str().unwrap_or_default().to_lowercase();
-        if !name(term).contains(&name(known)) {
-            term["also"] = json!([known["term"]]);
+/// Completes a translated glossary with these fields, taken from the English terms:
+///
+/// - `also` (synonyms): the English name, unless the translated name already contains it.
+/// - `find` (search keywords): the English synonyms and keywords.
+/// - `scenes` and `source`, which are the same in every language.
+fn merge_glossary(english_terms: &[Value], mut terms: Vec<Value>) -> Vec<Value> {
+    let lowercase_name = |term: &Value| term["term"].as_str().unwrap_or_default().to_lowercase();
+    for term in &mut terms {
+        let Some(english) = english_terms.iter().find(|english| english["id"] == term["id"]) else {
+            continue;
+        };
+        if !lowercase_name(term).contains(&lowercase_name(english)) {
+            term["also"] = json!([english["term"]]);
         }
-        let names = ["also", "find"].iter().filter_map(|field| known[field].as_array()).flatten();
-        term["find"] = names.cloned().collect();
+        let keywords = ["also", "find"].iter().filter_map(|field| english[field].as_array()).flatten();
+        term["find"] = keywords.cloned().collect();
         for field in ["scenes", "source"] {
-            if let Some(value) = known.get(field) {
+            if let Some(value) = english.get(field) {
                 term[field] = value.clone();
             }
         }
     }
-    own
+    terms
 }
 
 #[cfg(test)]
@@ -173,33 +214,43 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_term_is_found_by_its_english_names_too() {
+    fn translated_terms_inherit_english_names_and_scenes() {
         let english =
-            [json!({"id": "a", "term": "Clock skew", "text": "x", "find": ["wrong clock"], "scenes": ["s"]})];
-        let own = translated(&english, vec![json!({"id": "a", "term": "Uhrenabweichung", "text": "y"})]);
-        let whole = json!({"id": "a", "term": "Uhrenabweichung", "text": "y", "also": ["Clock skew"], "find": ["wrong clock"], "scenes": ["s"]});
-        assert_eq!(own, [whole]);
+            json!({"id": "a", "term": "Clock skew", "text": "x", "find": ["wrong clock"], "scenes": ["s"]});
+        let german = json!({"id": "a", "term": "Uhrenabweichung", "text": "y"});
+        let expected = json!({
+            "id": "a",
+            "term": "Uhrenabweichung",
+            "text": "y",
+            "also": ["Clock skew"],
+            "find": ["wrong clock"],
+            "scenes": ["s"],
+        });
+        assert_eq!(merge_glossary(&[english], vec![german]), [expected]);
     }
 
     #[test]
-    fn every_language_has_its_files_and_its_name() {
-        let folder = std::env::temp_dir().join(format!("netsplit-languages-{}", std::process::id()));
-        fs::create_dir_all(&folder).unwrap();
-        let languages = Languages::gather().unwrap();
-        languages.write(&folder).unwrap();
-        let first = languages.first(&folder, Some("0123")).unwrap();
-        assert!(first.contains(r#""de":"Deutsch""#) && first.contains(r#""en":"English""#), "{first}");
-        assert!(first.contains("?v=0123`") && !first.contains("__"), "{first}");
-        assert!(languages.first(&folder, None).unwrap().contains(".txt`"));
+    fn every_language_has_files_a_name_and_boot_messages() {
+        let out_dir = std::env::temp_dir().join(format!("netsplit-languages-{}", std::process::id()));
+        fs::create_dir_all(&out_dir).unwrap();
+        let languages = Languages::load().unwrap();
+
+        languages.write_files(&out_dir).unwrap();
         for (code, _) in &languages.0 {
-            let words = fs::read_to_string(folder.join(format!("words-{code}.txt"))).unwrap();
-            assert!(words.contains(&format!("\nlanguage\0{code}\n")), "{code}");
-            assert!(folder.join(format!("glossary.{code}.json")).is_file(), "{code}");
+            let bundle = fs::read_to_string(out_dir.join(format!("words-{code}.txt"))).unwrap();
+            assert!(bundle.contains(&format!("\nlanguage\0{code}\n")), "{code}");
+            assert!(out_dir.join(format!("glossary.{code}.json")).is_file(), "{code}");
         }
-        fs::remove_dir_all(folder).unwrap();
-        let early: Value = serde_json::from_str(&languages.early().unwrap()).unwrap();
-        assert_eq!(early["en"]["loading"], "Loading the simulator, { $size } MB");
-        let picture = early["de"]["picture"].as_array().unwrap();
-        assert!(picture.contains(&json!("Replikation")) && picture.contains(&json!(0)), "{picture:?}");
+
+        let script = languages.write_selector_script(&out_dir, Some("0123")).unwrap();
+        assert!(script.contains(r#""de":"Deutsch""#) && script.contains(r#""en":"English""#), "{script}");
+        assert!(script.contains("?v=0123`") && !script.contains("__"), "{script}");
+        assert!(languages.write_selector_script(&out_dir, None).unwrap().contains(".txt`"));
+        fs::remove_dir_all(out_dir).unwrap();
+
+        let boot_messages: Value = serde_json::from_str(&languages.boot_messages_json().unwrap()).unwrap();
+        assert_eq!(boot_messages["en"]["loading"], "Loading the simulator, { $size } MB");
+        let entries = boot_messages["de"]["picture"].as_array().unwrap();
+        assert!(entries.contains(&json!("Replikation")) && entries.contains(&json!(0)), "{entries:?}");
     }
 }

@@ -1,68 +1,60 @@
-//! What chats and search engines show of a page: Open Graph, which Twitter's card reads as well, and the canonical address.
+//! Generates the metadata that chat apps and search engines use to preview a link: Open Graph tags, a Twitter
+//! card type and the canonical URL.
 
-/// What is told of one page.
+use crate::Result;
+use crate::html::escape;
+
+/// The preview image of the entry page, and of any page without an image of its own.
+pub const DEFAULT_IMAGE: &str = "static/picture.png";
+
+/// The preview of one page. The fields are plain text, and are escaped on output.
 pub struct Preview<'a> {
-    /// Its title, as text.
     pub title: &'a str,
-    /// Its description, as text.
     pub description: &'a str,
-    /// Where it is below the site's address: "", "scenario/no-quorum/".
+    /// The page's path relative to the site root, such as `scenario/no-quorum/`. Empty for the entry page.
     pub path: &'a str,
-    /// Its picture, below the site's address.
-    pub picture: &'a str,
+    /// The image's path relative to the site root.
+    pub image: &'a str,
 }
 
 impl Preview<'_> {
-    /// The tags for its head. Previews need absolute addresses: without the site's there is no picture.
-    pub fn tags(&self, site: Option<&str>) -> String {
+    /// Returns the tags for the page's `<head>`. The image and the canonical URL must be absolute, so they
+    /// are omitted if `site_url` is unknown.
+    pub fn head_tags(&self, site_url: Option<&str>) -> String {
+        let card_type = if site_url.is_some() { "summary_large_image" } else { "summary" };
         let mut tags = vec![
-            ("property", "og:type", "website".to_owned()),
-            ("property", "og:site_name", "netsplit".to_owned()),
-            ("property", "og:title", self.title.to_owned()),
-            ("property", "og:description", self.description.to_owned()),
-            (
-                "name",
-                "twitter:card",
-                if site.is_some() { "summary_large_image" } else { "summary" }.to_owned(),
-            ),
+            meta_tag("property", "og:type", "website"),
+            meta_tag("property", "og:site_name", "netsplit"),
+            meta_tag("property", "og:title", self.title),
+            meta_tag("property", "og:description", self.description),
+            meta_tag("name", "twitter:card", card_type),
         ];
-        let mut canonical = String::new();
-        if let Some(site) = site {
-            let address = format!("{site}{}", self.path);
-            canonical = format!("<link rel=\"canonical\" href=\"{}\" />", escape(&address));
-            tags.push(("property", "og:url", address));
-            tags.push(("property", "og:image", format!("{site}{}", self.picture)));
+        if let Some(site_url) = site_url {
+            let page_url = format!("{site_url}{}", self.path);
+            tags.push(meta_tag("property", "og:url", &page_url));
+            tags.push(meta_tag("property", "og:image", &format!("{site_url}{}", self.image)));
+            tags.push(format!("<link rel=\"canonical\" href=\"{}\" />", escape(&page_url)));
         }
-        let tags = tags.iter().map(|(kind, name, content)| {
-            format!("<meta {kind}=\"{name}\" content=\"{}\" />\n    ", escape(content))
-        });
-        tags.collect::<String>() + &canonical
+        tags.concat()
     }
 }
 
-/// A text as HTML, also between quotation marks.
-pub fn escape(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\'' => out.push_str("&#39;"),
-            _ => out.push(letter),
-        }
-    }
-    out
+/// Formats a `<meta>` tag, followed by a line break and the indentation of the next tag.
+fn meta_tag(key_attribute: &str, key: &str, content: &str) -> String {
+    format!("<meta {key_attribute}=\"{key}\" content=\"{}\" />\n    ", escape(content))
 }
 
-/// The address of a site as others are to use it: whole, and with a slash at its end.
-pub fn site(given: &str) -> Result<String, String> {
-    let host = given.strip_prefix("https://").or_else(|| given.strip_prefix("http://"));
-    let host =
-        host.filter(|host| !host.is_empty() && !host.starts_with('/') && !host.contains(['?', '#', ' ']));
-    host.ok_or_else(|| format!("--url wants the page's whole address (https://…), not `{given}`"))?;
-    Ok(format!("{}/", given.trim_end_matches('/')))
+/// Validates the value of `--url`, and returns it with exactly one trailing slash.
+pub fn parse_site_url(url: &str) -> Result<String> {
+    let after_scheme = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
+    let is_valid = after_scheme
+        .is_some_and(|rest| !rest.is_empty() && !rest.starts_with('/') && !rest.contains(['?', '#', ' ']));
+    if !is_valid {
+        return Err(format!(
+            "--url must be an absolute URL (https://…) with no query or fragment, not `{url}`"
+        ));
+    }
+    Ok(format!("{}/", url.trim_end_matches('/')))
 }
 
 #[cfg(test)]
@@ -70,23 +62,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_site_is_a_whole_address() {
-        assert_eq!(site("https://a.example/b").unwrap(), "https://a.example/b/");
-        assert_eq!(site("http://localhost:8080/").unwrap(), "http://localhost:8080/");
-        for bad in ["", "a.example", "https://", "/b", "https://a.example/?x", "javascript:x"] {
-            assert!(site(bad).is_err(), "{bad}");
+    fn site_url_must_be_absolute() {
+        assert_eq!(parse_site_url("https://a.example/b").unwrap(), "https://a.example/b/");
+        assert_eq!(parse_site_url("http://localhost:8080/").unwrap(), "http://localhost:8080/");
+        for invalid in ["", "a.example", "https://", "/b", "https://a.example/?x", "javascript:x"] {
+            assert!(parse_site_url(invalid).is_err(), "{invalid}");
         }
     }
 
     #[test]
-    fn what_a_page_says_of_itself_is_text() {
-        let preview = Preview { title: "\"><script>", description: "a & b", path: "x/", picture: "x.png" };
-        let tags = preview.tags(Some("https://a.example/"));
-        assert!(
-            tags.contains("content=\"&quot;&gt;&lt;script&gt;\"") && tags.contains("content=\"a &amp; b\"")
-        );
+    fn tags_are_escaped_and_use_absolute_urls() {
+        let preview = Preview { title: "\"><script>", description: "a & b", path: "x/", image: "x.png" };
+        let tags = preview.head_tags(Some("https://a.example/"));
+        assert!(tags.contains("content=\"&quot;&gt;&lt;script&gt;\""));
+        assert!(tags.contains("content=\"a &amp; b\""));
         assert!(tags.contains("<link rel=\"canonical\" href=\"https://a.example/x/\" />"));
         assert!(tags.contains("property=\"og:image\" content=\"https://a.example/x.png\""));
-        assert!(!preview.tags(None).contains("og:image"));
+        assert!(!preview.head_tags(None).contains("og:image"));
     }
 }

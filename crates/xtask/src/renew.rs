@@ -1,36 +1,41 @@
-//! What a command writes into the repository, so that nobody does it by hand: the format, and the records of all systems.
+//! Implements the commands that modify the repository: `cargo xtask fmt` and `cargo xtask renew`.
 
-use crate::{Outcome, PRODUCT, cargo, command, root, run, say};
+use crate::Result;
+use crate::shell::{cargo, command, log, run};
+use crate::workspace::{PRODUCT_PACKAGES, root};
 
-/// The tests that hold a record against the code, and write it where they are told to: trace hashes, the names that documents
-/// may have, `docs/scenario.md`, `docs/fidelity.md`.
-const WRITERS: [&str; 4] = [
+/// The tests that compare a generated file with the code. They overwrite the file instead if `NETSPLIT_BLESS`
+/// or `NETSPLIT_DOCS` is set.
+const GENERATING_TESTS: [&str; 4] = [
+    // The trace hashes of the gallery's scenarios.
     "the_gallery_runs_as_it_always_did",
+    // The list of names that scenario documents may use.
     "no_name_that_was_accepted_is_refused",
+    // `docs/scenario.md`
     "the_reference_is_that_of_this_version",
+    // `docs/fidelity.md`
     "the_fidelity_page_is_up_to_date",
 ];
 
-/// Runs rustfmt with these flags on the workspace and on the fuzz targets, which have a workspace of their own.
-pub fn format(flags: &[&str]) -> Outcome {
+/// Runs rustfmt with `flags` on the workspace, and on the fuzz targets, which are outside it.
+pub fn rustfmt(flags: &[&str]) -> Result {
     run(cargo().args(["fmt", "--all"]).args(flags))?;
     let fuzz_targets = root().join("crates/scenario/fuzz/fuzz_targets");
     let files = ["document.rs", "history.rs", "link.rs"].map(|name| fuzz_targets.join(name));
     run(command("rustfmt").args(["--edition", "2024"]).args(flags).args(files))
 }
 
-/// Formats, then writes the records. Packages and profile are those of `test --quick`, which so compiles none of it again.
-pub fn all() -> Outcome {
-    format(&[])?;
-    say("renew: trace hashes, accepted names, docs/scenario.md, docs/fidelity.md");
+/// Formats the code, then regenerates the files of [`GENERATING_TESTS`].
+pub fn update_generated_files() -> Result {
+    rustfmt(&[])?;
+    log("renew: updating the trace hashes, the accepted names, docs/scenario.md and docs/fidelity.md");
+    // The packages and the profile match `cargo xtask test --quick`, so the two commands share one build.
     run(cargo()
         .args(["test", "--no-fail-fast", "--test", "all", "--test", "reference", "--test", "faults"])
-        .args(PRODUCT)
+        .args(PRODUCT_PACKAGES)
         .arg("--")
-        .args(WRITERS)
+        .args(GENERATING_TESTS)
         .envs([("NETSPLIT_BLESS", "1"), ("NETSPLIT_DOCS", "write")]))?;
-    say(
-        "renew: read `git diff`. Where the hash of a released scenario has changed, a semantics number has to rise",
-    );
+    log("renew: review `git diff`. If a released scenario's hash changed, increase a semantics number");
     Ok(())
 }

@@ -1,78 +1,93 @@
-//! A small page for each scenario of the gallery, `scenario/<id>/`, and a list of them: for chat previews, search engines and
-//! readers without scripts. Each leads into its run.
+//! Writes a static page for each gallery scenario at `scenario/<id>/`, and an index of those pages.
 //!
-//! With `build --url` each page has a picture for previews, made in Chromium (`tests/browser/previews.mjs`) from the
-//! command line's SVG at `Experiment::telling`. Without Chromium or without `--url`, the general picture stands there.
+//! The pages serve link previews, search engines and readers without JavaScript. Each one links to its
+//! scenario in the simulator.
+//!
+//! With `cargo xtask build --url`, each page gets its own preview image: `tests/browser/previews.mjs` exports
+//! the scenario's stage as SVG, and converts it to PNG in Chromium. Without `--url` or without Chromium, the
+//! pages use [`DEFAULT_IMAGE`].
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use serde_json::Value;
 
-use crate::preview::{Preview, escape};
-use crate::{Outcome, browser, html, root, say};
+use crate::gallery::Scenario;
+use crate::html::{self, escape};
+use crate::preview::{DEFAULT_IMAGE, Preview};
+use crate::shell::log;
+use crate::workspace::root;
+use crate::{Result, browser};
 
-/// The folder of these pages.
+/// The folder of the pages, relative to the site root.
 const FOLDER: &str = "scenario";
-/// The picture of pages that have none of their own, and of the site.
-pub const PICTURE: &str = "static/picture.png";
 
-/// What these pages load, and previews of the entry page: paths in this repository, and in the site.
-const LOADED: [&str; 3] = [PICTURE, "static/css/tokens.css", "static/css/scenario.css"];
+/// The files that the pages load. Each has the same path in the repository and on the site.
+const ASSETS: [&str; 3] = [DEFAULT_IMAGE, "static/css/tokens.css", "static/css/scenario.css"];
 
-/// Writes them for these documents, by id, into `out`. With the site's address they get pictures of their own, for which the
-/// command line is built: previews need that address, and who only tries the page need not wait.
-pub fn write(out: &Path, site: Option<&str>, scenarios: &[(String, String)]) -> Outcome {
-    let folder = out.join(FOLDER);
-    let trouble = |error: std::io::Error| format!("{}: {error}", folder.display());
-    for (id, _) in scenarios {
-        fs::create_dir_all(folder.join(id)).map_err(trouble)?;
+/// Writes the pages and their assets into `out_dir`, the site root.
+pub fn write(out_dir: &Path, site_url: Option<&str>, scenarios: &[Scenario]) -> Result {
+    let folder = out_dir.join(FOLDER);
+    let io_error = |error: std::io::Error| format!("{}: {error}", folder.display());
+    for scenario in scenarios {
+        fs::create_dir_all(folder.join(&scenario.id)).map_err(io_error)?;
     }
-    fs::create_dir_all(out.join("static/css")).map_err(trouble)?;
-    for file in LOADED {
-        fs::copy(root().join(file), out.join(file)).map_err(|error| format!("{file}: {error}"))?;
+    fs::create_dir_all(out_dir.join("static/css")).map_err(io_error)?;
+    for file in ASSETS {
+        fs::copy(root().join(file), out_dir.join(file)).map_err(|error| format!("{file}: {error}"))?;
     }
-    if site.is_some() {
-        say("page: a picture of each scenario");
-        if let Err(why) = browser::script(&["previews.mjs".into(), folder.display().to_string()]) {
-            say(&format!("page: scenarios without a picture have the general one: {why}"));
+
+    // Rendering images is slow, and link previews cannot use them without an absolute URL.
+    if site_url.is_some() {
+        log("page: rendering a preview image for each scenario");
+        if let Err(error) = browser::run_script("previews.mjs", &[folder.display().to_string()]) {
+            log(&format!("page: using the default image for scenarios that were not rendered: {error}"));
         }
     }
-    let mut list = String::new();
-    for (id, text) in scenarios {
-        let document: Value = serde_json::from_str(text).map_err(|error| format!("{id}: {error}"))?;
-        let said = |field: &str| document[field].as_str().unwrap_or_default();
-        let (title, notes) = (said("title"), said("notes"));
-        let picture = Some(format!("{FOLDER}/{id}/stage.png")).filter(|picture| out.join(picture).is_file());
-        let path = format!("{FOLDER}/{id}/");
-        let picture = picture.as_deref().unwrap_or(PICTURE);
-        let preview = Preview { title, description: notes, path: &path, picture };
-        let (heading, notes) = (escape(title), escape(notes));
+
+    let mut list_items = String::new();
+    for Scenario { id, json } in scenarios {
+        let document: Value = serde_json::from_str(json).map_err(|error| format!("{id}: {error}"))?;
+        let title = document["title"].as_str().unwrap_or_default();
+        let notes = document["notes"].as_str().unwrap_or_default();
+        let rendered_image = format!("{FOLDER}/{id}/stage.png");
+        let image = if out_dir.join(&rendered_image).is_file() { &rendered_image } else { DEFAULT_IMAGE };
+        let preview = Preview { title, description: notes, path: &format!("{FOLDER}/{id}/"), image };
+
+        let title_html = escape(title);
+        let notes_html = escape(notes);
         let body = format!(
-            "<h1>{heading}</h1>\n      <p>{notes}</p>\n      \
-             <a class=\"open\" href=\"../../?scenario={id}\"><img src=\"../../{picture}\" alt=\"\" />Open this run</a>\n      \
+            "<h1>{title_html}</h1>\n      <p>{notes_html}</p>\n      \
+             <a class=\"open\" href=\"../../?scenario={id}\">\
+             <img src=\"../../{image}\" alt=\"\" />Open this run</a>\n      \
              <p><a href=\"../\">All scenarios</a></p>"
         );
-        fs::write(folder.join(id).join("index.html"), page(&preview, "../../", site, &body)?)
-            .map_err(trouble)?;
-        list += &format!("\n        <li><a href=\"{id}/\">{heading}</a></li>");
+        let page = render_page(&preview, "../../", site_url, &body)?;
+        fs::write(folder.join(id).join("index.html"), page).map_err(io_error)?;
+        list_items += &format!("\n        <li><a href=\"{id}/\">{title_html}</a></li>");
     }
+    fs::write(folder.join("index.html"), render_index(&list_items, site_url)?).map_err(io_error)
+}
+
+fn render_index(list_items: &str, site_url: Option<&str>) -> Result<String> {
     let preview = Preview {
         title: "Scenarios",
         description: "Distributed systems that fail in instructive ways, each a run to open, break and rewind.",
         path: &format!("{FOLDER}/"),
-        picture: PICTURE,
+        image: DEFAULT_IMAGE,
     };
     let body = format!(
-        "<h1>Scenarios</h1>\n      <ul>{list}\n      </ul>\n      <p><a href=\"../\">netsplit</a></p>"
+        "<h1>Scenarios</h1>\n      <ul>{list_items}\n      </ul>\n      <p><a href=\"../\">netsplit</a></p>"
     );
-    fs::write(folder.join("index.html"), page(&preview, "../", site, &body)?).map_err(trouble)
+    render_page(&preview, "../", site_url, &body)
 }
 
-/// A whole page; `top` leads from it to the site's entry.
-fn page(preview: &Preview<'_>, top: &str, site: Option<&str>, body: &str) -> Outcome<String> {
-    let (title, description, tags) = (escape(preview.title), escape(preview.description), preview.tags(site));
-    html::guarded(&format!(
+/// Wraps `body` in an HTML document. `to_root` is the relative path from the page to the site root.
+fn render_page(preview: &Preview<'_>, to_root: &str, site_url: Option<&str>, body: &str) -> Result<String> {
+    let title = escape(preview.title);
+    let description = escape(preview.description);
+    let preview_tags = preview.head_tags(site_url);
+    html::finalize(&format!(
         "<!doctype html>
 <html lang=\"en\">
   <head>
@@ -80,10 +95,10 @@ fn page(preview: &Preview<'_>, top: &str, site: Option<&str>, body: &str) -> Out
     <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\" />
     <meta name=\"description\" content=\"{description}\" />
     <title>{title} · netsplit</title>
-    {tags}
-    <link rel=\"icon\" href=\"{top}icon.svg\" />
-    <link rel=\"stylesheet\" href=\"{top}static/css/tokens.css\" />
-    <link rel=\"stylesheet\" href=\"{top}static/css/scenario.css\" />
+    {preview_tags}
+    <link rel=\"icon\" href=\"{to_root}icon.svg\" />
+    <link rel=\"stylesheet\" href=\"{to_root}static/css/tokens.css\" />
+    <link rel=\"stylesheet\" href=\"{to_root}static/css/scenario.css\" />
   </head>
   <body>
     <main>
@@ -95,71 +110,38 @@ fn page(preview: &Preview<'_>, top: &str, site: Option<&str>, body: &str) -> Out
     ))
 }
 
-/// The gallery's documents by id, each on one line.
-pub fn gallery() -> Outcome<Vec<(String, String)>> {
-    let words = netsplit_words::gather(&root(), netsplit_words::ENGLISH)?;
-    let lines = words.gallery.lines().filter_map(|line| line.split_once('\t'));
-    Ok(lines.map(|(name, document)| (name.to_owned(), document.to_owned())).collect())
-}
-
-/// The folder of the system that a first visit plays: the one with the first scenario of `web/starts.txt`.
-pub fn played() -> Outcome<String> {
-    let trouble = |error: std::io::Error| format!("web/starts.txt: {error}");
-    let starts = fs::read_to_string(root().join("web/starts.txt")).map_err(trouble)?;
-    let id = starts.lines().next().and_then(|line| line.split_once(' ')).map(|(_, id)| id.to_owned());
-    let id = id.ok_or("web/starts.txt names no scenario")?;
-    for file in stories(&root().join("crates/protocols/systems")).map_err(trouble)? {
-        let system = file.ancestors().nth(2).and_then(Path::file_name);
-        if let Some(system) = system.filter(|_| file.file_stem().is_some_and(|name| *name == *id)) {
-            return Ok(system.to_string_lossy().into_owned());
-        }
-    }
-    Err(format!("web/starts.txt: no system has a scenario named {id}"))
-}
-
-/// The files in the folders `stories` of all systems.
-fn stories(systems: &Path) -> std::io::Result<Vec<PathBuf>> {
-    let mut files = Vec::new();
-    for system in fs::read_dir(systems)? {
-        let folder = system?.path().join("stories");
-        if folder.is_dir() {
-            for story in fs::read_dir(folder)? {
-                files.push(story?.path());
-            }
-        }
-    }
-    Ok(files)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::gallery;
 
     #[test]
-    fn every_scenario_has_a_page_that_leads_into_its_run() {
-        let out = std::env::temp_dir().join(format!("netsplit-scenarios-{}", std::process::id()));
-        let mut scenarios = gallery().unwrap();
-        let known = scenarios.len();
-        let odd = r#"{"title":"<b onclick=\"x()\">","notes":"</p><script>x()</script>"}"#;
-        scenarios.push(("odd".to_owned(), odd.to_owned()));
-        write(&out, None, &scenarios).unwrap();
-        for (id, text) in &scenarios[..known] {
-            let page = fs::read_to_string(out.join(FOLDER).join(id).join("index.html")).unwrap();
-            let document: Value = serde_json::from_str(text).unwrap();
+    fn every_scenario_gets_an_escaped_page_that_links_to_the_simulator() {
+        let out_dir = std::env::temp_dir().join(format!("netsplit-scenarios-{}", std::process::id()));
+        let mut scenarios = gallery::load().unwrap();
+        let builtin_count = scenarios.len();
+        let json_with_markup = r#"{"title":"<b onclick=\"x()\">","notes":"</p><script>x()</script>"}"#;
+        scenarios.push(Scenario { id: "markup".to_owned(), json: json_with_markup.to_owned() });
+        write(&out_dir, None, &scenarios).unwrap();
+
+        for Scenario { id, json } in &scenarios[..builtin_count] {
+            let page = fs::read_to_string(out_dir.join(FOLDER).join(id).join("index.html")).unwrap();
+            let document: Value = serde_json::from_str(json).unwrap();
             let title = escape(document["title"].as_str().unwrap());
             assert!(page.contains(&format!("<title>{title} · netsplit</title>")), "{id}");
             assert!(page.contains(&format!("property=\"og:title\" content=\"{title}\"")), "{id}");
             assert!(page.contains(&format!("href=\"../../?scenario={id}\"")), "{id}");
             assert!(page.contains("Content-Security-Policy") && !page.contains("<script"), "{id}");
-            let loaded = page.match_indices("../../static/").map(|(at, _)| &page[at + 6..]);
-            for file in loaded.filter_map(|rest| rest.split('"').next()) {
-                assert!(out.join(file).is_file(), "{id} loads {file}");
+            for (offset, _) in page.match_indices("../../static/") {
+                let asset = page[offset + "../../".len()..].split('"').next().unwrap();
+                assert!(out_dir.join(asset).is_file(), "{id} loads {asset}, which is missing");
             }
         }
-        let odd = fs::read_to_string(out.join(FOLDER).join("odd/index.html")).unwrap();
-        assert!(!odd.contains("<b ") && !odd.contains("<script"), "{odd}");
-        let list = fs::read_to_string(out.join(FOLDER).join("index.html")).unwrap();
-        assert_eq!(list.matches("<li>").count(), known + 1);
-        fs::remove_dir_all(out).unwrap();
+
+        let markup_page = fs::read_to_string(out_dir.join(FOLDER).join("markup/index.html")).unwrap();
+        assert!(!markup_page.contains("<b ") && !markup_page.contains("<script"), "{markup_page}");
+        let index = fs::read_to_string(out_dir.join(FOLDER).join("index.html")).unwrap();
+        assert_eq!(index.matches("<li>").count(), builtin_count + 1);
+        fs::remove_dir_all(out_dir).unwrap();
     }
 }

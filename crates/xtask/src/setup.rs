@@ -1,134 +1,137 @@
-//! What the machine lacks is installed where that is safe, and named where it is not.
+//! Finds the external tools that xtask needs. A missing tool is installed if that is safe to do without
+//! asking. Otherwise the error says what is missing.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use crate::{Outcome, command, output, root, run, say};
+use crate::Result;
+use crate::browser::EnvVars;
+use crate::shell::{capture_output, cargo, command, log, run};
+use crate::workspace::root;
 
-/// Debian's package of the fonts in which tests measure the page.
-const FONTS: &str = "fonts-liberation";
+/// The Debian package with the fonts that the layout tests assume.
+const FONTS_PACKAGE: &str = "fonts-liberation";
 
-/// The WebAssembly target of the toolchain in use.
-pub fn wasm_target() -> Outcome {
+/// Adds the WebAssembly target to the active Rust toolchain, if it is missing.
+pub fn ensure_wasm_target() -> Result {
     const TARGET: &str = "wasm32-unknown-unknown";
     let rustc = env::var("RUSTC").unwrap_or_else(|_| "rustc".into());
-    let lib = output(command(&rustc).args(["--print", "target-libdir", "--target", TARGET]))?;
-    if Path::new(lib.trim()).is_dir() {
+    let lib_dir = capture_output(command(&rustc).args(["--print", "target-libdir", "--target", TARGET]))?;
+    if Path::new(lib_dir.trim()).is_dir() {
         return Ok(());
     }
-    say("set-up: adding the WebAssembly target to the Rust toolchain (rustup)");
+    log("setup: adding the WebAssembly target to the Rust toolchain (rustup)");
     run(command("rustup").args(["target", "add", TARGET])).map_err(|error| {
-        format!("{error}\nRust's {TARGET} target is missing; with rustup: `rustup target add {TARGET}`")
+        format!("{error}\nRust's {TARGET} target is missing. Install it with `rustup target add {TARGET}`")
     })
 }
 
-/// rustfmt and clippy.
-pub fn components() -> Outcome {
-    for (probe, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
-        if output(crate::cargo().args([probe, "--version"])).is_err() {
-            say(&format!("set-up: adding {component} to the Rust toolchain (rustup)"));
+/// Adds rustfmt and Clippy to the active Rust toolchain, if they are missing.
+pub fn ensure_rustfmt_and_clippy() -> Result {
+    for (subcommand, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
+        if capture_output(cargo().args([subcommand, "--version"])).is_err() {
+            log(&format!("setup: adding {component} to the Rust toolchain (rustup)"));
             run(command("rustup").args(["component", "add", component]))?;
         }
     }
     Ok(())
 }
 
-/// The tools that a folder's lock file names, from npm.
-pub fn npm(folder: &str, what: &str) -> Outcome {
+/// Runs `npm ci` in `folder`, unless the packages of its current lock file are already installed.
+/// `description` names the packages in the progress message.
+pub fn ensure_npm_packages(folder: &str, description: &str) -> Result {
     let folder = root().join(folder);
     let lock = fs::read_to_string(folder.join("package-lock.json")).map_err(|error| error.to_string())?;
-    let mark = folder.join("node_modules/.netsplit-lock");
-    if fs::read_to_string(&mark).is_ok_and(|installed| installed == lock) {
+    // A copy of the lock file as of the last successful installation.
+    let installed_lock_path = folder.join("node_modules/.netsplit-lock");
+    if fs::read_to_string(&installed_lock_path).is_ok_and(|installed_lock| installed_lock == lock) {
         return Ok(());
     }
-    say(&format!("set-up: fetching {what} (npm ci)"));
+    log(&format!("setup: installing {description} (npm ci)"));
     let npm = if cfg!(windows) { "npm.cmd" } else { "npm" };
     run(command(npm).current_dir(&folder).args(["ci", "--no-audit", "--no-fund", "--loglevel=error"]))
-        .map_err(|error| format!("{error}\nNode.js with npm is needed (20 or newer)"))?;
-    fs::write(mark, lock).map_err(|error| error.to_string())
+        .map_err(|error| format!("{error}\nNode.js 20 or newer is required, with npm"))?;
+    fs::write(installed_lock_path, lock).map_err(|error| error.to_string())
 }
 
-/// A Chrome or Chromium: `CHROME`, else what is on the path or in its usual place, else from Debian's packages.
-pub fn chrome() -> Outcome<PathBuf> {
-    if let Some(given) = env::var_os("CHROME") {
-        let given = PathBuf::from(given);
-        return if given.is_file() {
-            Ok(given)
+/// Returns the path of Chrome or Chromium. Tries the `CHROME` variable, then an existing installation, and
+/// then installs the Debian package.
+pub fn ensure_chrome() -> Result<PathBuf> {
+    if let Some(path) = env::var_os("CHROME").map(PathBuf::from) {
+        return if path.is_file() {
+            Ok(path)
         } else {
-            Err(format!("CHROME names {}, which is not a file", given.display()))
+            Err(format!("CHROME is set to {}, which is not a file", path.display()))
         };
     }
-    if let Some(found) = find_chrome() {
-        return Ok(found);
+    if let Some(path) = find_chrome() {
+        return Ok(path);
     }
-    if debian("Chromium", &["chromium", FONTS])?
-        && let Some(found) = find_chrome()
+    if try_apt_install("Chromium", &["chromium", FONTS_PACKAGE])?
+        && let Some(path) = find_chrome()
     {
-        return Ok(found);
+        return Ok(path);
     }
-    Err("the browser tests need Chrome or Chromium, and none was found.\n\
-         Debian, Ubuntu: `sudo apt-get install chromium` · Fedora: `sudo dnf install chromium` · \
+    Err("the browser tests need Chrome or Chromium, but neither was found. Install one:\n  \
+         Debian, Ubuntu: `sudo apt-get install chromium`\n  \
+         Fedora: `sudo dnf install chromium`\n  \
          macOS: `brew install --cask google-chrome`\n\
-         or set CHROME to the path of one that is elsewhere"
+         or set CHROME to the path of an existing installation"
         .into())
 }
 
-/// A Chromium for tests. Its headless shell is the same engine without the browser's own windows, and needs a sixth less
-/// processor time: it is taken where it is there, or where one has to be installed anyway. Otherwise as [`chrome`].
-pub fn headless() -> Outcome<PathBuf> {
-    const SHELL: &str = "chromium-headless-shell";
+/// Like [`ensure_chrome`], but prefers Chromium's headless shell unless `CHROME` is set.
+///
+/// The headless shell is the same engine without the browser's user interface, and needs a sixth less CPU
+/// time. It is installed only if there is no Chrome at all.
+pub fn ensure_headless_chrome() -> Result<PathBuf> {
+    const HEADLESS_SHELL: &str = "chromium-headless-shell";
     if env::var_os("CHROME").is_some() {
-        return chrome();
+        return ensure_chrome();
     }
-    let find = || on_path(SHELL).or_else(|| on_path("chrome-headless-shell"));
-    if find().or_else(find_chrome).is_none() {
-        // Not every distribution has it: `chrome` then installs the browser, or says what is missing.
-        let _ = debian("Chromium's headless shell", &[SHELL, FONTS]);
+    let find_headless_shell = || find_program(&[HEADLESS_SHELL, "chrome-headless-shell"], &[]);
+    if find_headless_shell().or_else(find_chrome).is_none() {
+        // Some distributions lack this package. In that case `ensure_chrome` takes over below.
+        let _ = try_apt_install("Chromium's headless shell", &[HEADLESS_SHELL, FONTS_PACKAGE]);
     }
-    find().map_or_else(chrome, Ok)
+    find_headless_shell().map_or_else(ensure_chrome, Ok)
 }
 
-/// Firefox, for its short test: `FIREFOX`, else what is on the path or in its usual place, else from Debian's packages.
-/// What the test is to know of it, or why there is none.
-pub fn firefox() -> Outcome<Vec<(&'static str, PathBuf)>> {
-    const PLACES: [&str; 2] = [
-        "/Applications/Firefox.app/Contents/MacOS/firefox",
-        "C:\\Program Files\\Mozilla Firefox\\firefox.exe",
-    ];
-    let find = || {
-        let given = env::var_os("FIREFOX").map(PathBuf::from);
-        let known = || ["firefox-esr", "firefox"].iter().find_map(|name| on_path(name));
-        let usual = || PLACES.iter().map(PathBuf::from).find(|place| place.is_file());
-        given.or_else(known).or_else(usual)
-    };
-    let found = match find() {
-        None if debian("Firefox", &["firefox-esr"])? => find(),
+/// Returns the environment variables for the smoke test in Firefox. Tries the `FIREFOX` variable, then an
+/// existing installation, and then installs the Debian package.
+pub fn ensure_firefox() -> Result<EnvVars> {
+    let path = match find_firefox() {
+        None if try_apt_install("Firefox", &["firefox-esr"])? => find_firefox(),
         found => found,
     };
-    found
-        .map(|path| vec![("FIREFOX", path)])
-        .ok_or_else(|| "there is no Firefox here (or set FIREFOX)".into())
+    let path = path.ok_or("Firefox was not found (install it, or set FIREFOX to its path)")?;
+    Ok(vec![("FIREFOX", path.into())])
 }
 
-/// WebKit, for its short test: WebKitGTK with its driver, and a display that nobody sees. Why not, where it is missing.
-pub fn webkit() -> Outcome<Vec<(&'static str, PathBuf)>> {
+/// Sets up WebKitGTK's WebDriver and a virtual display (Xvfb) for the smoke test in WebKit. The test finds
+/// both on the `PATH`, so the returned list of environment variables is empty.
+pub fn ensure_webkit() -> Result<EnvVars> {
     if !cfg!(target_os = "linux") {
-        return Err("WebKitGTK is there on Linux only".into());
+        return Err("WebKitGTK is only available on Linux".into());
     }
-    let missing = || ["WebKitWebDriver", "Xvfb"].into_iter().find(|name| on_path(name).is_none());
-    if missing().is_some() {
-        debian("WebKit", &["webkit2gtk-driver", "xvfb"])?;
+    let missing_program =
+        || ["WebKitWebDriver", "Xvfb"].into_iter().find(|name| find_on_path(name).is_none());
+    if missing_program().is_some() {
+        try_apt_install("WebKit", &["webkit2gtk-driver", "xvfb"])?;
     }
-    missing().map_or_else(|| Ok(Vec::new()), |name| Err(format!("{name} is not installed here")))
+    match missing_program() {
+        Some(name) => Err(format!("{name} is not installed")),
+        None => Ok(Vec::new()),
+    }
 }
 
-/// Installs packages of Debian's where that is possible without asking; false where it is not.
-fn debian(what: &str, packages: &[&str]) -> Outcome<bool> {
-    let is_root = output(command("id").arg("-u")).is_ok_and(|id| id.trim() == "0");
+/// Installs Debian packages. Returns `false` without trying if the user is not root or `apt-get` is missing.
+fn try_apt_install(description: &str, packages: &[&str]) -> Result<bool> {
+    let is_root = capture_output(command("id").arg("-u")).is_ok_and(|user_id| user_id.trim() == "0");
     if !is_root || !Path::new("/usr/bin/apt-get").exists() {
         return Ok(false);
     }
-    say(&format!("set-up: installing {what} for the browser tests (apt-get)"));
+    log(&format!("setup: installing {description} for the browser tests (apt-get)"));
     run(command("apt-get").args(["update", "-qq"]))?;
     run(command("apt-get")
         .args(["install", "-y", "-qq", "--no-install-recommends"])
@@ -140,19 +143,31 @@ fn debian(what: &str, packages: &[&str]) -> Outcome<bool> {
 fn find_chrome() -> Option<PathBuf> {
     const NAMES: [&str; 5] =
         ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
-    const PLACES: [&str; 3] = [
+    const DEFAULT_PATHS: [&str; 3] = [
         "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
         "C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe",
     ];
-    NAMES
-        .iter()
-        .find_map(|name| on_path(name))
-        .or_else(|| PLACES.iter().map(PathBuf::from).find(|place| place.is_file()))
+    find_program(&NAMES, &DEFAULT_PATHS)
 }
 
-/// A program on the search path.
-pub fn on_path(name: &str) -> Option<PathBuf> {
+fn find_firefox() -> Option<PathBuf> {
+    const NAMES: [&str; 2] = ["firefox-esr", "firefox"];
+    const DEFAULT_PATHS: [&str; 2] = [
+        "/Applications/Firefox.app/Contents/MacOS/firefox",
+        "C:\\Program Files\\Mozilla Firefox\\firefox.exe",
+    ];
+    env::var_os("FIREFOX").map(PathBuf::from).or_else(|| find_program(&NAMES, &DEFAULT_PATHS))
+}
+
+/// Returns the first of `names` that is on the `PATH`, or else the first of `default_paths` that exists.
+fn find_program(names: &[&str], default_paths: &[&str]) -> Option<PathBuf> {
+    let on_path = names.iter().find_map(|name| find_on_path(name));
+    on_path.or_else(|| default_paths.iter().map(PathBuf::from).find(|path| path.is_file()))
+}
+
+/// Searches the `PATH` for a program.
+pub fn find_on_path(name: &str) -> Option<PathBuf> {
     let file = format!("{name}{}", env::consts::EXE_SUFFIX);
     env::split_paths(&env::var_os("PATH")?).map(|dir| dir.join(&file)).find(|path| path.is_file())
 }

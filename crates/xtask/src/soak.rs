@@ -2,42 +2,45 @@
 
 use std::process::Command;
 
-use crate::{Outcome, PRODUCT, browser, cargo, page, say};
+use crate::shell::{self, cargo, log};
+use crate::wasm::BuildMode;
+use crate::workspace::PRODUCT_PACKAGES;
+use crate::{Result, browser, page};
 
 const DEFAULT_SECONDS: &str = "60";
 
 /// Runs `cargo xtask soak [SECONDS] [ARGS]`. `ARGS` go to the native test programs.
-pub fn run(args: &[String]) -> Outcome {
+pub fn run(args: &[String]) -> Result {
     let (seconds, test_args) = match args.split_first() {
         Some((first, rest)) if first.parse::<u64>().is_ok() => (first.as_str(), rest),
         _ => (DEFAULT_SECONDS, args),
     };
-    say(&format!("soak: random fault schedules for {seconds} s per algorithm"));
+    log(&format!("soak: random fault schedules for {seconds} s per algorithm"));
     let mut chaos = release_tests(&["--test", "soak"]);
-    crate::run(chaos.arg("--nocapture").args(test_args).env("NETSPLIT_SOAK_SECONDS", seconds))?;
+    shell::run(chaos.arg("--nocapture").args(test_args).env("NETSPLIT_SOAK_SECONDS", seconds))?;
     if seconds == "0" {
         return Ok(());
     }
 
-    say("soak: the native tests with all their seeds, and the whole fault matrices");
+    log("soak: the native tests with all their seeds, and the whole fault matrices");
     let mut native = release_tests(&["--tests"]);
-    crate::run(native.args(test_args).envs([("NETSPLIT_SOAK", "1"), ("NETSPLIT_CELLS", "all")]))?;
+    shell::run(native.args(test_args).envs([("NETSPLIT_SOAK", "1"), ("NETSPLIT_CELLS", "all")]))?;
 
-    say("soak: every planted bug's scenario, 200 seeds with the bug and 1,000 without");
-    crate::run(
+    log("soak: every planted bug's scenario, 200 seeds with the bug and 1,000 without");
+    shell::run(
         release_tests(&["--test", "planted_bugs"]).args(["--ignored", "--nocapture"]).args(test_args),
     )?;
 
-    say("soak: the browser tests, with every lesson and every algorithm");
-    page::build(page::Build::Release, None)?;
+    log("soak: the browser tests, with every lesson and every algorithm");
+    page::build(BuildMode::Release, None)?;
     page::build_api()?;
-    browser::test(&[("NETSPLIT_SOAK", "1")]).map(drop)
+    browser::run_chromium_tests(&[("NETSPLIT_SOAK", "1")]).map(drop)
 }
 
 /// Runs `cargo xtask theory`, which compares the load balancers with queueing theory.
-pub fn theory() -> Outcome {
-    say("theory: ten million jobs for each row");
-    crate::run(release_tests(&["--test", "load_balancing"]).args(["queueing::", "--ignored", "--nocapture"]))
+pub fn theory() -> Result {
+    log("theory: ten million jobs for each row");
+    shell::run(release_tests(&["--test", "load_balancing"]).args(["queueing::", "--ignored", "--nocapture"]))
 }
 
 /// A `cargo test --release` command for these targets. Arguments added to it go to the test programs.
@@ -45,6 +48,6 @@ fn release_tests(targets: &[&str]) -> Command {
     let mut command = cargo();
     // Fat LTO would optimize all systems again for each test program.
     command.env("CARGO_PROFILE_RELEASE_LTO", "off");
-    command.args(["test", "--release", "--no-fail-fast"]).args(PRODUCT).args(targets).arg("--");
+    command.args(["test", "--release", "--no-fail-fast"]).args(PRODUCT_PACKAGES).args(targets).arg("--");
     command
 }

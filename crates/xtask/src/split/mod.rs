@@ -1,65 +1,92 @@
-//! The page's WebAssembly in pieces: a first module, which is the page, and a part for each system, which is fetched when
-//! somebody wants to see that. Done to the finished module, after wasm-bindgen and wasm-opt:
+//! Splits the page's WebAssembly, so that a visitor downloads only the systems that they open.
 //!
-//! - [`module`]: the module taken apart
-//! - [`plan`]: which function goes where
-//! - [`write`]: the pieces
+//! The input is the finished module, after wasm-bindgen and wasm-opt. The output is:
 //!
-//! The first module has the memory, the tables, the globals and all data. Two things are said in the source. The system
-//! of the first line of `web/starts.txt` stays with the page, because a first visit plays it. What the page asks of every
-//! system, whether it was fetched or not, is `registry::ASKED`: the promises.
+//! - The **main module**, with the memory, the tables, the globals, all data and the page's own functions.
+//! - One **part** per system, with the functions that only this system needs. A part is a module that
+//!   contains only code, and imports everything else from the main module.
+//! - The **shared part**, with the functions that several systems need but the page does not. It is loaded
+//!   with the first system.
 //!
-//! A part's function that can be reached from elsewhere has a place in the page's table. Until the part is there, a stub
-//! stands in that place, which fetches the part by a synchronous request (`need`) and calls again. In ordinary use nobody
-//! reaches a stub: `web::run` and `app::needs` bring a system before it is used. A stub warns on the console, and browser
-//! tests fail on warnings.
+//! # Calling a function in a part
 //!
-//! `cargo xtask serve` and Trunk leave the program in one piece; `cargo xtask size` weighs the pieces.
+//! Every function that can be called from outside its part has a slot in the main module's function table.
+//! The slot initially holds a **stub**. Instantiating the part overwrites the slot with the real function.
+//!
+//! A stub calls the JavaScript import `need` (in `web/parts.js`), which loads the part with a synchronous
+//! request. The stub then forwards the call through the slot. That request is only a safety net, because the
+//! page loads each system asynchronously before using it. It logs a console warning, which fails the browser
+//! tests.
+//!
+//! # Code that stays in the main module
+//!
+//! - The default system, which plays on a first visit (see [`crate::gallery::default_system`]).
+//! - The functions in `netsplit_protocols::registry::PROMISE_FUNCTIONS`, because the page lists the promises
+//!   of every system, loaded or not.
+//!
+//! # Stages
+//!
+//! 1. [`module`] parses the input and builds its call graph, using [`memory`] to find vtables.
+//! 2. [`plan`] assigns each function to the main module or to a part.
+//! 3. [`mod@write`] encodes the output modules, using [`renumber`] to translate indices.
+//!
+//! Only release builds are split. Trunk and a plain `cargo xtask serve` produce a single module.
 
+mod memory;
 mod module;
 mod plan;
+mod renumber;
 mod write;
 
-use module::Module;
-use plan::Plan;
-pub use plan::SHARED;
-use write::Links;
+use std::cmp::Reverse;
 
-/// A module in pieces.
-pub struct Pieces {
-    /// What is fetched at once.
-    pub first: Vec<u8>,
-    /// Name and bytes of each part, by its number.
-    pub parts: Vec<(String, Vec<u8>)>,
-    /// Which function is where: piece, bytes and name, a line each, the longest first.
+use module::Module;
+pub use module::read_function_names;
+use plan::Plan;
+pub use plan::{SHARED_PART, leading_identifier};
+use write::Writer;
+
+use crate::Result;
+
+/// The result of splitting a module.
+pub struct Output {
+    pub main_module: Vec<u8>,
+    /// The parts, in the order of the indices that stubs pass to `need`.
+    pub parts: Vec<Part>,
+    /// A text table with the module, size and name of each function, largest first.
     pub listing: String,
 }
 
-/// Splits a finished module, which must still have its functions' names; the pieces have none. The system that a first visit
-/// plays stays with the page.
-pub fn split(bytes: &[u8], played: &str) -> Result<Pieces, String> {
-    let module = Module::read(bytes)?;
-    if module.asked.is_empty() {
-        return Err("the page does not say what it asks of every system".into());
+/// A module that is loaded on demand.
+pub struct Part {
+    /// The system's folder name, or [`SHARED_PART`].
+    pub name: String,
+    pub bytes: Vec<u8>,
+}
+
+/// Splits the module in `bytes`, keeping `default_system` in the main module.
+///
+/// The input must have a name section. The output modules have none.
+pub fn split(bytes: &[u8], default_system: &str) -> Result<Output> {
+    let module = Module::parse(bytes)?;
+    if module.promise_functions.is_empty() {
+        return Err("could not find `PROMISE_FUNCTIONS` through the module's `asked` export".into());
     }
-    let plan = Plan::of(&module, played);
-    let links = Links::new(&module, &plan)?;
-    let parts = plan.parts.iter().enumerate().map(|(at, name)| Ok((name.clone(), links.part(at)?)));
-    Ok(Pieces {
-        parts: parts.collect::<Result<_, String>>()?,
-        first: links.first()?,
-        listing: listing(&module, &plan),
-    })
+    let plan = Plan::new(&module, default_system);
+    let writer = Writer::new(&module, &plan)?;
+    let mut parts = Vec::new();
+    for (index, name) in plan.part_names.iter().enumerate() {
+        parts.push(Part { name: name.clone(), bytes: writer.encode_part(index)? });
+    }
+    Ok(Output { main_module: writer.encode_main_module()?, parts, listing: listing(&module, &plan) })
 }
 
 fn listing(module: &Module, plan: &Plan) -> String {
-    let own = module.imported as usize;
-    let mut rows: Vec<(usize, &str, &str)> = (own..module.functions.len())
-        .map(|at| {
-            let piece = plan.place[at].map_or("page", |part| &plan.parts[part]);
-            (module.bodies[at - own].range().len(), piece, &module.names[at][..])
-        })
-        .collect();
-    rows.sort_by(|a, b| b.0.cmp(&a.0).then(a.1.cmp(b.1)));
-    rows.iter().map(|(bytes, piece, name)| format!("{piece:<12} {bytes:>7} {name}\n")).collect()
+    let mut rows: Vec<(u32, usize)> =
+        module.defined_functions().zip(module.bodies.iter().map(|body| body.range().len())).collect();
+    rows.sort_by_key(|&(function, size)| (Reverse(size), plan.module_name(function)));
+    let format_row = |(function, size): (u32, usize)| {
+        format!("{:<12} {size:>7} {}\n", plan.module_name(function), module.names[function as usize])
+    };
+    rows.into_iter().map(format_row).collect()
 }

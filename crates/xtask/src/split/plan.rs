@@ -1,106 +1,148 @@
-//! Which function goes where, by one rule. What only one system needs comes with that system; what several systems need and
-//! the page does not comes with any of them; all else is the page's.
+//! Assigns each function to the main module or to a part, by reachability in the call graph.
 //!
-//! Whose a function is follows from whom it was made for: its name mentions the folder of a system, as a type's, a generic's
-//! or a closure's does.
+//! The search starts from these roots:
+//!
+//! - Exports, imports and promise functions are needed by the page.
+//! - A function in the function table can be called indirectly, so its callers are unknown. If its name
+//!   mentions exactly one system's crate, in its path or its generic arguments, it is assumed to be needed by
+//!   that system. Otherwise it is needed by the page.
+//!
+//! A function that the page can reach stays in the main module. Of the rest, a function that only one system
+//! can reach goes into that system's part, and one that several can reach goes into the shared part.
+
+use wasmparser::ExternalKind;
 
 use super::module::Module;
 
-/// What stands before a system's folder in a function's name.
-const FOLDER: &str = "netsplit_system_";
-/// The part that comes with that of every system.
-pub const SHARED: &str = "shared";
-/// Longest body (bytes) of a function that calls nothing and is the page's whosever it is.
-const COMMON: usize = 48;
+/// The name of the part with the functions that several systems need.
+pub const SHARED_PART: &str = "shared";
+const SHARED_PART_INDEX: usize = 0;
+/// A system's crate name is this prefix followed by its folder name.
+const SYSTEM_CRATE_PREFIX: &str = "netsplit_system_";
+/// The largest body, in bytes, for which [`is_tiny_leaf`] is true.
+const MAX_TINY_LEAF_SIZE: usize = 48;
 
-/// Where each function goes.
+/// The placement of every function.
 pub struct Plan {
-    /// The parts' names: the systems' folders, and [`SHARED`].
-    pub parts: Vec<String>,
-    /// For each function its part; nothing for the page.
-    pub place: Vec<Option<usize>>,
-}
-
-/// Who needs a function.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Need {
-    Nobody,
-    Page,
-    One(usize),
-    Several,
-}
-
-impl Need {
-    fn and(self, other: Self) -> Self {
-        match (self, other) {
-            (Self::Page, _) | (_, Self::Page) => Self::Page,
-            (Self::Nobody, need) | (need, Self::Nobody) => need,
-            (one, other) if one == other => one,
-            _ => Self::Several,
-        }
-    }
+    /// The name of each part: [`SHARED_PART`], followed by the systems' folder names.
+    pub part_names: Vec<String>,
+    /// The result of [`Self::part_of`] for each function.
+    placements: Vec<Option<usize>>,
 }
 
 impl Plan {
-    /// Places every function of a module; the system that a first visit plays is a part of the page.
-    pub fn of(module: &Module, played: &str) -> Self {
-        let count = module.functions.len() as u32;
-        let mut parts: Vec<String> = vec![SHARED.to_owned()];
-        let mut owner = |at: u32| {
-            let system = owner(&module.names[at as usize]).filter(|system| *system != played)?;
-            // The compiler makes one of functions whose bodies are the same, and gives it the name of either: what calls
-            // nothing and is hardly longer than what would stand in for it is there at once.
-            let body = module.bodies.get(at.checked_sub(module.imported)? as usize)?;
-            if module.uses(at).next().is_none() && body.range().len() <= COMMON {
-                return None;
+    /// Places the functions of `module`, treating `default_system` as belonging to the page.
+    pub fn new(module: &Module, default_system: &str) -> Self {
+        let function_count = module.function_types.len();
+
+        // Create a part for each system that owns a function.
+        let mut part_names = vec![SHARED_PART.to_owned()];
+        let mut owning_parts = vec![None; function_count];
+        for function in module.defined_functions() {
+            if let Some(system) = owning_system(&module.names[function as usize])
+                && system != default_system
+                && !is_tiny_leaf(module, function)
+            {
+                let part = part_names.iter().position(|name| name == system).unwrap_or_else(|| {
+                    part_names.push(system.to_owned());
+                    part_names.len() - 1
+                });
+                owning_parts[function as usize] = Some(part);
             }
-            Some(parts.iter().position(|known| known == system).unwrap_or_else(|| {
-                parts.push(system.to_owned());
-                parts.len() - 1
-            }))
-        };
-        let owners: Vec<Option<usize>> = (0..count).map(&mut owner).collect();
-
-        let mut needs = vec![Need::Nobody; count as usize];
-        let handed_out = module.exports.iter().filter(|export| export.kind == wasmparser::ExternalKind::Func);
-        let page = handed_out.map(|export| export.index).chain(module.asked.iter().copied());
-        page.chain(0..module.imported).for_each(|at| spread(module, at, Need::Page, &mut needs));
-        // What is called through the table is called by whom it was made for.
-        for at in &module.slots {
-            let need = owners[*at as usize].map_or(Need::Page, Need::One);
-            spread(module, *at, need, &mut needs);
         }
-        let place = needs.iter().map(|need| match need {
-            Need::Nobody | Need::Page => None,
-            Need::One(part) => Some(*part),
-            Need::Several => Some(0),
-        });
-        Self { place: place.collect(), parts }
+
+        let mut needed_by = vec![NeededBy::Nothing; function_count];
+        let function_exports = module.exports.iter().filter(|export| export.kind == ExternalKind::Func);
+        let page_roots = function_exports
+            .map(|export| export.index)
+            .chain(module.promise_functions.iter().copied())
+            .chain(0..module.import_count());
+        for root in page_roots {
+            mark_reachable(module, root, NeededBy::Page, &mut needed_by);
+        }
+        for &root in &module.function_table.functions {
+            let owner = owning_parts[root as usize].map_or(NeededBy::Page, NeededBy::OneSystem);
+            mark_reachable(module, root, owner, &mut needed_by);
+        }
+
+        Self { part_names, placements: needed_by.into_iter().map(NeededBy::part).collect() }
+    }
+
+    /// Returns the index of the part that contains `function`, or `None` if it is in the main module.
+    pub fn part_of(&self, function: u32) -> Option<usize> {
+        self.placements[function as usize]
+    }
+
+    /// Returns the name of the part that contains `function`, or `page` if it is in the main module.
+    pub fn module_name(&self, function: u32) -> &str {
+        self.part_of(function).map_or("page", |part| &self.part_names[part])
     }
 }
 
-/// Notes who needs a function, and all that it needs.
-fn spread(module: &Module, start: u32, need: Need, needs: &mut [Need]) {
-    let mut open = vec![start];
-    while let Some(at) = open.pop() {
-        let known = &mut needs[at as usize];
-        let now = known.and(need);
-        if now != *known {
-            *known = now;
-            open.extend(module.uses(at));
+/// The roots from which a function can be reached.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NeededBy {
+    Nothing,
+    /// The system with this part index, and nothing else.
+    OneSystem(usize),
+    SeveralSystems,
+    /// The page, and possibly systems too.
+    Page,
+}
+
+impl NeededBy {
+    fn merge(self, other: Self) -> Self {
+        match (self, other) {
+            (Self::Page, _) | (_, Self::Page) => Self::Page,
+            (Self::Nothing, only) | (only, Self::Nothing) => only,
+            _ if self == other => self,
+            _ => Self::SeveralSystems,
+        }
+    }
+
+    fn part(self) -> Option<usize> {
+        match self {
+            Self::Nothing | Self::Page => None,
+            Self::OneSystem(part) => Some(part),
+            Self::SeveralSystems => Some(SHARED_PART_INDEX),
         }
     }
 }
 
-/// The folder of the only system that a function's name mentions.
-fn owner(name: &str) -> Option<&str> {
-    let word = |at: usize| {
-        let rest = &name[at + FOLDER.len()..];
-        rest.split(|c: char| !(c.is_ascii_alphanumeric() || c == '_')).next().unwrap_or_default()
-    };
-    let mut mentioned = name.match_indices(FOLDER).map(|(at, _)| word(at));
-    let first = mentioned.next()?;
-    mentioned.all(|other| other == first).then_some(first)
+/// Merges `owner` into the `needed_by` entry of every function that is reachable from `root`.
+fn mark_reachable(module: &Module, root: u32, owner: NeededBy, needed_by: &mut [NeededBy]) {
+    let mut pending = vec![root];
+    while let Some(function) = pending.pop() {
+        let entry = &mut needed_by[function as usize];
+        let merged = entry.merge(owner);
+        if merged != *entry {
+            *entry = merged;
+            pending.extend(module.dependencies(function));
+        }
+    }
+}
+
+/// Returns whether a function has no dependencies and is hardly larger than a stub.
+///
+/// The name of such a function does not identify its owner. The compiler merges functions with identical
+/// bodies and keeps one of their names, so the page or another system may be using it too.
+fn is_tiny_leaf(module: &Module, function: u32) -> bool {
+    module.dependencies(function).next().is_none()
+        && module.body(function).is_some_and(|body| body.range().len() <= MAX_TINY_LEAF_SIZE)
+}
+
+/// Returns the folder name of the system that `function_name` mentions, if it mentions exactly one.
+fn owning_system(function_name: &str) -> Option<&str> {
+    let mut systems = function_name
+        .match_indices(SYSTEM_CRATE_PREFIX)
+        .map(|(start, prefix)| leading_identifier(&function_name[start + prefix.len()..]));
+    let first = systems.next()?;
+    systems.all(|other| other == first).then_some(first)
+}
+
+/// Returns the ASCII letters, digits and underscores at the start of `text`.
+pub fn leading_identifier(text: &str) -> &str {
+    text.split(|c: char| !(c.is_ascii_alphanumeric() || c == '_')).next().unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -113,48 +155,46 @@ mod tests {
     };
 
     #[test]
-    fn a_function_is_the_only_system_s_that_it_mentions() {
-        assert_eq!(owner("netsplit_system_consistent_hashing::build"), Some("consistent_hashing"));
-        assert_eq!(
-            owner("<netsplit_sim::Cluster<netsplit_parts::host::Hosted<netsplit_system_ping::Node>>>::run"),
-            Some("ping")
-        );
-        for nobody in [
+    fn owner_is_the_only_system_in_the_function_name() {
+        assert_eq!(owning_system("netsplit_system_consistent_hashing::build"), Some("consistent_hashing"));
+        let generic =
+            "<netsplit_sim::Cluster<netsplit_parts::host::Hosted<netsplit_system_ping::Node>>>::run";
+        assert_eq!(owning_system(generic), Some("ping"));
+        for unowned in [
             "core::fmt::write",
             "netsplit_parts::raft::Replica",
             "f::<netsplit_system_ping::A, netsplit_system_ring::B>",
         ] {
-            assert_eq!(owner(nobody), None, "{nobody}");
+            assert_eq!(owning_system(unowned), None, "{unowned}");
         }
     }
 
-    /// A module of such functions: name, whom it calls, whether it is called through the table.
-    fn module(functions: &[(&str, &[u32], bool)]) -> Vec<u8> {
+    /// Encodes a module from the name and the callees of each function. Function 0 is exported.
+    fn encode_module(functions: &[(&str, &[u32])], table_functions: &[u32]) -> Vec<u8> {
         let mut types = TypeSection::new();
         types.ty().function([], []);
-        let (mut declared, mut code, mut names) =
-            (FunctionSection::new(), CodeSection::new(), NameMap::new());
-        for (at, (name, calls, _)) in functions.iter().enumerate() {
-            declared.function(0);
-            names.append(at as u32, name);
+        let mut declarations = FunctionSection::new();
+        let mut code = CodeSection::new();
+        let mut name_map = NameMap::new();
+        for (index, (name, callees)) in functions.iter().enumerate() {
+            declarations.function(0);
+            name_map.append(index as u32, name);
             let mut body = Function::new([]);
-            // Longer than what stands in for it.
-            for _ in 0..COMMON {
+            // Pad the body, so that it is not a tiny leaf.
+            for _ in 0..MAX_TINY_LEAF_SIZE {
                 body.instructions().nop();
             }
-            for callee in *calls {
+            for callee in *callees {
                 body.instructions().call(*callee);
             }
             body.instructions().end();
             code.function(&body);
         }
-        let slots: Vec<u32> = (0..functions.len() as u32).filter(|at| functions[*at as usize].2).collect();
         let mut tables = TableSection::new();
-        let (minimum, maximum) = (slots.len() as u64 + 1, None);
         tables.table(TableType {
             element_type: RefType::FUNCREF,
-            minimum,
-            maximum,
+            minimum: table_functions.len() as u64 + 1,
+            maximum: None,
             table64: false,
             shared: false,
         });
@@ -169,33 +209,35 @@ mod tests {
         let mut exports = ExportSection::new();
         exports.export("main", ExportKind::Func, 0);
         let mut elements = ElementSection::new();
-        elements.active(None, &ConstExpr::i32_const(1), Elements::Functions(slots.into()));
-        let mut known = NameSection::new();
-        known.functions(&names);
-        let mut out = wasm_encoder::Module::new();
-        out.section(&types).section(&declared).section(&tables).section(&memories).section(&exports);
-        out.section(&elements).section(&code).section(&known);
-        out.finish()
+        elements.active(None, &ConstExpr::i32_const(1), Elements::Functions(table_functions.into()));
+        let mut names = NameSection::new();
+        names.functions(&name_map);
+
+        let mut module = wasm_encoder::Module::new();
+        module.section(&types).section(&declarations).section(&tables).section(&memories).section(&exports);
+        module.section(&elements).section(&code).section(&names);
+        module.finish()
     }
 
     #[test]
-    fn a_part_has_what_only_its_system_needs() {
-        let bytes = module(&[
-            ("main", &[1], false),
-            ("netsplit_lab::open", &[], false),
-            ("netsplit_system_raft::run", &[1, 5, 6], true),
-            ("netsplit_system_etcd::run", &[6], true),
-            ("netsplit_system_load_balancing::run", &[7], true),
-            ("core::sort", &[], false),
-            ("netsplit_parts::raft::Replica::append", &[8], false),
-            ("netsplit_parts::calm::wait", &[], false),
-            ("netsplit_system_raft::commit", &[], false),
-            ("netsplit_lab::hear", &[], true),
-        ]);
-        let plan = Plan::of(&Module::read(&bytes).unwrap(), "load_balancing");
-        let place = |at: usize| plan.place[at].map_or("page", |part| &plan.parts[part]);
-        let places: Vec<&str> = (0..10).map(place).collect();
-        let expected = ["page", "page", "raft", "etcd", "page", "raft", SHARED, "page", SHARED, "page"];
-        assert_eq!(places, expected);
+    fn functions_are_placed_by_reachability() {
+        let functions: [(&str, &[u32]); 10] = [
+            /* 0 */ ("main", &[1]),
+            /* 1 */ ("netsplit_lab::open", &[]),
+            /* 2 */ ("netsplit_system_raft::run", &[1, 5, 6]),
+            /* 3 */ ("netsplit_system_etcd::run", &[6]),
+            /* 4 */ ("netsplit_system_load_balancing::run", &[7]),
+            /* 5 */ ("core::sort", &[]),
+            /* 6 */ ("netsplit_parts::raft::Replica::append", &[8]),
+            /* 7 */ ("netsplit_parts::timer::wait", &[]),
+            /* 8 */ ("netsplit_system_raft::commit", &[]),
+            /* 9 */ ("netsplit_lab::update", &[]),
+        ];
+        let table_functions = [2, 3, 4, 9];
+        let bytes = encode_module(&functions, &table_functions);
+        let plan = Plan::new(&Module::parse(&bytes).unwrap(), "load_balancing");
+        let modules: Vec<&str> = (0..10).map(|function| plan.module_name(function)).collect();
+        let expected = ["page", "page", "raft", "etcd", "page", "raft", "shared", "page", "shared", "page"];
+        assert_eq!(modules, expected);
     }
 }

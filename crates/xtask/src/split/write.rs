@@ -1,286 +1,292 @@
-//! The first module and the parts, written.
+//! Encodes the main module and the parts.
 //!
-//! The first module keeps the memory, the tables, the globals and all data. A function that is elsewhere and can be
-//! reached from it has a place in its table; what stands there at first asks for the part (`need`) and calls that place
-//! again. A part puts its own functions into these places when it is instantiated, so that afterwards calls through the
-//! table are as they were.
+//! The function index spaces of the output modules are laid out as follows:
+//!
+//! ```text
+//! main module:  original imports | `need` | own functions | stubs
+//! part:         functions imported from the main module | own functions
+//! ```
+//!
+//! In the main module, every reference to a function in a part is replaced by that function's stub. Parts
+//! never import from each other: a call from one part to another goes through a stub that the main module
+//! exports.
+//!
+//! The main module exports functions for the parts as `0`, `1`, …, tables as `t0`, `t1`, … and globals as
+//! `g0`, `g1`, …. It already exports its memory as `memory`.
+//!
+//! In this file, a variable called `function` is always an index in the input module.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use wasm_encoder::reencode::{Error, Reencode};
+use wasm_encoder::reencode::Reencode;
 use wasm_encoder::{
-    CodeSection, ConstExpr, DataSection, ElementSection, Elements, EntityType, ExportKind, ExportSection,
-    Function, FunctionSection, GlobalSection, ImportSection, MemorySection, TableSection, TypeSection,
-    ValType,
+    ConstExpr, DataSection, ElementSection, Elements, EntityType, ExportKind, ExportSection, Function,
+    GlobalSection, ImportSection, MemorySection, TableSection,
 };
 
 use super::module::Module;
 use super::plan::Plan;
+use super::renumber::{Renumberer, reencode_error};
+use crate::Result;
 
-/// The module name under which parts import from the first module, and it what brings parts.
-pub const LINK: &str = "netsplit";
-/// What brings a part, by its number.
-const NEED: &str = "need";
+/// The module name of all imports that splitting adds. It must match `web/parts.js`.
+const IMPORT_MODULE: &str = "netsplit";
+/// The JavaScript function that loads a part synchronously, given its index. It returns at once if the part
+/// is already loaded.
+const NEED_IMPORT: &str = "need";
 
-/// How the pieces hang together.
-pub struct Links<'a, 'b> {
-    module: &'b Module<'a>,
-    plan: &'b Plan,
-    /// Where in the table a function of a part stands.
-    slots: BTreeMap<u32, Vec<u32>>,
-    /// The functions that the table got in addition, after its own.
-    added: Vec<u32>,
-    /// What parts import of the first module: functions of its own, and of other parts.
-    shared: BTreeSet<u32>,
+/// Encodes the output modules of a [`Plan`].
+pub struct Writer<'a> {
+    module: &'a Module<'a>,
+    plan: &'a Plan,
+    /// The functions that need a stub, each with its table slots. These are the functions in parts that are
+    /// in the original table or are called from another module.
+    stub_slots: BTreeMap<u32, Vec<u32>>,
+    /// The functions in `stub_slots` that were not in the original table, in the order of their new slots at
+    /// its end.
+    appended_to_table: Vec<u32>,
+    /// The functions that parts import from the main module. A function's position is its export name.
+    exported_to_parts: BTreeSet<u32>,
 }
 
-impl<'a, 'b> Links<'a, 'b> {
-    /// Finds out who calls whom across a border.
-    pub fn new(module: &'b Module<'a>, plan: &'b Plan) -> Result<Self, String> {
-        let table = module.tables.first().ok_or("there is no table")?;
-        let end = module.base + module.slots.len() as u32;
-        if u64::from(end) != table.initial {
-            return Err("the table is longer than its functions".into());
+impl<'a> Writer<'a> {
+    /// Finds the calls that cross module boundaries, and allocates table slots and exports for them.
+    pub fn new(module: &'a Module<'a>, plan: &'a Plan) -> Result<Self> {
+        let table = &module.function_table;
+        let table_type = module.tables.first().ok_or("the module has no function table")?;
+        let first_new_slot = table.first_slot + table.functions.len() as u32;
+        if u64::from(first_new_slot) != table_type.initial {
+            return Err("the element segment must end at the end of the function table".into());
         }
-        let mut slots: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
-        for (at, function) in (module.base..).zip(&module.slots) {
-            if plan.place[*function as usize].is_some() {
-                slots.entry(*function).or_default().push(at);
+
+        let mut stub_slots: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
+        for (slot, &function) in (table.first_slot..).zip(&table.functions) {
+            if plan.part_of(function).is_some() {
+                stub_slots.entry(function).or_default().push(slot);
             }
         }
-        let (mut added, mut shared) = (Vec::new(), BTreeSet::new());
-        for caller in module.imported..module.functions.len() as u32 {
-            let here = plan.place[caller as usize];
-            for callee in module.calls_of(caller) {
-                let there = plan.place[*callee as usize];
-                if there == here {
+
+        let mut appended_to_table = Vec::new();
+        let mut exported_to_parts = BTreeSet::new();
+        for caller in module.defined_functions() {
+            let caller_part = plan.part_of(caller);
+            for &callee in module.callees(caller) {
+                let callee_part = plan.part_of(callee);
+                if callee_part == caller_part {
                     continue;
                 }
-                if here.is_some() {
-                    shared.insert(*callee);
+                if caller_part.is_some() {
+                    exported_to_parts.insert(callee);
                 }
-                if there.is_some() && !slots.contains_key(callee) {
-                    slots.insert(*callee, vec![end + added.len() as u32]);
-                    added.push(*callee);
+                if callee_part.is_some() && !stub_slots.contains_key(&callee) {
+                    stub_slots.insert(callee, vec![first_new_slot + appended_to_table.len() as u32]);
+                    appended_to_table.push(callee);
                 }
             }
         }
-        Ok(Self { module, plan, slots, added, shared })
+        Ok(Self { module, plan, stub_slots, appended_to_table, exported_to_parts })
     }
 
-    /// The module that is fetched at once.
-    pub fn first(&self) -> Result<Vec<u8>, String> {
+    pub fn encode_main_module(&self) -> Result<Vec<u8>> {
         let module = self.module;
-        let mut own: Vec<u32> = (0..module.imported).collect();
-        own.extend(self.defined(None));
-        let mut pen = Pen::new(module, |at| u32::from(at >= module.imported), &own);
-        // What stands in for functions of parts comes last.
-        let after = own.len() as u32 + 1;
-        pen.functions.extend(self.slots.keys().copied().zip(after..));
+        let own_functions = self.functions_in(None);
+        let need_index = module.import_count();
+        // The original imports keep their indices.
+        let mut function_indices: BTreeMap<u32, u32> = (0..need_index).map(|index| (index, index)).collect();
+        let own_functions_and_stubs = own_functions.iter().chain(self.stub_slots.keys()).copied();
+        function_indices.extend(own_functions_and_stubs.zip(need_index + 1..));
+        let mut renumberer = Renumberer::new(module, function_indices);
 
         let mut imports = ImportSection::new();
-        for import in &module.imports {
-            let wasmparser::TypeRef::Func(ty) = import.ty else { continue };
-            imports.import(import.module, import.name, EntityType::Function(pen.ty(ty)));
+        for (function, import) in (0..).zip(&module.imports) {
+            imports.import(
+                import.module,
+                import.name,
+                EntityType::Function(renumberer.map_type_of(function)),
+            );
         }
-        let need = module.imported;
-        let need_type = module.types.len() as u32;
-        imports.import(LINK, NEED, EntityType::Function(pen.ty(need_type)));
+        imports.import(IMPORT_MODULE, NEED_IMPORT, EntityType::Function(renumberer.map_need_type()));
 
-        let (mut functions, mut code) = pen.bodies(self.defined(None))?;
-        for (function, slots) in &self.slots {
-            let ty = module.functions[*function as usize];
-            functions.function(pen.ty(ty));
-            let mut stub = Function::new([]);
-            let part = self.plan.place[*function as usize].unwrap_or_default();
-            let mut sink = stub.instructions();
-            sink.i32_const(part as i32).call(need);
-            for at in 0..module.types[ty as usize].params().len() as u32 {
-                sink.local_get(at);
-            }
-            sink.i32_const(slots[0] as i32).call_indirect(0, pen.ty(ty)).end();
-            code.function(&stub);
+        let (mut declarations, mut code) = renumberer.copy_functions(&own_functions)?;
+        for &function in self.stub_slots.keys() {
+            let type_index = renumberer.map_type_of(function);
+            declarations.function(type_index);
+            code.function(&self.stub(function, type_index, need_index));
         }
 
+        let tables = self.main_tables(&mut renumberer)?;
+        let mut memories = MemorySection::new();
+        memories.memory(renumberer.memory_type(module.memory).map_err(reencode_error)?);
+        let mut globals = GlobalSection::new();
+        for global in &module.globals {
+            renumberer.parse_global(&mut globals, global.clone()).map_err(reencode_error)?;
+        }
+        let exports = self.main_exports(&mut renumberer)?;
+        let elements = self.main_elements(&renumberer);
+        let mut data = DataSection::new();
+        for segment in &module.data {
+            data.active(0, &ConstExpr::i32_const(segment.address as i32), segment.bytes.iter().copied());
+        }
+        let types = renumberer.type_section()?;
+
+        let mut output = wasm_encoder::Module::new();
+        output.section(&types).section(&imports).section(&declarations).section(&tables).section(&memories);
+        output.section(&globals).section(&exports).section(&elements).section(&code).section(&data);
+        validated(output.finish())
+    }
+
+    /// Builds the stub for `function`. It loads the function's part, which overwrites the table slot, and
+    /// then forwards its arguments to the function in that slot.
+    fn stub(&self, function: u32, new_type_index: u32, need_index: u32) -> Function {
+        let part = self.plan.part_of(function).unwrap_or_default();
+        let slot = self.stub_slots[&function][0];
+        let signature = &self.module.types[self.module.function_types[function as usize] as usize];
+
+        let mut stub = Function::new([]);
+        let mut instructions = stub.instructions();
+        instructions.i32_const(part as i32).call(need_index);
+        for param in 0..signature.params().len() as u32 {
+            instructions.local_get(param);
+        }
+        instructions.i32_const(slot as i32).call_indirect(0, new_type_index).end();
+        stub
+    }
+
+    /// Copies the tables, and enlarges table 0 for the appended slots.
+    fn main_tables(&self, renumberer: &mut Renumberer) -> Result<TableSection> {
+        let extra_slots = self.appended_to_table.len() as u64;
         let mut tables = TableSection::new();
-        for (at, table) in module.tables.iter().enumerate() {
-            let mut table = pen.table_type(*table).map_err(trouble)?;
-            if at == 0 {
-                table.minimum += self.added.len() as u64;
-                table.maximum = table.maximum.map(|most| most + self.added.len() as u64);
+        for (index, table) in self.module.tables.iter().enumerate() {
+            let mut table = renumberer.table_type(*table).map_err(reencode_error)?;
+            if index == 0 {
+                table.minimum += extra_slots;
+                table.maximum = table.maximum.map(|maximum| maximum + extra_slots);
             }
             tables.table(table);
         }
-        let mut memories = MemorySection::new();
-        memories.memory(pen.memory_type(module.memory).map_err(trouble)?);
-        let mut globals = GlobalSection::new();
-        for global in &module.globals {
-            pen.parse_global(&mut globals, global.clone()).map_err(trouble)?;
-        }
+        Ok(tables)
+    }
+
+    /// Copies the original exports, and adds everything that the parts import.
+    fn main_exports(&self, renumberer: &mut Renumberer) -> Result<ExportSection> {
         let mut exports = ExportSection::new();
-        for export in &module.exports {
-            pen.parse_export(&mut exports, *export).map_err(trouble)?;
+        for export in &self.module.exports {
+            renumberer.parse_export(&mut exports, *export).map_err(reencode_error)?;
         }
-        for (name, function) in self.shared.iter().enumerate() {
-            exports.export(&name.to_string(), ExportKind::Func, pen.functions[function]);
+        for (position, &function) in self.exported_to_parts.iter().enumerate() {
+            exports.export(&position.to_string(), ExportKind::Func, renumberer.map_function(function));
         }
-        for at in 0..module.tables.len() as u32 {
-            exports.export(&format!("t{at}"), ExportKind::Table, at);
+        for index in 0..self.module.tables.len() as u32 {
+            exports.export(&format!("t{index}"), ExportKind::Table, index);
         }
-        for at in 0..module.globals.len() as u32 {
-            exports.export(&format!("g{at}"), ExportKind::Global, at);
+        for index in 0..self.module.globals.len() as u32 {
+            exports.export(&format!("g{index}"), ExportKind::Global, index);
         }
-        let mut elements = ElementSection::new();
-        let all = module.slots.iter().chain(&self.added).map(|function| pen.functions[function]);
-        let all: Vec<u32> = all.collect();
-        elements.active(None, &ConstExpr::i32_const(module.base as i32), Elements::Functions(all.into()));
-        let mut data = DataSection::new();
-        for (address, bytes) in &module.data {
-            data.active(0, &ConstExpr::i32_const(*address as i32), bytes.iter().copied());
-        }
-
-        let mut out = wasm_encoder::Module::new();
-        out.section(&pen.types()?).section(&imports).section(&functions).section(&tables).section(&memories);
-        out.section(&globals).section(&exports).section(&elements).section(&code).section(&data);
-        checked(out.finish())
+        Ok(exports)
     }
 
-    /// A part: it imports from the first module all that it does not have.
-    pub fn part(&self, part: usize) -> Result<Vec<u8>, String> {
-        let module = self.module;
-        let own: Vec<u32> = self.defined(Some(part)).collect();
-        let called: BTreeSet<u32> = own.iter().flat_map(|at| module.calls_of(*at)).copied().collect();
-        let foreign: Vec<u32> =
-            called.into_iter().filter(|at| self.plan.place[*at as usize] != Some(part)).collect();
-        let all: Vec<u32> = foreign.iter().chain(&own).copied().collect();
-        let mut pen = Pen::new(module, |_| 0, &all);
+    /// Fills the function table with the main module's functions and stubs. The original slots keep their
+    /// numbers, so the function pointers in code and data remain valid.
+    fn main_elements(&self, renumberer: &Renumberer) -> ElementSection {
+        let table = &self.module.function_table;
+        let functions = table.functions.iter().chain(&self.appended_to_table);
+        let entries: Vec<u32> = functions.map(|&function| renumberer.map_function(function)).collect();
+        let mut elements = ElementSection::new();
+        elements.active(
+            None,
+            &ConstExpr::i32_const(table.first_slot as i32),
+            Elements::Functions(entries.into()),
+        );
+        elements
+    }
 
+    pub fn encode_part(&self, part: usize) -> Result<Vec<u8>> {
+        let own_functions = self.functions_in(Some(part));
+        let imported_functions: BTreeSet<u32> = own_functions
+            .iter()
+            .flat_map(|&function| self.module.callees(function))
+            .copied()
+            .filter(|&callee| self.plan.part_of(callee) != Some(part))
+            .collect();
+        let function_indices = imported_functions.iter().chain(&own_functions).copied().zip(0..).collect();
+        let mut renumberer = Renumberer::new(self.module, function_indices);
+
+        let imports = self.part_imports(&imported_functions, &mut renumberer)?;
+        let (declarations, code) = renumberer.copy_functions(&own_functions)?;
+        let elements = self.part_elements(part, &renumberer);
+        let types = renumberer.type_section()?;
+
+        let mut output = wasm_encoder::Module::new();
+        output.section(&types).section(&imports).section(&declarations).section(&elements).section(&code);
+        validated(output.finish())
+    }
+
+    /// Imports `functions`, the tables, the memory and the globals from the main module.
+    fn part_imports(&self, functions: &BTreeSet<u32>, renumberer: &mut Renumberer) -> Result<ImportSection> {
         let mut imports = ImportSection::new();
-        for at in &foreign {
-            let name = self.shared.iter().position(|shared| shared == at).ok_or("an import is not shared")?;
-            let ty = pen.ty(module.functions[*at as usize]);
-            imports.import(LINK, &name.to_string(), EntityType::Function(ty));
+        for &function in functions {
+            let position = self.exported_to_parts.iter().position(|&exported| exported == function);
+            let name = position.ok_or("a part calls a function that is not exported")?.to_string();
+            imports.import(IMPORT_MODULE, &name, EntityType::Function(renumberer.map_type_of(function)));
         }
-        for (at, table) in module.tables.iter().enumerate() {
-            let mut table = pen.table_type(*table).map_err(trouble)?;
-            // At least, at most: the first module's is what counts.
-            (table.minimum, table.maximum) = (0, None);
-            imports.import(LINK, &format!("t{at}"), EntityType::Table(table));
+        // The tables and the memory are imported with loose limits, because the main module sets their sizes.
+        for (index, table) in self.module.tables.iter().enumerate() {
+            let mut table = renumberer.table_type(*table).map_err(reencode_error)?;
+            table.minimum = 0;
+            table.maximum = None;
+            imports.import(IMPORT_MODULE, &format!("t{index}"), EntityType::Table(table));
         }
-        let memory =
-            wasm_encoder::MemoryType { minimum: 0, ..pen.memory_type(module.memory).map_err(trouble)? };
-        imports.import(LINK, "memory", EntityType::Memory(memory));
-        for (at, global) in module.globals.iter().enumerate() {
-            let ty = pen.global_type(global.ty).map_err(trouble)?;
-            imports.import(LINK, &format!("g{at}"), EntityType::Global(ty));
+        let mut memory = renumberer.memory_type(self.module.memory).map_err(reencode_error)?;
+        memory.minimum = 0;
+        imports.import(IMPORT_MODULE, "memory", EntityType::Memory(memory));
+        for (index, global) in self.module.globals.iter().enumerate() {
+            let global_type = renumberer.global_type(global.ty).map_err(reencode_error)?;
+            imports.import(IMPORT_MODULE, &format!("g{index}"), EntityType::Global(global_type));
         }
-        let (functions, code) = pen.bodies(own.iter().copied())?;
-        let mut places: BTreeMap<u32, u32> = BTreeMap::new();
-        for (function, slots) in &self.slots {
-            if self.plan.place[*function as usize] == Some(part) {
-                places.extend(slots.iter().map(|slot| (*slot, pen.functions[function])));
+        Ok(imports)
+    }
+
+    /// Builds the element segments that replace a part's stubs with its real functions on instantiation.
+    fn part_elements(&self, part: usize, renumberer: &Renumberer) -> ElementSection {
+        let mut entries_by_slot: BTreeMap<u32, u32> = BTreeMap::new();
+        for (&function, slots) in &self.stub_slots {
+            if self.plan.part_of(function) == Some(part) {
+                entries_by_slot.extend(slots.iter().map(|&slot| (slot, renumberer.map_function(function))));
+            }
+        }
+        // Each run of consecutive slots becomes one segment.
+        let mut runs: Vec<(u32, Vec<u32>)> = Vec::new();
+        for (slot, entry) in entries_by_slot {
+            match runs.last_mut() {
+                Some((first_slot, entries)) if *first_slot + entries.len() as u32 == slot => {
+                    entries.push(entry)
+                }
+                _ => runs.push((slot, vec![entry])),
             }
         }
         let mut elements = ElementSection::new();
-        let mut runs: Vec<(u32, Vec<u32>)> = Vec::new();
-        for (slot, function) in places {
-            match runs.last_mut() {
-                Some((start, run)) if *start + run.len() as u32 == slot => run.push(function),
-                _ => runs.push((slot, vec![function])),
-            }
+        for (first_slot, entries) in runs {
+            elements.active(
+                None,
+                &ConstExpr::i32_const(first_slot as i32),
+                Elements::Functions(entries.into()),
+            );
         }
-        for (start, run) in runs {
-            elements.active(None, &ConstExpr::i32_const(start as i32), Elements::Functions(run.into()));
-        }
-        let mut out = wasm_encoder::Module::new();
-        out.section(&pen.types()?).section(&imports).section(&functions).section(&elements).section(&code);
-        checked(out.finish())
+        elements
     }
 
-    /// The functions with a body that are in a part, or in the first module.
-    fn defined(&self, part: Option<usize>) -> impl Iterator<Item = u32> {
-        let all = self.module.imported..self.module.functions.len() as u32;
-        let unplaced = move |at: &u32| self.plan.place[*at as usize] == part;
-        all.filter(unplaced)
+    /// Returns the defined functions in `part`, or those in the main module if `part` is `None`.
+    fn functions_in(&self, part: Option<usize>) -> Vec<u32> {
+        self.module.defined_functions().filter(|&function| self.plan.part_of(function) == part).collect()
     }
 }
 
-/// Renumbers what it writes: functions by a table, types in the order in which they are used.
-struct Pen<'a, 'b> {
-    module: &'b Module<'a>,
-    functions: BTreeMap<u32, u32>,
-    types: Vec<u32>,
-}
-
-impl<'a, 'b> Pen<'a, 'b> {
-    /// Functions get numbers in this order; `shift` leaves room before them.
-    fn new(module: &'b Module<'a>, shift: impl Fn(u32) -> u32, order: &[u32]) -> Self {
-        let functions = order.iter().zip(0..).map(|(old, new)| (*old, new + shift(*old))).collect();
-        Self { module, functions, types: Vec::new() }
-    }
-
-    fn ty(&mut self, old: u32) -> u32 {
-        let at = self.types.iter().position(|known| *known == old).unwrap_or_else(|| {
-            self.types.push(old);
-            self.types.len() - 1
-        });
-        at as u32
-    }
-
-    fn bodies(&mut self, own: impl Iterator<Item = u32>) -> Result<(FunctionSection, CodeSection), String> {
-        let (mut functions, mut code) = (FunctionSection::new(), CodeSection::new());
-        for at in own {
-            let ty = self.ty(self.module.functions[at as usize]);
-            functions.function(ty);
-            let body = self.module.bodies[(at - self.module.imported) as usize].clone();
-            self.parse_function_body(&mut code, body).map_err(trouble)?;
-        }
-        Ok((functions, code))
-    }
-
-    /// The types that were used; the one after the module's own is that of `need`.
-    fn types(&mut self) -> Result<TypeSection, String> {
-        let mut section = TypeSection::new();
-        for old in self.types.clone() {
-            match self.module.types.get(old as usize) {
-                Some(ty) => {
-                    let ty = self.func_type(ty.clone()).map_err(trouble)?;
-                    section.ty().func_type(&ty);
-                }
-                None => section.ty().function([ValType::I32], []),
-            }
-        }
-        Ok(section)
-    }
-}
-
-impl Reencode for Pen<'_, '_> {
-    type Error = String;
-
-    fn function_index(&mut self, func: u32) -> Result<u32, Error<String>> {
-        let new = self.functions.get(&func).copied();
-        new.ok_or_else(|| Error::UserError(format!("function {func} is out of reach")))
-    }
-
-    fn type_index(&mut self, ty: u32) -> Result<u32, Error<String>> {
-        Ok(self.ty(ty))
-    }
-
-    fn data_index(&mut self, _: u32) -> Result<u32, Error<String>> {
-        Err(Error::UserError("data segments are used by number".into()))
-    }
-
-    fn element_index(&mut self, _: u32) -> Result<u32, Error<String>> {
-        Err(Error::UserError("element segments are used by number".into()))
-    }
-}
-
-fn trouble(error: Error<String>) -> String {
-    format!("{error}")
-}
-
-/// What no browser would take is not written.
-fn checked(bytes: Vec<u8>) -> Result<Vec<u8>, String> {
-    wasmparser::Validator::new().validate_all(&bytes).map_err(|error| format!("written in vain: {error}"))?;
+/// Returns `bytes` if they are a valid module, so that a bug here fails the build and not the visitor's
+/// browser.
+fn validated(bytes: Vec<u8>) -> Result<Vec<u8>> {
+    let mut validator = wasmparser::Validator::new();
+    validator
+        .validate_all(&bytes)
+        .map_err(|error| format!("splitting produced an invalid module: {error}"))?;
     Ok(bytes)
 }

@@ -1,0 +1,118 @@
+//! Generates the site's `index.html` from `web/index.html`, and writes the scripts and styles that it loads.
+//!
+//! File names are the same in every build, but each URL ends in `?v=` and a content hash, called its version.
+//! This prevents a cache from mixing files of different builds. The sources in `web/` have placeholders such
+//! as `__VERSION__` for values that are only known at build time.
+
+use std::fs;
+use std::path::Path;
+
+use crate::html::{self, TrunkLink};
+use crate::languages::{Languages, SELECTOR_SCRIPT};
+use crate::page::content_hash;
+use crate::preview::{DEFAULT_IMAGE, Preview};
+use crate::wasm::PAGE_PACKAGE;
+use crate::workspace::{read_web_file, root};
+use crate::{Result, cards};
+
+/// The file that combines all style sheets, so that the first paint waits for only one request.
+const STYLE_SHEET: &str = "page.css";
+
+/// Returns the content of `index.html`, and writes the files that it links to into `out_dir`.
+///
+/// `out_dir` must already contain the WebAssembly, its bindings and the thumbnails. `language_bytes` is the
+/// content of the language files, which is part of the version.
+pub fn build(
+    out_dir: &Path,
+    site_url: Option<&str>,
+    languages: &Languages,
+    language_bytes: &[u8],
+) -> Result<String> {
+    let source = read_web_file("index.html")?;
+    let bindings = fs::read(out_dir.join(format!("{PAGE_PACKAGE}.js"))).map_err(|error| error.to_string())?;
+    let wasm =
+        fs::read(out_dir.join(format!("{PAGE_PACKAGE}_bg.wasm"))).map_err(|error| error.to_string())?;
+    let thumbnails = fs::read(out_dir.join(cards::FILE_NAME)).unwrap_or_default();
+    let worker = read_web_file("worker.js")?;
+    let onefile = read_script_with_file_list("onefile.js")?;
+    fs::write(out_dir.join("onefile.js"), &onefile).map_err(|error| error.to_string())?;
+    // All files that `boot.js` refers to share this version.
+    let version =
+        content_hash(&[&bindings, &wasm, language_bytes, &thumbnails, worker.as_bytes(), onefile.as_bytes()]);
+
+    // Show the download size while the page is loading.
+    let megabytes = format!("{:.1}", (bindings.len() + wasm.len()) as f64 / 1e6);
+    let source = source.replace("Loading the simulator", &format!("Loading the simulator, {megabytes} MB"));
+
+    let description = html::meta_description(&source).ok_or("web/index.html has no description")?;
+    let preview = Preview { title: "netsplit", description: &description, path: "", image: DEFAULT_IMAGE };
+    let source = source.replace("</title>", &format!("</title>\n    {}", preview.head_tags(site_url)));
+
+    let selector_script = languages.write_selector_script(out_dir, Some(&version))?;
+    let selector_url = format!("{SELECTOR_SCRIPT}?v={}", content_hash(&[selector_script.as_bytes()]));
+    let source = source.replace(&format!("src=\"{SELECTOR_SCRIPT}\""), &format!("src=\"{selector_url}\""));
+
+    let mut styles = String::new();
+    let page = html::replace_trunk_links(&source, |link| match link {
+        TrunkLink::Rust => {
+            let boot_version = write_boot_script(out_dir, languages, &version, &megabytes)?;
+            Ok(format!(
+                "<link rel=\"modulepreload\" href=\"{PAGE_PACKAGE}.js?v={version}\" />\n    \
+                 <link rel=\"preload\" href=\"{PAGE_PACKAGE}_bg.wasm?v={version}\" as=\"fetch\" \
+                 type=\"application/wasm\" crossorigin />\n    \
+                 <script type=\"module\" src=\"boot.js?v={boot_version}\"></script>"
+            ))
+        }
+        TrunkLink::Css(path) => {
+            // The first tag becomes the link to the combined file, whose version is filled in below.
+            let is_first = styles.is_empty();
+            styles += &read_web_file(&path)?;
+            let tag = format!("<link rel=\"stylesheet\" href=\"{STYLE_SHEET}?v=__STYLES__\" />");
+            Ok(if is_first { tag } else { String::new() })
+        }
+        TrunkLink::Icon(path) => {
+            copy_asset(&path, out_dir).map(|url| format!("<link rel=\"icon\" href=\"{url}\" />"))
+        }
+        // This script was written above, with its placeholders filled in.
+        TrunkLink::CopyFile(path) if path == SELECTOR_SCRIPT => Ok(String::new()),
+        TrunkLink::CopyFile(path) => copy_asset(&path, out_dir).map(|_| String::new()),
+        TrunkLink::Inline(path) => read_web_file(&path),
+    })?;
+    fs::write(out_dir.join(STYLE_SHEET), &styles).map_err(|error| format!("{STYLE_SHEET}: {error}"))?;
+    Ok(page.replace("__STYLES__", &content_hash(&[styles.as_bytes()])))
+}
+
+/// Returns the content of `sw.js`. Its version is the hash of `index_html`, which contains the versions of
+/// the other files, so browsers install a new service worker when one of them changes.
+pub fn service_worker(index_html: &str) -> Result<String> {
+    Ok(read_script_with_file_list("sw.js")?.replace("__VERSION__", &content_hash(&[index_html.as_bytes()])))
+}
+
+/// Writes `boot.js`, which starts the WebAssembly. Returns the hash of the script.
+fn write_boot_script(
+    out_dir: &Path,
+    languages: &Languages,
+    version: &str,
+    megabytes: &str,
+) -> Result<String> {
+    let script = read_web_file("boot.js")?
+        .replace("__VERSION__", version)
+        .replace("__SIZE__", megabytes)
+        .replace("__TEXTS__", &languages.boot_messages_json()?);
+    fs::write(out_dir.join("boot.js"), &script).map_err(|error| error.to_string())?;
+    Ok(content_hash(&[script.as_bytes()]))
+}
+
+/// Reads a script in `web/` and prepends `files.js`, the code that lists all files of the page.
+fn read_script_with_file_list(name: &str) -> Result<String> {
+    Ok(read_web_file("files.js")? + &read_web_file(name)?)
+}
+
+/// Copies a file, given relative to `web/`, to the top level of `out_dir`. Returns its versioned URL.
+fn copy_asset(path: &str, out_dir: &Path) -> Result<String> {
+    let source = root().join("web").join(path);
+    let bytes = fs::read(&source).map_err(|error| format!("web/{path}: {error}"))?;
+    let name = source.file_name().unwrap_or_default().to_string_lossy().into_owned();
+    fs::write(out_dir.join(&name), &bytes).map_err(|error| error.to_string())?;
+    Ok(format!("{name}?v={}", content_hash(&[&bytes])))
+}

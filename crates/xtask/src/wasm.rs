@@ -1,0 +1,217 @@
+//! Builds a crate into WebAssembly with JavaScript bindings. The stages are:
+//!
+//! 1. Cargo compiles the crate.
+//! 2. wasm-bindgen, which xtask links as a library, generates the bindings.
+//! 3. In a release build, wasm-opt optimizes the module.
+//! 4. In a release build of the page, [`split`] moves the systems into separate modules, called parts.
+
+use std::path::{Path, PathBuf};
+use std::time::UNIX_EPOCH;
+use std::{fs, io};
+
+use wasm_bindgen_cli_support::Bindgen;
+
+use crate::page::content_hash;
+use crate::shell::{cargo, command, log, run};
+use crate::workspace::{read_web_file, root, target_dir};
+use crate::{Result, gallery, setup, split};
+
+/// The package of the web page. The output files are named after it, as in a Trunk build, so that a web
+/// worker finds them under the same names in both builds.
+pub const PAGE_PACKAGE: &str = "netsplit-web";
+/// The package of the JavaScript API.
+pub const API_PACKAGE: &str = "netsplit-wasm";
+/// The folder whose npm lock file pins the version of wasm-opt.
+pub const WASM_OPT_FOLDER: &str = "crates/xtask/npm";
+
+/// The script in `web/` that loads parts at run time.
+const PART_LOADER: &str = "parts.js";
+/// Unlike `RUSTFLAGS`, this variable only affects the WebAssembly target, so it causes no native rebuild.
+const WASM_RUSTFLAGS_VAR: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
+
+/// The trade-off between build time and download size.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum BuildMode {
+    /// An incremental build, for `cargo xtask serve`.
+    Fast,
+    /// A build for deployment, with link-time optimization, wasm-opt and splitting.
+    Release,
+}
+
+impl BuildMode {
+    fn cargo_profile(self) -> &'static str {
+        match self {
+            BuildMode::Fast => "wasm-fast",
+            BuildMode::Release => "wasm",
+        }
+    }
+}
+
+/// Builds [`PAGE_PACKAGE`] or [`API_PACKAGE`]. Returns the folder that contains the WebAssembly and its
+/// bindings.
+pub fn build(mode: BuildMode, package: &str) -> Result<PathBuf> {
+    compile(mode, package)?;
+    let input = cargo_output(mode, package);
+    let out_dir = target_dir().join("page").join(mode.cargo_profile()).join(package);
+
+    // Skip the remaining stages if nothing that affects their output has changed.
+    let xtask = std::env::current_exe().map_err(|error| error.to_string())?;
+    let mut stamp = String::new();
+    for file in [&input, &root().join("web").join(PART_LOADER), &xtask] {
+        stamp += &file_stamp(file).map_err(|error| format!("{}: {error}", file.display()))?;
+    }
+    let stamp_path = out_dir.with_extension("stamp");
+    if fs::read_to_string(&stamp_path).is_ok_and(|previous_stamp| previous_stamp == stamp) {
+        return Ok(out_dir);
+    }
+
+    let io_error = |error: io::Error| format!("{}: {error}", out_dir.display());
+    if out_dir.exists() {
+        fs::remove_dir_all(&out_dir).map_err(io_error)?;
+    }
+    fs::create_dir_all(&out_dir).map_err(io_error)?;
+    generate_bindings(package, &input, &out_dir)?;
+    if mode == BuildMode::Release {
+        optimize(package, &out_dir)?;
+        if package == PAGE_PACKAGE {
+            split_page(&out_dir)?;
+        }
+    }
+    fs::write(stamp_path, stamp).map_err(io_error)?;
+    Ok(out_dir)
+}
+
+/// Returns the path of the module that Cargo produces, which still has its function names.
+pub fn cargo_output(mode: BuildMode, package: &str) -> PathBuf {
+    // The page is a binary, which is named after its package. A library is named after its crate.
+    let file_stem = if package == PAGE_PACKAGE { package.to_owned() } else { package.replace('-', "_") };
+    target_dir().join("wasm32-unknown-unknown").join(mode.cargo_profile()).join(file_stem + ".wasm")
+}
+
+/// Returns a line with the size and modification time of a file.
+fn file_stamp(file: &Path) -> io::Result<String> {
+    let metadata = fs::metadata(file)?;
+    let modified = metadata.modified()?.duration_since(UNIX_EPOCH).unwrap_or_default();
+    Ok(format!("{} bytes, modified {} ns\n", metadata.len(), modified.as_nanos()))
+}
+
+fn compile(mode: BuildMode, package: &str) -> Result {
+    setup::ensure_wasm_target()?;
+    log(&format!("{package}: compiling to WebAssembly (cargo, profile {})", mode.cargo_profile()));
+    let mut cargo = cargo();
+    cargo.env(WASM_RUSTFLAGS_VAR, rustflags());
+    cargo.args(["build", "--target", "wasm32-unknown-unknown", "--profile", mode.cargo_profile()]);
+    // Always selecting the page keeps the dependencies' features the same, so the API reuses their build.
+    cargo.args(["-p", PAGE_PACKAGE]);
+    if package != PAGE_PACKAGE {
+        cargo.args(["-p", package, "--lib"]);
+    }
+    run(&mut cargo)
+}
+
+fn rustflags() -> String {
+    // With v0 mangling, a symbol includes its generic arguments. That lets `split` and `size` attribute an
+    // instance of a generic function to a system. The symbols are not shipped.
+    let mut flags = String::from("-Csymbol-mangling-version=v0");
+
+    // Remove the local registry path from panic locations, for privacy and for size. Cargo splits the flags
+    // at spaces, so this is not possible if the path contains one.
+    let cargo_home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    let cargo_home = cargo_home.or_else(|| std::env::home_dir().map(|home| home.join(".cargo")));
+    if let Some(registry_path) = cargo_home.map(|home| home.join("registry/src").display().to_string())
+        && !registry_path.contains(' ')
+    {
+        flags += &format!(" --remap-path-prefix={registry_path}=");
+    }
+    flags
+}
+
+fn generate_bindings(package: &str, input: &Path, out_dir: &Path) -> Result {
+    log(&format!("{package}: generating the JavaScript bindings (wasm-bindgen)"));
+    Bindgen::new()
+        .input_path(input)
+        .typescript(package == API_PACKAGE)
+        // wasm-opt and `split` both need the function names. They are removed afterwards.
+        .remove_name_section(false)
+        .demangle(false)
+        .remove_producers_section(true)
+        .out_name(package)
+        // The page passes a versioned URL to `init`. API users call `init()` and need the default path.
+        .omit_default_module_path(package == PAGE_PACKAGE)
+        .web(true)
+        .and_then(|bindgen| bindgen.generate(out_dir))
+        .map_err(|error| format!("wasm-bindgen: {error:#}"))
+}
+
+/// Runs wasm-opt on the module in `out_dir`, in place.
+fn optimize(package: &str, out_dir: &Path) -> Result {
+    setup::ensure_npm_packages(WASM_OPT_FOLDER, "wasm-opt")?;
+    log(&format!("{package}: optimizing the WebAssembly (wasm-opt)"));
+    let module_path = out_dir.join(format!("{package}_bg.wasm"));
+    let wasm_opt = root().join(WASM_OPT_FOLDER).join("node_modules/binaryen/bin/wasm-opt");
+    // No feature flags are needed, because the module lists its features in a custom section.
+    // Never add `--ignore-implicit-traps`: it moves loads ahead of the checks that guard their addresses.
+    let options = [
+        // Higher levels take three times as long, and save only 1.5% of the compressed size.
+        "-O1",
+        // The first KiB of memory is unused. Saves 0.6%.
+        "--low-memory-unused",
+        // Grouping the methods of each type improves compression. Saves 0.6%.
+        "--reorder-functions-by-name",
+        // Validation takes a fifth of the time. `split` validates the page, and the tests run the API.
+        "--no-validation",
+        // `-g` keeps the function names for `split`.
+        if package == PAGE_PACKAGE { "-g" } else { "--strip-debug" },
+    ];
+    run(command("node").arg(wasm_opt).args(options).arg(&module_path).arg("-o").arg(&module_path))
+}
+
+/// Replaces the page's module in `out_dir` with a main module and its parts.
+fn split_page(out_dir: &Path) -> Result {
+    log(&format!("{PAGE_PACKAGE}: splitting the WebAssembly"));
+    let io_error = |error: io::Error| format!("{}: {error}", out_dir.display());
+    let module_path = out_dir.join(format!("{PAGE_PACKAGE}_bg.wasm"));
+    let output = split::split(&fs::read(&module_path).map_err(io_error)?, &gallery::default_system()?)?;
+
+    // Keep the unsplit module and the placement of its functions next to `out_dir`, for profiling and
+    // debugging.
+    fs::rename(&module_path, out_dir.with_extension("named.wasm")).map_err(io_error)?;
+    fs::write(out_dir.with_extension("pieces.txt"), &output.listing).map_err(io_error)?;
+    fs::write(&module_path, &output.main_module).map_err(io_error)?;
+
+    // Modules from different builds are incompatible, so each part's URL has a hash of all the modules.
+    let mut modules: Vec<&[u8]> = output.parts.iter().map(|part| &part.bytes[..]).collect();
+    modules.push(&output.main_module);
+    let version = content_hash(&modules);
+    let mut url_properties = Vec::new();
+    for split::Part { name, bytes } in &output.parts {
+        let file = format!("{PAGE_PACKAGE}_{name}.wasm");
+        fs::write(out_dir.join(&file), bytes).map_err(io_error)?;
+        url_properties.push(format!("{name}: './{file}?v={version}'"));
+    }
+
+    let bindings_path = out_dir.join(format!("{PAGE_PACKAGE}.js"));
+    let bindings = fs::read_to_string(&bindings_path).map_err(io_error)?;
+    let part_urls = format!("{{ {} }}", url_properties.join(", "));
+    fs::write(&bindings_path, add_part_loader(bindings, &part_urls)?).map_err(io_error)
+}
+
+/// Appends the part loader to wasm-bindgen's `bindings`, and patches them to call it.
+///
+/// `part_urls` is a JavaScript object literal that maps part names to URLs, in the order of the part indices.
+fn add_part_loader(mut bindings: String, part_urls: &str) -> Result<String> {
+    // The loader defines `pieces`. It adds an import to the main module, and needs the module's exports.
+    for (original, patched, expected_count) in [
+        ("= __wbg_get_imports();", "= pieces.imports(__wbg_get_imports());", 2),
+        ("wasm = instance.exports;", "wasm = instance.exports;\n    pieces.begin(instance);", 1),
+    ] {
+        if bindings.matches(original).count() != expected_count {
+            return Err(format!(
+                "expected `{original}` {expected_count} time(s) in the bindings. Did wasm-bindgen change?"
+            ));
+        }
+        bindings = bindings.replace(original, patched);
+    }
+    let loader = read_web_file(PART_LOADER)?;
+    Ok(bindings + &loader.replace("__SHARED__", split::SHARED_PART).replace("__PARTS__", part_urls))
+}

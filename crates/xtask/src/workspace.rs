@@ -1,0 +1,43 @@
+//! Paths and Cargo settings of the workspace that several commands share.
+
+use std::fs;
+use std::path::PathBuf;
+
+use crate::Result;
+use crate::shell::{cargo, run};
+
+/// The Cargo profile for native code in the full `cargo xtask test`. It is defined in the root `Cargo.toml`.
+pub const FULL_CHECK_PROFILE: &str = "whole";
+
+/// The Cargo arguments that select every package except xtask.
+pub const PRODUCT_PACKAGES: [&str; 3] = ["--workspace", "--exclude", "xtask"];
+
+/// Returns the repository root, two levels above this crate.
+pub fn root() -> PathBuf {
+    let crate_dir = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
+    crate_dir.ancestors().nth(2).map_or(crate_dir.clone(), PathBuf::from)
+}
+
+/// Returns Cargo's build directory.
+pub fn target_dir() -> PathBuf {
+    match std::env::var_os("CARGO_TARGET_DIR") {
+        Some(dir) => root().join(dir),
+        None => root().join("target"),
+    }
+}
+
+/// Reads a text file, given its path relative to `web/`.
+pub fn read_web_file(path: &str) -> Result<String> {
+    fs::read_to_string(root().join("web").join(path)).map_err(|error| format!("web/{path}: {error}"))
+}
+
+/// Builds the `netsplit` executable and returns its path.
+///
+/// The profile and the package selection match those of the full check. With any others, Cargo would
+/// recompile almost everything.
+pub fn build_cli() -> Result<PathBuf> {
+    run(cargo()
+        .args(["build", "--quiet", "--profile", FULL_CHECK_PROFILE, "--bin", "netsplit"])
+        .args(PRODUCT_PACKAGES))?;
+    Ok(target_dir().join(FULL_CHECK_PROFILE).join(format!("netsplit{}", std::env::consts::EXE_SUFFIX)))
+}
