@@ -3,8 +3,9 @@
 //! A planted bug is an option of an algorithm's `broken` parameter. The id of its story starts with `broken-`, and the
 //! story's `compare` section turns the bug off.
 
+use netsplit_lab::batch::sweep;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::{Grade, gallery, sweep};
+use netsplit_lab::{Grade, gallery};
 use netsplit_protocols::registry;
 use netsplit_sim::declare::Kind;
 use netsplit_sim::time::SECOND;
@@ -23,17 +24,20 @@ fn bug_stories() -> Vec<(&'static str, Scenario)> {
 /// Runs a scenario up to its first violation. Returns the invariant's id, or "clients" for an inconsistent history.
 fn first_violation(scenario: &Scenario, seed: u64) -> Option<&'static str> {
     let mut experiment = stories::open(&sweep::with_seed(scenario, seed));
-    experiment.keep_no_copies();
+    experiment.disable_snapshots();
     for second in 1.. {
         let until = experiment.duration().min(second * SECOND);
         while !experiment.advance(until, u64::MAX).done {}
-        if let Some(violation) =
-            experiment.breaches().iter().find(|violation| violation.grade == Grade::Broken)
+        if let Some(violation) = experiment
+            .checks()
+            .invariant_violations()
+            .iter()
+            .find(|violation| violation.grade == Grade::Broken)
         {
             return Some(violation.invariant);
         }
-        while !experiment.judge(u64::MAX) {}
-        if experiment.consistency().is_some_and(|consistency| consistency.grade == Grade::Broken) {
+        while !experiment.run_checker(u64::MAX) {}
+        if experiment.checks().consistency().is_some_and(|consistency| consistency.grade == Grade::Broken) {
             return Some("clients");
         }
         if until == experiment.duration() {

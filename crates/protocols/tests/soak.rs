@@ -8,7 +8,7 @@ use netsplit_protocols::registry::{self, Algorithm, Setup};
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::history::{Observation, Outcome, What};
+use netsplit_sim::history::{Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Detail;
@@ -26,7 +26,7 @@ const MIN_RUNS: u64 = 4;
 
 /// Draws the number of servers, the network and the workload for a seed.
 fn random_setup(algorithm: &Algorithm, seed: u64) -> Setup {
-    let bits = |purpose| draw::word(draw::mix(seed), purpose);
+    let bits = |purpose| draw::keyed(draw::mix(seed), purpose);
     let (min_nodes, max_nodes, default_nodes) = algorithm.nodes;
     let spread = (max_nodes - min_nodes + 1).min(default_nodes + 2);
     // An algorithm that tolerates datagrams also runs over streams in a quarter of the runs.
@@ -66,7 +66,7 @@ impl Tally {
     ) -> Result<(), String> {
         for observation in observations.drain(..) {
             match observation.what {
-                What::Invoke(operation, _) => {
+                ObservationKind::Invoke(operation, _) => {
                     let before = self.open.insert((observation.node.0, operation.number), observation.time);
                     if before.is_some() {
                         return Err(format!(
@@ -75,7 +75,7 @@ impl Tally {
                         ));
                     }
                 }
-                What::Complete(number, outcome, _) => {
+                ObservationKind::Complete(number, outcome, _) => {
                     if self.open.remove(&(observation.node.0, number)).is_none() {
                         return Err(format!(
                             "operation {number} of client {} ended without having begun",
@@ -87,8 +87,10 @@ impl Tally {
                     self.failed += u64::from(!ok);
                     self.answered_after_recovery += u64::from(ok && observation.time >= RECOVERED);
                 }
-                What::Breach(breach) if excused(breach.invariant) => {}
-                What::Breach(breach) => return Err(format!("at {} ns: {breach:?}", observation.time)),
+                ObservationKind::Breach(breach) if excused(breach.invariant) => {}
+                ObservationKind::Breach(breach) => {
+                    return Err(format!("at {} ns: {breach:?}", observation.time));
+                }
                 _ => {}
             }
         }
@@ -111,7 +113,7 @@ fn run_one(algorithm: &Algorithm, seed: u64) -> Result<Tally, String> {
     }
     let mut tally = Tally::default();
     let mut observations = Vec::new();
-    sim.run(FAULTS_END / 2 + draw::word(draw::mix(seed), 9) % SECOND, u64::MAX);
+    sim.run(FAULTS_END / 2 + draw::keyed(draw::mix(seed), 9) % SECOND, u64::MAX);
     // Breakpoints on a node's role use `Detail::Dot`, so the role must not depend on the level of detail.
     for node in (0..sim.core().nodes.len() as u32).map(NodeId) {
         let roles = [Detail::Dot, Detail::Full].map(|detail| sim.observe(node, detail).role);

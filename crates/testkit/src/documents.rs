@@ -5,8 +5,10 @@
 
 use std::path::Path;
 
+use netsplit_lab::Experiment;
+use netsplit_lab::batch::sweep;
+use netsplit_lab::catalog::declarations;
 use netsplit_lab::scenario::{self, Scenario};
-use netsplit_lab::{Experiment, declared, sweep};
 use netsplit_sim::time::Nanos;
 use serde_json::{Value, json};
 
@@ -67,7 +69,7 @@ pub fn with_params(mut document: Value, params: &Value) -> Value {
 
 /// Converts a document to a scenario.
 pub fn validate(document: &Value) -> Scenario {
-    scenario::validate(document.clone(), declared::shared())
+    scenario::validate(document.clone(), declarations::catalog())
         .unwrap_or_else(|problems| panic!("{problems}\n{document}"))
 }
 
@@ -79,9 +81,9 @@ pub fn open(document: &Value) -> Experiment {
 /// Like [`open`], for a document that has been validated.
 pub fn open_scenario(scenario: &Scenario) -> Experiment {
     let mut experiment = crate::stories::open(scenario);
-    experiment.keep_no_copies();
+    experiment.disable_snapshots();
     // Otherwise the history omits requests that carry no data, which is all of load balancing.
-    experiment.keep_calls();
+    experiment.record_calls();
     experiment
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use netsplit_sim::Simulation;
 use netsplit_sim::fault::Fault;
-use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::time::Nanos;
 
 /// Makes a simulation record its nodes' log messages and check its system's invariants. Both are off by default.
@@ -43,10 +43,12 @@ pub fn acked_writes(observations: &[Observation]) -> Vec<(u64, u64)> {
     let mut acked = Vec::new();
     for Observation { node, what, .. } in observations {
         match what {
-            What::Invoke(operation, _) if operation.function == Function::Write => {
+            ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                 writes.insert((*node, operation.number), (operation.key, operation.value));
             }
-            What::Complete(number, Outcome::Ok(_), _) => acked.extend(writes.get(&(*node, *number))),
+            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+                acked.extend(writes.get(&(*node, *number)))
+            }
             _ => {}
         }
     }
@@ -74,15 +76,15 @@ impl Summary {
         let mut started = BTreeMap::new();
         for Observation { time, node, what, .. } in observations(sim) {
             match what {
-                What::Invoke(operation, _) => {
+                ObservationKind::Invoke(operation, _) => {
                     started.entry((node, operation.number)).or_insert((operation.function, time));
                 }
-                What::Complete(number, outcome, _) => {
+                ObservationKind::Complete(number, outcome, _) => {
                     let (function, start) = started[&(node, number)];
                     summary.completed.push((function, outcome, time - start));
                 }
-                What::Note(text, _) => summary.notes.push(text.id),
-                What::Breach(violation) => summary.violations.push(violation.invariant),
+                ObservationKind::Note(text, _) => summary.notes.push(text.id),
+                ObservationKind::Breach(violation) => summary.violations.push(violation.invariant),
                 _ => {}
             }
         }

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_checker::live::Live;
+use netsplit_checker::live::LiveChecker;
 use netsplit_checker::{Call, Cause, History, Outcome};
-use netsplit_sim::history::{self, Function, Observation, Operation, What};
+use netsplit_sim::history;
+use netsplit_sim::history::{Function, Observation, ObservationKind, Operation};
 
 /// Identifies an operation by its client's node number and its sequence number at that client.
 type OperationId = (u32, u64);
@@ -15,7 +16,7 @@ pub struct ClientHistory {
     history: History,
     /// For each operation in progress, the index of its invocation in `history`.
     pending: BTreeMap<OperationId, usize>,
-    checker: Live,
+    checker: LiveChecker,
     /// The number of successful reads.
     pub reads: u64,
     /// The key and value of each acknowledged write.
@@ -29,8 +30,8 @@ impl ClientHistory {
     pub fn record(&mut self, observations: &[Observation]) {
         for observation in observations {
             match &observation.what {
-                What::Invoke(operation, _) => self.invoke(observation, operation),
-                What::Complete(number, outcome, _) => self.complete(observation, *number, outcome),
+                ObservationKind::Invoke(operation, _) => self.invoke(observation, operation),
+                ObservationKind::Complete(number, outcome, _) => self.complete(observation, *number, outcome),
                 _ => {}
             }
         }

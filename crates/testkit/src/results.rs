@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use netsplit_checker::{Event, Outcome};
 use netsplit_lab::Experiment;
-use netsplit_lab::report::Verdict;
+use netsplit_lab::present::report::Verdict;
 use netsplit_sim::time::{Nanos, SECOND};
 
 /// Returns the verdict on the promise with this id. Panics if the system does not declare it.
@@ -38,14 +38,14 @@ pub fn errors(experiment: &Experiment) -> u64 {
 
 /// Returns the log's sentences about the results of the scenario's scripted operations, joined by semicolons.
 pub fn scripted_answers(experiment: &Experiment) -> String {
-    let rows = experiment.log_around(Some("answer"), 100, 0).rows;
+    let rows = experiment.event_log().page(Some("answer"), 100, 0).rows;
     let sentences: Vec<String> = rows.into_iter().map(|row| row.sentence).collect();
     sentences.join("; ")
 }
 
 /// Returns the time in seconds and the sentence of a node's first log entry that contains `text`.
 pub fn first_logged(experiment: &Experiment, node: &str, text: &str) -> Option<(f64, String)> {
-    let mut entries = experiment.log(0, usize::MAX).into_iter();
+    let mut entries = experiment.event_log().entries(0, usize::MAX).into_iter();
     let entry = entries.find(|entry| entry.node == node && entry.sentence.contains(text))?;
     Some((entry.time as f64 / 1e9, entry.sentence))
 }
@@ -71,13 +71,13 @@ impl Completed {
 
 /// Returns the operations that completed within a period, in order of completion.
 pub fn completed(experiment: &Experiment, period: Range<Nanos>) -> Vec<Completed> {
-    let history = experiment.history();
+    let history = experiment.instance().history();
     let records = history.records();
     let first = records.partition_point(|record| record.time < period.start);
     records[first..]
         .iter()
         .take_while(|record| record.time < period.end)
-        .filter(|record| history.is_load(record))
+        .filter(|record| history.is_workload(record))
         .filter_map(|record| match record.what {
             Event::Complete { invoke, outcome } => Some(Completed {
                 client: experiment.process_name(record.process),

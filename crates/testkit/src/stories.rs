@@ -4,14 +4,16 @@
 
 use std::ops::Range;
 
+use netsplit_lab::batch::compare;
+use netsplit_lab::catalog::declarations;
 use netsplit_lab::scenario::{self, Scenario};
-use netsplit_lab::{Experiment, compare, declared, gallery};
+use netsplit_lab::{Experiment, gallery};
 use netsplit_sim::time::SECOND;
 
 /// Loads the story with this id.
 pub fn story(id: &str) -> Scenario {
     let entry = gallery().iter().find(|entry| entry.id == id).unwrap_or_else(|| panic!("no story `{id}`"));
-    scenario::read(entry.json, declared::shared()).unwrap_or_else(|problems| panic!("{id}: {problems}"))
+    scenario::read(entry.json, declarations::catalog()).unwrap_or_else(|problems| panic!("{id}: {problems}"))
 }
 
 /// Loads the scenario that the story with this id is compared with, which usually has the fix for its problem.
@@ -21,7 +23,7 @@ pub fn alternative(id: &str) -> Scenario {
 
 /// Returns the scenario that results from applying a scenario's `compare` section.
 pub fn alternative_of(scenario: &Scenario) -> Scenario {
-    compare::other(scenario).unwrap_or_else(|problems| panic!("{problems}"))
+    netsplit_lab::run::branches::compared_scenario(scenario).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
 /// Asserts that a story's title, notes or moments contain this text.
@@ -54,7 +56,7 @@ pub fn run_to_end(scenario: &Scenario) -> Experiment {
 /// Like [`run_until`], and then runs the consistency checker in small steps, as the page does.
 pub fn run_and_check(scenario: &Scenario, seconds: u64) -> Experiment {
     let mut experiment = run_until(scenario, seconds);
-    while !experiment.judge(1000) {}
+    while !experiment.run_checker(1000) {}
     experiment
 }
 

@@ -12,7 +12,7 @@ use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Kind, MessageKind, Param, Promise, Role, Shape};
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function, Operation, Step};
-use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId};
+use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::view::{Body, Detail, NodeView};
@@ -50,7 +50,7 @@ type Context<'a> = Ctx<'a, Server>;
 
 impl Server {
     fn model(&self, function: Function) -> Option<Model> {
-        operations::of(self.objects, function).map(|object| object.model)
+        operations::object_for(self.objects, function).map(|object| object.model)
     }
 
     fn balance(&self, account: u64) -> u64 {
@@ -62,7 +62,7 @@ impl Server {
         self.request_count += 1;
         let misbehaves = self.buggy && self.request_count.is_multiple_of(13);
         let model = self.model(operation.function);
-        let list = self.lists.slot(operation.key, Vec::new);
+        let list = self.lists.get_or_insert_with(operation.key, Vec::new);
         Answer::Ok(match operation.function {
             Function::Enqueue | Function::Append => {
                 list.push(operation.value);
@@ -76,16 +76,17 @@ impl Server {
                 None
             }
             Function::Add => {
-                *self.numbers.slot(operation.key, || 0) += if misbehaves { 0 } else { operation.value };
+                *self.numbers.get_or_insert_with(operation.key, || 0) +=
+                    if misbehaves { 0 } else { operation.value };
                 None
             }
             Function::Poll => {
                 let visible = list.len() - usize::from(misbehaves && !list.is_empty());
-                Some(ctx.keep(&list[..visible]))
+                Some(ctx.store_list(&list[..visible]))
             }
             Function::Read => Some(self.numbers.get(&operation.key).copied().unwrap_or(0)),
             Function::Acquire => {
-                let holder = *self.numbers.slot(operation.key, || u64::from(client.0));
+                let holder = *self.numbers.get_or_insert_with(operation.key, || u64::from(client.0));
                 if holder != u64::from(client.0) && !misbehaves {
                     return Answer::Refused(Cause::Unavailable);
                 }
@@ -115,12 +116,12 @@ impl Server {
             Function::Balances => {
                 let all: Vec<u64> =
                     (0..self.accounts).flat_map(|account| [account, self.balance(account)]).collect();
-                Some(ctx.keep(&all))
+                Some(ctx.store_list(&all))
             }
             Function::Transact => {
                 let mut reads = Vec::new();
-                for step in Step::of(&ctx.kept(operation.value)) {
-                    let list = self.lists.slot(step.key, Vec::new);
+                for step in Step::decode(&ctx.list(operation.value)) {
+                    let list = self.lists.get_or_insert_with(step.key, Vec::new);
                     if step.append > 0 {
                         list.push(step.append);
                     } else {
@@ -128,7 +129,7 @@ impl Server {
                     }
                 }
                 let reads: Vec<&[u64]> = reads.iter().map(Vec::as_slice).collect();
-                Some(ctx.keep(&Step::answer(&reads)))
+                Some(ctx.store_list(&Step::encode_reads(&reads)))
             }
             _ => {
                 return Answer::Refused(Cause::Error);
@@ -169,7 +170,7 @@ impl Node for Server {
         let lists = self.lists.iter().flat_map(|(key, list)| [*key].into_iter().chain(list.iter().copied()));
         Digest::new().all(lists).all(self.numbers.iter().flat_map(|(key, value)| [*key, *value])).end()
     }
-    fn observe(&self, _: &Look, _: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         NodeView::new(Body::Ring, "role-server")
     }
 }
@@ -190,7 +191,7 @@ pub fn cluster(setup: &Setup, objects: &'static [Object]) -> Cluster<Hosted<Serv
         delayed_credit: None,
     };
     let nodes = servers.iter().map(|me| (setup.meta(format!("n{}", me.0 + 1), 0), server.clone())).collect();
-    let clients = ClientConfig::new(setup.workload.clone(), servers, Route::Map).asking(objects);
+    let clients = ClientConfig::new(setup.workload.clone(), servers, Route::Map).with_objects(objects);
     hosted_cluster(setup, nodes, clients, 1)
 }
 
@@ -223,7 +224,7 @@ macro_rules! toy_systems {
             ],
             promises: |_| promises($promise),
             build: |setup| Box::new(cluster(setup, $name.operations)),
-            ..Algorithm::PLAIN
+            ..Algorithm::DEFAULTS
         };)*
         /// All toy systems.
         pub static ALL: &[&Algorithm] = &[$(&$name),*];

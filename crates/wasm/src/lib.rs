@@ -10,8 +10,11 @@
     reason = "types.d.ts documents the types, and the structs that wasm_bindgen generates cannot have docs"
 )]
 
+use netsplit_lab::catalog::declarations;
+use netsplit_lab::i18n::bundle;
+use netsplit_lab::present::{causality, export, node_diff, spacetime};
 use netsplit_lab::scenario::{self, Action, Decoded, Fault, Problems, Scenario};
-use netsplit_lab::{Experiment, causes, changes, declared, export, gallery, spacetime, words};
+use netsplit_lab::{Experiment, gallery};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
@@ -70,7 +73,7 @@ use types::*;
 
 #[wasm_bindgen(start, private)]
 fn start() {
-    words::fill(words::ENGLISH);
+    bundle::install(bundle::ENGLISH);
 }
 
 fn to_js<T: JsCast>(value: &impl Serialize) -> Result<T, JsError> {
@@ -102,8 +105,8 @@ impl Lab {
     pub fn new(scenario: &JsScenarioInput) -> Result<Lab, JsError> {
         let document: serde_json::Value = serde_wasm_bindgen::from_value(scenario.into())?;
         let scenario = match document {
-            serde_json::Value::String(text) => scenario::read(&text, declared::shared()),
-            document => scenario::validate(document, declared::shared()),
+            serde_json::Value::String(text) => scenario::read(&text, declarations::catalog()),
+            document => scenario::validate(document, declarations::catalog()),
         };
         Self::open(&scenario.map_err(|problems| to_js_error(&problems))?)
     }
@@ -112,11 +115,11 @@ impl Lab {
     /// position.
     #[wasm_bindgen(js_name = fromLink)]
     pub fn from_link(link: &str) -> Result<Lab, JsError> {
-        match scenario::decode(link, declared::shared()) {
+        match scenario::decode(link, declarations::catalog()) {
             Decoded::Scenario(scenario) => {
                 let mut lab = Self::open(&scenario)?;
                 if lab.experiment.saved_cursor().is_some() {
-                    lab.experiment.begin();
+                    lab.experiment.seek_to_opening();
                 }
                 Ok(lab)
             }
@@ -130,7 +133,7 @@ impl Lab {
     pub fn from_gallery(id: &str) -> Result<Lab, JsError> {
         let entry = gallery::find(id).ok_or_else(|| JsError::new("there is no such scenario"))?;
         let scenario =
-            scenario::read(entry.json, declared::shared()).map_err(|problems| to_js_error(&problems))?;
+            scenario::read(entry.json, declarations::catalog()).map_err(|problems| to_js_error(&problems))?;
         Self::open(&scenario)
     }
 
@@ -199,7 +202,7 @@ impl Lab {
     /// Performs an action 1 ns after the cursor. Returns the action's index.
     pub fn act(&mut self, action: &JsAction) -> Result<u32, JsError> {
         let action: Action = parse_timeline_entry(action.into())?;
-        let index = self.experiment.act(action).map_err(|problems| to_js_error(&problems))?;
+        let index = self.experiment.inject_action(action).map_err(|problems| to_js_error(&problems))?;
         Ok(index as u32)
     }
 
@@ -215,17 +218,17 @@ impl Lab {
 
     /// Returns the message kinds, indexed by the `kind` of a frame's messages.
     pub fn legend(&self) -> Result<JsLegend, JsError> {
-        to_js(&self.experiment.legend())
+        to_js(&self.experiment.instance().legend())
     }
 
     /// Returns up to `limit` event log entries, from event number `from_event` up to the cursor.
     pub fn log(&self, from_event: f64, limit: u32) -> Result<JsLog, JsError> {
-        to_js(&self.experiment.log(to_u64(from_event), limit as usize))
+        to_js(&self.experiment.event_log().entries(to_u64(from_event), limit as usize))
     }
 
     /// Returns the chart data up to the frontier.
     pub fn charts(&self) -> Result<JsCharts, JsError> {
-        to_js(&self.experiment.charts())
+        to_js(&self.experiment.time_series().charts())
     }
 
     /// Returns the faults on the timeline.
@@ -235,7 +238,7 @@ impl Lab {
 
     /// Returns the bands (intervals of a state, such as being the leader) to draw on the timeline's lanes.
     pub fn bands(&self) -> Result<JsBands, JsError> {
-        to_js(&self.experiment.bands())
+        to_js(&self.experiment.time_series().bands())
     }
 
     /// Returns the space-time diagram between the times `from` and `to` (ns), limited to `most` events.
@@ -247,12 +250,12 @@ impl Lab {
     /// Returns the causal past of `event` and its chain of causes, considering only events from `from_event`
     /// on.
     pub fn past(&self, event: f64, from_event: f64) -> Result<JsPast, JsError> {
-        to_js(&causes::past(&self.experiment, to_u64(event), to_u64(from_event)))
+        to_js(&causality::causal_past(&self.experiment, to_u64(event), to_u64(from_event)))
     }
 
     /// Returns the state changes made by the node's most recent event at or before the cursor.
     pub fn changed(&mut self, node: u32) -> Result<JsChanged, JsError> {
-        to_js(&changes::changed(&mut self.experiment, node))
+        to_js(&node_diff::last_node_diff(&mut self.experiment, node))
     }
 
     /// Exports the run as "jsonl" (the trace), "shiviz" (the start of the trace), "csv" or "prometheus"
@@ -273,7 +276,7 @@ impl Lab {
             "svg" => {
                 text = export::svg::stage(
                     &experiment.frame(),
-                    &experiment.legend(),
+                    &experiment.instance().legend(),
                     &experiment.document().title,
                 )
             }
@@ -352,5 +355,5 @@ pub fn gallery_entries() -> Result<JsGallery, JsError> {
 /// Returns all patterns, algorithms, parameters and fault kinds, with their bounds, defaults and help texts.
 #[wasm_bindgen]
 pub fn catalogue() -> Result<JsCatalogue, JsError> {
-    to_js(declared::shared())
+    to_js(declarations::catalog())
 }

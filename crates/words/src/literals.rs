@@ -27,12 +27,12 @@ const IGNORED_MODULES: [&str; 6] = ["aliases", "compat", "declare", "lib", "oper
 pub fn collect(root: &Path) -> Result<String, String> {
     let source = root.join("crates/protocols");
     let parts = read_modules(&source.join("parts/src"), &["tests"])?;
-    // Many systems use only a constant from the Raft or Paxos part. The role names in such a part's `show`
+    // Many systems use only a constant from the Raft or Paxos part. The role names in such a part's `views`
     // module count only for systems that refer to that module.
-    let parts_without_views = read_modules(&source.join("parts/src"), &["tests", "show"])?;
+    let parts_without_views = read_modules(&source.join("parts/src"), &["tests", "views"])?;
     let mut output = String::new();
     for (folder, code) in read_modules(&source.join("systems"), &["tests"])? {
-        let parts = if code.contains("show::") { &parts } else { &parts_without_views };
+        let parts = if code.contains("views::") { &parts } else { &parts_without_views };
         // Follow `module::` references transitively, from the system into the shared parts.
         let mut pending = vec![&code];
         let mut visited_parts = BTreeSet::new();

@@ -1,14 +1,15 @@
 //! Editing the past creates a branch. The old timeline is kept, and a link carries both.
 
+use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{self, Decoded, Duration, Fault, Operation, Scenario, Seed, Target};
-use netsplit_lab::{Branches, Experiment, catalogue, default_scenario};
+use netsplit_lab::{Branches, Experiment, default_scenario};
 use netsplit_testkit::quick_or_soak;
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
 
 fn algorithms() -> Vec<(String, String)> {
-    let patterns = catalogue().patterns;
+    let patterns = owned_catalog().patterns;
     patterns.iter().flat_map(|p| p.algorithms.iter().map(|a| (p.id.clone(), a.id.clone()))).collect()
 }
 
@@ -18,7 +19,7 @@ fn open(which: usize, seed: u64) -> Branches {
     let mut scenario = default_scenario(pattern, algorithm);
     scenario.seed = Seed::Number(seed);
     scenario.duration = Duration(END);
-    Branches::of(Experiment::open(&scenario).expect("valid"))
+    Branches::from_experiment(Experiment::open(&scenario).expect("valid"))
 }
 
 fn fault(x: &Experiment, kind: &str, node: usize, lasts: u64) -> Fault {
@@ -32,7 +33,7 @@ fn fault(x: &Experiment, kind: &str, node: usize, lasts: u64) -> Fault {
 
 /// Something that a client can ask of this system: a write, or what it declares in place of one.
 fn operation(x: &Experiment) -> Operation {
-    let catalogue = catalogue();
+    let catalogue = owned_catalog();
     let system = &x.document().system;
     let declared = &catalogue.algorithm(&system.pattern, &system.algorithm).expect("declared").operations;
     let offers = |f: &str| declared.iter().any(|one| one == f);
@@ -63,12 +64,13 @@ fn hash_at_the_end(x: &mut Experiment) -> String {
 fn alone(all: &Branches) -> Vec<(String, String)> {
     let scenario = all.scenario();
     let moment = |mut of: Scenario| {
-        of.view.leave_moment();
+        of.view.clear_cursor();
         Scenario { semantics: None, ..of }
     };
-    assert_eq!(moment(all.timeless()), moment(scenario.clone()));
+    assert_eq!(moment(all.document()), moment(scenario.clone()));
     let main = Scenario { branches: Vec::new(), view: Default::default(), ..scenario.clone() };
-    let branch = |name: &str| netsplit_lab::branches::branch_of(&scenario, name).expect("there is one");
+    let branch =
+        |name: &str| netsplit_lab::run::branches::branch_scenario(&scenario, name).expect("there is one");
     let lines = std::iter::once((String::new(), main))
         .chain(scenario.branches.iter().map(|b| (b.name.clone(), branch(&b.name))));
     lines
@@ -91,7 +93,7 @@ fn each(all: &mut Branches) -> Vec<(String, String)> {
 
 fn reopen(all: &Branches) -> Branches {
     let link = scenario::encode(&all.scenario());
-    match scenario::decode(&link, &catalogue()) {
+    match scenario::decode(&link, &owned_catalog()) {
         Decoded::Scenario(scenario) => {
             let mut all = Branches::open(&scenario).expect("valid");
             all.current_mut().seek_saved_cursor();
@@ -120,7 +122,7 @@ proptest! {
                 2 | 3 if x.now() < END => {
                     let fault = fault(x, kind, node, lasts);
                     let (now, frontier, lines) = (x.now(), x.frontier(), all.list().len());
-                    let (_, id) = all.act(|x| x.inject(fault)).expect("valid");
+                    let (_, id) = all.edit(|x| x.inject(fault)).expect("valid");
                     // Where the run goes on from its end, there is nothing to keep.
                     assert_eq!(id.is_some(), now < frontier);
                     assert_eq!(all.list().len(), lines + usize::from(id.is_some()));
@@ -129,13 +131,13 @@ proptest! {
                     let index = node % faults;
                     let mut fault = x.document().faults[index].clone();
                     fault.at = Duration::from_millis(at);
-                    all.act(|x| x.edit_fault(index, fault)).expect("valid");
+                    all.edit(|x| x.edit_fault(index, fault)).expect("valid");
                 }
                 5 if faults > 0 => {
-                    all.act(|x| { x.remove_fault(node % faults); Ok(()) }).expect("valid");
+                    all.edit(|x| { x.remove_fault(node % faults); Ok(()) }).expect("valid");
                 }
                 6 if faults > 0 => {
-                    all.act(|x| { x.end_fault(node % faults); Ok(()) }).expect("valid");
+                    all.edit(|x| { x.end_fault(node % faults); Ok(()) }).expect("valid");
                 }
                 7 => {
                     let list = all.list();
@@ -143,7 +145,7 @@ proptest! {
                 }
                 8 if x.now() < END => {
                     let operation = operation(x);
-                    all.act(|x| x.operate(operation)).expect("valid");
+                    all.edit(|x| x.inject_operation(operation)).expect("valid");
                 }
                 _ => {}
             }
@@ -153,7 +155,7 @@ proptest! {
         assert_eq!((again.current().now(), again.current().events()), now);
         assert_eq!(again.current().trace_hash(), all.current().trace_hash());
         if now.1 > 0 {
-            assert_eq!(again.current().agrees(), Some(true));
+            assert_eq!(again.current().matches_saved_hash(), Some(true));
         }
         let strip = |all: &Branches| -> Vec<_> {
             all.list().into_iter().map(|line| (line.name, line.parent, line.current, line.differs)).collect()
@@ -173,7 +175,7 @@ fn branches_can_be_named_and_taken_out() {
     for at in [2_000_000_000, 1_000_000_000] {
         all.current_mut().seek(at);
         let crash = fault(all.current(), "crash", 0, 100);
-        ids.extend(all.act(|x| x.inject(crash)).expect("valid").1);
+        ids.extend(all.edit(|x| x.inject(crash)).expect("valid").1);
         all.current_mut().seek(END);
     }
     let list = all.list();
@@ -192,7 +194,7 @@ fn branches_can_be_named_and_taken_out() {
     assert_eq!(alone(&all)[1].1, deep);
     // The one that is shown goes; its parent is shown.
     assert!(all.delete(ids[1]).expect("valid"));
-    assert_eq!((all.shown(), hash_at_the_end(all.current_mut())), (0, main));
+    assert_eq!((all.current_id(), hash_at_the_end(all.current_mut())), (0, main));
 }
 
 #[test]
@@ -203,7 +205,10 @@ fn a_fork_that_changes_nothing_is_the_same_run() {
         all.current_mut().seek(END / 2);
         let events = all.current().events();
         let id = all.fork().expect("there is room");
-        assert_eq!((all.shown(), all.current().events(), all.current().frontier()), (id, events, END / 2));
+        assert_eq!(
+            (all.current_id(), all.current().events(), all.current().frontier()),
+            (id, events, END / 2)
+        );
         assert_eq!(hash_at_the_end(all.current_mut()), main);
         // What happens at its end makes no branch of it.
         all.current_mut().seek(END / 2);
@@ -217,7 +222,7 @@ fn a_hand_can_ask_something_of_every_system() {
     for which in 0..algorithms().len() {
         let mut all = open(which, 1);
         let operation = operation(all.current());
-        all.act(|x| x.operate(operation))
+        all.edit(|x| x.inject_operation(operation))
             .unwrap_or_else(|problem| panic!("{:?}: {problem:?}", algorithms()[which]));
     }
 }

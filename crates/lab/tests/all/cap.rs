@@ -1,20 +1,21 @@
 //! Measures the consistency and availability that a partition costs, in systems where the answer is known.
 
+use netsplit_lab::batch::cap::{CapAnalysis, Measurement};
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::{Cap, Experiment, GivenUp, Measured};
+use netsplit_lab::{Experiment, GivenUp};
 use netsplit_testkit::stories::story;
 
-fn measured(scenario: &Scenario) -> Vec<Measured> {
+fn measured(scenario: &Scenario) -> Vec<Measurement> {
     let mut x = Experiment::open(scenario).expect("valid");
     x.seek(x.duration());
-    let mut cap = Cap::new(&x).expect("it keeps data");
+    let mut cap = CapAnalysis::new(&x).expect("it keeps data");
     let mut slices = 0;
-    while !cap.work(2_000) {
+    while !cap.advance(2_000) {
         slices += 1;
         assert!(slices < 100_000 && cap.progress() < 1000);
     }
     assert_eq!(cap.progress(), 1000);
-    cap.measured()
+    cap.measurements()
 }
 
 #[test]
@@ -26,7 +27,7 @@ fn raft_gives_up_availability_and_anti_entropy_gives_up_consistency() {
     assert_eq!(cut.silent, cut.sides[1].servers);
     assert_eq!(cut.violations, 0);
     assert!(cut.sides[0].servers.len() > cut.sides[1].servers.len() && cut.live == 5, "{cut:?}");
-    let (asked, answered) = cut.answered();
+    let (asked, answered) = cut.request_counts();
     assert!(answered > 0 && answered < asked, "{cut:?}");
     // The same seed, clients and faults under a setting that answers everywhere.
     let available = runs.iter().skip(1).find(|run| run.cuts[0].silent.is_empty()).expect("compared");
@@ -37,7 +38,7 @@ fn raft_gives_up_availability_and_anti_entropy_gives_up_consistency() {
     let cut = &runs[0].cuts[0];
     assert_eq!(cut.given_up, GivenUp::Consistency, "{cut:?}");
     assert!(cut.silent.is_empty() && cut.live == 5, "{cut:?}");
-    let (asked, answered) = cut.answered();
+    let (asked, answered) = cut.request_counts();
     assert!(asked > 50 && asked == answered, "{cut:?}");
     assert!(
         cut.differing.is_some_and(|keys| keys > 0) && cut.converged.is_some_and(|time| time > 0),
@@ -73,7 +74,7 @@ fn without_a_partition_latency_is_what_is_left() {
     assert!(runs.iter().all(|run| run.cuts.is_empty() && run.calm.write.is_some()));
     assert!(runs.len() > 1 && !runs[0].promise.is_empty());
     assert!(
-        Cap::new(&Experiment::open(&Scenario::new("load_balancing", "round_robin")).expect("valid"))
+        CapAnalysis::new(&Experiment::open(&Scenario::new("load_balancing", "round_robin")).expect("valid"))
             .is_none()
     );
 }

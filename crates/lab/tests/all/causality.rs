@@ -2,9 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::present::causality;
+use netsplit_lab::present::spacetime::{
+    EventDot, LogicalTime, SpaceTime, SpaceTimeBuilder, lane_index, space_time,
+};
 use netsplit_lab::scenario::{Duration, Fault, Target};
-use netsplit_lab::spacetime::{Dot, Logical, Making, SpaceTime, row, space_time};
-use netsplit_lab::{Experiment, catalogue, causes, default_scenario};
+use netsplit_lab::{Experiment, default_scenario};
 
 const END: u64 = 3_000_000_000;
 
@@ -26,14 +30,14 @@ fn run(pattern: &str, algorithm: &str, crash: bool) -> Experiment {
 }
 
 fn all(crash: bool) -> Vec<Experiment> {
-    let patterns = catalogue().patterns;
+    let patterns = owned_catalog().patterns;
     let all = patterns.iter().flat_map(|p| p.algorithms.iter().map(|a| (p.id.clone(), a.id.clone())));
     all.map(|(pattern, algorithm)| run(&pattern, &algorithm, crash)).collect()
 }
 
 /// Happens-before by its definition, by walking back over all edges.
-fn before(events: &[Dot], of: u64) -> BTreeSet<u64> {
-    let by_number: BTreeMap<u64, &Dot> = events.iter().map(|dot| (dot.event, dot)).collect();
+fn before(events: &[EventDot], of: u64) -> BTreeSet<u64> {
+    let by_number: BTreeMap<u64, &EventDot> = events.iter().map(|dot| (dot.event, dot)).collect();
     let mut last: BTreeMap<u32, u64> = BTreeMap::new();
     let mut previous: BTreeMap<u64, u64> = BTreeMap::new();
     for dot in events.iter().filter(|dot| dot.node != u32::MAX) {
@@ -59,7 +63,7 @@ fn the_causal_past_is_what_happens_before() {
         let events = &diagram.events;
         for share in [3, 10, 31, 50, 77, 100] {
             let of = events[(events.len() - 1) * share / 100].event;
-            let past = causes::past(&x, of, 1).expect("there is one");
+            let past = causality::causal_past(&x, of, 1).expect("there is one");
             let expected = before(events, of);
             assert_eq!(past.events.iter().copied().collect::<BTreeSet<_>>(), expected, "{name}: {of}");
             assert_eq!(past.of, events.iter().filter(|dot| dot.event <= of).count());
@@ -68,14 +72,14 @@ fn the_causal_past_is_what_happens_before() {
             assert!(past.chain.iter().all(|step| expected.contains(&step.event)), "{name}: {past:?}");
             assert!(past.chain.iter().all(|step| !step.sentence.is_empty()), "{name}: {past:?}");
             // A part of the run holds a part of the past.
-            let part = causes::past(&x, of, of.saturating_sub(500)).expect("there is one");
+            let part = causality::causal_past(&x, of, of.saturating_sub(500)).expect("there is one");
             let from = of.saturating_sub(500);
             assert!(part.events.iter().all(|event| *event >= from && expected.contains(event)));
             // Older causes are made again on demand, as far as there are any.
-            let older = causes::chain(&x, past.older, 5);
+            let older = causality::causal_chain(&x, past.older, 5);
             assert_eq!(older.is_empty(), past.older == 0);
         }
-        assert!(causes::past(&x, x.events() + 1, 1).is_none());
+        assert!(causality::causal_past(&x, x.events() + 1, 1).is_none());
     }
 }
 
@@ -83,11 +87,12 @@ fn the_causal_past_is_what_happens_before() {
 fn logical_clocks_say_what_happens_before() {
     for x in all(true).iter().step_by(3) {
         let diagram = space_time(x, END / 4, END / 3, 4_000);
-        let of = |event: u64| diagram.logical(event).expect("in the part");
-        let picks: Vec<&Dot> = diagram.events.iter().step_by(diagram.events.len() / 25 + 1).collect();
-        let clocks: Vec<(u64, Logical)> = picks.iter().map(|dot| (dot.event, of(dot.event))).collect();
-        let known =
-            |clock: &Logical, node: u32| clock.vector.iter().find(|(n, _)| *n == node).map_or(0, |(_, c)| *c);
+        let of = |event: u64| diagram.logical_time(event).expect("in the part");
+        let picks: Vec<&EventDot> = diagram.events.iter().step_by(diagram.events.len() / 25 + 1).collect();
+        let clocks: Vec<(u64, LogicalTime)> = picks.iter().map(|dot| (dot.event, of(dot.event))).collect();
+        let known = |clock: &LogicalTime, node: u32| {
+            clock.vector.iter().find(|(n, _)| *n == node).map_or(0, |(_, c)| *c)
+        };
         for ((a, one), dot) in clocks.iter().zip(&picks) {
             for (b, other) in &clocks {
                 let happened = before(&diagram.events, *b).contains(a);
@@ -98,7 +103,7 @@ fn logical_clocks_say_what_happens_before() {
                 assert!(!happened || a == b || one.lamport < other.lamport);
             }
         }
-        assert_eq!(diagram.logical(0), None);
+        assert_eq!(diagram.logical_time(0), None);
     }
 }
 
@@ -127,9 +132,12 @@ fn a_diagram_shows_each_event_and_message_once() {
         assert!(cut.cut && cut.events.len() <= 101 + cut.lanes.len() && cut.to < END);
         // Bit by bit it becomes the same.
         for (from, most) in [(0, usize::MAX), (END / 3, usize::MAX), (END / 3, 100)] {
-            let mut making = Making::new(&x, from, END, most);
-            let slices = (0..).find(|_| making.go_on(&x, 37)).expect("it comes to an end");
-            assert!(slices > 0 && making.done(&x) == space_time(&x, from, END, most), "{name}: from {from}");
+            let mut making = SpaceTimeBuilder::new(&x, from, END, most);
+            let slices = (0..).find(|_| making.advance(&x, 37)).expect("it comes to an end");
+            assert!(
+                slices > 0 && making.finish(&x) == space_time(&x, from, END, most),
+                "{name}: from {from}"
+            );
         }
     }
 }
@@ -141,7 +149,7 @@ fn lanes_show_lives_pauses_and_clocks() {
     // Who may yet be added has no lane.
     assert_eq!(diagram.lanes.len(), 8);
     for (at, lane) in diagram.lanes.iter().enumerate() {
-        assert_eq!((lane.born, row(&diagram.lanes, lane.node)), (Some(0), at), "{}", lane.name);
+        assert_eq!((lane.born, lane_index(&diagram.lanes, lane.node)), (Some(0), at), "{}", lane.name);
         assert_eq!(lane.down, [(800_000_000, 1_100_000_000)], "{}", lane.name);
         assert_eq!(lane.paused, [(1_500_000_000, 1_700_000_000)], "{}", lane.name);
         assert!(lane.clock.iter().all(|(at, own)| at == own) && lane.clock.len() == 9);

@@ -1,15 +1,17 @@
 //! Runs the checkers on scenarios that are known to keep or to violate their guarantees.
 
-use netsplit_lab::judges::{self, BUDGET, Row};
+use netsplit_lab::check::promises;
+use netsplit_lab::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
+use netsplit_lab::i18n::text;
 use netsplit_lab::scenario::{self, Duration, Fault, LinkName, Operation, Scenario, Target};
-use netsplit_lab::{Grade, gallery, text};
+use netsplit_lab::{Grade, gallery};
 use netsplit_testkit::stories::seek_to_end;
 
 fn seconds(seconds: f64) -> Duration {
     Duration((seconds * 1e9) as u64)
 }
 
-fn row(rows: &[Row], id: &str) -> Row {
+fn row(rows: &[CheckResult], id: &str) -> CheckResult {
     rows.iter().find(|row| row.id == id).unwrap_or_else(|| panic!("no row {id}")).clone()
 }
 
@@ -27,7 +29,7 @@ fn raft_keeps_everything() {
     scenario.duration = Duration::from_secs(10);
     scenario.faults.push(partition(3.0, 3.0, &["n1", "n2"], &["n3", "n4", "n5"]));
     let x = seek_to_end(&scenario);
-    let rows = judges::rows(&x, BUDGET);
+    let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
     for row in rows.iter().filter(|row| row.aspect != "liveness") {
         assert_eq!((row.grade, row.number), (Grade::Kept, 0), "{row:?}");
         assert!(row.promised, "linearizable reads imply it: {row:?}");
@@ -37,10 +39,10 @@ fn raft_keeps_everything() {
     assert_eq!((live.grade, live.number), (Grade::Kept, 0), "{live:?}");
     assert_eq!(row(&rows, "linearizable").assuming, ["no disk is lost"]);
     // The same question has the same answer, also with hardly any steps: what real time explains needs no search.
-    assert_eq!(judges::rows(&x, BUDGET), rows);
-    let hurried = judges::rows(&x, 1);
+    assert_eq!(promises::check_all(&x, DEFAULT_STEP_BUDGET), rows);
+    let hurried = promises::check_all(&x, 1);
     assert_eq!(row(&hurried, "sequential").grade, Grade::Kept);
-    assert_eq!(hurried, judges::rows(&x, 1));
+    assert_eq!(hurried, promises::check_all(&x, 1));
 }
 
 #[test]
@@ -66,7 +68,7 @@ fn replicas_that_were_apart_gave_stale_reads_and_agree_in_the_end() {
         operation(8.0, "c2", "read", None, "n3"),
     ];
     let mut x = seek_to_end(&scenario);
-    let rows = judges::rows(&x, BUDGET);
+    let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
     let linearizable = row(&rows, "linearizable");
     assert_eq!((linearizable.grade, linearizable.number), (Grade::NeverPromised, 2));
     assert_eq!(linearizable.operations.len(), 3, "two writes and the read");
@@ -75,7 +77,7 @@ fn replicas_that_were_apart_gave_stale_reads_and_agree_in_the_end() {
     for id in ["sequential", "monotonic_reads", "read_your_writes"] {
         assert_eq!(row(&rows, id).grade, Grade::Kept, "{id}");
     }
-    assert_eq!(row(&judges::rows(&x, 1), "sequential").grade, Grade::Undecided, "that takes steps");
+    assert_eq!(row(&promises::check_all(&x, 1), "sequential").grade, Grade::Undecided, "that takes steps");
     let fresh = row(&rows, "fresh_reads");
     assert_eq!((fresh.grade, fresh.number), (Grade::NeverPromised, 2));
     // Acknowledged a little after 6 s, still not seen at 8 s.
@@ -84,7 +86,7 @@ fn replicas_that_were_apart_gave_stale_reads_and_agree_in_the_end() {
     assert_eq!(row(&rows, "lost_updates").grade, Grade::Undecided, "nobody knows the order of versions");
     // In the midst of it the replicas differ, which is no verdict; and what came later has not happened yet.
     x.seek(6_500_000_000);
-    let then = judges::rows(&x, BUDGET);
+    let then = promises::check_all(&x, DEFAULT_STEP_BUDGET);
     assert_eq!((row(&then, "eventual").grade, row(&then, "eventual").number), (Grade::Undecided, 1));
     assert_eq!(row(&then, "linearizable").grade, Grade::Kept);
 }
@@ -98,14 +100,14 @@ fn what_an_asynchronous_failover_loses_is_counted() {
     let x = seek_to_end(&scenario);
     let lost = x.report().metrics.own["lost_writes"];
     assert!(lost > 5.0, "{lost}");
-    let rows = judges::rows(&x, BUDGET);
+    let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
     let durable = row(&rows, "durable");
     assert_eq!((durable.grade, durable.number as f64), (Grade::NeverPromised, lost), "{durable:?}");
     assert_eq!(row(&rows, "linearizable").grade, Grade::NeverPromised);
     // The report says the same of what the algorithm itself speaks of.
     let report = x.report();
     let said = report.verdicts.iter().find(|verdict| verdict.promise == "durable").expect("declared");
-    assert!(said.number == durable.number && said.speaks_against() && !said.witness.is_empty());
+    assert!(said.number == durable.number && said.is_violated() && !said.witness.is_empty());
 }
 
 /// A holder that pauses beyond its lease: a store that fences owes its promise all the same; one that does not never gave
@@ -113,7 +115,7 @@ fn what_an_asynchronous_failover_loses_is_counted() {
 #[test]
 fn fencing_is_judged_without_the_excuse_of_a_pause() {
     let story = |guard: &str, broken: &str, pauses: bool| {
-        let shared = netsplit_lab::declared::shared();
+        let shared = netsplit_lab::catalog::declarations::catalog();
         let entry = gallery().iter().find(|entry| entry.id == "late-client-none").expect("in the gallery");
         let mut scenario = scenario::read(entry.json, shared).expect("valid");
         scenario.system.params.insert("guard".to_owned(), guard.into());
@@ -137,7 +139,7 @@ fn fencing_is_judged_without_the_excuse_of_a_pause() {
             scenario.faults.push(again);
         }
         let x = seek_to_end(&scenario);
-        let rows = judges::rows(&x, BUDGET);
+        let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
         let found = rows.iter().find(|row| row.id == "lease_fenced").map(|row| (row.grade, row.promised));
         (row(&rows, "fenced").grade, row(&rows, "linearizable").grade, found)
     };
@@ -159,7 +161,7 @@ fn who_waits_in_vain_is_counted_and_excused_by_faults_alone() {
     let raft = |seconds: u64, faults: Vec<Fault>| {
         let mut scenario = Scenario::new("leader_election", "raft");
         (scenario.duration, scenario.faults) = (Duration::from_secs(seconds), faults);
-        let rows = judges::rows(&seek_to_end(&scenario), BUDGET);
+        let rows = promises::check_all(&seek_to_end(&scenario), DEFAULT_STEP_BUDGET);
         row(&rows, "live").clone()
     };
     // A minority cut off for long, and a majority for a short while.
@@ -178,7 +180,7 @@ fn who_waits_in_vain_is_counted_and_excused_by_faults_alone() {
         for (id, value) in [("election_min", least), ("election_max", most), ("heartbeat", heartbeat)] {
             scenario.system.params.insert(id.to_owned(), value.into());
         }
-        row(&judges::rows(&seek_to_end(&scenario), BUDGET), "live")
+        row(&promises::check_all(&seek_to_end(&scenario), DEFAULT_STEP_BUDGET), "live")
     };
     // Timers that let nobody stand: no fault is to blame.
     let never = timers("30s", "35s", "50ms");
@@ -194,12 +196,19 @@ fn a_row_that_is_asked_for_alone_is_the_one_among_all() {
     let mut broken = 0;
     for id in ["acknowledged-then-gone", "broken-acceptor-forgets", "broken-two-phase-early", "fast-clock"] {
         let entry = gallery().iter().find(|entry| entry.id == id).expect("it is in the gallery");
-        let x = seek_to_end(&scenario::read(entry.json, &netsplit_lab::catalogue()).expect("valid"));
-        let rows = judges::rows(&x, BUDGET);
+        let x = seek_to_end(
+            &scenario::read(entry.json, &netsplit_lab::catalog::declarations::owned_catalog())
+                .expect("valid"),
+        );
+        let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
         for one in &rows {
-            assert_eq!(judges::row(&x, &one.id, BUDGET), Some(row(&rows, &one.id)), "{id}");
+            assert_eq!(
+                promises::check_one(&x, &one.id, DEFAULT_STEP_BUDGET),
+                Some(row(&rows, &one.id)),
+                "{id}"
+            );
         }
-        assert_eq!(judges::row(&x, "no_such_promise", BUDGET), None);
+        assert_eq!(promises::check_one(&x, "no_such_promise", DEFAULT_STEP_BUDGET), None);
         broken += rows.iter().filter(|row| row.number > 0).count();
     }
     assert!(broken >= 4, "rows that found something are among them: {broken}");
@@ -215,12 +224,12 @@ fn every_judge_has_words() {
     let names = models.iter().chain(&guarantees).map(|id| format!("judge-{id}"));
     let undecided = why.iter().map(|id| format!("judged-undecided-{id}"));
     for id in found.chain(broken).chain(names).chain(undecided) {
-        assert!(text::has(&id), "{id}");
+        assert!(text::has_message(&id), "{id}");
     }
     for id in
         ["judged-kept", "judged-eventual-none", "judged-live", "judged-live-kept", "judged-live-excused"]
     {
-        assert!(text::has(id), "{id}");
+        assert!(text::has_message(id), "{id}");
     }
 }
 
@@ -247,7 +256,7 @@ fn nothing_is_lost_where_a_majority_keeps_it_on_disk() {
         scenario.faults.extend((0..3).map(|n| crash(14 + 4 * n, &all[n as usize..=n as usize])));
         let x = seek_to_end(&scenario);
         assert!(x.report().metrics.operations.ok > 100, "{algorithm}");
-        let rows = judges::rows(&x, BUDGET);
+        let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
         (row(&rows, "durable").clone(), row(&rows, "lost_updates").clone())
     };
     for algorithm in ["raft", "etcd", "zookeeper", "multi_paxos"] {

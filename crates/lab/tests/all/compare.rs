@@ -4,9 +4,11 @@
 use std::collections::BTreeSet;
 
 use netsplit_checker::Event;
-use netsplit_lab::compare::{Pair, other};
+use netsplit_lab::batch::compare::Pair;
+use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::run::branches::compared_scenario;
 use netsplit_lab::scenario::{Branch, Compare, Distribution, Duration, Fault, Mode, Scenario, Target};
-use netsplit_lab::{Experiment, catalogue, default_scenario};
+use netsplit_lab::{Experiment, default_scenario};
 use netsplit_protocols::registry;
 use netsplit_sim::declare::Settings;
 use netsplit_testkit::stories::story;
@@ -25,8 +27,8 @@ fn scenario(pattern: &str, algorithm: &str, mode: Mode) -> Scenario {
 /// Both runs, finished, with the work without data kept as well.
 fn run(scenario: &Scenario) -> Pair {
     let mut pair = Pair::open(scenario).expect("valid");
-    pair.a.keep_calls();
-    pair.b.keep_calls();
+    pair.a.record_calls();
+    pair.b.record_calls();
     while !pair.advance(END, 1000).done {
         assert!(pair.a.now().abs_diff(pair.b.now()) < END);
     }
@@ -39,7 +41,7 @@ fn asked(x: &Experiment) -> Vec<(String, Vec<(String, u64)>)> {
     let names: Vec<String> = x.frame().nodes.into_iter().filter(|n| n.client).map(|n| n.name).collect();
     let mut all: Vec<(String, Vec<(String, u64)>)> =
         names.into_iter().map(|name| (name, Vec::new())).collect();
-    for record in x.history().records() {
+    for record in x.instance().history().records() {
         if let Event::Invoke(call) = &record.what {
             let client = x.process_name(record.process);
             // A system's own nodes may ask as well, beside the load.
@@ -58,7 +60,7 @@ fn with_algorithm(mut scenario: Scenario, algorithm: &str) -> Scenario {
 /// Whether clients ask both for the same kinds of thing: some algorithms keep no data, others take writes only.
 fn alike(pair: &Pair) -> bool {
     let kinds = |x: &Experiment| -> BTreeSet<String> {
-        let calls = x.history().records().iter().filter_map(|record| match &record.what {
+        let calls = x.instance().history().records().iter().filter_map(|record| match &record.what {
             Event::Invoke(call) => Some(format!("{call:?}")),
             Event::Complete { .. } => None,
         });
@@ -74,7 +76,7 @@ fn alike(pair: &Pair) -> bool {
 
 /// Every two algorithms of a pattern that stand beside each other in the catalogue, of those that have clients.
 fn neighbours() -> Vec<(String, String, String)> {
-    let patterns = catalogue().patterns;
+    let patterns = owned_catalog().patterns;
     let asked = |p: &str, id: &str| {
         registry::find(p, id).is_some_and(|known| (known.uses)(&Settings::defaults(known.params)).clients)
     };
@@ -117,7 +119,7 @@ fn service_demands_belong_to_the_operations() {
     for other in ["random", "least_connections", "two_choices", "maglev", "peak_ewma"] {
         let pair = run(&with_algorithm(scenario.clone(), other));
         let took = |x: &Experiment| -> Vec<u64> {
-            let records = x.history().records();
+            let records = x.instance().history().records();
             let ended = records.iter().filter_map(|record| match &record.what {
                 Event::Complete { invoke, .. } => Some((*invoke, record.time - records[*invoke].time)),
                 Event::Invoke(_) => None,
@@ -164,10 +166,10 @@ fn a_fault_less_is_where_the_runs_part() {
     scenario.branches.push(Branch { keep: false, ..gone });
     scenario.compare =
         Some(Compare { branch: Some("no crash".to_owned()), title: "B".into(), ..Compare::default() });
-    assert!(other(&scenario).expect("valid").faults.is_empty());
+    assert!(compared_scenario(&scenario).expect("valid").faults.is_empty());
     let pair = run(&scenario);
     assert_eq!(pair.titles.1, "B");
-    let found = pair.both().diverges().expect("they differ");
+    let found = pair.comparison().divergence().expect("they differ");
     assert!(found.time <= 2_000_000_000, "{found:?}");
     assert!(found.a.contains("Crash n1") && !found.b.is_empty(), "{found:?}");
     // Just before it they are the same.
@@ -179,20 +181,21 @@ fn a_fault_less_is_where_the_runs_part() {
     assert_ne!(sides[0].trace_hash(), sides[1].trace_hash());
     // Charts have a line for each run, rows a number of each, and both verdicts are there.
     assert!(
-        pair.both().charts().iter().all(|chart| chart.lines.len() == 2) && pair.both().charts().len() == 3
+        pair.comparison().charts().iter().all(|chart| chart.lines.len() == 2)
+            && pair.comparison().charts().len() == 3
     );
-    let rows = pair.both().rows();
+    let rows = pair.comparison().rows();
     let ok = rows.iter().find(|row| row.id == "operations.ok").expect("it is always there");
     assert_eq!(ok.a, Some(pair.a.report().metrics.operations.ok as f64));
     assert!(rows.iter().all(|row| !row.label.starts_with("compare-")), "{rows:?}");
     let linear = pair
-        .both()
+        .comparison()
         .verdicts()
         .into_iter()
         .find(|row| row.promise == "linearizable")
         .expect("Raft promises it");
     assert_eq!((linear.a.as_deref(), linear.b.as_deref()), (Some("kept"), Some("kept")));
-    let (a, _) = pair.both().curves();
+    let (a, _) = pair.comparison().curves();
     assert!(a.windows(2).all(|two| two[0].0 <= two[1].0 && two[0].1 <= two[1].1) && a.len() > 90);
 }
 
@@ -200,11 +203,11 @@ fn a_fault_less_is_where_the_runs_part() {
 fn other_rules_part_at_the_first_choice_and_the_same_run_never() {
     let balanced = scenario("load_balancing", "round_robin", Mode::Open);
     let pair = run(&with_algorithm(balanced.clone(), "random"));
-    let found = pair.both().diverges().expect("they differ");
+    let found = pair.comparison().divergence().expect("they differ");
     assert!(found.event > 1 && found.time < 1_000_000_000 && found.a != found.b, "{found:?}");
     let mut same = balanced;
     same.compare = Some(Compare::default());
-    assert_eq!(run(&same).both().diverges(), None);
+    assert_eq!(run(&same).comparison().divergence(), None);
     same.compare = None;
     assert!(Pair::open(&same).is_err());
 }
@@ -214,8 +217,8 @@ fn the_same_events_that_say_something_else_are_no_equal_runs() {
     let story = story("broken-leader-commit");
     let mut pair = Pair::open(&story).expect("valid");
     while !pair.advance(story.duration.0, 1000).done {}
-    let found = pair.both().diverges().expect("their hashes differ");
+    let found = pair.comparison().divergence().expect("their hashes differ");
     assert!(found.contents && pair.a.trace_hash() != pair.b.trace_hash(), "{found:?}");
-    let linear = pair.both().verdicts().into_iter().find(|row| row.promise == "linearizable");
+    let linear = pair.comparison().verdicts().into_iter().find(|row| row.promise == "linearizable");
     assert_eq!(linear.and_then(|row| row.a).as_deref(), Some("broken"));
 }

@@ -4,15 +4,17 @@ use std::collections::BTreeMap;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
+use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::present::{causality, export, spacetime};
 use netsplit_lab::scenario::{Duration, Fault, Target};
-use netsplit_lab::{Experiment, catalogue, causes, default_scenario, export, spacetime};
+use netsplit_lab::{Experiment, default_scenario};
 use netsplit_testkit::quick_or_soak;
 use serde_json::Value;
 
 const END: u64 = 4_000_000_000;
 
 fn all() -> Vec<Experiment> {
-    let patterns = catalogue().patterns;
+    let patterns = owned_catalog().patterns;
     let all = patterns.iter().flat_map(|p| p.algorithms.iter().map(|a| (p.id.clone(), a.id.clone())));
     let open = |(pattern, algorithm): (String, String)| {
         let mut scenario = default_scenario(&pattern, &algorithm);
@@ -105,10 +107,11 @@ fn charts_are_csv() {
     for x in all() {
         let csv = export::metrics::csv(&x);
         let rows: Vec<Vec<&str>> = csv.split_terminator("\r\n").map(|row| row.split(',').collect()).collect();
-        let columns: usize = 1 + x.charts().iter().map(|chart| chart.lines.len()).sum::<usize>();
+        let columns: usize =
+            1 + x.time_series().charts().iter().map(|chart| chart.lines.len()).sum::<usize>();
         assert!(rows.len() > 20 && rows.iter().all(|row| row.len() == columns), "{csv}");
         let ok: f64 = rows[1..].iter().map(|row| row[1].parse::<f64>().expect("a number")).sum();
-        let bucket = x.charts()[0].bucket as f64 / 1e9;
+        let bucket = x.time_series().charts()[0].bucket as f64 / 1e9;
         assert!((ok * bucket - x.report().metrics.operations.ok as f64).abs() < 0.5);
     }
 }
@@ -175,11 +178,11 @@ fn pictures_are_svg_with_a_title() {
     for x in all() {
         let diagram = spacetime::space_time(&x, 600_000_000, 900_000_000, 20_000);
         let of = diagram.events[diagram.events.len() / 2].event;
-        let past = causes::past(&x, of, diagram.events[0].event).expect("there is one");
+        let past = causality::causal_past(&x, of, diagram.events[0].event).expect("there is one");
         let title = &x.document().title;
-        let plain = export::svg::space_time(&diagram, &x.legend(), title, &[]);
-        let stressed = export::svg::space_time(&diagram, &x.legend(), title, &past.events);
-        for svg in [&plain, &stressed, &export::svg::stage(&x.frame(), &x.legend(), title)] {
+        let plain = export::svg::space_time(&diagram, &x.instance().legend(), title, &[]);
+        let stressed = export::svg::space_time(&diagram, &x.instance().legend(), title, &past.events);
+        for svg in [&plain, &stressed, &export::svg::stage(&x.frame(), &x.instance().legend(), title)] {
             assert!(well_formed(svg) > 10);
             assert!(svg.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\" "));
             assert!(

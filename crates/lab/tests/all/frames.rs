@@ -1,8 +1,9 @@
 //! Checks the global information in a frame: the owner of a hot key, and the sides of a partition.
 
+use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::present::spacetime::space_time;
 use netsplit_lab::scenario::{self, Action, Duration, Fault, Target};
-use netsplit_lab::spacetime::space_time;
-use netsplit_lab::{Experiment, Frame, catalogue, default_scenario, gallery};
+use netsplit_lab::{Experiment, Frame, default_scenario, gallery};
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -16,7 +17,7 @@ fn hot(frame: &Frame) -> Vec<(String, String)> {
 #[test]
 fn a_hot_key_is_marked_at_the_node_that_works_for_it() {
     let entry = gallery().iter().find(|entry| entry.id == "hot-key").expect("it is there");
-    let scenario = scenario::read(entry.json, &catalogue()).expect("valid");
+    let scenario = scenario::read(entry.json, &owned_catalog()).expect("valid");
     let mut x = Experiment::open(&scenario).expect("valid");
     x.seek(5 * SECOND);
     assert_eq!(hot(&x.frame()), [], "not before it is hot");
@@ -119,7 +120,7 @@ fn what_a_stream_sends_over_a_partition_is_held_there() {
         let held = late.clone().filter(|arrow| arrow.held.is_some()).count();
         assert!(held > 0, "{algorithm}");
         for arrow in whole.arrows.iter().filter(|arrow| arrow.held.is_some()) {
-            let (points, arrives) = arrow.way(|time| time as f64, f64::from);
+            let (points, arrives) = arrow.path(|time| time as f64, f64::from);
             assert!(points.is_sorted_by(|a, b| a.0 <= b.0), "{algorithm}: {arrow:?}");
             assert_eq!(points.len(), if arrives { 4 } else { 3 });
             assert!(points[2].0 >= healed as f64 || !arrives, "{algorithm}: {arrow:?}");

@@ -7,10 +7,11 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
-use netsplit_lab::first::First;
+use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{self, Action, Duration, Scenario, Target};
-use netsplit_lab::story::{Ahead, Falls};
-use netsplit_lab::{Experiment, catalogue, default_scenario, gallery};
+use netsplit_lab::teach::first_screen::FirstScreen;
+use netsplit_lab::teach::story::{Lookahead, MomentTime};
+use netsplit_lab::{Experiment, default_scenario, gallery};
 use netsplit_testkit::stories::run_to_end;
 
 fn golden() -> PathBuf {
@@ -18,7 +19,7 @@ fn golden() -> PathBuf {
 }
 
 fn all() -> Vec<(String, Scenario)> {
-    let catalogue = catalogue();
+    let catalogue = owned_catalog();
     let mut all: Vec<(String, Scenario)> = gallery()
         .iter()
         .map(|entry| {
@@ -58,7 +59,10 @@ fn the_gallery_runs_as_it_always_did() {
         assert!(report.events > 50, "{id}: hardly anything happens");
         assert!(operations.ok > 0, "{id}: no operation is ok");
         assert!(report.no_effect.is_empty(), "{id}: without effect: {:?}", report.no_effect);
-        assert!(x.log_around(None, 1000, 0).rows.iter().all(|entry| !entry.sentence.is_empty()), "{id}");
+        assert!(
+            x.event_log().page(None, 1000, 0).rows.iter().all(|entry| !entry.sentence.is_empty()),
+            "{id}"
+        );
         lines.insert(id, format!("{} {}", report.trace_hash, report.events));
     }
     println!("{table}");
@@ -74,7 +78,7 @@ fn the_gallery_runs_as_it_always_did() {
 
 #[test]
 fn the_gallery_shows_each_pattern_twice_and_says_what_one_sees() {
-    for pattern in catalogue().patterns.iter().filter(|pattern| !pattern.algorithms.is_empty()) {
+    for pattern in owned_catalog().patterns.iter().filter(|pattern| !pattern.algorithms.is_empty()) {
         let count = gallery().iter().filter(|entry| entry.pattern == pattern.id).count();
         assert!(count >= 2, "{}: {count}", pattern.id);
     }
@@ -97,7 +101,7 @@ const NO_STORIES: [&str; 2] = ["set-up", "deliberate mistake"];
 
 #[test]
 fn a_scenario_tells_a_story_or_says_that_it_tells_none() {
-    let catalogue = catalogue();
+    let catalogue = owned_catalog();
     for entry in gallery() {
         let (id, scenario) = (entry.id, scenario::read(entry.json, &catalogue).expect("valid"));
         let pattern = catalogue.pattern(entry.pattern).map(|pattern| pattern.label.to_lowercase());
@@ -114,11 +118,11 @@ fn a_scenario_tells_a_story_or_says_that_it_tells_none() {
         }
         assert!((3..=7).contains(&count), "{id}: {count} moments");
         assert_eq!(scenario.view.speed, None, "{id}: a story has its own pace");
-        let mut ahead = Ahead::new(&scenario).expect("valid");
-        while !ahead.work(u64::MAX) {}
+        let mut ahead = Lookahead::new(&scenario).expect("valid");
+        while !ahead.advance(u64::MAX) {}
         let mut before = 0;
         for (moment, falls) in scenario.moments.iter().zip(ahead.moments()) {
-            let Falls::At(at) = *falls else { panic!("{id}: \"{}\" {falls:?}", moment.text) };
+            let MomentTime::At(at) = *falls else { panic!("{id}: \"{}\" {falls:?}", moment.text) };
             assert!(
                 at > before,
                 "{id}: \"{}\" comes at {at} ns, and the one before it at {before}",
@@ -139,25 +143,25 @@ fn a_scenario_tells_a_story_or_says_that_it_tells_none() {
 
 #[test]
 fn each_pattern_has_a_first_screen_whose_number_answers_to_its_button() {
-    let catalogue = catalogue();
+    let catalogue = owned_catalog();
     let mut patterns: Vec<&str> = Vec::new();
     for entry in gallery() {
         let scenario = scenario::read(entry.json, &catalogue).expect("valid");
-        let Some(first) = First::of(&scenario) else { continue };
+        let Some(first) = FirstScreen::from_scenario(&scenario) else { continue };
         patterns.push(entry.pattern);
         let words = [&first.label, &first.button, &first.look];
         assert!(words.iter().all(|text| !text.is_empty()), "{}: {first:?}", entry.id);
         let mut x = Experiment::open(&scenario).expect("valid");
         x.seek(3_000_000_000);
-        let before = x.recent(&first.number, 10);
+        let before = x.time_series().recent_values(&first.number, 10);
         if x.inject(first.fault.clone()).is_err() {
             let Target::Node(node) = &first.fault.target else { panic!("{}: {:?}", entry.id, first.fault) };
             let act =
                 Action { kind: first.fault.kind.clone(), node: Some(node.clone()), ..Action::default() };
-            x.act(act).unwrap_or_else(|problems| panic!("{}: {problems}", entry.id));
+            x.inject_action(act).unwrap_or_else(|problems| panic!("{}: {problems}", entry.id));
         }
         x.seek(6_000_000_000);
-        let after = x.recent(&first.number, 30);
+        let after = x.time_series().recent_values(&first.number, 30);
         let mean = before.iter().sum::<f64>() / before.len() as f64;
         let shown = after.iter().any(|value| *value > 2.0 * mean + 1.0 || *value < 0.3 * mean);
         assert!(shown && before.len() > 5, "{}: {before:?}, then {after:?}", entry.id);

@@ -1,7 +1,9 @@
 //! Checks the inspector's details of a node: timers, disk, clock and incarnations.
 
+use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::present::frame::{Incarnation, NodeInternals};
 use netsplit_lab::scenario::{Duration, Fault, Target};
-use netsplit_lab::{Experiment, Inside, Life, NodeFrame, catalogue, default_scenario};
+use netsplit_lab::{Experiment, NodeFrame, default_scenario};
 use serde_json::json;
 
 const SECOND: u64 = 1_000_000_000;
@@ -12,7 +14,7 @@ fn fault(kind: &str, at: u64, lasts: u64, node: &str) -> Fault {
     fault
 }
 
-fn inside(experiment: &Experiment, node: &str) -> Inside {
+fn inside(experiment: &Experiment, node: &str) -> NodeInternals {
     let id = experiment.frame().nodes.iter().find(|n| n.name == node).map(|n| n.id).expect("a node");
     *experiment.inspect(id).inside.expect("for the inspector")
 }
@@ -24,7 +26,7 @@ fn lives_are_those_up_to_the_cursor() {
     let mut experiment = Experiment::open(&scenario).expect("valid");
     let life = |from: u64, to: Option<u64>| (from * SECOND, to.map(|to| to * SECOND));
     let lives = |experiment: &Experiment, node: &str| -> Vec<_> {
-        inside(experiment, node).lives.iter().map(|Life { from, to, .. }| (*from, *to)).collect()
+        inside(experiment, node).lives.iter().map(|Incarnation { from, to, .. }| (*from, *to)).collect()
     };
     experiment.seek(8 * SECOND);
     let all = [life(0, Some(2)), life(3, Some(5)), life(7, None)];
@@ -108,7 +110,7 @@ fn what_a_crashed_node_has_on_its_disk_is_shown() {
 #[test]
 fn no_disk_looks_empty_after_a_crash() {
     let mut empty = Vec::new();
-    for pattern in catalogue().patterns {
+    for pattern in owned_catalog().patterns {
         for algorithm in &pattern.algorithms {
             let mut scenario = default_scenario(&pattern.id, &algorithm.id);
             scenario.duration = Duration::from_secs(10);

@@ -2,10 +2,10 @@
 //! labels.
 
 use netsplit_lab::default_scenario;
-use netsplit_lab::lasting::Span;
-use netsplit_lab::lasting::place::{Ground, Placed, place};
+use netsplit_lab::present::spacetime::interval_layout::{IntervalLayout, Viewport, lay_out};
+use netsplit_lab::present::spacetime::intervals::Interval;
+use netsplit_lab::present::spacetime::{Lane, SpaceTime, lane_index, space_time};
 use netsplit_lab::scenario::{Duration, Fault, Target};
-use netsplit_lab::spacetime::{Lane, SpaceTime, row, space_time};
 use netsplit_testkit::stories::{seek_to, story};
 
 const MS: u64 = 1_000_000;
@@ -14,7 +14,7 @@ fn lane<'a>(diagram: &'a SpaceTime, name: &str) -> &'a Lane {
     diagram.lanes.iter().find(|lane| lane.name == name).expect("there")
 }
 
-fn spans<'a>(lane: &'a Lane, form: &'a str) -> impl Iterator<Item = &'a Span> {
+fn spans<'a>(lane: &'a Lane, form: &'a str) -> impl Iterator<Item = &'a Interval> {
     lane.spans.iter().filter(move |span| span.form == form)
 }
 
@@ -28,10 +28,10 @@ fn a_commit_waits_until_its_date_has_surely_passed() {
     assert_eq!((wait.to - wait.from) / MS, 40, "{wait:?}");
     let [chosen, over] = &n1.readings[..] else { panic!("{:?}", n1.readings) };
     assert_eq!(
-        (chosen.at, chosen.latest, chosen.ends, chosen.past()),
+        (chosen.at, chosen.latest, chosen.ends, chosen.is_surely_past()),
         (wait.from, chosen.date, false, false)
     );
-    assert_eq!((over.at, over.date, over.ends, over.past()), (wait.to, chosen.date, true, true));
+    assert_eq!((over.at, over.date, over.ends, over.is_surely_past()), (wait.to, chosen.date, true, true));
     for reading in &n1.readings {
         assert!(reading.earliest <= reading.at && reading.at <= reading.latest, "{reading:?}");
     }
@@ -52,7 +52,7 @@ fn without_the_wait_the_date_may_still_be_to_come() {
     let x = seek_to(&scenario, 2_100 * MS);
     let diagram = space_time(&x, 1_990 * MS, 2_100 * MS, usize::MAX);
     let readings = &lane(&diagram, "n1").readings;
-    assert!(readings.iter().any(|reading| reading.ends && !reading.past()), "{readings:?}");
+    assert!(readings.iter().any(|reading| reading.ends && !reading.is_surely_past()), "{readings:?}");
 }
 
 #[test]
@@ -64,8 +64,9 @@ fn who_sleeps_through_the_end_of_a_lease_still_has_it() {
     let over = late.over.expect("it was over");
     assert!(late.from < over && over < late.to, "{late:?}");
     // Meanwhile somebody else has one.
-    let other =
-        |span: &Span| span.form == "lease" && span.hue != late.hue && span.from < late.to && span.to > over;
+    let other = |span: &Interval| {
+        span.form == "lease" && span.hue != late.hue && span.from < late.to && span.to > over
+    };
     assert!(diagram.lanes.iter().flat_map(|lane| &lane.spans).any(other));
 }
 
@@ -81,19 +82,19 @@ fn leases_of_two_leaders_never_overlap() {
     }
     let x = seek_to(&scenario, 7_000 * MS);
     let diagram = space_time(&x, 1, x.now(), usize::MAX);
-    let mut leases: Vec<&Span> = diagram.lanes.iter().flat_map(|lane| spans(lane, "lease")).collect();
+    let mut leases: Vec<&Interval> = diagram.lanes.iter().flat_map(|lane| spans(lane, "lease")).collect();
     leases.sort_by_key(|span| span.from);
     assert!(!leases.is_empty(), "nobody has a lease");
     assert!(leases.windows(2).all(|pair| pair[0].to <= pair[1].from), "{leases:?}");
 }
 
-fn placed(diagram: &SpaceTime, (width, height): (f64, f64)) -> Placed {
+fn placed(diagram: &SpaceTime, (width, height): (f64, f64)) -> IntervalLayout {
     let lane = (height - 84.0) / diagram.lanes.len() as f64;
     let span = (diagram.to - diagram.from) as f64;
     let x = |time: u64| 58.0 + (time as f64 - diagram.from as f64) / span * (width - 78.0);
-    let y = |node: u32| 70.0 + lane * (row(&diagram.lanes, node) as f64 + 0.5);
+    let y = |node: u32| 70.0 + lane * (lane_index(&diagram.lanes, node) as f64 + 0.5);
     let wide = |text: &str| 6.0 * text.len() as f64;
-    place(&diagram.lanes, &Ground { x: &x, y: &y, lane, left: 58.0, right: width - 20.0, wide: &wide })
+    lay_out(&diagram.lanes, &Viewport { x: &x, y: &y, lane, left: 58.0, right: width - 20.0, wide: &wide })
 }
 
 #[test]
@@ -114,7 +115,7 @@ fn words_never_lie_over_each_other() {
             for (at, a) in placed.words.iter().enumerate() {
                 assert!(a.x >= 58.0 && a.x + a.wide <= size.0 - 20.0, "{a:?}");
                 let over = |b: &&_| {
-                    let b: &netsplit_lab::lasting::place::Words = b;
+                    let b: &netsplit_lab::present::spacetime::interval_layout::Label = b;
                     a.x < b.x + b.wide && b.x < a.x + a.wide && (a.y - b.y).abs() < 11.0
                 };
                 assert!(!placed.words[at + 1..].iter().any(|b| over(&b)), "{a:?} in {:?}", placed.words);

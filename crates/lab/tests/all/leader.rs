@@ -1,7 +1,8 @@
 //! Faults on `"leader"`, and the longest time without a successful write.
 
+use netsplit_lab::batch::sweep;
 use netsplit_lab::scenario::{Duration, Fault, LEADER, Target};
-use netsplit_lab::{Experiment, WriteOutage, default_scenario, sweep};
+use netsplit_lab::{Experiment, WriteOutage, default_scenario};
 use netsplit_protocols::registry::{self, Leader};
 use netsplit_testkit::stories::seek_to_end;
 use netsplit_testkit::{documents, stories};
@@ -33,7 +34,7 @@ fn a_fault_on_the_leader_is_the_same_as_one_on_that_node() {
         x.frame().nodes.iter().all(|node| node.status != "crashed"),
         "each crash heals on the node that it hit"
     );
-    assert!(x.log(0, usize::MAX) == named.log(0, usize::MAX));
+    assert!(x.event_log().entries(0, usize::MAX) == named.event_log().entries(0, usize::MAX));
     assert_eq!(x.document().faults[0].target, Target::Node(LEADER.to_owned()));
 }
 
@@ -53,7 +54,7 @@ fn rewinding_forking_injecting_and_sweeping_find_the_same_leader() {
     let mut fresh = stories::open(&documents::validate(&document));
     fresh.seek(4 * SECOND);
     assert_eq!(x.report(), fresh.report());
-    assert_eq!(sweep::one(x.document(), 1).expect("valid").trace_hash, hash);
+    assert_eq!(sweep::run_seed(x.document(), 1).expect("valid").trace_hash, hash);
 
     let mut live = stories::open(&documents::validate(&raft(json!([]))));
     for fault in x.document().faults.clone() {
@@ -163,7 +164,8 @@ fn a_write_outage_may_last_to_the_end() {
     let down = json!([{"at": "2s", "kind": "crash", "role": "server"}]);
     let gap = outage(raft(down.clone()));
     assert!(gap.ongoing && (4000.0..4500.0).contains(&gap.ms), "{gap:?}");
-    let swept = sweep::one(stories::open(&documents::validate(&raft(down))).document(), 1).expect("valid");
+    let swept =
+        sweep::run_seed(stories::open(&documents::validate(&raft(down))).document(), 1).expect("valid");
     assert_eq!(swept.values[sweep::WRITE_OUTAGE].to_bits(), gap.ms.to_bits());
 }
 

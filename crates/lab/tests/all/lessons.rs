@@ -1,17 +1,19 @@
 //! Every lesson and challenge can be completed with its solutions, and wrong attempts do not count.
 
-use netsplit_lab::lesson::{self, Goal, Lesson, Solution, arrives, check, deeds, solve, tools};
+use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{Scenario, from_value, read};
-use netsplit_lab::story::Ahead;
-use netsplit_lab::{Experiment, catalogue, gallery};
+use netsplit_lab::teach::lesson;
+use netsplit_lab::teach::lesson::{Goal, Lesson, Solution, scenario_at_step, solve, tools, validate_lesson};
+use netsplit_lab::teach::story::Lookahead;
+use netsplit_lab::{Experiment, gallery};
 use serde_json::{Value, json};
 
 fn lessons() -> Vec<(&'static str, Scenario, Lesson)> {
-    let catalogue = catalogue();
+    let catalogue = owned_catalog();
     let one = |entry: &netsplit_lab::GalleryEntry| {
         let scenario = read(entry.json, &catalogue).unwrap_or_else(|why| panic!("{}: {why}", entry.id));
-        let lesson = lesson::of(&scenario).unwrap_or_else(|| panic!("{}: no lesson", entry.id));
+        let lesson = lesson::from_scenario(&scenario).unwrap_or_else(|| panic!("{}: no lesson", entry.id));
         (entry.id, scenario, lesson)
     };
     gallery::lessons().iter().map(one).collect()
@@ -23,7 +25,7 @@ fn every_step_is_done_as_its_solution_says() {
     for (id, file, lesson) in lessons() {
         assert_eq!(id.starts_with("challenge-"), lesson.after.is_some(), "{id}");
         assert_eq!(id.starts_with("lesson-"), lesson.number.is_some(), "{id}");
-        for (at, step) in check(&file, &lesson).into_iter().enumerate() {
+        for (at, step) in validate_lesson(&file, &lesson).into_iter().enumerate() {
             println!("{id} {}: {step:?}", at + 1);
             wrong.extend(step.troubles.into_iter().map(|trouble| format!("{id} {}: {trouble}", at + 1)));
             let said = &lesson.steps[at];
@@ -47,14 +49,15 @@ fn the_course_has_each_number_once() {
 /// Does in a step what somebody might try there; whether that reaches the goal, and why it does not count.
 fn tried(file: &Scenario, lesson: &Lesson, step: usize, done: &Value) -> (bool, Option<String>) {
     let goal: &Goal = lesson.steps[step].goal.as_ref().expect("there is something to do");
-    let mut x = Experiment::open(&arrives(file, lesson, step).expect("it is reached")).expect("it runs");
-    x.begin();
+    let mut x =
+        Experiment::open(&scenario_at_step(file, lesson, step).expect("it is reached")).expect("it runs");
+    x.seek_to_opening();
     let begun = x.document().clone();
     let done: Solution = from_value(done).expect("deeds");
     let (x, reached) = solve(x, goal, &done).expect("it can be done");
-    let deeds = deeds::deeds(&begun, x.document());
-    assert!(deeds != deeds::Deeds::default(), "nothing was done");
-    (reached.is_some(), deeds.objection(&tools(lesson, step).0, goal))
+    let deeds = lesson::learner_edits(&begun, x.document());
+    assert!(deeds != lesson::LearnerEdits::default(), "nothing was done");
+    (reached.is_some(), deeds.rule_violation(&tools(lesson, step).0, goal))
 }
 
 /// What was tried leaves the step open: the goal is not reached, or what was done does not count, and these words say why.
@@ -257,15 +260,15 @@ fn no_step_is_watched_for_long() {
         for (at, goal) in
             lesson.steps.iter().enumerate().filter_map(|(at, step)| Some((at, step.goal.as_ref()?)))
         {
-            let mut x =
-                Experiment::open(&arrives(&file, &lesson, at).expect("it is reached")).expect("it runs");
-            x.begin();
+            let mut x = Experiment::open(&scenario_at_step(&file, &lesson, at).expect("it is reached"))
+                .expect("it runs");
+            x.seek_to_opening();
             let from = x.now();
             let watched = |x: &Experiment, to: u64| {
                 let run = Scenario { view: View::default(), ..x.document().clone() };
-                let mut ahead = Ahead::new(&run).expect("valid").waiting_for(from, &goal.when);
-                while !ahead.work(20_000) {}
-                ahead.plan().watched(from, to)
+                let mut ahead = Lookahead::new(&run).expect("valid").with_goal(from, &goal.when);
+                while !ahead.advance(20_000) {}
+                ahead.plan().viewing_seconds(from, to)
             };
             let idle = watched(&x, u64::MAX);
             let (x, came) = solve(x, goal, &goal.solution).expect("it can be done");
@@ -285,9 +288,9 @@ fn a_lost_write_can_be_seen() {
     let all = lessons();
     let (_, file, lesson) = all.iter().find(|(id, ..)| *id == "lesson-write-vanishes").expect("a lesson");
     let told = |step: usize| {
-        let run = arrives(file, lesson, step).expect("it is reached");
+        let run = scenario_at_step(file, lesson, step).expect("it is reached");
         let mut x = Experiment::open(&run).expect("it runs");
-        x.begin();
+        x.seek_to_opening();
         let node = x.frame().nodes[0].clone();
         (node.name_in_words, node.told.map(|told| *told))
     };
@@ -296,8 +299,9 @@ fn a_lost_write_can_be_seen() {
     let alone = alone.expect("n1 has writes that nobody else has");
     assert!(alone.alone > 10 && alone.lost == 0 && words.contains("only here"), "{words}: {alone:?}");
     let goal = lesson.steps[3].goal.as_ref().expect("a goal");
-    let mut x = Experiment::open(&arrives(file, lesson, 3).expect("it is reached")).expect("it runs");
-    x.begin();
+    let mut x =
+        Experiment::open(&scenario_at_step(file, lesson, 3).expect("it is reached")).expect("it runs");
+    x.seek_to_opening();
     let (x, _) = solve(x, goal, &goal.solution).expect("it can be done");
     let after = x.frame().nodes[0].clone();
     let lost = after.told.expect("they are gone");
@@ -389,9 +393,9 @@ fn what_is_said_in_words_is_so() {
         let Some((_, file, lesson)) = all.iter().find(|(known, ..)| *known == id) else { continue };
         let mut goal = lesson.steps[step - 1].goal.clone().expect("a goal");
         goal.when = from_value(&when).expect("conditions");
-        let mut x =
-            Experiment::open(&arrives(file, lesson, step - 1).expect("it is reached")).expect("it runs");
-        x.begin();
+        let mut x = Experiment::open(&scenario_at_step(file, lesson, step - 1).expect("it is reached"))
+            .expect("it runs");
+        x.seek_to_opening();
         let (_, reached) = solve(x, &goal, &goal.solution).expect("it can be done");
         assert!(reached.is_some(), "{id} {step}");
     }

@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
+use netsplit_lab::Experiment;
+use netsplit_lab::i18n::{phrase, text};
 use netsplit_lab::scenario::read;
-use netsplit_lab::{Experiment, phrase, text};
 
 /// The files of this kind in a folder and in those within it, with their texts.
 fn sources(folder: &Path, kind: &str, into: &mut Vec<(String, String)>) {
@@ -51,7 +52,7 @@ fn no_message_is_missing() {
         ids.extend(labels.filter(|label| label.contains('-')));
         let roles = source.match_indices("\"role-").filter_map(|(at, _)| source[at + 1..].split('"').next());
         ids.extend(roles);
-        missing.extend(ids.iter().filter(|id| !text::has(id)).map(|id| format!("{path}: {id}")));
+        missing.extend(ids.iter().filter(|id| !text::has_message(id)).map(|id| format!("{path}: {id}")));
     }
     assert!(missing.is_empty(), "in no locale:\n{}", missing.join("\n"));
 }
@@ -68,15 +69,16 @@ fn the_labels_of_this_crate_are_there() {
         "operation-read",
         "ring-title",
     ] {
-        assert!(text::has(id), "{id}");
+        assert!(text::has_message(id), "{id}");
     }
 }
 
 #[test]
 fn every_system_says_why_no_server_comes_by_hand() {
-    for algorithm in netsplit_lab::declared::shared().patterns.iter().flat_map(|pattern| &pattern.algorithms)
+    for algorithm in
+        netsplit_lab::catalog::declarations::catalog().patterns.iter().flat_map(|pattern| &pattern.algorithms)
     {
-        let said = netsplit_lab::membership(algorithm).err();
+        let said = netsplit_lab::catalog::no_op_faults::check_membership_changes(algorithm).err();
         assert!(!said.is_some_and(|said| said.starts_with("members-")), "{}", algorithm.id);
     }
 }
@@ -96,13 +98,13 @@ fn names_of_invariants_are_those_of_invariants() {
             let invariant = id.replace('-', "_");
             let known = files.iter().any(|(_, source)| source.contains(&format!("\"{invariant}\"")));
             assert!(known, "{path}: no algorithm watches {invariant}");
-            assert_eq!(text::invariant(&invariant), name);
+            assert_eq!(text::invariant_name(&invariant), name);
             names += 1;
         }
     }
     assert!(names > 0);
     // One that has no name is called by its id.
-    assert_eq!(text::invariant("total_order"), "total order");
+    assert_eq!(text::invariant_name("total_order"), "total order");
 }
 
 /// Words in the names of messages that the field uses in every language.
@@ -177,16 +179,16 @@ fn kinds_of_message_with_plain_names_have_one_in_each_language() {
             && rest.chars().all(|c| c.is_ascii_lowercase() || matches!(c, '-' | '\''))
             && !FIELD.contains(&word.trim_matches(|c: char| !c.is_alphabetic()).to_ascii_lowercase().as_str())
     };
-    let known = netsplit_lab::declared::shared();
+    let known = netsplit_lab::catalog::declarations::catalog();
     let all = known.patterns.iter().flat_map(|pattern| &pattern.algorithms);
     let names: std::collections::BTreeSet<&String> = all.flat_map(|algorithm| &algorithm.messages).collect();
     for code in netsplit_words::languages(&root).expect("the folder of the locales") {
-        let words = netsplit_words::gather(&root, &code).expect("its files can be read");
+        let words = netsplit_words::load(&root, &code).expect("its files can be read");
         let missing: Vec<String> = names
             .iter()
             .filter(|name| code != netsplit_words::ENGLISH && name.split([' ', ',']).any(plain))
-            .map(|name| format!("{}{}", netsplit_words::messages::KIND, slug(name)))
-            .filter(|id| words.say(id).is_none())
+            .map(|name| format!("{}{}", netsplit_words::messages::KIND_PREFIX, slug(name)))
+            .filter(|id| words.message(id).is_none())
             .collect();
         assert!(missing.is_empty(), "the system's {code}.ftl lacks {missing:?}");
     }
@@ -201,19 +203,21 @@ fn what_nodes_show_has_messages() {
     let mut played = std::collections::BTreeSet::new();
     let mut missing = std::collections::BTreeSet::new();
     let mut look = |story: &str, said: &str| {
-        let id = phrase::id(said);
+        let id = phrase::message_id(said);
         let mut words = id.split('-').skip(1);
-        if words.any(|word| !FIELD.contains(&word) && !VALUES.contains(&word)) && !text::has(&id) {
+        if words.any(|word| !FIELD.contains(&word) && !VALUES.contains(&word)) && !text::has_message(&id) {
             missing.insert(format!("{id}: {said} ({story})"));
         }
     };
     for entry in netsplit_lab::gallery() {
         // Its nodes show letters that somebody has typed.
-        let known = netsplit_lab::declared::shared().algorithm(entry.pattern, entry.algorithm).is_some();
+        let known = netsplit_lab::catalog::declarations::catalog()
+            .algorithm(entry.pattern, entry.algorithm)
+            .is_some();
         if entry.algorithm == "crdt_text" || !known || !played.insert(entry.algorithm) {
             continue;
         }
-        let scenario = read(entry.json, netsplit_lab::declared::shared()).expect("it is valid");
+        let scenario = read(entry.json, netsplit_lab::catalog::declarations::catalog()).expect("it is valid");
         let mut x = Experiment::open(&scenario).expect("it runs");
         for second in [2, 6, 12, 20] {
             x.advance(second * 1_000_000_000, 100_000);
@@ -231,7 +235,7 @@ fn what_nodes_show_has_messages() {
                 }
             }
         }
-        x.bands().iter().for_each(|band| look(entry.id, &band.label));
+        x.time_series().bands().iter().for_each(|band| look(entry.id, &band.label));
     }
     let missing: Vec<String> = missing.into_iter().collect();
     assert!(missing.is_empty(), "the system's en.ftl lacks these phrases:\n{}", missing.join("\n"));

@@ -1,10 +1,12 @@
 //! Checks a run's metrics. Failed requests must not improve latency, the warm-up is excluded, and the values
 //! depend only on the cursor's position.
 
-use netsplit_lab::compare::Pair;
-use netsplit_lab::metrics::Latency;
+use netsplit_lab::batch::compare::Pair;
+use netsplit_lab::batch::sweep;
+use netsplit_lab::catalog::declarations;
+use netsplit_lab::run::recording::Latency;
 use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
-use netsplit_lab::{Experiment, Report, declared, default_scenario, link, sweep};
+use netsplit_lab::{Experiment, Report, default_scenario, link};
 use netsplit_testkit::stories::run_to_end;
 use serde_json::json;
 
@@ -43,15 +45,15 @@ fn a_lost_request_counts_as_its_timeout() {
     assert!(latency(&round_robin).mean > latency(&two_choices).mean);
     assert!(latency(&round_robin).p90 >= 1000.0, "more than one in ten waited in vain for a second");
     // The table says how many there were.
-    let rows = pair.both().rows();
+    let rows = pair.comparison().rows();
     let row = rows.iter().find(|row| row.id == "operations.unanswered").expect("it is always there");
     assert!(row.a >= Some(lost(&round_robin) as f64) && row.a > row.b, "{row:?}");
     // The curve ends where nobody is answered any more.
-    let (curve, _) = pair.both().curves();
+    let (curve, _) = pair.comparison().curves();
     let answered = round_robin.metrics.operations.ok as f64 / latency(&round_robin).count as f64;
     assert!(curve.last().is_some_and(|(_, share)| (share - answered).abs() < 1e-9), "{answered}");
     // So do the charts.
-    let p99 = &pair.both().charts()[0].lines[0].1;
+    let p99 = &pair.comparison().charts()[0].lines[0].1;
     assert!(p99.iter().flatten().any(|ms| *ms >= 1000.0));
 }
 
@@ -79,13 +81,13 @@ fn who_still_waits_counts() {
     all.target = Target::Role("server".to_owned());
     scenario.faults.push(all);
     let x = run_to_end(&scenario);
-    let (_, failed, waiting) = x.answered();
+    let (_, failed, waiting) = x.operation_counts();
     assert_eq!((failed, waiting), (0, 3));
     let latency = latency(&x.report());
     assert!(latency.unanswered == 3 && latency.max > 4500.0, "{latency:?}");
     // Nobody hangs where all is well, and the last request is only on its way.
     scenario.faults.clear();
-    assert_eq!(run_to_end(&scenario).answered().2, 0);
+    assert_eq!(run_to_end(&scenario).operation_counts().2, 0);
 }
 
 #[test]
@@ -125,14 +127,23 @@ fn a_link_brings_all_that_was_seen() {
     scenario.faults = vec![fault(6, "pause", "b1")];
     let mut maker = run_to_end(&scenario);
     maker.seek(4 * SECOND);
-    let Decoded::Scenario(read) = decode(&link(maker.scenario()), declared::shared()) else {
+    let Decoded::Scenario(read) = decode(&link(maker.scenario()), declarations::catalog()) else {
         panic!("a link")
     };
     let mut reader = Experiment::open(&read).expect("valid");
-    reader.begin();
-    assert_eq!((reader.now(), reader.frontier(), reader.agrees()), (4 * SECOND, 10 * SECOND, Some(true)));
-    assert_eq!((reader.charts(), reader.amounts()), (maker.charts(), maker.amounts()));
-    assert_eq!((reader.report(), reader.landmarks()), (maker.report(), maker.landmarks()));
+    reader.seek_to_opening();
+    assert_eq!(
+        (reader.now(), reader.frontier(), reader.matches_saved_hash()),
+        (4 * SECOND, 10 * SECOND, Some(true))
+    );
+    assert_eq!(
+        (reader.time_series().charts(), reader.time_series().amounts()),
+        (maker.time_series().charts(), maker.time_series().amounts())
+    );
+    assert_eq!(
+        (reader.report(), reader.event_log().landmarks()),
+        (maker.report(), maker.event_log().landmarks())
+    );
 }
 
 #[test]
@@ -156,18 +167,18 @@ fn the_warm_up_is_in_no_number() {
     assert!(latency(&report).max < latency(&all).max);
     let most = |report: &Report| report.metrics.queues.values().map(|queue| queue.most).max();
     assert!(most(&report) < most(&all));
-    let swept = sweep::one(&scenario, scenario.seed.value()).expect("valid");
+    let swept = sweep::run_seed(&scenario, scenario.seed.value()).expect("valid");
     let both = [("operations.ok", of.ok as f64), ("latency_ms.p999", latency(&report).p999)];
     assert!(both.iter().all(|(name, value)| swept.values.get(*name) == Some(value)), "{both:?}");
     // Charts show it all.
-    assert_eq!(x.charts(), whole.charts());
+    assert_eq!(x.time_series().charts(), whole.time_series().charts());
 }
 
 /// The verdict sees what the numbers leave out.
 #[test]
 fn a_violation_in_the_warm_up_is_one() {
     let text = netsplit_lab::gallery::find("broken-log-not-persisted").expect("in the gallery").json;
-    let mut scenario = netsplit_lab::scenario::read(text, declared::shared()).expect("valid");
+    let mut scenario = netsplit_lab::scenario::read(text, declarations::catalog()).expect("valid");
     let verdicts = |scenario: &Scenario| run_to_end(scenario).report().verdicts;
     let before = verdicts(&scenario);
     scenario.workload.warm_up = Duration(scenario.duration.0 - 1);

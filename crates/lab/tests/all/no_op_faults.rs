@@ -1,10 +1,12 @@
 //! Checks the prediction that a fault has no effect on a system, by running every system with every fault.
 
+use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::catalog::no_op_faults::no_op_reason;
+use netsplit_lab::present::spacetime::space_time;
 use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::document::Mode;
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target, Transport};
-use netsplit_lab::spacetime::space_time;
-use netsplit_lab::{Experiment, catalogue, default_scenario, idle};
+use netsplit_lab::{Experiment, default_scenario};
 
 const END: u64 = 8_000_000_000;
 
@@ -42,7 +44,7 @@ fn is_idle_under_stress(scenario: &Scenario, server: &str) -> bool {
 
 #[test]
 fn what_is_said_to_do_nothing_does_nothing_and_all_else_does_something() {
-    let catalogue = catalogue();
+    let catalogue = owned_catalog();
     let mut wrong = Vec::new();
     for pattern in &catalogue.patterns {
         for algorithm in &pattern.algorithms {
@@ -67,7 +69,7 @@ fn what_is_said_to_do_nothing_does_nothing_and_all_else_does_something() {
                 }
                 let mut with = scenario.clone();
                 with.faults.push(fault);
-                let said = idle(&scenario, &kind.kind);
+                let said = no_op_reason(&scenario, &kind.kind);
                 let nothing =
                     seen(&with) == plain && (said.is_some() || is_idle_under_stress(&with, &servers[0]));
                 if nothing != said.is_some() {
@@ -90,12 +92,12 @@ fn it_follows_the_settings() {
     let spike = |mode: Mode| {
         let mut scenario = scenario.clone();
         scenario.workload.mode = mode;
-        idle(&scenario, "traffic_spike").is_some()
+        no_op_reason(&scenario, "traffic_spike").is_some()
     };
     assert_eq!([Mode::Open, Mode::Closed, Mode::Paced].map(spike), [false, true, true]);
-    assert!(idle(&scenario, "reorder").is_some_and(|why| why.contains("Streams")));
+    assert!(no_op_reason(&scenario, "reorder").is_some_and(|why| why.contains("Streams")));
     scenario.network.transport = Transport::Datagram;
-    assert_eq!(idle(&scenario, "reorder"), None);
+    assert_eq!(no_op_reason(&scenario, "reorder"), None);
     // The time line says the same, and so does whoever counts what is in force.
     scenario.workload.mode = Mode::Closed;
     scenario.faults = vec![Fault::new(Duration::from_secs(1), "traffic_spike")];

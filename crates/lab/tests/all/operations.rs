@@ -1,9 +1,10 @@
 //! Follows each kind of object from a client's request to the verdict, using the toy systems with and without
 //! their bugs.
 
-use netsplit_lab::report::history_line;
+use netsplit_lab::check::promises;
+use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::scenario::{Duration, Mode, Operation, Scenario};
-use netsplit_lab::{Experiment, Grade, judges};
+use netsplit_lab::{Experiment, Grade};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_testkit::toy_system;
 use serde_json::{Value, json};
@@ -20,10 +21,10 @@ fn scenario(algorithm: &Algorithm, buggy: bool) -> Scenario {
 }
 
 fn run(algorithm: &'static Algorithm, scenario: Scenario) -> Experiment {
-    let mut x = Experiment::of_system(algorithm, scenario);
+    let mut x = Experiment::open_with_algorithm(algorithm, scenario);
     while !x.advance(x.duration(), u64::MAX).done {}
     // A little at a time, as a page does.
-    while !x.judge(20_000) {}
+    while !x.run_checker(20_000) {}
     x
 }
 
@@ -32,15 +33,15 @@ fn what_is_right_is_kept_and_what_slips_is_found_by_the_history_alone() {
     for algorithm in toy_system::ALL {
         let promise = algorithm.operations[0].promise;
         let fine = run(algorithm, scenario(algorithm, false));
-        let found = fine.consistency().expect("something is promised");
+        let found = fine.checks().consistency().expect("something is promised");
         println!("{}: {} {}", algorithm.id, found.title, found.sentence);
         assert_eq!((found.grade, found.violations), (Grade::Kept, 0), "{}: {found:?}", algorithm.id);
         assert!(found.operations > 500, "{}: {found:?}", algorithm.id);
 
         let buggy = run(algorithm, scenario(algorithm, true));
-        let found = buggy.consistency().expect("something is promised");
+        let found = buggy.checks().consistency().expect("something is promised");
         assert_eq!(found.grade, Grade::Broken, "{}: {found:?}", algorithm.id);
-        let why = buggy.finding(0).expect("it is explained");
+        let why = buggy.checks().finding(0).expect("it is explained");
         println!("  {}. {} {}", why.title, why.sentence, why.because);
         why.shown.iter().for_each(|op| println!("    {}", op.sentence));
         why.links.iter().for_each(|link| println!("    {}", link.sentence));
@@ -51,8 +52,10 @@ fn what_is_right_is_kept_and_what_slips_is_found_by_the_history_alone() {
         assert_eq!(why.shown.iter().filter(|op| op.odd).count(), 1, "{why:?}");
         let said = [&why.title, &why.sentence, &why.because, &why.proof];
         assert!(said.iter().all(|said| said.contains(' ') && !said.contains("  ")), "{why:?}");
-        assert!(buggy.around(0).is_some_and(|around| around.bars.len() == why.shown.len()));
-        let row = judges::declared(&buggy, judges::BUDGET).into_iter().find(|row| row.id == promise);
+        assert!(buggy.checks().witness_context(0).is_some_and(|around| around.bars.len() == why.shown.len()));
+        let row = promises::check_declared(&buggy, promises::DEFAULT_STEP_BUDGET)
+            .into_iter()
+            .find(|row| row.id == promise);
         assert!(row.is_some_and(|row| row.grade == Grade::Broken && !row.operations.is_empty()));
     }
 }
@@ -60,13 +63,13 @@ fn what_is_right_is_kept_and_what_slips_is_found_by_the_history_alone() {
 #[test]
 fn looking_back_changes_no_verdict() {
     let mut x = run(&toy_system::LOCK, scenario(&toy_system::LOCK, true));
-    let (found, count) = (x.consistency(), x.violations().len());
+    let (found, count) = (x.checks().consistency(), x.checks().violations().len());
     x.seek(1_000_000_000);
-    assert!(x.consistency().is_some_and(|early| early.violations < count), "most slips come later");
+    assert!(x.checks().consistency().is_some_and(|early| early.violations < count), "most slips come later");
     x.seek(x.duration());
-    while !x.judge(1000) {}
-    assert_eq!((x.consistency(), x.violations().len()), (found, count));
-    assert_eq!(x.fork().consistency(), x.consistency());
+    while !x.run_checker(1000) {}
+    assert_eq!((x.checks().consistency(), x.checks().violations().len()), (found, count));
+    assert_eq!(x.fork().checks().consistency(), x.checks().consistency());
 }
 
 fn by_hand(at: u64, f: &str, key: &str, value: Value) -> Operation {
@@ -86,7 +89,7 @@ fn asked(algorithm: &'static Algorithm, operations: Vec<Operation>) -> (Experime
     scenario.workload.start = Duration::from_secs(29);
     scenario.operations = operations;
     let x = run(algorithm, scenario);
-    let answers = x.log_around(Some("answer"), 100, 0).rows.into_iter();
+    let answers = x.event_log().page(Some("answer"), 100, 0).rows.into_iter();
     let answers = answers.map(|row| row.sentence.split(": asked").next().unwrap_or_default().to_owned());
     (x, answers.collect())
 }
@@ -122,7 +125,7 @@ fn a_person_asks_for_the_same_things() {
         "c1 read k0 = 70, k1 = 130, k2 = 100, k3 = 100",
     ];
     assert_eq!(answers, expected);
-    let lines: Vec<Value> = x.history().records()[..6]
+    let lines: Vec<Value> = x.instance().history().records()[..6]
         .iter()
         .map(|record| serde_json::from_str(&history_line(&x, record)).expect("JSON"))
         .collect();
@@ -132,6 +135,7 @@ fn a_person_asks_for_the_same_things() {
     let steps = json!([["append", "x", 1], ["r", "x"], ["append", "y", 2]]);
     let (x, answers) = asked(&toy_system::LISTS, vec![by_hand(1, "txn", "", steps)]);
     assert_eq!(answers, ["c1 did x + 1, x [1], y + 2"]);
-    let line: Value = serde_json::from_str(&history_line(&x, &x.history().records()[1])).expect("JSON");
+    let line: Value =
+        serde_json::from_str(&history_line(&x, &x.instance().history().records()[1])).expect("JSON");
     assert_eq!((&line["f"], &line["value"][1][2]), (&json!("txn"), &json!([1])));
 }

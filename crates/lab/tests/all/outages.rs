@@ -1,8 +1,11 @@
 //! The page's statements about outages and slow requests agree with the clients' history.
 
+use netsplit_lab::Experiment;
+use netsplit_lab::batch::cap::CapAnalysis;
+use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{self, Scenario};
-use netsplit_lab::story::Ahead;
-use netsplit_lab::{Cap, Experiment, catalogue, first::First};
+use netsplit_lab::teach::first_screen::FirstScreen;
+use netsplit_lab::teach::story::Lookahead;
 use netsplit_testkit::stories::{run_until, story};
 use serde_json::{Value, json};
 
@@ -19,12 +22,12 @@ fn without_majority(lasts: Option<&str>) -> Scenario {
         "system": {"pattern": "leader_election", "algorithm": "raft", "nodes": 3},
         "moments": [{"at": "2s", "label": "Start", "text": "All is well."}],
     });
-    scenario::validate(document, &catalogue()).unwrap_or_else(|problems| panic!("{problems}"))
+    scenario::validate(document, &owned_catalog()).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
-fn played(scenario: &Scenario) -> Ahead {
-    let mut ahead = Ahead::new(scenario).expect("valid");
-    while !ahead.work(100_000) {}
+fn played(scenario: &Scenario) -> Lookahead {
+    let mut ahead = Lookahead::new(scenario).expect("valid");
+    while !ahead.advance(100_000) {}
     ahead
 }
 
@@ -32,14 +35,14 @@ fn played(scenario: &Scenario) -> Ahead {
 fn an_outage_that_lasts_to_the_end_is_not_called_over() {
     for (lasts, recovered) in [(Some("11s"), true), (None, false)] {
         let ahead = played(&without_majority(lasts));
-        let ending = ahead.ending().expect("the run has ended");
+        let ending = ahead.client_impact().expect("the run has ended");
         assert!(ending.outage.is_some_and(|(from, to)| to - from > 10 * SECOND), "{ending:?}");
         assert_eq!(
             (ending.recovered, ending.sentence.contains("had not recovered")),
             (recovered, !recovered)
         );
         let plan = ahead.plan();
-        assert!(recovered || plan.stretches().iter().all(|stretch| !stretch.why.contains("served again")));
+        assert!(recovered || plan.segments().iter().all(|stretch| !stretch.why.contains("served again")));
     }
 }
 
@@ -47,19 +50,20 @@ fn an_outage_that_lasts_to_the_end_is_not_called_over() {
 fn the_pace_is_never_quiet_during_an_outage() {
     let plan = played(&without_majority(Some("11s"))).plan();
     let reasons: Vec<&str> =
-        (6..16).filter_map(|second| Some(plan.at(second * SECOND)?.why.as_str())).collect();
+        (6..16).filter_map(|second| Some(plan.segment_at(second * SECOND)?.why.as_str())).collect();
     assert!(!reasons.contains(&"quiet") && reasons.iter().any(|why| why.contains("waiting")), "{reasons:?}");
 }
 
 #[test]
 fn the_cost_of_a_crash_is_the_outage_of_the_end_card() {
     let scenario = without_majority(Some("11s"));
-    let mut cap = Cap::new(&run_until(&scenario, 25)).expect("Raft keeps data");
-    while !cap.work(100_000) {}
-    let outage = played(&scenario).ending().and_then(|ending| ending.outage).map(|(from, to)| to - from);
+    let mut cap = CapAnalysis::new(&run_until(&scenario, 25)).expect("Raft keeps data");
+    while !cap.advance(100_000) {}
+    let outage =
+        played(&scenario).client_impact().and_then(|ending| ending.outage).map(|(from, to)| to - from);
     assert!(outage.is_some());
-    let (ok, failed, waiting) = run_until(&scenario, 25).answered();
-    let impact = cap.measured()[0].impact.clone().expect("there is a fault");
+    let (ok, failed, waiting) = run_until(&scenario, 25).operation_counts();
+    let impact = cap.measurements()[0].impact.clone().expect("there is a fault");
     assert_eq!((impact.answered, impact.asked), (ok, ok + failed + waiting));
     assert_eq!(impact.outage, outage);
 }
@@ -69,17 +73,17 @@ fn p99_stays_high_while_a_queue_grows_and_the_chart_agrees() {
     let starts = include_str!("../../../../web/starts.txt");
     let id = starts.lines().next().and_then(|line| line.split_once(' ')).expect("a first screen").1;
     let scenario = story(id);
-    let first = First::of(&scenario).expect("a first screen");
+    let first = FirstScreen::from_scenario(&scenario).expect("a first screen");
     let mut x: Experiment = run_until(&scenario, 2);
-    let usual = x.recent(&first.number, 8).into_iter().fold(0.0, f64::max);
+    let usual = x.time_series().recent_values(&first.number, 8).into_iter().fold(0.0, f64::max);
     x.inject(first.fault.clone()).expect("valid");
     while !x.advance(6 * SECOND, u64::MAX).done {}
-    let recent = x.recent(&first.number, 35);
+    let recent = x.time_series().recent_values(&first.number, 35);
     assert!(
         recent[0] > 2.0 * usual && recent.windows(2).all(|pair| pair[1] > 0.8 * pair[0]),
         "{usual}: {recent:?}"
     );
-    let chart = x.charts().into_iter().find(|chart| chart.id == "latency").expect("a chart");
+    let chart = x.time_series().charts().into_iter().find(|chart| chart.id == "latency").expect("a chart");
     let line: Vec<f64> = chart.lines[1].1.iter().flatten().copied().collect();
     assert!(line.ends_with(&recent));
 }

@@ -1,11 +1,11 @@
 //! Documents can name systems, presets and settings as the real products do.
 
-use netsplit_lab::declared;
+use netsplit_lab::catalog::declarations;
 use netsplit_lab::scenario::{System, validate};
 use serde_json::{Value, json};
 
 fn system(document: Value) -> System {
-    validate(document, declared::shared()).unwrap_or_else(|problems| panic!("{problems}")).system
+    validate(document, declarations::catalog()).unwrap_or_else(|problems| panic!("{problems}")).system
 }
 
 #[test]

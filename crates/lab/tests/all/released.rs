@@ -4,8 +4,9 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::ParamKind;
-use netsplit_lab::{Experiment, catalogue, scenario};
+use netsplit_lab::{Experiment, scenario};
 
 fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/released")
@@ -15,7 +16,7 @@ fn folder() -> PathBuf {
 fn old_documents_run_as_ever() {
     let folder = folder();
     let golden = std::fs::read_to_string(folder.join("golden.txt")).expect("it is there");
-    let catalogue = catalogue();
+    let catalogue = owned_catalog();
     for line in golden.lines() {
         let (name, expected) = line.split_once(' ').expect("a name, a hash and a number of events");
         let text = std::fs::read_to_string(folder.join(format!("{name}.json"))).expect("a document");
@@ -24,7 +25,7 @@ fn old_documents_run_as_ever() {
         let system = &document.system;
         let pattern = catalogue.pattern(&system.pattern).expect("it is valid");
         assert!(pattern.offered().all(|decl| decl.id != system.algorithm), "{name}");
-        let instead = pattern.standing_for(&system.algorithm);
+        let instead = pattern.offered_id(&system.algorithm);
         assert!(pattern.offered().any(|decl| decl.id == instead), "{name}: {instead}");
         let mut x = Experiment::open(&document).expect("it is valid");
         while !x.advance(x.duration(), u64::MAX).done {}
@@ -36,7 +37,7 @@ fn old_documents_run_as_ever() {
 /// Each name that a document may say of a system: parameters and their options, kinds of message, actions, promises, operations.
 fn names() -> BTreeSet<String> {
     let mut all = BTreeSet::new();
-    for pattern in &catalogue().patterns {
+    for pattern in &owned_catalog().patterns {
         for decl in &pattern.algorithms {
             let mut add = |kind: &str, name: &str| {
                 all.insert(format!("{}/{} {kind} {name}", pattern.id, decl.id));
@@ -84,11 +85,12 @@ fn a_kind_of_message_keeps_the_name_that_a_document_has() {
             r#"{{"version": 1, "duration": "3s", "system": {{"pattern": "replication", "algorithm": "{algorithm}"}},
                 "network": {{"messages": {{"{kind}": "50ms"}}}}, "view": {{"breakpoints": [{{"message": "{kind}"}}]}}}}"#
         );
-        let document = scenario::read(&text, &catalogue()).unwrap_or_else(|problems| panic!("{problems}"));
+        let document =
+            scenario::read(&text, &owned_catalog()).unwrap_or_else(|problems| panic!("{problems}"));
         Experiment::open(&document).expect("it is valid")
     };
     let breaks =
-        |x: &Experiment| netsplit_lab::breakpoints::of_specs(x, &x.document().view.breakpoints).len();
+        |x: &Experiment| netsplit_lab::run::breakpoints::from_specs(x, &x.document().view.breakpoints).len();
     assert_eq!(breaks(&open("rabbitmq", "Memory alarm")), 1);
     assert_eq!(breaks(&open("rabbitmq", "Resource alarm")), 1);
     // Nothing has taken its place.

@@ -1,8 +1,9 @@
 //! A run with interactively injected faults equals the replay from its link, and rewinding does not change
 //! it.
 
+use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalogue::TargetKind};
-use netsplit_lab::{Experiment, catalogue, default_scenario};
+use netsplit_lab::{Experiment, default_scenario};
 use netsplit_testkit::quick_or_soak;
 use proptest::prelude::*;
 
@@ -43,7 +44,7 @@ fn deed() -> impl Strategy<Value = Deed> {
 }
 
 fn algorithms() -> Vec<(String, String)> {
-    let patterns = catalogue().patterns;
+    let patterns = owned_catalog().patterns;
     let all = patterns.iter().flat_map(|p| p.algorithms.iter().map(|a| (p.id.clone(), a.id.clone())));
     all.collect()
 }
@@ -84,7 +85,7 @@ fn perform(x: &mut Experiment, deed: &Deed, names: &[String]) {
         }
         Deed::Seek(share) => x.seek(END / 1000 * share),
         Deed::Inject(kind, a, b, lasts) => {
-            let faults = catalogue().faults;
+            let faults = owned_catalog().faults;
             let kind = &faults[kind % faults.len()];
             let mut fault = Fault::new(Duration(0), &kind.kind);
             fault.lasts = (kind.has_duration && lasts > 0).then(|| Duration::from_millis(lasts));
@@ -127,7 +128,7 @@ fn perform(x: &mut Experiment, deed: &Deed, names: &[String]) {
         }
         Deed::Act(index, at) => {
             let scenario = x.scenario();
-            let catalogue = catalogue();
+            let catalogue = owned_catalog();
             let system = &scenario.system;
             let Some(decl) = catalogue.algorithm(&system.pattern, &system.algorithm) else { return };
             if decl.actions.is_empty() || x.now() >= END {
@@ -139,7 +140,7 @@ fn perform(x: &mut Experiment, deed: &Deed, names: &[String]) {
                 _ => None,
             };
             // Where no spare is left, this is refused.
-            let _ = x.act(Action {
+            let _ = x.inject_action(Action {
                 at: Duration(0),
                 kind: action.kind.clone(),
                 node,
@@ -152,7 +153,7 @@ fn perform(x: &mut Experiment, deed: &Deed, names: &[String]) {
 /// The link of this moment, opened again.
 fn reopen(x: &Experiment) -> Experiment {
     let link = netsplit_lab::scenario::encode(&x.scenario());
-    let scenario = match netsplit_lab::scenario::decode(&link, &catalogue()) {
+    let scenario = match netsplit_lab::scenario::decode(&link, &owned_catalog()) {
         netsplit_lab::scenario::Decoded::Scenario(scenario) => scenario,
         other => panic!("{other:?}"),
     };
@@ -176,7 +177,7 @@ fn check(which: usize, seed: u64, deeds: &[Deed]) {
     assert_eq!((again.now(), again.events()), (x.now(), x.events()));
     assert_eq!(again.trace_hash(), x.trace_hash());
     if x.events() > 0 {
-        assert_eq!(again.agrees(), Some(true));
+        assert_eq!(again.matches_saved_hash(), Some(true));
     }
     // From there to the end, and from the start to the end.
     finish(&mut x);
@@ -188,10 +189,10 @@ fn check(which: usize, seed: u64, deeds: &[Deed]) {
     assert_eq!(x.events(), straight.events());
     let (a, b) = (x.report(), straight.report());
     assert_eq!(a.metrics.operations, b.metrics.operations);
-    assert_eq!(x.history().records(), straight.history().records());
-    assert_eq!(x.charts(), straight.charts());
+    assert_eq!(x.instance().history().records(), straight.instance().history().records());
+    assert_eq!(x.time_series().charts(), straight.time_series().charts());
     assert_eq!(x.faults(), straight.faults());
-    assert_eq!(x.log(0, usize::MAX), straight.log(0, usize::MAX));
+    assert_eq!(x.event_log().entries(0, usize::MAX), straight.event_log().entries(0, usize::MAX));
 }
 
 proptest! {
@@ -262,7 +263,7 @@ fn a_budget_changes_nothing() {
         let scenario = scenario(which, 3).expect("there is one");
         let mut whole = Experiment::open(&scenario).expect("valid");
         finish(&mut whole);
-        let mut lean = Experiment::open_lean(&scenario).expect("valid");
+        let mut lean = Experiment::open_lightweight(&scenario).expect("valid");
         while !lean.advance(END, 77).done {}
         let mut frames = Experiment::open(&scenario).expect("valid");
         let mut at = 0;
@@ -274,6 +275,6 @@ fn a_budget_changes_nothing() {
         assert_eq!(whole.trace_hash(), lean.trace_hash());
         assert_eq!(whole.trace_hash(), frames.trace_hash());
         assert_eq!(whole.report().metrics, frames.report().metrics);
-        assert_eq!(whole.bands(), frames.bands());
+        assert_eq!(whole.time_series().bands(), frames.time_series().bands());
     }
 }

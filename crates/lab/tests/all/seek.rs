@@ -1,7 +1,8 @@
 //! Seeking back and forth does not change a run, and is fast.
 
+use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Duration, Fault, Mode, Scenario, Seed};
-use netsplit_lab::{Experiment, catalogue, default_scenario};
+use netsplit_lab::{Experiment, default_scenario};
 use netsplit_testkit::quick_or_soak;
 use proptest::prelude::*;
 
@@ -9,7 +10,7 @@ const END: u64 = 4_000_000_000;
 
 /// Every algorithm, with faults of every kind that chaos can make.
 fn scenario(which: usize, seed: u64, rate: f64) -> Scenario {
-    let patterns = catalogue().patterns;
+    let patterns = owned_catalog().patterns;
     let all: Vec<(&str, &str)> =
         patterns.iter().flat_map(|p| p.algorithms.iter().map(|a| (p.id.as_str(), a.id.as_str()))).collect();
     let (pattern, algorithm) = all[which % all.len()];
@@ -17,7 +18,7 @@ fn scenario(which: usize, seed: u64, rate: f64) -> Scenario {
     scenario.seed = Seed::Number(seed);
     scenario.duration = Duration(END);
     let kinds: Vec<String> =
-        catalogue().faults.iter().filter(|f| f.has_duration).map(|f| f.kind.clone()).collect();
+        owned_catalog().faults.iter().filter(|f| f.has_duration).map(|f| f.kind.clone()).collect();
     let mut chaos = Fault::new(Duration::from_millis(50), "chaos");
     chaos.lasts = Some(Duration::from_millis(3500));
     let params = serde_json::json!({"kinds": kinds, "rate": rate, "max_at_once": 3, "each": "300ms"});
@@ -37,11 +38,11 @@ fn same(a: &Experiment, b: &Experiment) {
     let (left, right) = (a.report(), b.report());
     assert_eq!(left.metrics, right.metrics, "{name}");
     assert_eq!(left.verdicts, right.verdicts, "{name}");
-    assert_eq!(a.history().records(), b.history().records(), "{name}");
-    assert_eq!(a.charts(), b.charts(), "{name}");
-    assert_eq!(a.bands(), b.bands(), "{name}");
-    assert_eq!(a.landmarks(), b.landmarks(), "{name}");
-    assert_eq!(a.log(0, usize::MAX), b.log(0, usize::MAX), "{name}");
+    assert_eq!(a.instance().history().records(), b.instance().history().records(), "{name}");
+    assert_eq!(a.time_series().charts(), b.time_series().charts(), "{name}");
+    assert_eq!(a.time_series().bands(), b.time_series().bands(), "{name}");
+    assert_eq!(a.event_log().landmarks(), b.event_log().landmarks(), "{name}");
+    assert_eq!(a.event_log().entries(0, usize::MAX), b.event_log().entries(0, usize::MAX), "{name}");
 }
 
 proptest! {
@@ -124,9 +125,9 @@ fn anywhere_in_a_million_events() {
             times[100],
             times[190],
             times[199],
-            x.memory() as f64 / f64::from(1 << 20),
-            x.copy_bytes() as f64 / f64::from(1 << 20)
+            x.memory_bytes() as f64 / f64::from(1 << 20),
+            x.snapshot_bytes() as f64 / f64::from(1 << 20)
         );
-        assert!(times[100] < 50.0 && x.memory() < 64 << 20);
+        assert!(times[100] < 50.0 && x.memory_bytes() < 64 << 20);
     }
 }

@@ -1,8 +1,9 @@
 //! A sweep reports the same verdicts and invariant violations as full runs do.
 
-use netsplit_lab::declared::shared;
+use netsplit_lab::batch::sweep;
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target, read};
-use netsplit_lab::{Experiment, default_scenario, sweep};
+use netsplit_lab::{Experiment, default_scenario};
 use netsplit_protocols::registry::PATTERNS;
 
 /// What became of each promise, and which invariants broke, in a run of which all is kept.
@@ -16,7 +17,7 @@ fn whole(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
 }
 
 fn swept(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
-    sweep::one(scenario, seed).expect("valid").verdicts.into_iter().collect()
+    sweep::run_seed(scenario, seed).expect("valid").verdicts.into_iter().collect()
 }
 
 #[test]
@@ -47,12 +48,12 @@ fn names_of(scenario: &Scenario) -> Vec<String> {
 fn a_broken_invariant_is_counted() {
     for id in ["broken-bully", "broken-log-not-persisted", "broken-adopts-any"] {
         let text = netsplit_lab::gallery::find(id).expect("in the gallery").json;
-        let scenario = read(text, shared()).expect("valid");
+        let scenario = read(text, catalog()).expect("valid");
         let seed = scenario.seed.value();
         let (swept, whole) = (swept(&scenario, seed), whole(&scenario, seed));
         assert_eq!(swept, whole, "{id}");
         assert!(swept.iter().any(|(_, verdict)| verdict == "broken"), "{id}: {swept:?}");
-        let result = sweep::one(&scenario, seed).expect("valid");
+        let result = sweep::run_seed(&scenario, seed).expect("valid");
         assert!(!result.against.is_empty(), "{id}");
     }
 }

@@ -42,16 +42,16 @@ fn stale() -> Scenario {
 
 fn judged(scenario: &Scenario) -> Experiment {
     let mut x = seek_to_end(scenario);
-    while !x.judge(100) {}
+    while !x.run_checker(100) {}
     x
 }
 
 #[test]
 fn a_stale_read_is_found_and_explained() {
     let mut x = judged(&stale());
-    let verdict = x.consistency().expect("said something about");
+    let verdict = x.checks().consistency().expect("said something about");
     assert_eq!((verdict.grade, verdict.promised, verdict.violations), (Grade::NeverPromised, false, 2));
-    let found = x.finding(0).expect("one");
+    let found = x.checks().finding(0).expect("one");
     assert_eq!(found.kind, "stale_read");
     assert!((7.0e9..7.1e9).contains(&(found.time as f64)), "{found:?}");
     let words: Vec<(&str, &str, bool)> =
@@ -61,16 +61,19 @@ fn a_stale_read_is_found_and_explained() {
 
     // As of the cursor: nothing was wrong before, and the second came later.
     x.seek(6_900_000_000);
-    let before = x.consistency().expect("still");
+    let before = x.checks().consistency().expect("still");
     assert_eq!((before.grade, before.violations), (Grade::Kept, 0));
     x.seek(7_900_000_000);
-    assert_eq!(x.consistency().expect("still").violations, 1);
+    assert_eq!(x.checks().consistency().expect("still").violations, 1);
 
     // Taking the partition out makes the run again, and the verdict with it.
     x.remove_fault(0);
     x.seek(12_000_000_000);
-    while !x.judge(7) {}
-    assert_eq!(x.consistency().map(|verdict| (verdict.grade, verdict.violations)), Some((Grade::Kept, 0)));
+    while !x.run_checker(7) {}
+    assert_eq!(
+        x.checks().consistency().map(|verdict| (verdict.grade, verdict.violations)),
+        Some((Grade::Kept, 0))
+    );
 }
 
 #[test]
@@ -90,12 +93,12 @@ fn unsafe_reads_of_a_deposed_leader_are_found_and_reads_through_the_log_are_not(
                 Target::Groups(vec![side(&["n1", "n2", "c1", "c2"]), side(&["n3", "n4", "n5", "c3", "c4"])]);
             scenario.faults.push(partition);
             let x = judged(&scenario);
-            let verdict = x.consistency().expect("said something about");
+            let verdict = x.checks().consistency().expect("said something about");
             assert!(verdict.operations > 100, "{verdict:?}");
             violations += verdict.violations;
             if verdict.violations > 0 {
                 assert_eq!(verdict.grade, grade);
-                assert!(!x.finding(0).expect("one").shown.is_empty());
+                assert!(!x.checks().finding(0).expect("one").shown.is_empty());
             }
             let said = x.report().verdicts.into_iter().find(|v| v.promise == "linearizable").expect("listed");
             assert_eq!(said.verdict, if reads == "log" { "kept" } else { "never_promised" });
@@ -108,7 +111,7 @@ fn unsafe_reads_of_a_deposed_leader_are_found_and_reads_through_the_log_are_not(
 #[test]
 fn the_picture_of_a_violation_has_the_witness_in_it_and_an_order_for_the_rest() {
     let x = judged(&stale());
-    let (found, around) = (x.finding(0).expect("one"), x.around(0).expect("one"));
+    let (found, around) = (x.checks().finding(0).expect("one"), x.checks().witness_context(0).expect("one"));
     assert_eq!(found.clash, Some(1));
     assert_eq!(found.order.1, "3 saw what was there before 2");
     assert!(found.because.starts_with("No order explains both 2 and 3."), "{}", found.because);
@@ -150,11 +153,12 @@ fn every_violation_of_a_long_run_is_explained_by_operations_that_cannot_be_expla
             Target::Groups(vec![side(&["n1", "c1", "c2"]), side(&["n2", "n3", "c3", "c4", "c5", "c6"])]);
         scenario.faults.push(partition);
         let x = judged(&scenario);
-        let violations = x.violations();
+        let violations = x.checks().violations();
         assert!(violations.len() > 10, "{algorithm}: {}", violations.len());
         for index in 0..violations.len() {
-            let (found, around) = (x.finding(index).expect("one"), x.around(index).expect("one"));
-            assert_eq!(Some(found.kind), x.finding_kind(index));
+            let (found, around) =
+                (x.checks().finding(index).expect("one"), x.checks().witness_context(index).expect("one"));
+            assert_eq!(Some(found.kind), x.checks().finding_kind(index));
             let odd: Vec<_> = found.shown.iter().filter(|op| op.odd).collect();
             assert!(odd.len() == 1 && (2..=6).contains(&found.shown.len()), "{algorithm} {index}: {found:?}");
             if let Some(clash) = found.clash.map(|at| &found.shown[at]) {
@@ -179,11 +183,11 @@ fn an_unanswered_request_is_excused_by_a_fault_and_by_the_start_and_by_nothing_e
     let mut x = Experiment::open(&scenario).expect("valid");
     let mut at = |time: f64| {
         x.seek(seconds(time).0);
-        x.unanswered()
+        x.checks().unanswered_grade()
     };
     let grades = [1.0, 15.0, 21.0, 30.0, 45.0].map(&mut at);
     let (start, broken, excused) = (Grade::Undecided, Grade::Broken, Grade::AssumptionBroken);
     assert_eq!(grades, [start, broken, excused, excused, broken].map(Some));
     let sync = Experiment::open(&Scenario::new("replication", "sync_primary_backup")).expect("valid");
-    assert_eq!(sync.unanswered(), Some(Grade::NeverPromised));
+    assert_eq!(sync.checks().unanswered_grade(), Some(Grade::NeverPromised));
 }

@@ -1,8 +1,9 @@
 //! Invariant violations are stored with their event, appear in the log and the report, and disappear on a
 //! rewind.
 
+use netsplit_lab::run::monitors::ACKED_WRITES_SURVIVE;
 use netsplit_lab::scenario::{self, Duration, Fault, Scenario, Target};
-use netsplit_lab::{Experiment, Grade, LASTS};
+use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::stories::story;
 
 const SECOND: u64 = 1_000_000_000;
@@ -14,18 +15,19 @@ fn amnesia() -> Scenario {
         "system": {"pattern": "leader_election", "algorithm": "raft", "nodes": 3},
         "faults": [{"at": "6s", "kind": "disk_lost", "nodes": ["n1", "n2", "n3"]}]
     }"#;
-    scenario::read(json, netsplit_lab::declared::shared()).expect("valid")
+    scenario::read(json, netsplit_lab::catalog::declarations::catalog()).expect("valid")
 }
 
 #[test]
 fn breaches_are_kept_told_and_rewound() {
     let mut x = Experiment::open(&amnesia()).expect("valid");
     x.advance(x.duration(), u64::MAX);
-    let found = x.breaches();
+    let found = x.checks().invariant_violations();
     assert!(!found.is_empty(), "all that was committed is gone");
     let first = &found[0];
     assert!(first.time >= 6_000_000_000 && !first.nodes.is_empty() && !first.sentence.is_empty());
-    let line = x.log(first.event, 100).into_iter().find(|line| line.sentence == first.sentence);
+    let line =
+        x.event_log().entries(first.event, 100).into_iter().find(|line| line.sentence == first.sentence);
     assert_eq!(line.map(|line| (line.kind, line.time)), Some(("notable".to_owned(), first.time)));
     let report = x.report();
     let row = report.verdicts.iter().find(|row| row.promise == first.invariant).expect("a row");
@@ -34,21 +36,25 @@ fn breaches_are_kept_told_and_rewound() {
     // Looking back changes nothing.
     x.seek(2_000_000_000);
     x.seek(x.duration());
-    assert_eq!(x.breaches(), found);
+    assert_eq!(x.checks().invariant_violations(), found);
     // A fault by hand long before makes another run of it, from a copy of the world.
     x.seek(5_000_000_000);
     let crash = Fault { target: Target::Node("n1".to_owned()), ..Fault::new(Duration(0), "crash") };
     x.inject(crash).expect("valid");
-    assert!(x.breaches().is_empty(), "what came after the cursor is not known any more");
+    assert!(x.checks().invariant_violations().is_empty(), "what came after the cursor is not known any more");
     x.advance(x.duration(), u64::MAX);
     let mut anew = Experiment::open(&x.scenario()).expect("valid");
     anew.advance(anew.duration(), u64::MAX);
-    assert_eq!(x.breaches(), anew.breaches());
-    assert!(!anew.breaches().is_empty());
+    assert_eq!(x.checks().invariant_violations(), anew.checks().invariant_violations());
+    assert!(!anew.checks().invariant_violations().is_empty());
 }
 
-fn lost(x: &Experiment) -> Vec<netsplit_lab::Breach> {
-    x.breaches().into_iter().filter(|breach| breach.invariant == LASTS).collect()
+fn lost(x: &Experiment) -> Vec<netsplit_lab::check::invariants::InvariantViolation> {
+    x.checks()
+        .invariant_violations()
+        .into_iter()
+        .filter(|breach| breach.invariant == ACKED_WRITES_SURVIVE)
+        .collect()
 }
 
 #[test]
@@ -69,9 +75,10 @@ fn acknowledged_writes_that_vanish_are_told_when_they_do() {
     );
     assert!(gone.sentence.contains(" = c1:"), "{}", gone.sentence);
     // The log has it, and it is worth going to, as is the moment at which n1 gives them up.
-    assert!(x.log(gone.event, 100).iter().any(|line| line.sentence == gone.sentence));
-    let marks = x.landmarks();
-    let discarded = x.log(0, 100_000).into_iter().find(|line| line.sentence.starts_with("discards"));
+    assert!(x.event_log().entries(gone.event, 100).iter().any(|line| line.sentence == gone.sentence));
+    let marks = x.event_log().landmarks();
+    let discarded =
+        x.event_log().entries(0, 100_000).into_iter().find(|line| line.sentence.starts_with("discards"));
     assert!(marks.contains(&gone.time) && marks.contains(&discarded.expect("n1 says so").time));
 
     // Disks that are lost take acknowledged writes along as well; that is excused.
@@ -91,11 +98,15 @@ fn three_servers_that_lose_acknowledged_writes_are_told() {
     let told = |scenario: &Scenario| {
         let mut x = Experiment::open(scenario).expect("valid");
         x.seek(x.duration());
-        let row = x.judged(netsplit_lab::judges::BUDGET).into_iter().find(|row| row.id == "durable");
+        let row = x
+            .checks()
+            .results(netsplit_lab::check::promises::DEFAULT_STEP_BUDGET)
+            .into_iter()
+            .find(|row| row.id == "durable");
         (row.map(|row| row.grade), lost(&x))
     };
     let seeds = (1..=60).filter(|seed| {
-        let (_, found) = told(&netsplit_lab::sweep::with_seed(&scenario, *seed));
+        let (_, found) = told(&netsplit_lab::batch::sweep::with_seed(&scenario, *seed));
         assert!(found.iter().all(|gone| gone.grade == Grade::Broken), "{found:?}");
         !found.is_empty()
     });
@@ -117,9 +128,13 @@ fn no_write_is_said_to_be_gone_that_is_there_in_the_end() {
             continue;
         }
         let mut x = Experiment::open(&scenario).expect("valid");
-        x.keep_no_copies();
+        x.disable_snapshots();
         x.seek(x.duration());
-        let row = netsplit_lab::judges::row(&x, "durable", netsplit_lab::judges::BUDGET);
+        let row = netsplit_lab::check::promises::check_one(
+            &x,
+            "durable",
+            netsplit_lab::check::promises::DEFAULT_STEP_BUDGET,
+        );
         let Some(row) = row.filter(|row| row.grade != Grade::Undecided) else { continue };
         let told: usize = lost(&x).iter().map(|gone| count(&gone.sentence)).sum();
         // With a mistake on purpose, what was lost may come back for a while.

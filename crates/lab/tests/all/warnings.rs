@@ -1,7 +1,9 @@
 //! Warnings about documents that are valid but probably mistaken.
 
+use netsplit_lab::catalog::declarations;
+use netsplit_lab::run::breakpoints;
 use netsplit_lab::scenario::{BreakpointSpec, Duration, read};
-use netsplit_lab::{Experiment, breakpoints, declared, gallery};
+use netsplit_lab::{Experiment, gallery};
 use netsplit_testkit::{documents, stories};
 use serde_json::json;
 
@@ -16,7 +18,7 @@ fn entries_after_the_end_of_the_run_get_a_warning() {
         "operations": [{"at": "11s", "client": "c1", "f": "read"}],
         "branches": [{"name": "late", "from": "1s", "faults": [crash("12s")]}],
     })));
-    let warnings = x.warnings();
+    let warnings = x.diagnostics().document_warnings();
     let paths: Vec<_> = warnings.iter().filter_map(|warning| warning.split(' ').next()).collect();
     assert_eq!(paths, ["faults[1]", "faults[2]", "operations[0]", "branches[0].faults[0]"]);
     assert!(warnings[1].contains("scheduled for 2m, but the run ends at 10s"), "{}", warnings[1]);
@@ -25,12 +27,14 @@ fn entries_after_the_end_of_the_run_get_a_warning() {
 #[test]
 fn a_fault_on_the_leader_of_a_leaderless_system_gets_a_warning() {
     let faults = json!([{"at": "1s", "kind": "crash", "node": "leader"}]);
-    let warnings =
-        stories::open(&documents::validate(&json!({"system": "cassandra", "faults": faults}))).warnings();
+    let warnings = stories::open(&documents::validate(&json!({"system": "cassandra", "faults": faults})))
+        .diagnostics()
+        .document_warnings();
     assert!(matches!(&warnings[..], [only] if only.contains("cassandra never has one")), "{warnings:?}");
     assert!(
         stories::open(&documents::validate(&json!({"system": "kafka", "faults": faults})))
-            .warnings()
+            .diagnostics()
+            .document_warnings()
             .is_empty()
     );
 }
@@ -56,6 +60,7 @@ fn a_condition_on_something_that_the_system_lacks_gets_a_warning() {
             "view": {"breakpoints": [condition]},
             "lesson": {"steps": [{"text": "Try it.", "goal": {"text": "Do it.", "when": [condition]}}]},
         })))
+        .diagnostics()
         .condition_warnings();
         let paths: Vec<_> = warnings.iter().filter_map(|warning| warning.split(' ').next()).collect();
         assert_eq!(
@@ -77,14 +82,17 @@ fn what_a_system_can_show_gets_no_warning() {
         x.seek(3_000_000_000);
         scenario.duration = Duration(1);
         for node in x.frame().nodes.iter().filter(|node| node.name.ends_with('1')) {
-            for (fact, value) in breakpoints::facts(&x, node.id) {
+            for (fact, value) in netsplit_lab::present::breakpoint_choices::fact_choices(&x, node.id) {
                 // Values that clients wrote are confirmed by the run itself.
                 let value = if fact == "state" { value } else { "1".to_owned() };
                 let (fact, becomes, node) = (Some(fact), Some(value), Some(node.name.clone()));
                 scenario.view.breakpoints =
                     vec![BreakpointSpec { fact, becomes, node, ..Default::default() }];
-                wrong
-                    .extend(Experiment::open_lean(&scenario).iter().flat_map(Experiment::condition_warnings));
+                wrong.extend(
+                    Experiment::open_lightweight(&scenario)
+                        .iter()
+                        .flat_map(Experiment::diagnostics().condition_warnings),
+                );
             }
         }
     }
@@ -95,9 +103,10 @@ fn what_a_system_can_show_gets_no_warning() {
 fn no_story_or_lesson_gets_a_warning() {
     let mut warnings = Vec::new();
     for entry in gallery::gallery().iter().chain(gallery::lessons()) {
-        let x =
-            Experiment::open_lean(&read(entry.json, declared::shared()).expect("valid")).expect("it runs");
-        warnings.extend(x.all_warnings().iter().map(|warning| format!("{}: {warning}", entry.id)));
+        let x = Experiment::open_lightweight(&read(entry.json, declarations::catalog()).expect("valid"))
+            .expect("it runs");
+        warnings
+            .extend(x.diagnostics().all_warnings().iter().map(|warning| format!("{}: {warning}", entry.id)));
     }
     assert!(warnings.is_empty(), "{warnings:#?}");
 }

@@ -37,7 +37,7 @@ fn section(declaration: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap().replace('<', "&lt;").replace('*', "\\*");
     let mut section =
         format!("\n## {}\n\nBased on: {}.\n", text(&declaration["name"]), text(&declaration["follows"]));
-    for list in fidelity::LISTS {
+    for list in fidelity::LIST_FIELDS {
         writeln!(section, "\n**{}{}**\n", list[..1].to_uppercase(), &list[1..]).unwrap();
         for entry in declaration[list].as_array().unwrap() {
             writeln!(section, "- {}", text(entry)).unwrap();
@@ -49,7 +49,7 @@ fn section(declaration: &Value) -> String {
 #[test]
 fn the_fidelity_page_is_up_to_date() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let declarations = fidelity::gather(&root).unwrap_or_else(|why| panic!("{why}"));
+    let declarations = fidelity::load(&root).unwrap_or_else(|why| panic!("{why}"));
     let file = root.join("docs/fidelity.md");
     let page = std::fs::read_to_string(&file).expect("docs/fidelity.md");
     let (by_hand, _) = page.split_once(MARK).expect("the mark");

@@ -1,7 +1,7 @@
 //! Parameters that many systems share. Their texts already exist if you declare them under the ids given
 //! here.
 
-use netsplit_sim::declare::Law;
+use netsplit_sim::declare::DefaultDistribution;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 
@@ -11,4 +11,5 @@ use crate::declare::{Parameter, distribution, duration};
 pub const SERVICE_TIME: Parameter<Nanos> = duration(50 * MICROSECOND, 0, SECOND);
 
 /// The latency of a disk sync. Declare it as `sync`.
-pub const SYNC_TIME: Parameter<Distribution> = distribution(Law::Constant(MILLISECOND), 10 * SECOND);
+pub const SYNC_TIME: Parameter<Distribution> =
+    distribution(DefaultDistribution::Constant(MILLISECOND), 10 * SECOND);

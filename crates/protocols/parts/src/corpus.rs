@@ -28,10 +28,10 @@ const MAX_DOCUMENT_WORDS: u32 = 20;
 #[must_use]
 pub fn document_words(document: u32) -> Vec<u8> {
     let seed = draw::join(TEXT.0, u64::from(document));
-    let extra_words = draw::below(draw::word(seed, 0), MAX_DOCUMENT_WORDS - MIN_DOCUMENT_WORDS + 1);
+    let extra_words = draw::below(draw::keyed(seed, 0), MAX_DOCUMENT_WORDS - MIN_DOCUMENT_WORDS + 1);
     let word_at = |position: u32| {
         // A log-uniform rank approximates Zipf's law.
-        let uniform = draw::unit(draw::word(seed, u64::from(position) + 1));
+        let uniform = draw::unit(draw::keyed(seed, u64::from(position) + 1));
         let rank = math::pow(WORDS.len() as f64 + 1.0, uniform);
         (rank as u8).clamp(1, WORDS.len() as u8) - 1
     };
@@ -46,7 +46,7 @@ pub fn query(number: u64) -> u64 {
         return number;
     }
     let word_at = |position: u64| {
-        let random = draw::word(draw::join(QUERY.0, number), position);
+        let random = draw::keyed(draw::join(QUERY.0, number), position);
         WORDS[draw::below(random, WORDS.len() as u32) as usize]
     };
     let (first, second) = (word_at(0), word_at(1));

@@ -10,9 +10,9 @@ use std::sync::Arc;
 
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::digest;
-use netsplit_sim::node::{Action, Context, Look, Message};
+use netsplit_sim::node::{Action, Context, Message, NodeStatus};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Data, Detail, NodeView, Whereabouts};
+use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
 use netsplit_sim::watch::Watch;
 use netsplit_sim::{Cluster, Ctx, Node, NodeId, Simulation};
 
@@ -99,12 +99,12 @@ pub trait Overview: Sized {
     }
 
     /// Returns the data that the replicas hold, and the order in which it was written.
-    fn data(_servers: &[(usize, &Self)], _up: &[bool]) -> Data {
-        Data::default()
+    fn data(_servers: &[(usize, &Self)], _up: &[bool]) -> StoredData {
+        StoredData::default()
     }
 
     /// Locates a key by name in a sharded system; see [`crate::shard_map`].
-    fn find(_servers: &[(usize, &Self)], _up: &[bool], _key: &str) -> Option<Whereabouts> {
+    fn find(_servers: &[(usize, &Self)], _up: &[bool], _key: &str) -> Option<KeyLocation> {
         None
     }
 }
@@ -312,7 +312,7 @@ where
             Self::Library(pair) => size_of::<(Client, S)>() + pair.0.heap() + pair.1.heap(),
         }
     }
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         match self {
             Self::Server(server) => server.observe(look, detail),
             Self::Client(client) => client.observe(detail),
@@ -333,10 +333,10 @@ where
         }
         <S as Overview>::overview(&servers(nodes), up, clients)
     }
-    fn data(nodes: &[Self], up: &[bool]) -> Data {
+    fn data(nodes: &[Self], up: &[bool]) -> StoredData {
         <S as Overview>::data(&servers(nodes), up)
     }
-    fn find(nodes: &[Self], up: &[bool], key: &str) -> Option<Whereabouts> {
+    fn find(nodes: &[Self], up: &[bool], key: &str) -> Option<KeyLocation> {
         <S as Overview>::find(&servers(nodes), up, key)
     }
     fn keeps(&self, key: u64) -> bool {

@@ -4,7 +4,7 @@
 //! and an inner node is the hash of the leaves below it. A tree is stored as just its leaves.
 
 use netsplit_sim::digest;
-use netsplit_sim::view::Branch;
+use netsplit_sim::view::TreeRow;
 
 pub use crate::compat::merkle::*;
 
@@ -52,12 +52,12 @@ pub fn leaf_range(range: &RingRange, leaf: usize) -> RingRange {
 
 /// Compares two trees for display. Appends a row for the root at `depth`, then recurses into both halves if
 /// the trees differ.
-pub fn diff_trees(range: RingRange, depth: u8, trees: [&[u64]; 2], rows: &mut Vec<Branch>) {
+pub fn diff_trees(range: RingRange, depth: u8, trees: [&[u64]; 2], rows: &mut Vec<TreeRow>) {
     let (start, end) = range;
     let same = trees[0] == trees[1];
     let value = if same { "same" } else { "differs" };
     let label = format!("{:04x}…{:04x}", start >> 48, end >> 48);
-    rows.push(Branch { depth, label, value: value.to_owned(), hue: u32::from(!same) });
+    rows.push(TreeRow { depth, label, value: value.to_owned(), hue: u32::from(!same) });
     let half = trees[0].len() / 2;
     if same || half == 0 {
         return;

@@ -72,7 +72,7 @@ impl Placement {
             Strategy::Rendezvous => {
                 let mut by_weight = self.servers.clone();
                 // Inverting the weight sorts in descending order.
-                small::sort_by_key(&mut by_weight, |(_, name_hash)| !draw::word(*name_hash, hash));
+                small::sort_by_key(&mut by_weight, |(_, name_hash)| !draw::keyed(*name_hash, hash));
                 by_weight.iter().take(replicas).map(|(server, _)| *server).collect()
             }
             Strategy::Ring => {

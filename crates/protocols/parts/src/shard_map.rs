@@ -40,7 +40,7 @@
 //! [`parse_key`]: crate::names::parse_key
 //! [`format_key`]: crate::names::format_key
 
-use netsplit_sim::view::Arc;
+use netsplit_sim::view::RingArc;
 
 /// Returns where `slot` starts on a ring of `slot_count` equal slots, in units of 2^-32 of a full turn.
 #[must_use]
@@ -53,15 +53,15 @@ pub fn slot_start(slot: usize, slot_count: usize) -> u32 {
 /// Each slot is `Some((owner, moving_from))`, or `None` if it is unassigned. `moving_from` is the previous
 /// owner of a slot that is migrating.
 #[must_use]
-pub fn arcs(slots: &[Option<(u32, Option<u32>)>]) -> Vec<Arc> {
-    let mut arcs: Vec<Arc> = Vec::new();
+pub fn arcs(slots: &[Option<(u32, Option<u32>)>]) -> Vec<RingArc> {
+    let mut arcs: Vec<RingArc> = Vec::new();
     let mut previous_slot = None;
     for (index, slot) in slots.iter().copied().enumerate() {
         let end = slot_start(index + 1, slots.len());
         match (slot, arcs.last_mut()) {
             (Some(_), Some(last_arc)) if slot == previous_slot => last_arc.to = end,
             (Some((owner, moving_from)), _) => {
-                arcs.push(Arc { from: slot_start(index, slots.len()), to: end, owner, moving_from });
+                arcs.push(RingArc { from: slot_start(index, slots.len()), to: end, owner, moving_from });
             }
             (None, _) => {}
         }

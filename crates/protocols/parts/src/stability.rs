@@ -7,7 +7,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::Breach;
+use netsplit_sim::watch::Violation;
 
 /// Tracks how long the set of running nodes has been unchanged. Any crash or restart resets it.
 #[derive(Clone, Debug, Default)]
@@ -45,7 +45,7 @@ impl StabilityTracker {
         if self.up != up || restarted {
             *self = Self { up: up.to_vec(), ..Self::default() };
         }
-        let activity = self.activity.slot(node, || Activity { first: now, latest: now });
+        let activity = self.activity.get_or_insert_with(node, || Activity { first: now, latest: now });
         activity.latest = now;
         if now - activity.first >= min_duration {
             self.stable_nodes.add(node);
@@ -65,11 +65,11 @@ impl StabilityTracker {
         text_id: &'static str,
         node: usize,
         highest: usize,
-    ) -> Option<Breach> {
+    ) -> Option<Violation> {
         self.should_report().then(|| {
             let text =
                 Text::new(text_id).with("node", NodeId(node as u32)).with("highest", NodeId(highest as u32));
-            Breach::new("all_follow", &[node, highest], text)
+            Violation::new("all_follow", &[node, highest], text)
         })
     }
 }

@@ -67,7 +67,7 @@ impl Store {
     /// Applies a command from the client with this node number, unless it is a duplicate or has expired.
     pub fn apply(&mut self, client: u32, operation: &Operation) -> Applied {
         let number = operation.number;
-        let session = self.sessions.slot(session_id(client, number), Session::default);
+        let session = self.sessions.get_or_insert_with(session_id(client, number), Session::default);
         if let Some(answer) = session.answers.get(&number) {
             return Applied::Known(*answer);
         }

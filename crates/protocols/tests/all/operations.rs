@@ -8,7 +8,7 @@ use netsplit_protocols::registry::{Algorithm, Setup, algorithms};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Network, Profile};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::{SetupBuilder, engine, toy_system};
@@ -29,7 +29,7 @@ fn seen(setup: &Setup, algorithm: &Algorithm) -> Vec<Observation> {
 fn asked(seen: &[Observation]) -> BTreeMap<Function, u64> {
     let mut counts = BTreeMap::new();
     for what in seen {
-        if let What::Invoke(operation, _) = what.what {
+        if let ObservationKind::Invoke(operation, _) = what.what {
             *counts.entry(operation.function).or_default() += 1;
         }
     }
@@ -54,7 +54,7 @@ fn every_system_is_asked_only_what_it_declares() {
         setup.network =
             Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), algorithm.transport));
         for function in asked(&seen(&setup, algorithm)).into_keys() {
-            let known = netsplit_protocols::operations::of(algorithm.operations, function);
+            let known = netsplit_protocols::operations::object_for(algorithm.operations, function);
             assert!(known.is_some(), "{}: {function:?}", algorithm.id);
         }
     }
@@ -71,11 +71,11 @@ fn a_client_learns_whom_to_ask_for_which_key() {
     let mut later = Vec::new();
     for what in &all {
         match what.what {
-            What::Invoke(operation, _) => {
+            ObservationKind::Invoke(operation, _) => {
                 keys.insert((what.node, operation.number), operation);
                 began.insert((what.node, operation.number), what.time);
             }
-            What::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 let key = keys[&(what.node, number)].key;
                 let took = what.time - began[&(what.node, number)];
                 if first.insert((what.node, key), took).is_some() {
@@ -105,9 +105,12 @@ fn a_person_asks_for_what_is_offered_and_nothing_else() {
     }
     sim.run(10 * MILLISECOND, u64::MAX);
     let seen = engine::observations(&mut sim);
-    let refused = seen.iter().filter(|seen| matches!(seen.what, What::NoEffect(_))).count();
+    let refused = seen.iter().filter(|seen| matches!(seen.what, ObservationKind::NoEffect(_))).count();
     let enqueued = seen.iter().filter(|seen| {
-        matches!(seen.what, What::Invoke(Operation { function: Function::Enqueue, value: 7, .. }, _))
+        matches!(
+            seen.what,
+            ObservationKind::Invoke(Operation { function: Function::Enqueue, value: 7, .. }, _)
+        )
     });
     assert_eq!((refused, enqueued.count()), (2, 1));
 }
@@ -125,13 +128,15 @@ fn what_a_transaction_reads_comes_back_by_its_name() {
     let mut reads = 0;
     for what in seen {
         match what.what {
-            What::Invoke(operation, _) => drop(asked.insert((what.node, operation.number), operation.value)),
-            What::Complete(number, Outcome::Ok(Some(answer)), _) => {
+            ObservationKind::Invoke(operation, _) => {
+                drop(asked.insert((what.node, operation.number), operation.value))
+            }
+            ObservationKind::Complete(number, Outcome::Ok(Some(answer)), _) => {
                 let (steps, answer) =
                     (sim.core().lists.get(asked[&(what.node, number)]), sim.core().lists.get(answer));
-                let wanted = Step::of(&steps).filter(|step| step.append == 0).count();
-                assert_eq!(Step::seen(&answer).len(), wanted);
-                reads += Step::seen(&answer).iter().filter(|seen| !seen.is_empty()).count();
+                let wanted = Step::decode(&steps).filter(|step| step.append == 0).count();
+                assert_eq!(Step::decode_reads(&answer).len(), wanted);
+                reads += Step::decode_reads(&answer).iter().filter(|seen| !seen.is_empty()).count();
             }
             _ => {}
         }

@@ -4,14 +4,14 @@
 use std::sync::Arc;
 
 use netsplit_protocols::parts::raft::{
-    Broken, Disk, Payload, Raft, RaftCtx, Replica, Role, Rules, Seats, Timer, Write,
+    Disk, Payload, PlantedBug, Raft, RaftConfig, RaftCtx, Replica, Role, Roster, Timer, Write,
 };
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId, Storage};
+use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::view::{Body, Detail, NodeView};
@@ -39,7 +39,7 @@ struct Disks(Map<u32, Disk>);
 impl Storage for Disks {
     type Write = (u32, Write);
     fn apply(&mut self, (group, write): (u32, Write)) {
-        self.0.slot(group, Disk::default).apply(write);
+        self.0.get_or_insert_with(group, Disk::default).apply(write);
     }
 }
 
@@ -95,13 +95,13 @@ impl Node for Host {
     fn digest(&self) -> u64 {
         self.0.iter().fold(Digest::new(), |digest, (_, replica)| digest.add(replica.digest())).end()
     }
-    fn observe(&self, _: &Look, _: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         NodeView::new(Body::Ring, "role-server")
     }
 }
 
-fn rules() -> Rules {
-    Rules {
+fn rules() -> RaftConfig {
+    RaftConfig {
         election_min: 150 * MILLISECOND,
         election_max: 300 * MILLISECOND,
         heartbeat: 50 * MILLISECOND,
@@ -119,7 +119,7 @@ fn rules() -> Rules {
         keep: 0,
         chunk: 1024,
         measure_from: 0,
-        broken: Broken::Nothing,
+        broken: PlantedBug::Nothing,
     }
 }
 
@@ -133,7 +133,7 @@ fn cluster(seed: u64) -> Cluster<Host> {
     let node = |me: NodeId| {
         let groups = (0..NODES).filter(|group| seats(*group).contains(&me));
         let replicas = groups.map(|group| {
-            let all = Seats::of(&seats(group));
+            let all = Roster::of(&seats(group));
             let members = all.members(seats(group));
             (group, Replica::new(me, Arc::clone(&rules), members).in_group(group, all))
         });
@@ -151,7 +151,7 @@ fn disks_hold_what_replicas_believe(sim: &Cluster<Host>) {
         assert_eq!(host.0.len(), 3);
         for (group, replica) in &host.0 {
             let disk = sim.disk(NodeId(at as u32)).0.get(group);
-            let on_disk = disk.map_or(0, |disk| disk.log.last());
+            let on_disk = disk.map_or(0, |disk| disk.log.last_index());
             assert!(replica.stable <= on_disk, "n{} group {group}: {} {on_disk}", at + 1, replica.stable);
         }
     }

@@ -73,9 +73,9 @@ impl Schedule {
                     target: find_target(sim.nodes()).map(|index| index as u32),
                 };
                 let key = draw::mix(self.seed);
-                next_fault_time = step.now + draw::word(key, fault_count) % self.max_gap;
+                next_fault_time = step.now + draw::keyed(key, fault_count) % self.max_gap;
                 let starts_outage =
-                    draw::word(key, !fault_count).is_multiple_of(4) && is_allowed(&FaultKind::Pause);
+                    draw::keyed(key, !fault_count).is_multiple_of(4) && is_allowed(&FaultKind::Pause);
                 let fault = if let Some(outage) = outage.take() {
                     next_fault_time += outage.end - step.now;
                     outage.crash(&step)

@@ -22,7 +22,7 @@ struct Draws {
 
 impl Draws {
     fn bits(self, purpose: u64) -> u64 {
-        draw::word(draw::join(draw::mix(self.seed), purpose), self.step)
+        draw::keyed(draw::join(draw::mix(self.seed), purpose), self.step)
     }
 
     /// Returns true with probability `1 / n`.
@@ -32,7 +32,7 @@ impl Draws {
 
     /// Like [`Self::one_in`], independently for each node.
     fn one_in_per_node(self, n: u64, purpose: u64, node: u32) -> bool {
-        draw::word(self.bits(purpose), u64::from(node)).is_multiple_of(n)
+        draw::keyed(self.bits(purpose), u64::from(node)).is_multiple_of(n)
     }
 
     /// Returns a number in `0..bound`.

@@ -114,7 +114,7 @@ fn conflicting_settings_get_a_warning_and_defaults_do_not() {
             if algorithm == "ping" {
                 document["system"]["pattern"] = json!("time");
             }
-            documents::open(&document).setting_warnings()
+            documents::open(&document).diagnostics().setting_warnings()
         };
         assert!(warnings(json!({})).is_empty(), "{algorithm}");
         let found = warnings(params);

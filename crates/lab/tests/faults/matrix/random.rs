@@ -15,12 +15,13 @@ const SEEDS: u64 = 200;
 
 pub(super) fn cells(algorithm: &Algorithm) -> Vec<Cell> {
     let cell = |seed| Cell { name: format!("seed {seed:03}"), document: document(algorithm, seed) };
-    let has_no_warning = |cell: &Cell| documents::open(&cell.document).setting_warnings().is_empty();
+    let has_no_warning =
+        |cell: &Cell| documents::open(&cell.document).diagnostics().setting_warnings().is_empty();
     (0..SEEDS).map(cell).filter(has_no_warning).collect()
 }
 
 fn document(algorithm: &Algorithm, seed: u64) -> Value {
-    let bits = |purpose: &str| draw::word(draw::mix(seed), draw::hash_bytes(purpose.as_bytes()));
+    let bits = |purpose: &str| draw::keyed(draw::mix(seed), draw::hash_bytes(purpose.as_bytes()));
     let mut document = default_document(algorithm, seed);
     // Every fourth seed keeps the defaults.
     if !seed.is_multiple_of(4) {

@@ -69,7 +69,8 @@ pub(super) fn check(document: &Value) -> Result<(), String> {
             ));
         }
         if let Some(remedy) = x.remedy() {
-            x.act(remedy.to_action()).map_err(|problems| format!("{remedy:?} is refused: {problems}"))?;
+            x.inject_action(remedy.to_action())
+                .map_err(|problems| format!("{remedy:?} is refused: {problems}"))?;
         }
         let next = x.now() + WINDOW;
         documents::advance(&mut x, next);

@@ -19,7 +19,10 @@ pub(super) fn cells(algorithm: &Algorithm) -> Vec<Cell> {
     let scenario = documents::validate(&default_document(algorithm, 0));
     let probe = documents::open_scenario(&scenario);
     let mut cells = Vec::new();
-    for declared in FAULTS.iter().filter(|fault| netsplit_lab::idle(&scenario, fault.id).is_none()) {
+    for declared in FAULTS
+        .iter()
+        .filter(|fault| netsplit_lab::catalog::no_op_faults::no_op_reason(&scenario, fault.id).is_none())
+    {
         for (name, mut fault) in variants(declared, algorithm, &probe) {
             let seed = draw::hash_bytes(name.as_bytes()) % 100;
             let mut document = default_document(algorithm, seed);

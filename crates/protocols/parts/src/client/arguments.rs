@@ -92,7 +92,7 @@ impl ClientConfig {
             }
             Function::Transact => {
                 let steps = self.transaction_steps(client_index, number, manual_steps, ctx);
-                ctx.keep(&Step::list(&steps))
+                ctx.store_list(&Step::encode(&steps))
             }
             _ => operation.value,
         };
@@ -149,7 +149,7 @@ impl ClientConfig {
                 UNIQUE_ELEMENT => Step { append: element(index), ..step },
                 _ => step,
             };
-            return Step::of(encoded).zip(0..).map(resolve).collect();
+            return Step::decode(encoded).zip(0..).map(resolve).collect();
         }
         let traffic = ctx.traffic();
         let step_count = 1 + draw::below(argument_draw(number, 0, ctx), MAX_TRANSACTION_STEPS);

@@ -229,7 +229,7 @@ mod tests {
         let config = ClientConfig::new(workload, Vec::new(), Route::Sticky);
         let mut counts = [0u32; 3];
         for sample in 0..110_000 {
-            counts[config.sample_key(draw::word(7, sample)) as usize] += 1;
+            counts[config.sample_key(draw::keyed(7, sample)) as usize] += 1;
         }
         // The weights 1, 1/2 and 1/3 give shares of 6/11, 3/11 and 2/11.
         for (count, expected) in counts.iter().zip([60_000u32, 30_000, 20_000]) {

@@ -295,7 +295,7 @@ impl Client {
         manual: Option<ManualOperation<'_>>,
         ctx: &mut ClientCtx<'_>,
     ) {
-        let number = generator::operation_number(source, ctx.life(), self.issued[source as usize]);
+        let number = generator::operation_number(source, ctx.incarnation(), self.issued[source as usize]);
         self.issued[source as usize] += 1;
         let operation = self.build_operation(number, manual.as_ref(), ctx);
         ctx.invoke(operation, intended_start);
@@ -493,7 +493,7 @@ impl Client {
         let Some(pending) = self.pending.get_mut(number) else { return };
         pending.maybe_executed |= execution == Execution::Unknown;
         let (key, target) = (pending.operation.key, pending.target);
-        let is_update = pending.operation.function.changes();
+        let is_update = pending.operation.function.may_write();
 
         // If the server is unresponsive or knows no leader, try the other servers before returning to it.
         if execution == Execution::Unknown || cause == Cause::Unavailable {
@@ -584,7 +584,7 @@ impl Client {
             function,
             key: argument(1),
             value: argument(2),
-            expected: if function.changes() { argument(3) } else { 0 },
+            expected: if function.may_write() { argument(3) } else { 0 },
             target: argument(4).checked_sub(1).map(|node| NodeId(node as u32)),
             steps: action.args.get(5..).unwrap_or_default(),
         };

@@ -127,7 +127,7 @@ impl ClientConfig {
         let key = if is_hot {
             traffic.hot_key
         } else if self.rising {
-            let age = if function.changes() { 0 } else { u64::from(draw::below(random, RECENT_KEYS)) };
+            let age = if function.may_write() { 0 } else { u64::from(draw::below(random, RECENT_KEYS)) };
             (ctx.clock() / RISING_KEY_PERIOD).saturating_sub(age)
         } else {
             self.sample_key(random)
@@ -146,7 +146,7 @@ impl ClientConfig {
         };
         // A dequeue counts as a read, because it is how clients observe a queue.
         let matches_kind =
-            |function: Function| (!function.changes() || function == Function::Dequeue) == is_read;
+            |function: Function| (!function.may_write() || function == Function::Dequeue) == is_read;
         let kind_is_offered = offered().any(|(function, _)| matches_kind(function));
         let candidates = || offered().filter(|(function, _)| !kind_is_offered || matches_kind(*function));
         let mut remaining = draw::below(random, candidates().map(|(_, weight)| weight).sum());

@@ -67,7 +67,9 @@ impl Lock {
     }
 
     fn operation_number<M: Message, T: Copy, W>(&self, ctx: &Context<'_, M, T, W>) -> u64 {
-        Operation::ASIDE | u64::from(ctx.life() & 0xff) << 32 | u64::from(self.operation_count)
+        Operation::FIRST_BACKGROUND
+            | u64::from(ctx.incarnation() & 0xff) << 32
+            | u64::from(self.operation_count)
     }
 
     fn invoke<M: Message, T: Copy, W>(&mut self, function: Function, ctx: &mut Context<'_, M, T, W>) {

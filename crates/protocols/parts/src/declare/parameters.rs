@@ -3,7 +3,7 @@
 
 use std::marker::PhantomData;
 
-use netsplit_sim::declare::{Kind, Law, Param, Value};
+use netsplit_sim::declare::{DefaultDistribution, Kind, Param, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::Nanos;
 
@@ -131,7 +131,7 @@ pub const fn switch(default: bool) -> Parameter<bool> {
 
 /// Declares a distribution of durations. `max` limits each of the distribution's own parameters.
 #[must_use]
-pub const fn distribution(default: Law, max: Nanos) -> Parameter<Distribution> {
+pub const fn distribution(default: DefaultDistribution, max: Nanos) -> Parameter<Distribution> {
     Parameter::new(Kind::Law(default, max))
 }
 
@@ -268,7 +268,7 @@ mod tests {
             servers: u64 = count(3, 1, 9),
             share: f64 = real(0.5, 0.0, 1.0).in_group("machine"),
             guard: Guard = Guard::OPTION,
-            sync: Distribution = distribution(Law::Constant(7), 100),
+            sync: Distribution = distribution(DefaultDistribution::Constant(7), 100),
         }
     }
 

@@ -1,7 +1,7 @@
 //! The [`roles!`](crate::roles) macro, which combines several kinds of node, such as servers and routers,
 //! into one type.
 
-use netsplit_sim::node::{Action, Ctx, Look, Node, NodeId};
+use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 
@@ -16,7 +16,7 @@ pub trait Role<N: Node> {
     /// Hashes the node's state; see [`Node::digest`].
     fn digest(&self) -> u64;
     /// Describes the node for display; see [`Node::observe`].
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView;
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView;
     /// Starts or restarts the node; see [`Node::start`].
     fn start(&mut self, _disk: &N::Disk, _ctx: &mut Ctx<'_, N>) {}
     /// Loads the state that is on disk; see [`Node::recall`].
@@ -53,7 +53,7 @@ impl<N: Node, R: Role<N> + ?Sized> Role<N> for Box<R> {
     fn digest(&self) -> u64 {
         (**self).digest()
     }
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         (**self).observe(look, detail)
     }
     fn start(&mut self, disk: &N::Disk, ctx: &mut Ctx<'_, N>) {
@@ -186,7 +186,7 @@ macro_rules! roles {
             }
             fn observe(
                 &self,
-                look: &::netsplit_sim::node::Look,
+                look: &::netsplit_sim::node::NodeStatus,
                 detail: ::netsplit_sim::view::Detail,
             ) -> ::netsplit_sim::view::NodeView {
                 match self { $(Self::$role(node) => $crate::declare::Role::<Self>::observe(node, look, detail),)* }

@@ -535,7 +535,7 @@ impl Replica {
         let value = *self.chosen.get(self.applied_slots as usize)?;
         self.applied_slots += 1;
         if value.serial > 0 {
-            let last_serial = self.last_applied_serial.slot(value.origin, || 0);
+            let last_serial = self.last_applied_serial.get_or_insert_with(value.origin, || 0);
             self.order_lost += value.serial.saturating_sub(*last_serial + 1);
             *last_serial = value.serial;
         }
@@ -562,7 +562,7 @@ impl Replica {
                 let decided = (first..=self.decided())
                     .filter_map(|slot| Some((slot, CHOSEN, *self.chosen.get(slot as usize - 1)?)));
                 let undecided =
-                    self.accepted.from(&first).map(|(slot, (ballot, value))| (*slot, *ballot, *value));
+                    self.accepted.range_from(&first).map(|(slot, (ballot, value))| (*slot, *ballot, *value));
                 let accepted = decided.chain(undecided).collect();
                 // Give the proposer time to finish before competing with it.
                 self.reset_election_timer(ctx);

@@ -1,8 +1,8 @@
 //! Views of a Paxos replica, which a host extends with its own state.
 
 use netsplit_sim::history::Function;
-use netsplit_sim::node::Look;
-use netsplit_sim::view::{Body, Cell, Data, Detail, Item, Mark, NodeView};
+use netsplit_sim::node::NodeStatus;
+use netsplit_sim::view::{Body, Cell, Detail, Item, Mark, NodeView, StoredData};
 
 use super::message::{CHOSEN, Command, Value, ballot_name, round_of};
 use super::replica::{Replica, Role};
@@ -19,7 +19,7 @@ pub fn refused_writes_fact(count: usize) -> Option<Item> {
 
 /// Describes a replica's role, election timer and most recent slots.
 #[must_use]
-pub fn log_view(replica: &Replica, look: &Look, detail: Detail) -> NodeView {
+pub fn log_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
     let (role, mark) = match replica.role {
         Role::Follower => ("role-acceptor", Mark::None),
         Role::Preparing => ("role-proposer", Mark::Candidate),
@@ -86,7 +86,7 @@ pub fn slot_value(replica: &Replica, slot: u64) -> Option<(u64, Value)> {
 }
 
 /// Returns the writes that take effect when `values` are applied in order.
-pub fn written_data(values: impl Iterator<Item = Value>) -> Data {
+pub fn written_data(values: impl Iterator<Item = Value>) -> StoredData {
     let mut store = Store::default();
     let mut writes = Vec::new();
     for value in values {
@@ -99,5 +99,5 @@ pub fn written_data(values: impl Iterator<Item = Value>) -> Data {
             writes.push((operation.key, operation.value));
         }
     }
-    Data::of_writes(writes)
+    StoredData::from_writes(writes)
 }

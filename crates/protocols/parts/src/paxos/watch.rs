@@ -3,7 +3,7 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::Breach;
+use netsplit_sim::watch::Violation;
 
 use super::message::{Ballot, CHOSEN, Command, Value, ballot_name};
 use super::replica::{Replica, Role};
@@ -31,13 +31,13 @@ impl ChosenValues {
         member_count: usize,
         node: NodeId,
         accepted: impl Iterator<Item = (u64, Ballot, Value, bool)>,
-    ) -> Option<Breach> {
+    ) -> Option<Violation> {
         let mut violation = None;
         for (slot, ballot, value, acknowledged) in accepted {
-            if *self.proposed.slot((slot, ballot), || value) != value {
+            if *self.proposed.get_or_insert_with((slot, ballot), || value) != value {
                 let text = Text::new("breach-paxos-ballot").with("slot", slot);
                 let text = text.with("ballot", ballot_name(ballot));
-                violation = violation.or(Some(Breach::new("paxos_validity", &[node.index()], text)));
+                violation = violation.or(Some(Violation::new("paxos_validity", &[node.index()], text)));
             }
             match self.values.get(&slot) {
                 Some((chosen_ballot, chosen_value))
@@ -46,10 +46,10 @@ impl ChosenValues {
                     let text = Text::new("breach-paxos-chosen").with("slot", slot).with("node", node);
                     let text =
                         text.with("ballot", ballot_name(ballot)).with("chosen", ballot_name(*chosen_ballot));
-                    violation = violation.or(Some(Breach::new("paxos_chosen", &[node.index()], text)));
+                    violation = violation.or(Some(Violation::new("paxos_chosen", &[node.index()], text)));
                 }
                 None if acknowledged => {
-                    let votes = self.votes.slot((slot, ballot), || 0);
+                    let votes = self.votes.get_or_insert_with((slot, ballot), || 0);
                     *votes |= 1 << (node.0 & 31);
                     if votes.count_ones() as usize * 2 > member_count {
                         self.values.insert(slot, (ballot, value));
@@ -65,7 +65,7 @@ impl ChosenValues {
     fn was_proposed(&self, slot: u64, value: &Value) -> bool {
         let first_key = (slot, 0);
         let mut proposals =
-            self.proposed.from(&first_key).take_while(|((other_slot, _), _)| *other_slot == slot);
+            self.proposed.range_from(&first_key).take_while(|((other_slot, _), _)| *other_slot == slot);
         proposals.any(|(_, proposed)| proposed == value)
     }
 
@@ -132,7 +132,7 @@ impl Watch {
         node_count: usize,
         replica_of: impl Fn(usize) -> Option<&'a Replica>,
         node: NodeId,
-    ) -> Option<Breach> {
+    ) -> Option<Violation> {
         self.nodes.resize(node_count.max(self.nodes.len()), NodeProgress::default());
         let index = node.index();
         if index >= node_count {
@@ -157,18 +157,18 @@ impl Watch {
         .find(|breach| self.reported.add((node.0, breach.invariant)))
     }
 
-    fn check_promises(&mut self, node: NodeId, replica: &Replica) -> Option<Breach> {
+    fn check_promises(&mut self, node: NodeId, replica: &Replica) -> Option<Violation> {
         let answered = &mut self.nodes[node.index()].highest_answered;
         let highest_answered = std::mem::replace(answered, replica.answered.max(*answered));
         (replica.promised < highest_answered).then(|| {
             let text = Text::new("breach-paxos-promise").with("node", node);
             let text =
                 text.with("ballot", ballot_name(highest_answered)).with("now", ballot_name(replica.promised));
-            Breach::new("paxos_promise", &[node.index()], text)
+            Violation::new("paxos_promise", &[node.index()], text)
         })
     }
 
-    fn check_decisions(&mut self, node: NodeId, replica: &Replica) -> Option<Breach> {
+    fn check_decisions(&mut self, node: NodeId, replica: &Replica) -> Option<Violation> {
         let index = node.index();
         // A restarted node may know fewer slots than it did earlier. They are checked again as it relearns
         // them.
@@ -180,10 +180,10 @@ impl Watch {
             let Some(agreed) = self.decided.get(slot as usize - 1) else {
                 if value.command != Command::Noop && !self.chosen.was_proposed(slot, value) {
                     let text = Text::new("breach-paxos-validity").with("slot", slot).with("node", node);
-                    violation = violation.or(Some(Breach::new("paxos_validity", &[index], text)));
+                    violation = violation.or(Some(Violation::new("paxos_validity", &[index], text)));
                 }
                 if value.serial > 0 {
-                    let last_serial = self.last_serial.slot(value.origin, || 0);
+                    let last_serial = self.last_serial.get_or_insert_with(value.origin, || 0);
                     if value.serial > *last_serial + 1 {
                         self.order_gap = Some(OrderGap {
                             ballot: value.origin,
@@ -204,7 +204,7 @@ impl Watch {
                 let text = Text::new("breach-paxos-agreement").with("slot", slot);
                 let text = text.with("node", node).with("other", NodeId(other));
                 violation =
-                    violation.or(Some(Breach::new("paxos_agreement", &[index, other as usize], text)));
+                    violation.or(Some(Violation::new("paxos_agreement", &[index, other as usize], text)));
             }
         }
         violation
@@ -215,10 +215,10 @@ impl Watch {
     ///
     /// This is local primary order (Junqueira, Reed and Serafini, 2011). Paxos only guarantees it with at
     /// most one proposal in flight.
-    pub fn check_primary_order(&mut self, node: NodeId) -> Option<Breach> {
+    pub fn check_primary_order(&mut self, node: NodeId) -> Option<Violation> {
         let OrderGap { ballot, slot, missing } = self.order_gap.take()?;
         let text = Text::new("breach-paxos-order").with("slot", slot).with("count", missing);
-        Some(Breach::new("primary_order", &[node.index()], text.with("ballot", ballot_name(ballot))))
+        Some(Violation::new("primary_order", &[node.index()], text.with("ballot", ballot_name(ballot))))
     }
 
     /// Estimates the heap bytes that a clone allocates.

@@ -103,7 +103,7 @@ impl Replica {
     fn track_progress(&mut self, node: NodeId, ctx: &RaftCtx<'_>) {
         if node != self.me {
             let progress = Progress::new(self.log.last_index().saturating_sub(1), ctx.elapsed());
-            self.progress.slot(node.0, || progress);
+            self.progress.get_or_insert_with(node.0, || progress);
         }
     }
 

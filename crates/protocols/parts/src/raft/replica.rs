@@ -294,7 +294,7 @@ impl Replica {
         self.edited = 0;
         // The replica may have acknowledged a lease just before it crashed, so assume that it has just heard
         // a leader.
-        self.leader_heard_at = (ctx.life() > 0).then(|| ctx.elapsed());
+        self.leader_heard_at = (ctx.incarnation() > 0).then(|| ctx.elapsed());
         self.reset_election_timer(ctx);
         if !self.is_voter(self.me) {
             self.request_membership_change(ctx);

@@ -1,7 +1,9 @@
 //! Views of a replica and of a cluster, which a host extends with its own state.
 
-use netsplit_sim::node::{Look, NodeId};
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Form, Item, Lasting, Mark, NodeView, Text};
+use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval,
+};
 
 use super::message::Entry;
 use super::{Members, Replica, Role};
@@ -37,7 +39,7 @@ pub fn visible_entries(replica: &Replica) -> impl Iterator<Item = (u64, &Entry)>
 
 /// Describes a replica's role, timers and log. For a node that is down, it shows the state on disk.
 #[must_use]
-pub fn node_view(replica: &Replica, look: &Look, detail: Detail) -> NodeView {
+pub fn node_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
     let is_member = replica.members.contains(replica.me());
     let (role, mark) = match replica.role {
         Role::Follower if !is_member => ("role-observer", Mark::None),
@@ -64,7 +66,12 @@ pub fn node_view(replica: &Replica, look: &Look, detail: Detail) -> NodeView {
         view.items.push(Item::Timer("lease", remaining, replica.lease()));
         let text = Text::new("lease");
         let until = Some(look.clock + remaining);
-        view.items.push(Item::Lasting(Lasting { form: Form::Lease, text, hue: view.hue, until }));
+        view.items.push(Item::Lasting(TimelineInterval {
+            form: IntervalStyle::Lease,
+            text,
+            hue: view.hue,
+            until,
+        }));
     }
     let cells = visible_entries(replica).map(|(index, entry)| Cell {
         label: entry.term.to_string(),

@@ -22,10 +22,10 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 pub use protocol::{Gossip, Held, Replica, Version};
 
 use netsplit_parts::client::{REQUESTS, Route};
-use netsplit_parts::declare::{joined, span};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::host::build_hosted;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Uses};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 /// What the registry has of this folder.
@@ -39,7 +39,7 @@ pub static ANTI_ENTROPY: Algorithm = Algorithm {
     also: &[REPLICATION],
     nodes: (2, 100, 5),
     params: Config::TABLE,
-    messages: &joined::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
     layout: Layout::Graph,
     series: view::Measured::SERIES,
     lanes: &[("agreement", "")],
@@ -47,16 +47,16 @@ pub static ANTI_ENTROPY: Algorithm = Algorithm {
     uses: |_| Uses { clock: true, ..Uses::DATA },
     promises,
     build,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a replica.
     pub struct Config {
-        interval: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        interval: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId, Storage};
+use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Detail, NodeView, Text};
@@ -260,7 +260,7 @@ impl Node for Replica {
         digest::of(&[Digest::new().all(words).end(), self.rounds, self.waiting.len() as u64])
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::replica(self, look, detail)
     }
 }

@@ -1,15 +1,15 @@
 //! What a replica shows of itself, and what all of them together hold.
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, NodeView};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData};
 
 use super::protocol::{Replica, Version};
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of all replicas.
@@ -25,7 +25,7 @@ measures! {
 const DRAWN: usize = 9;
 
 /// What a replica shows.
-pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-replica");
     let newest = me.items.values().map(|item| item.version).max().unwrap_or_default();
     view.hue = newest.node + 1;
@@ -37,8 +37,8 @@ pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
     if detail == Detail::Card && keys > 0 {
         // The last ones are drawn, and a value while there is only one.
         let label = |key, value| match keys {
-            1 => format!("{}={}", words::key(key), words::value(value)),
-            _ => words::key(key),
+            1 => format!("{}={}", names::format_key(key), names::format_value(value)),
+            _ => names::format_key(key),
         };
         let copies = me.items.iter().skip(keys.saturating_sub(DRAWN)).map(|(key, item)| Cell {
             label: label(*key, item.value),
@@ -55,9 +55,9 @@ pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
     if detail == Detail::Full {
         let rows = me.items.iter().map(|(key, item)| {
             let ms = item.version.time / MILLISECOND;
-            let value = words::value(item.value);
+            let value = names::format_value(item.value);
             (
-                words::key(*key),
+                names::format_key(*key),
                 format!("{value} at {ms} ms by n{}", item.version.node + 1),
                 item.version.node + 1,
             )
@@ -72,7 +72,7 @@ impl Overview for Replica {
         let mut keys: Map<u64, (Version, bool, usize)> = Map::new();
         for (_, server) in servers {
             for (key, item) in server.items.iter() {
-                let entry = keys.slot(*key, || (item.version, true, 0));
+                let entry = keys.get_or_insert_with(*key, || (item.version, true, 0));
                 entry.1 &= entry.0 == item.version;
                 entry.2 += 1;
             }
@@ -87,10 +87,10 @@ impl Overview for Replica {
         }
     }
 
-    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let holds = |(_, server): &(usize, &Self)| {
             server.items.iter().map(|(key, item)| (*key, item.value)).collect()
         };
-        Data { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+        StoredData { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
     }
 }

@@ -2,10 +2,11 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::protocol::Replica;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// Watches what replicas replace.
 #[derive(Clone, Debug, Default)]
@@ -13,14 +14,14 @@ pub struct Watch {
     told: bool,
 }
 
-impl<N: Holds<Replica>> watch::Watch<N> for Watch {
+impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
     /// `newer_stays`: no version gives way to one with a lower timestamp.
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let replica = nodes.get(who.index()).filter(|_| !self.told)?.server()?;
         let older = |(key, had): &&(u64, _)| replica.items.get(key).is_some_and(|item| item.version < *had);
         let (key, _) = replica.replaced.iter().find(older)?;
         self.told = true;
         let text = Text::new("breach-lww-newer").with("node", who).with("key", *key);
-        Some(Breach::new("newer_stays", &[who.index()], text))
+        Some(Violation::new("newer_stays", &[who.index()], text))
     }
 }

@@ -23,12 +23,12 @@ pub use server::{Phase, Server};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, JOBS, Route};
-use netsplit_parts::declare::{joined, span};
-use netsplit_parts::elections::synchronous;
+use netsplit_parts::common_params::SERVICE_TIME;
+use netsplit_parts::declare::{concat_kinds, duration};
+use netsplit_parts::elections::synchronous_promises;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
-use netsplit_parts::switches::WORK;
 use netsplit_parts::{choices, parameters};
 
 /// What the registry has of this folder.
@@ -42,28 +42,28 @@ pub static BULLY: Algorithm = Algorithm {
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
     operations: &[Object::WORK],
-    messages: &joined::<{ JOBS.len() + Bully::KINDS.len() }>(&[JOBS, Bully::KINDS]),
+    messages: &concat_kinds::<{ JOBS.len() + Bully::KINDS.len() }>(&[JOBS, Bully::KINDS]),
     series: server::Measured::SERIES,
     lanes: &[("coordinators", "")],
     transport: Transport::Datagram,
     uses: |_| Uses::WORK,
     promises,
     invariants: &[
-        Invariant::all_of("one_coordinator", "all_follow"),
-        Invariant::of("one_coordinator", "bully_highest"),
+        Invariant::equivalent_to("one_coordinator", "all_follow"),
+        Invariant::implied_by("one_coordinator", "bully_highest"),
     ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a node.
     pub struct Config {
-        check: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        patience: Nanos = span(SECOND, MILLISECOND, 3600 * SECOND),
-        timeout: Nanos = span(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        service: Nanos = WORK,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        check: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        patience: Nanos = duration(SECOND, MILLISECOND, 3600 * SECOND),
+        timeout: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        service: Nanos = SERVICE_TIME,
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -88,7 +88,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     promises
 }
 
-static PROMISES: [Promise; 2] = synchronous("");
+static PROMISES: [Promise; 2] = synchronous_promises("");
 
 /// The cluster itself, for tests that look into servers.
 #[must_use]
@@ -101,8 +101,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         meta.workers = 1;
         (meta, Server::new(Arc::new(config), *me, setup.nodes))
     });
-    let clients =
-        ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader).asking(BULLY.operations);
+    let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader)
+        .with_objects(BULLY.operations);
     hosted_cluster(setup, nodes.collect(), clients, 1)
 }
 

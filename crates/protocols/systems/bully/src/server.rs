@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
-use netsplit_sim::node::{Ctx, Look, Node, NodeId, TimerId};
+use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, TimerId};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, Text};
 
@@ -248,7 +248,7 @@ impl Node for Server {
         Digest::new().add(whom).add(self.phase as u64).add(self.elections).all(self.sent).add(self.jobs).end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         let (role, mark) = match self.phase {
             Phase::Normal if self.coordinates() => ("role-coordinator", Mark::Leader),
             Phase::Normal => ("role-member", Mark::None),

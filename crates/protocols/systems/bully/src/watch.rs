@@ -3,11 +3,12 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::server::Server;
-use netsplit_parts::calm::Calm;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::stability::StabilityTracker;
 
 /// What the observer remembers of a node.
 #[derive(Clone, Copy, Debug, Default)]
@@ -28,18 +29,18 @@ struct Seen {
 pub struct Watch {
     event: u64,
     seen: Vec<Seen>,
-    calm: Calm,
+    calm: StabilityTracker,
     /// Nodes that became coordinator.
     pub announced: u64,
 }
 
-impl<N: Holds<Server>> watch::Watch<N> for Watch {
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// After `who` handled an event; `up[i]` says whether node i is running.
     ///
     /// - `bully_highest`: nobody begins to coordinate while a higher node has been up for as long as it looked for
     ///   one.
     /// - `all_follow`: all follow the highest one that is up, once crashes and restarts have paused for long enough.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         self.event += 1;
         self.seen.resize(nodes.len(), Seen::default());
         for (seen, up) in self.seen.iter_mut().zip(up) {
@@ -49,9 +50,9 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
             seen.up = *up;
         }
         let me = who.index();
-        let server = nodes.get(me).filter(|_| self.seen[me].up).and_then(Holds::server)?;
-        let count = nodes.iter().filter_map(Holds::server).count();
-        let calm = self.calm.lasts(count, up, (me, server.now), server.settles());
+        let server = nodes.get(me).filter(|_| self.seen[me].up).and_then(AsServer::server)?;
+        let count = nodes.iter().filter_map(AsServer::server).count();
+        let calm = self.calm.check_stable(count, up, (me, server.now), server.settles());
         let seen = &mut self.seen[me];
         // Nobody did anything while it was down.
         if server.now < seen.now {
@@ -70,12 +71,12 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
             let higher = (me + 1..nodes.len()).filter(standing).find(|other| self.seen[*other].since < asked);
             if let Some(higher) = higher {
                 let text = Text::new("breach-bully-highest").with("node", who).with("higher", id(higher));
-                return Some(Breach::new("bully_highest", &[me, higher], text));
+                return Some(Violation::new("bully_highest", &[me, higher], text));
             }
         }
         let highest = (0..count).rev().find(|at| up[*at])?;
         if calm && server.coordinator != Some(id(highest)) {
-            return self.calm.breach("breach-bully-apart", me, highest);
+            return self.calm.all_follow_violation("breach-bully-apart", me, highest);
         }
         None
     }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Action, Ctx, Look, NodeId};
+use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -62,7 +62,7 @@ impl Cache {
         }
         self.misses += 1;
         let next = &mut self.next;
-        let lease = *self.leases.slot(key, || {
+        let lease = *self.leases.get_or_insert_with(key, || {
             *next += 1;
             *next
         });
@@ -73,7 +73,7 @@ impl Cache {
         if self.plan.config.leases && self.leases.get(&key) != Some(&lease) {
             // Others that had the same lease may have been faster: only a newer write is worth a word.
             if self.deleted.get(&key).is_some_and(|write| *write > row.1) {
-                ctx.note(|| Text::new("cache-refuses").with("key", netsplit_parts::words::key(key)));
+                ctx.note(|| Text::new("cache-refuses").with("key", netsplit_parts::names::format_key(key)));
             }
             return;
         }
@@ -86,11 +86,11 @@ impl Cache {
 impl Role<Member> for Cache {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
         // A lease of an earlier life is none.
-        self.next = u64::from(ctx.life()) << 32;
+        self.next = u64::from(ctx.incarnation()) << 32;
         if self.plan.there().all(|cache| cache != self.me.0) {
             ctx.notable(|| Text::new("cache-joins"));
             self.tell(ctx);
-        } else if ctx.life() == 0 {
+        } else if ctx.incarnation() == 0 {
             let copies = self.plan.config.copies as usize;
             let mine = |key: &u64| self.plan.placing.servers(hash(*key), copies).contains(&self.me.0);
             self.items = (0..self.plan.keys).filter(mine).map(|key| (key, (None, 0))).collect();
@@ -106,7 +106,7 @@ impl Role<Member> for Cache {
             Cached::Delete(operation, key, write) => {
                 self.items.remove(&key);
                 self.leases.remove(&key);
-                let latest = self.deleted.slot(key, || write);
+                let latest = self.deleted.get_or_insert_with(key, || write);
                 *latest = write.max(*latest);
                 Cached::Deleted(operation)
             }
@@ -141,7 +141,7 @@ impl Role<Member> for Cache {
         1_024 + 32 * self.items.len() + 16 * (self.deleted.len() + self.leases.len())
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::cache(self, look, detail)
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look, NodeId, Storage};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
@@ -126,7 +126,7 @@ impl Role<Member> for Database {
         2_048 + 56 * self.log.len()
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         view::database(self, detail)
     }
 }

@@ -1,6 +1,6 @@
 //! Cache servers before a database: each client knows the list of servers and computes which of them has a key.
 //!
-//! The placement functions are those of [`netsplit_parts::placing`]. A client can eject a server after 2 failures in a row, for 30 s.
+//! The placement functions are those of [`netsplit_parts::placement`]. A client can eject a server after 2 failures in a row, for 30 s.
 //!
 //! - A read asks a cache server, and the database where that has nothing; then the client sets the value there. With a lease, which
 //!   came with the miss, it may do so only if nobody has deleted the key meanwhile.
@@ -35,14 +35,14 @@ pub use message::Cached;
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{count, joined, span, switch};
-use netsplit_parts::declared::CLIENT;
-use netsplit_parts::hashing::place;
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, count, duration, switch};
+use netsplit_parts::hashing::ring_position;
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
-use netsplit_parts::placing::{Placing, Way};
+use netsplit_parts::names;
+use netsplit_parts::node_roles::CLIENT;
+use netsplit_parts::placement::{Placement, Strategy};
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
-use netsplit_parts::switches::{DISK, WORK};
-use netsplit_parts::words;
 use netsplit_parts::{parameters, roles};
 
 /// What the registry has of this folder.
@@ -61,7 +61,7 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
         NodeRole { id: "database", prefix: "d", tier: 1, client: false },
         CLIENT,
     ],
-    messages: &joined::<{ REQUESTS.len() + Cached::KINDS.len() }>(&[REQUESTS, Cached::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Cached::KINDS.len() }>(&[REQUESTS, Cached::KINDS]),
     layout: Layout::Ring,
     hues: Hues::Shards,
     series: view::Measured::SERIES,
@@ -70,25 +70,25 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
         ActionKind { id: "decommission", label: "", on_node: true },
     ],
     promises,
-    invariants: &[Invariant::all_of("fresh", "no_old_value")],
+    invariants: &[Invariant::equivalent_to("fresh", "no_old_value")],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of all nodes.
     pub struct Config {
-        placement: Way = Way::OPTION,
+        placement: Strategy = Strategy::OPTION,
         virtual_nodes: u32 = count(32, 1, 1000),
         copies: u32 = count(1, 1, 5),
         warm_up: bool = switch(false),
         leases: bool = switch(true),
         eject: bool = switch(false),
-        silence: Nanos = span(400 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        query: Nanos = span(5 * MILLISECOND, 0, 10 * SECOND).under("database"),
-        connections: u32 = count(1, 1, 1000).under("database"),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
+        silence: Nanos = duration(400 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        query: Nanos = duration(5 * MILLISECOND, 0, 10 * SECOND).in_group("database"),
+        connections: u32 = count(1, 1, 1000).in_group("database"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
     }
 }
 
@@ -108,12 +108,12 @@ pub struct Plan {
     /// Keys that the workload asks for.
     pub keys: u64,
     /// Who has what at first.
-    pub placing: Arc<Placing>,
+    pub placing: Arc<Placement>,
 }
 
 impl Plan {
     /// Keys on these servers.
-    fn placing(&self, servers: &[u32]) -> Placing {
+    fn placing(&self, servers: &[u32]) -> Placement {
         placing(&self.config, servers)
     }
 
@@ -124,13 +124,13 @@ impl Plan {
 }
 
 /// A cache server's node number is its own number: the database comes first.
-fn placing(config: &Config, servers: &[u32]) -> Placing {
-    Placing::new(config.placement, servers, config.virtual_nodes, |server| format!("n{server}"))
+fn placing(config: &Config, servers: &[u32]) -> Placement {
+    Placement::new(config.placement, servers, config.virtual_nodes, |server| format!("n{server}"))
 }
 
 /// The hash of a key's name.
 fn hash(key: u64) -> u64 {
-    place(&words::key(key))
+    ring_position(&names::format_key(key))
 }
 
 /// Timers.

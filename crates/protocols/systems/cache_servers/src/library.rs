@@ -5,10 +5,10 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::view::{Body, Detail, Item, Moved, NodeView, Text};
+use netsplit_sim::view::{Body, Detail, Item, KeyMovement, NodeView, Text};
 
 use super::database::Disk;
 use super::message::{Cached, Row};
@@ -16,7 +16,7 @@ use super::{Member, Plan, Timer, hash};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::placing::{Placing, modulo_moves};
+use netsplit_parts::placement::{Placement, modulo_moved_fraction};
 
 const COPY: Purpose = Purpose::named("cache.copy");
 /// `server_failure_limit` and `server_retry_timeout` of twemproxy.
@@ -60,11 +60,11 @@ pub struct Library {
     servers: Set<u32>,
     /// Those of them that it leaves out, because they do not answer.
     out: Set<u32>,
-    pub(super) placing: Arc<Placing>,
+    pub(super) placing: Arc<Placement>,
     /// Where keys were before the last change.
-    before: Arc<Placing>,
+    before: Arc<Placement>,
     failures: Map<u32, u32>,
-    pub(super) moved: Moved,
+    pub(super) moved: KeyMovement,
     open: Map<u64, Op>,
     next: u64,
 }
@@ -77,7 +77,7 @@ impl Library {
             placing: Arc::clone(&plan.placing),
             before: Arc::clone(&plan.placing),
             failures: Map::new(),
-            moved: Moved { share: 0.0, theory: 0.0, modulo: 0.0 },
+            moved: KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 },
             open: Map::new(),
             next: 0,
             plan,
@@ -97,11 +97,11 @@ impl Library {
         }
         let placing = Arc::new(self.plan.placing(&new));
         if !old.is_empty() && !new.is_empty() {
-            let share = self.placing.moved(&placing, (0..self.plan.keys.min(SAMPLE)).map(hash));
+            let share = self.placing.moved_fraction(&placing, (0..self.plan.keys.min(SAMPLE)).map(hash));
             let (few, many) = (old.len().min(new.len()) as f64, old.len().max(new.len()) as f64);
             self.moved.share += share;
             self.moved.theory += 1.0 - few / many;
-            self.moved.modulo += modulo_moves(old.len(), new.len());
+            self.moved.modulo += modulo_moved_fraction(old.len(), new.len());
             let percent = (share * 100.0).round() as u64;
             ctx.note(|| Text::new("cache-places").with("servers", new.len() as u64).with("share", percent));
         }
@@ -220,7 +220,7 @@ impl Library {
     }
 
     fn fails(&mut self, server: u32, ctx: &mut Ctx<'_, Member>) {
-        let failures = self.failures.slot(server, || 0);
+        let failures = self.failures.get_or_insert_with(server, || 0);
         *failures += 1;
         if self.plan.config.eject && *failures == FAILURES {
             ctx.notable(|| Text::new("cache-ejects").with("server", NodeId(server)));
@@ -238,8 +238,8 @@ impl Library {
 impl Role<Member> for Library {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
         // A late reply to the previous process must not match an operation of this one.
-        self.next = u64::from(ctx.life()) << 32;
-        if ctx.life() > 0 {
+        self.next = u64::from(ctx.incarnation()) << 32;
+        if ctx.incarnation() > 0 {
             // It starts with the original list, so that a server that is down now stays in it, and asks what has changed.
             ctx.send_all(self.plan.caches.iter().copied(), &Envelope::Server(Cached::Hello));
         }
@@ -324,7 +324,7 @@ impl Role<Member> for Library {
         Digest::new().all(open).all(servers).add(self.next).end()
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail == Detail::Full {
             let names = self.servers.keys().filter(|server| !self.out.contains(server));

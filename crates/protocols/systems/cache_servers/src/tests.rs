@@ -4,7 +4,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::draw;
-use netsplit_sim::history::{Function, Outcome, What};
+use netsplit_sim::history::{Function, ObservationKind, Outcome};
 use netsplit_sim::node::Action;
 use netsplit_sim::trace::Kind;
 use netsplit_testkit::faults::RandomFaults;
@@ -43,8 +43,8 @@ fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_cop
         let (mut open, mut cold, mut messages, mut kinds) = (None, copies > 1, 0, [0u64; 3]);
         for o in engine::observations(&mut sim) {
             match o.what {
-                What::Invoke(operation, _) => open = Some((operation.function, o.time)),
-                What::Complete(_, outcome, _) => {
+                ObservationKind::Invoke(operation, _) => open = Some((operation.function, o.time)),
+                ObservationKind::Complete(_, outcome, _) => {
                     assert!(matches!(outcome, Outcome::Ok(_)));
                     let (function, began) = open.take().expect("begun");
                     let took = o.time - began;
@@ -93,7 +93,7 @@ fn old_value(leases: bool, seeds: u64) -> Option<u64> {
         );
         sim.watch(true);
         sim.run(4 * SECOND, u64::MAX);
-        engine::observations(&mut sim).iter().any(|o| matches!(o.what, What::Breach(_)))
+        engine::observations(&mut sim).iter().any(|o| matches!(o.what, ObservationKind::Breach(_)))
     })
 }
 
@@ -110,7 +110,7 @@ fn nothing_is_lost_when_servers_come_and_go_and_crash() {
     let seeds = seeds(24, 60);
     let (mut acknowledged, mut after) = (0, 0);
     for seed in seeds {
-        let word = |what: u64| draw::word(draw::mix(seed), what);
+        let word = |what: u64| draw::keyed(draw::mix(seed), what);
         let way = ["ring", "modulo", "rendezvous", "jump"][(word(0) % 4) as usize];
         let said = [
             ("placement", Value::Choice(way)),
@@ -137,8 +137,8 @@ fn nothing_is_lost_when_servers_come_and_go_and_crash() {
         let mut open = Vec::new();
         for o in engine::observations(&mut sim.clone()) {
             match o.what {
-                What::Invoke(operation, _) => open.push((o.node, operation)),
-                What::Complete(number, Outcome::Ok(_), _) => {
+                ObservationKind::Invoke(operation, _) => open.push((o.node, operation)),
+                ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                     let of = open.iter().find(|(client, it)| *client == o.node && it.number == number);
                     let (_, asked) = of.expect("begun");
                     let there = written.contains(&(asked.key, asked.value));
@@ -147,7 +147,7 @@ fn nothing_is_lost_when_servers_come_and_go_and_crash() {
                     after += u64::from(o.time > 11 * SECOND);
                 }
                 // What is copied from the old place may be an old value.
-                What::Breach(breach) if word(2) & 1 == 1 => panic!("seed {seed}: {breach:?}"),
+                ObservationKind::Breach(breach) if word(2) & 1 == 1 => panic!("seed {seed}: {breach:?}"),
                 _ => {}
             }
         }

@@ -1,15 +1,16 @@
 //! What nodes show of themselves, and how keys are split over the cache servers.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
-    Arc as RingArc, Body, ClusterView, Data, Detail, Item, NodeView, Share, Split, Text, Whereabouts,
+    Body, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, RingArc, ServerShare, StoredData,
+    Text,
 };
 
 use super::{Cache, Database, Library, Member, hash};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// A ring of more points is no picture any more.
 const POINTS: usize = 512;
@@ -18,9 +19,9 @@ measures! {
     /// What is measured of all nodes.
     pub struct Measured {
         /// Reads that a cache server answered.
-        hits: total().on("cache"),
+        hits: total().in_chart("cache"),
         /// Reads that it could not answer.
-        misses: total().on("cache"),
+        misses: total().in_chart("cache"),
         /// What the database was asked.
         queries: total(),
         /// Share of the keys that changes of the list have put elsewhere.
@@ -28,7 +29,7 @@ measures! {
     }
 }
 
-pub(super) fn cache(me: &Cache, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn cache(me: &Cache, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-cache");
     view.hue = me.me.0;
     if detail == Detail::Dot || !look.up {
@@ -42,7 +43,7 @@ pub(super) fn cache(me: &Cache, look: &Look, detail: Detail) -> NodeView {
     view.items.push(Item::Fact("cache-misses", me.misses.to_string()));
     if detail == Detail::Full {
         let written = me.items.iter().filter_map(|(key, (value, _))| Some((key, value.as_ref()?)));
-        let rows = written.map(|(key, value)| (words::key(*key), words::value(*value), 0));
+        let rows = written.map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
         view.items.push(Item::Table("values", rows.collect()));
     }
     view
@@ -88,15 +89,15 @@ impl Overview for Member {
             moved_share: 0.0,
         };
         let serving = caches().filter(|(at, cache)| up[*at] && !cache.left);
-        view.split = Split {
+        view.split = Partitioning {
             shares: serving
-                .map(|(at, cache)| Share {
+                .map(|(at, cache)| ServerShare {
                     node: at as u32,
                     keys: cache.items.len() as u64,
                     requests: cache.hits + cache.misses,
                 })
                 .collect(),
-            ..Split::default()
+            ..Partitioning::default()
         };
         if let Some(library) = library(nodes) {
             measured.moved_share = library.moved.share;
@@ -107,25 +108,25 @@ impl Overview for Member {
         view
     }
 
-    fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<Whereabouts> {
+    fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
         let library = library(nodes)?;
-        let place = hash(words::keyed(key));
+        let place = hash(names::parse_key(key));
         let mut copies = library.placing.servers(place, library.copies_kept()).into_iter();
         let owner = copies.next();
         let mut way = vec![Text::new("cache-way-computes")];
         way.extend(owner.map(|owner| Text::new("cache-way-asks").with("server", NodeId(owner))));
-        Some(Whereabouts {
+        Some(KeyLocation {
             hash: vec![("cache-hash", format!("{place:016x}"))],
             at: Some((place >> 32) as u32),
             owner,
             replicas: copies.collect(),
             way,
-            ..Whereabouts::default()
+            ..KeyLocation::default()
         })
     }
 
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let there = nodes.iter().filter(|(at, _)| up[*at]).find_map(|(_, node)| node.database());
-        there.map_or_else(Data::default, |database| Data::of_writes(database.log.clone()))
+        there.map_or_else(StoredData::default, |database| StoredData::from_writes(database.log.clone()))
     }
 }

@@ -80,12 +80,12 @@ impl Storage for Store {
     fn apply(&mut self, write: Change) {
         match write {
             Change::Cell(key, cell) => {
-                let newest = self.cells.slot(key, || cell);
+                let newest = self.cells.get_or_insert_with(key, || cell);
                 *newest = cell.max(*newest);
                 self.told.push((key, cell));
             }
             Change::Hint(node, number, hint) => {
-                self.hints.slot(node, Map::new).insert(number, hint);
+                self.hints.get_or_insert_with(node, Map::new).insert(number, hint);
                 self.told.push((hint.key, hint.cell));
             }
             Change::Handed(node, number) => {

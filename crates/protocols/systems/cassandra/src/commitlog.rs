@@ -66,7 +66,7 @@ impl Server {
         for change in changes {
             self.disk.write(change, ctx);
         }
-        if self.disk.refused() > 0 {
+        if self.disk.refused_writes() > 0 {
             self.halt(Halt::DiskFull, ctx);
         }
     }
@@ -75,7 +75,7 @@ impl Server {
     pub(super) fn sync_commitlog(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.advance_marker(ctx);
         // This response belongs to no request. It only asks for the sync.
-        if self.disk.after((self.me, Cassandra::Row(0, Row::Written)), ctx).is_some() {
+        if self.disk.when_durable((self.me, Cassandra::Row(0, Row::Written)), ctx).is_some() {
             self.buffers.synced_at = ctx.elapsed();
         }
     }
@@ -92,7 +92,7 @@ impl Server {
     /// Sends a message once the whole commit log is durable.
     pub(super) fn confirm_synced(&mut self, to: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
         self.advance_marker(ctx);
-        if let Some((to, message)) = self.disk.after((to, message), ctx) {
+        if let Some((to, message)) = self.disk.when_durable((to, message), ctx) {
             self.say(to, message, ctx);
         }
     }

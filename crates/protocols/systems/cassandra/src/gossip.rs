@@ -272,7 +272,7 @@ impl Server {
             if known.is_some_and(|known| (known.generation, known.beat) >= (state.generation, state.beat)) {
                 continue;
             }
-            let peer = self.peers.slot(*node, || Peer::new(*state, false, now, &config));
+            let peer = self.peers.get_or_insert_with(*node, || Peer::new(*state, false, now, &config));
             if known.is_some_and(|known| known.generation < state.generation) && peer.alive {
                 (peer.alive, peer.since) = (false, now);
             }

@@ -41,8 +41,11 @@ impl Server {
         self.halted = Some(why);
         for (_, open) in std::mem::take(&mut self.open) {
             if !matches!(&open.work, Work::Write(writing) if writing.answered) {
-                let failure =
-                    if open.request.operation.function.changes() { Answer::Unsure } else { Answer::Refused };
+                let failure = if open.request.operation.function.may_write() {
+                    Answer::Unsure
+                } else {
+                    Answer::Refused
+                };
                 self.reply(&open.request, failure(Cause::Error), ctx);
             }
         }

@@ -80,8 +80,9 @@ impl Server {
         }
         if hint.made.saturating_add(self.config.grace()) <= ctx.clock() {
             // What it deletes or overwrites may have been deleted since, and the tombstone purged.
-            return ctx
-                .note(|| Text::new("cassandra-old-hint").with("key", netsplit_parts::words::key(hint.key)));
+            return ctx.note(|| {
+                Text::new("cassandra-old-hint").with("key", netsplit_parts::names::format_key(hint.key))
+            });
         }
         let at = place(hint.key);
         let mut homes: Vec<NodeId> = self.ring.now.replicas(at).collect();

@@ -60,7 +60,7 @@ pub use server::{Open, Server, Timer, Work};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
@@ -84,7 +84,7 @@ pub static CASSANDRA: Algorithm = Algorithm {
         functions: &[(Function::Read, 1), (Function::Write, 1), (Function::Delete, 0), (Function::Cas, 0)],
         ..Object::REGISTERS
     }],
-    messages: &joined::<{ REQUESTS.len() + Cassandra::KINDS.len() }>(&[REQUESTS, Cassandra::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Cassandra::KINDS.len() }>(&[REQUESTS, Cassandra::KINDS]),
     layout: Layout::Ring,
     hues: Hues::Shards,
     uses: |_| Uses { clock: true, ..Uses::DATA },
@@ -98,13 +98,13 @@ pub static CASSANDRA: Algorithm = Algorithm {
     ],
     promises: params::promises,
     invariants: &[
-        Invariant::all_of("overlap", "reads_meet_writes"),
-        Invariant::all_of("no_way_back", "reads_go_on"),
-        Invariant::of("linearizable", "transactions_rise"),
+        Invariant::equivalent_to("overlap", "reads_meet_writes"),
+        Invariant::equivalent_to("no_way_back", "reads_go_on"),
+        Invariant::implied_by("linearizable", "transactions_rise"),
     ],
     warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 const FIRST: Purpose = Purpose::named("cassandra.first");
@@ -123,7 +123,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     };
     let mut sizes: Map<u16, u32> = Map::new();
     for node in 0..setup.nodes {
-        *sizes.slot(datacenter(node), || 0) += 1;
+        *sizes.get_or_insert_with(datacenter(node), || 0) += 1;
     }
     let nodes = match config.strategy {
         Strategy::Network => sizes.values().copied().min().unwrap_or(0),
@@ -161,7 +161,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     });
     let targets = (0..setup.nodes).map(NodeId).collect();
     let route = if setup.workload.sticky { Route::Leader } else { Route::Any };
-    let mut clients = ClientConfig::new(setup.workload.clone(), targets, route).asking(CASSANDRA.operations);
+    let mut clients =
+        ClientConfig::new(setup.workload.clone(), targets, route).with_objects(CASSANDRA.operations);
     // Drivers don't retry a write whose outcome is unknown, unless the application marks it as idempotent.
     clients.careful = true;
     clients.timestamps = plan.config.timestamps == Timestamps::Client;

@@ -14,7 +14,7 @@ use super::ring::place;
 use super::server::{Done, Open, Server, Timer, Work};
 use super::write::{Then, Writing};
 use netsplit_parts::client::{Answer, Request};
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 const PAUSE: Purpose = Purpose::named("cassandra.lwt.pause");
 
@@ -196,7 +196,9 @@ impl Server {
         // What somebody began and may have decided is finished first. A proposal of nothing has no effect and needs no end.
         if let Some((ballot, Some(update))) = accepted.filter(|(ballot, _)| Some(*ballot) > newest) {
             ctx.note(|| {
-                Text::new("cassandra-finishes").with("key", words::key(key)).with("node", NodeId(ballot.node))
+                Text::new("cassandra-finishes")
+                    .with("key", names::format_key(key))
+                    .with("node", NodeId(ballot.node))
             });
             return self.propose(id, Some(update), true, ctx);
         }
@@ -319,7 +321,7 @@ impl Server {
         let Some(open) = self.open.get_mut(&id) else { return };
         open.turn = open.turn.wrapping_add(1);
         let (tag, key) = (open.tag(id), open.request.operation.key);
-        ctx.note(|| Text::new("cassandra-gives-way").with("key", words::key(key)));
+        ctx.note(|| Text::new("cassandra-gives-way").with("key", names::format_key(key)));
         let pause = ctx.draw(PAUSE, tag) % (100 * MILLISECOND);
         ctx.set_timer(pause, Timer::Again(tag));
     }

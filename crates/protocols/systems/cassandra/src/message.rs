@@ -7,7 +7,7 @@ use netsplit_sim::node::NodeId;
 use super::cells::{Cell, Hint};
 use super::gossip::State;
 use super::lwt::{Ballot, Paxos, Update};
-use super::ring::Span;
+use super::ring::RingRange;
 use netsplit_parts::messages;
 
 messages! {
@@ -83,7 +83,7 @@ messages! {
     /// Rows of whole ranges, in parts.
     pub enum Stream {
         /// Send me the rows of these ranges.
-        Request(Arc<[Span]>): Data HollowSquare "Stream request",
+        Request(Arc<[RingRange]>): Data HollowSquare "Stream request",
         /// Part so and so of them; true with the last one.
         Rows(u32, Arc<[(u64, Cell)]>, bool): Data Pill "Stream",
         /// That part is on disk.
@@ -119,11 +119,11 @@ messages! {
         /// I am ready.
         Prepared: Gossip HollowTriangle "Repair prepared",
         /// Make Merkle trees of these ranges.
-        Validate(Arc<[Span]>): Gossip HollowSquare "Validation request",
+        Validate(Arc<[RingRange]>): Gossip HollowSquare "Validation request",
         /// Here are their leaves.
         Trees(Arc<[u64]>): Gossip Square "Merkle tree",
         /// Exchange the rows of these with that node.
-        Sync(NodeId, Arc<[Span]>): Data HollowTriangle "Sync request",
+        Sync(NodeId, Arc<[RingRange]>): Data HollowTriangle "Sync request",
         /// That is done.
         Synced: Data Triangle "Sync response",
     }

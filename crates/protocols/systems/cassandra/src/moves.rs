@@ -12,7 +12,7 @@ use super::cells::{Cell, Change};
 use super::gossip::{Peer, Status};
 use super::halt::Halt;
 use super::message::{Cassandra, Stream};
-use super::ring::{Span, Tokens, changes, place, within};
+use super::ring::{RingRange, Tokens, changes, contains, place};
 use super::server::{Server, Timer};
 
 /// Rows in a part of a stream.
@@ -58,7 +58,7 @@ pub enum Why {
 /// Ranges that are sent to a node.
 #[derive(Clone, Debug)]
 struct Sending {
-    spans: Arc<[Span]>,
+    spans: Arc<[RingRange]>,
     /// The key at which the part under way begins, and the next one.
     keys: (u64, u64),
     part: u32,
@@ -98,7 +98,7 @@ impl Server {
     /// A life begins: as a member, as one that has lost its disk, or as one that is to join.
     pub(super) fn enter(&mut self, ctx: &mut Ctx<'_, Self>) {
         let member = self.me.0 < self.plan.members;
-        match (self.store.owns, ctx.life()) {
+        match (self.store.owns, ctx.incarnation()) {
             (None, 0) if member => {
                 self.own.status = Status::Normal;
                 self.meet(true, ctx);
@@ -205,10 +205,10 @@ impl Server {
     fn fetch(&mut self, ctx: &mut Ctx<'_, Self>) {
         let ring = Arc::clone(&self.ring);
         let me = self.me;
-        let mut from: Map<u32, Vec<Span>> = Map::new();
+        let mut from: Map<u32, Vec<RingRange>> = Map::new();
         let mut missing = None;
-        let mut take = |span: Span, source: Option<NodeId>, away: Option<NodeId>| match source {
-            Some(source) => from.slot(source.0, Vec::new).push(span),
+        let mut take = |span: RingRange, source: Option<NodeId>, away: Option<NodeId>| match source {
+            Some(source) => from.get_or_insert_with(source.0, Vec::new).push(span),
             None => missing = missing.or(away),
         };
         if let Some((_, after)) = ring.joins.iter().find(|(node, _)| *node == me.0) {
@@ -278,11 +278,11 @@ impl Server {
     fn unload(&mut self, ctx: &mut Ctx<'_, Self>) {
         let ring = Arc::clone(&self.ring);
         let empty = Tokens::default();
-        let mut to: Map<u32, Vec<Span>> = Map::new();
+        let mut to: Map<u32, Vec<RingRange>> = Map::new();
         for (span, old, new) in changes(&ring.now, ring.after.as_ref().unwrap_or(&empty)) {
             if old.contains(&self.me) {
                 for heir in new.iter().filter(|node| !old.contains(node)) {
-                    to.slot(heir.0, Vec::new).push(span);
+                    to.get_or_insert_with(heir.0, Vec::new).push(span);
                 }
             }
         }
@@ -295,18 +295,18 @@ impl Server {
 
     fn session(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
         self.moves.sessions += 1;
-        u64::from(ctx.life()) << 48 | u64::from(self.me.0) << 32 | self.moves.sessions
+        u64::from(ctx.incarnation()) << 48 | u64::from(self.me.0) << 32 | self.moves.sessions
     }
 
     /// Sends the rows of ranges.
-    pub(super) fn push(&mut self, to: NodeId, spans: Arc<[Span]>, why: Why, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn push(&mut self, to: NodeId, spans: Arc<[RingRange]>, why: Why, ctx: &mut Ctx<'_, Self>) {
         let name = (to.0, self.session(ctx));
         self.moves.sends.insert(name, Sending { spans, keys: (0, 0), part: 0, last: false, why });
         self.part(name, false, ctx);
     }
 
     /// Asks for the rows of ranges, for an exchange.
-    pub(super) fn pull(&mut self, from: NodeId, spans: Arc<[Span]>, sync: u64, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn pull(&mut self, from: NodeId, spans: Arc<[RingRange]>, sync: u64, ctx: &mut Ctx<'_, Self>) {
         let session = self.session(ctx);
         self.moves.pulls.insert(session, sync);
         self.say(from, Cassandra::Stream(session, Stream::Request(spans)), ctx);
@@ -333,9 +333,9 @@ impl Server {
         }
         let wanted = |key: u64| {
             let at = place(key);
-            sending.spans.iter().any(|span| within(span, at))
+            sending.spans.iter().any(|span| contains(span, at))
         };
-        let rows = self.store.cells.from(&sending.keys.0).filter(|(key, _)| wanted(**key));
+        let rows = self.store.cells.range_from(&sending.keys.0).filter(|(key, _)| wanted(**key));
         let mut rows: Vec<(u64, Cell)> = rows.map(|(key, cell)| (*key, *cell)).take(PART + 1).collect();
         let next = rows.get(PART).map(|(key, _)| *key);
         rows.truncate(PART);

@@ -4,8 +4,8 @@ use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use netsplit_parts::declare::{Parameter, choice, count, span, switch};
-use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{Parameter, choice, count, duration, switch};
 use netsplit_parts::{choices, parameters};
 
 const HOUR: Nanos = 3600 * SECOND;
@@ -13,39 +13,39 @@ const HOUR: Nanos = 3600 * SECOND;
 parameters! {
     /// Settings of a node, and of the clients' operations.
     pub struct Config {
-        write: Level = Level::OPTION.under("levels"),
-        read: Level = READS.under("levels"),
+        write: Level = Level::OPTION.in_group("levels"),
+        read: Level = READS.in_group("levels"),
         /// The clock that stamps a plain write: the driver's `timestamp-generator`.
-        timestamps: Timestamps = Timestamps::OPTION.under("levels"),
+        timestamps: Timestamps = Timestamps::OPTION.in_group("levels"),
         /// `read_repair` of the table.
-        read_repair: ReadRepair = ReadRepair::OPTION.under("levels"),
+        read_repair: ReadRepair = ReadRepair::OPTION.in_group("levels"),
         /// `speculative_retry` of the table: 99p, or never.
-        speculative_retry: bool = switch(true).under("levels"),
+        speculative_retry: bool = switch(true).in_group("levels"),
         /// Copies in each datacentre.
-        replication: u32 = count(3, 1, 7).under("ring"),
-        strategy: Strategy = Strategy::OPTION.under("ring"),
-        zones: Zones = Zones::OPTION.under("ring"),
-        num_tokens: u32 = count(16, 1, 256).under("ring"),
+        replication: u32 = count(3, 1, 7).in_group("ring"),
+        strategy: Strategy = Strategy::OPTION.in_group("ring"),
+        zones: Zones = Zones::OPTION.in_group("ring"),
+        num_tokens: u32 = count(16, 1, 256).in_group("ring"),
         /// `allocate_tokens_for_local_replication_factor`, or tokens at random.
-        allocate_tokens: bool = switch(true).under("ring"),
+        allocate_tokens: bool = switch(true).in_group("ring"),
         /// `cassandra.replace_address_first_boot` of a node that joins.
-        replace: bool = switch(false).under("ring"),
+        replace: bool = switch(false).in_group("ring"),
         /// Each write has a condition that holds, and reads are SERIAL.
-        lwt: bool = switch(false).under("levels"),
+        lwt: bool = switch(false).in_group("levels"),
         /// `gc_grace_seconds` of the table (ns).
-        gc_grace: Nanos = span(240 * HOUR, 0, 100_000 * HOUR).under("hints"),
-        hinted_handoff: bool = switch(true).under("hints"),
+        gc_grace: Nanos = duration(240 * HOUR, 0, 100_000 * HOUR).in_group("hints"),
+        hinted_handoff: bool = switch(true).in_group("hints"),
         /// `max_hint_window` (ns).
-        hint_window: Nanos = span(3 * HOUR, 0, 100_000 * HOUR).under("hints"),
+        hint_window: Nanos = duration(3 * HOUR, 0, 100_000 * HOUR).in_group("hints"),
         /// `hinted_handoff_throttle` (KiB/s).
-        hint_throttle: u64 = count(1024, 1, 1_000_000).under("hints"),
-        days: u64 = count(1, 1, 1_000_000).under("hints"),
-        scale: u64 = count(1, 1, 1_000).under("gossip"),
-        phi_convict_threshold: u64 = count(8, 1, 16).under("gossip"),
-        commitlog_sync: CommitLog = CommitLog::OPTION.under("machine"),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        hint_throttle: u64 = count(1024, 1, 1_000_000).in_group("hints"),
+        days: u64 = count(1, 1, 1_000_000).in_group("hints"),
+        scale: u64 = count(1, 1, 1_000).in_group("gossip"),
+        phi_convict_threshold: u64 = count(8, 1, 16).in_group("gossip"),
+        commitlog_sync: CommitLog = CommitLog::OPTION.in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 

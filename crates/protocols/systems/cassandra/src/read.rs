@@ -13,7 +13,7 @@ use super::params::{Level, Mistake, ReadRepair};
 use super::ring::place;
 use super::server::{Done, Open, Server, Timer, Work};
 use netsplit_parts::client::{Answer, Request};
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// `read_request_timeout`.
 pub(super) const TIMEOUT: Nanos = 5 * SECOND;
@@ -178,7 +178,9 @@ impl Server {
             (Phase::Repair, None) => return,
         };
         reading.asked += to.len();
-        ctx.note(|| Text::new("cassandra-speculates").with("key", words::key(key)).with("node", to[0]));
+        ctx.note(|| {
+            Text::new("cassandra-speculates").with("key", names::format_key(key)).with("node", to[0])
+        });
         for node in to {
             self.say(*node, Cassandra::Row(tag, row.clone()), ctx);
         }
@@ -221,7 +223,7 @@ impl Server {
             Work::Write(_) | Work::Paxos => Vec::new(),
         };
         self.mismatches += 1;
-        ctx.note(|| Text::new("cassandra-mismatch").with("key", words::key(key)));
+        ctx.note(|| Text::new("cassandra-mismatch").with("key", names::format_key(key)));
         self.speculate(id, ctx);
         for node in asked.iter().rev() {
             self.say(*node, Cassandra::Row(tag, Row::Read(key)), ctx);
@@ -249,7 +251,7 @@ impl Server {
         self.repaired += stale.len() as u64;
         self.speculate(id, ctx);
         ctx.note(|| {
-            let text = Text::new("cassandra-read-repair").with("key", words::key(key));
+            let text = Text::new("cassandra-read-repair").with("key", names::format_key(key));
             text.with("value", super::write::value(&cell)).with("count", stale.len() as u64)
         });
         for node in stale.iter().rev() {
@@ -298,7 +300,8 @@ impl Server {
         let heard = reading.rows.len() + reading.digests.len();
         self.close(id);
         ctx.note(|| {
-            let text = Text::new("cassandra-read-timeout").with("key", words::key(request.operation.key));
+            let text =
+                Text::new("cassandra-read-timeout").with("key", names::format_key(request.operation.key));
             text.with("answers", heard as u64).with("needs", needs as u64)
         });
         self.reply(&request, Answer::Refused(Cause::Timeout), ctx);

@@ -6,19 +6,19 @@ use std::sync::Arc;
 use netsplit_sim::digest;
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{Branch, Text};
+use netsplit_sim::view::{Text, TreeRow};
 
 use super::message::{Cassandra, Repair};
 use super::moves::Why;
 use super::ring::place;
 use super::server::{Server, Timer};
-use netsplit_parts::merkle::{LEAVES, Span, branch, leaf, part, within};
+use netsplit_parts::merkle::{LEAVES, RingRange, contains, diff_trees, leaf_index, leaf_range};
 
 /// Ranges with the same replicas.
 #[derive(Clone, Debug)]
 struct Common {
     nodes: Vec<NodeId>,
-    spans: Arc<[Span]>,
+    spans: Arc<[RingRange]>,
 }
 
 /// A repair, as its coordinator sees it.
@@ -36,7 +36,7 @@ pub struct Job {
     /// Steps so far, and as they were when the timer was set.
     steps: u64,
     /// The branch of two trees that differed last.
-    pub branch: Vec<Branch>,
+    pub branch: Vec<TreeRow>,
     /// Parts of ranges that differed.
     pub differed: u64,
 }
@@ -55,12 +55,12 @@ impl Server {
             return false;
         }
         let ring = Arc::clone(&self.ring);
-        let mut common: Map<u64, (Vec<NodeId>, Vec<Span>)> = Map::new();
+        let mut common: Map<u64, (Vec<NodeId>, Vec<RingRange>)> = Map::new();
         for (at, (span, _)) in ring.now.spans().enumerate() {
             let mut nodes: Vec<NodeId> = ring.now.replicas_at(at).collect();
             if nodes.contains(&self.me) && nodes.len() > 1 {
                 netsplit_sim::small::sort(&mut nodes);
-                common.slot(digest::hashed(&nodes), || (nodes, Vec::new())).1.push(span);
+                common.get_or_insert_with(digest::hashed(&nodes), || (nodes, Vec::new())).1.push(span);
             }
         }
         let away = common.values().flat_map(|(nodes, _)| nodes).find(|node| !self.is_up(**node)).copied();
@@ -78,7 +78,7 @@ impl Server {
             return false;
         }
         self.jobs += 1;
-        let number = u64::from(ctx.life()) << 32 | self.jobs;
+        let number = u64::from(ctx.incarnation()) << 32 | self.jobs;
         let ranges = common.into_iter().map(|(_, (nodes, spans))| Common { nodes, spans: spans.into() });
         let steps = self.job.steps + 1;
         self.job = Job { number, ranges: ranges.collect(), prepares: others.len(), steps, ..Job::default() };
@@ -103,12 +103,12 @@ impl Server {
     }
 
     /// The trees of some ranges, one after the other. What may be purged is left out.
-    fn trees(&self, spans: &[Span]) -> Arc<[u64]> {
+    fn trees(&self, spans: &[RingRange]) -> Arc<[u64]> {
         let mut leaves = vec![0_u64; spans.len() * LEAVES];
         for row in self.store.cells.iter().filter(|(_, cell)| !self.is_purged(cell)) {
             let at = place(*row.0);
-            if let Some(number) = spans.iter().position(|span| within(span, at)) {
-                leaves[number * LEAVES + leaf(&spans[number], at)] ^= digest::hashed(&row);
+            if let Some(number) = spans.iter().position(|span| contains(span, at)) {
+                leaves[number * LEAVES + leaf_index(&spans[number], at)] ^= digest::hashed(&row);
             }
         }
         leaves.into()
@@ -163,17 +163,17 @@ impl Server {
     fn compare(&mut self, ctx: &mut Ctx<'_, Self>) {
         let Some(common) = self.job.ranges.last() else { return };
         let (spans, trees) = (Arc::clone(&common.spans), self.job.trees.clone());
-        let mut pairs: Vec<(NodeId, NodeId, Vec<Span>)> = Vec::new();
+        let mut pairs: Vec<(NodeId, NodeId, Vec<RingRange>)> = Vec::new();
         for (at, (a, one)) in trees.iter().enumerate() {
             for (b, other) in &trees[at + 1..] {
                 let differ = (0..one.len()).filter(|leaf| one[*leaf] != other[*leaf]);
                 let differ: Vec<usize> = differ.collect();
                 let Some(first) = differ.first().map(|leaf| leaf / LEAVES) else { continue };
-                let parts = differ.iter().map(|leaf| part(&spans[leaf / LEAVES], leaf % LEAVES));
+                let parts = differ.iter().map(|leaf| leaf_range(&spans[leaf / LEAVES], leaf % LEAVES));
                 pairs.push((*a, *b, parts.collect()));
                 let tree = first * LEAVES..(first + 1) * LEAVES;
                 self.job.branch = Vec::new();
-                branch(spans[first], 0, [&one[tree.clone()], &other[tree]], &mut self.job.branch);
+                diff_trees(spans[first], 0, [&one[tree.clone()], &other[tree]], &mut self.job.branch);
                 self.job.differed += differ.len() as u64;
             }
         }
@@ -196,7 +196,7 @@ impl Server {
     fn exchange(
         &mut self,
         other: NodeId,
-        spans: &Arc<[Span]>,
+        spans: &Arc<[RingRange]>,
         asked: Option<(NodeId, u64)>,
         ctx: &mut Ctx<'_, Self>,
     ) {

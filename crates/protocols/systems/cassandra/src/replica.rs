@@ -10,7 +10,7 @@ use super::params::Mistake;
 use super::ring::place;
 use super::server::{Server, Timer};
 use super::write::value;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 impl Server {
     /// Something about a row: to a replica, or back to a coordinator.
@@ -62,7 +62,7 @@ impl Server {
             let ahead = kept.time.saturating_sub(ctx.clock() / 1_000);
             let text = || {
                 let id = if ahead > 0 { "cassandra-future" } else { "cassandra-older" };
-                let text = Text::new(id).with("key", words::key(key)).with("value", value(&cell));
+                let text = Text::new(id).with("key", names::format_key(key)).with("value", value(&cell));
                 text.with("kept", value(&kept)).with("ahead", Arg::Time(ahead * 1_000))
             };
             if ahead > 0 { ctx.notable(text) } else { ctx.note(text) }
@@ -101,7 +101,7 @@ impl Server {
         let old: Vec<(u64, Cell)> = old.map(|(key, cell)| (*key, *cell)).collect();
         for (key, cell) in old {
             self.change(Change::Purge(key, cell), ctx);
-            ctx.notable(|| Text::new("cassandra-purges").with("key", words::key(key)));
+            ctx.notable(|| Text::new("cassandra-purges").with("key", names::format_key(key)));
         }
         ctx.set_timer(self.config.compaction(), Timer::Compaction);
     }

@@ -7,15 +7,15 @@ use netsplit_sim::small::{sort, sort_by_key};
 use super::gossip::{State, Status};
 use super::params::{Config, Level, Strategy, Zones};
 use netsplit_parts::hashing;
-pub use netsplit_parts::merkle::{Span, within};
-use netsplit_parts::words;
+pub use netsplit_parts::merkle::{RingRange, contains};
+use netsplit_parts::names;
 
 const TOKEN: Purpose = Purpose::named("cassandra.token");
 
 /// Place of a row on the ring: the token of its key, with the least one at 0.
 #[must_use]
 pub fn place(key: u64) -> u64 {
-    hashing::place(&words::key(key))
+    hashing::ring_position(&names::format_key(key))
 }
 
 /// What is the same for all nodes.
@@ -42,7 +42,7 @@ impl Plan {
         for node in 0..zones.len() as u32 {
             let random = |at: usize| {
                 let key = draw::join(draw::mix(seed), TOKEN.0);
-                (draw::word(key, u64::from(node) << 16 | at as u64), node)
+                (draw::keyed(key, u64::from(node) << 16 | at as u64), node)
             };
             if count == 1 && node < members {
                 // With one token each, operators work them out beforehand.
@@ -170,7 +170,7 @@ impl Tokens {
     }
 
     /// All ranges, each with its owner.
-    pub fn spans(&self) -> impl Iterator<Item = (Span, u32)> + '_ {
+    pub fn spans(&self) -> impl Iterator<Item = (RingRange, u32)> + '_ {
         let count = self.points.len();
         (0..count)
             .map(move |at| ((self.points[(at + count - 1) % count].0, self.points[at].0), self.points[at].1))
@@ -305,7 +305,7 @@ impl Ring {
 pub fn changes<'a>(
     before: &'a Tokens,
     after: &'a Tokens,
-) -> impl Iterator<Item = (Span, Vec<NodeId>, Vec<NodeId>)> + 'a {
+) -> impl Iterator<Item = (RingRange, Vec<NodeId>, Vec<NodeId>)> + 'a {
     let finer = if before.len() > after.len() { before } else { after };
     finer.spans().filter_map(|(span, _)| {
         let (old, new) = (before.replicas(span.1).collect(), after.replicas(span.1).collect());

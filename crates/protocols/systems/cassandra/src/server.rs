@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Action, Ctx, Look, Node, NodeId};
+use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
@@ -207,7 +207,7 @@ impl Server {
     /// Begins to coordinate; gives its number.
     pub(super) fn begin(&mut self, request: Request, work: Work, ctx: &Ctx<'_, Self>) -> u64 {
         self.steps += 1;
-        let id = (u64::from(ctx.life()) << 32 | self.steps) << 8;
+        let id = (u64::from(ctx.incarnation()) << 32 | self.steps) << 8;
         self.begun = Some((id, request.operation.key));
         self.open.insert(id, Open { request, began: ctx.elapsed(), turn: 0, work, round: None });
         id
@@ -250,7 +250,7 @@ impl Server {
     /// Whether it takes clients: not while it starts or joins, nor once it has left.
     fn serves(&self, ctx: &Ctx<'_, Self>) -> bool {
         let member = matches!(self.own.status, Status::Normal | Status::Leaving);
-        member && self.halted.is_none() && (ctx.life() == 0 || ctx.elapsed() >= self.config.settle())
+        member && self.halted.is_none() && (ctx.incarnation() == 0 || ctx.elapsed() >= self.config.settle())
     }
 
     fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
@@ -301,7 +301,7 @@ impl Node for Server {
 
     fn start(&mut self, disk: &Store, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
-        self.own.generation = ctx.life() + 1;
+        self.own.generation = ctx.incarnation() + 1;
         self.enter(ctx);
         // Machines start apart.
         ctx.set_timer(draw_first(self.config.gossip(), 0, ctx), Timer::Gossip);
@@ -414,7 +414,7 @@ impl Node for Server {
         self.store.heap() + self.buffers.heap() + self.open.len() * each + peers + 4_096
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::node(self, look, detail)
     }
 }
@@ -425,14 +425,14 @@ impl Server {
         let now = ctx.elapsed();
         let writes = timer == Timer::Writes;
         if writes {
-            self.writes.fired()
+            self.writes.timer_fired()
         } else {
-            self.reads.fired()
+            self.reads.timer_fired()
         }
         loop {
             let open = &self.open;
             let of = if writes { &mut self.writes } else { &mut self.reads };
-            let Some((id, _)) = of.due(now, |id, _| open.contains_key(&id)) else { break };
+            let Some((id, _)) = of.pop_due(now, |id, _| open.contains_key(&id)) else { break };
             if writes { self.write_timeout(id, ctx) } else { self.read_timeout(id, ctx) }
         }
         self.arm(ctx);

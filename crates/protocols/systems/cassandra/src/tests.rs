@@ -6,7 +6,7 @@ use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::history::{Cause, Function, Observation, Outcome, What};
+use netsplit_sim::history::{Cause, Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, SECOND};
@@ -355,9 +355,9 @@ fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (Vec<&'static s
     sim.drain(&mut observed);
     for Observation { node, what, .. } in observed {
         match what {
-            What::Breach(breach) => breaches.push(breach.invariant),
-            What::Invoke(operation, _) => open.push((node, operation)),
-            What::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Breach(breach) => breaches.push(breach.invariant),
+            ObservationKind::Invoke(operation, _) => open.push((node, operation)),
+            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 answers += 1;
                 let of =
                     open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));
@@ -432,9 +432,9 @@ fn reads_go_back_only_if_they_answer_before_their_repair() {
         let mut sim = engine::monitored(cluster(&setup));
         sim.run(10 * SECOND, u64::MAX);
         let observed = engine::observations(&mut sim);
-        observed
-            .iter()
-            .any(|seen| matches!(&seen.what, What::Breach(breach) if breach.invariant == "reads_go_on"))
+        observed.iter().any(
+            |seen| matches!(&seen.what, ObservationKind::Breach(breach) if breach.invariant == "reads_go_on"),
+        )
     };
     let seed = (0..200).find(|seed| goes_back("early_read", *seed)).expect("a seed that shows the mistake");
     assert!(!goes_back("none", seed));

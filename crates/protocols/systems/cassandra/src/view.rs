@@ -1,23 +1,23 @@
 //! What a node shows of itself, and the ring and its copies as nobody alone knows them.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::view::{
-    Arc as RingArc, Body, Cell as Shown, ClusterView, Data, Detail, Item, Mark, Moved, NodeView, Share,
-    Split, Text, Whereabouts,
+    Body, Cell as Shown, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView, Partitioning,
+    RingArc, ServerShare, StoredData, Text,
 };
 
 use super::cells::Cell;
 use super::gossip::Status;
 use super::halt::{self, Halt};
 use super::moves::Stage;
-use super::ring::{Ring, Span, place};
+use super::ring::{Ring, RingRange, place};
 use super::server::{Open, Server, Work};
 use super::write::value;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of all nodes.
@@ -54,7 +54,7 @@ fn dated(cell: &Cell) -> String {
 }
 
 fn under_way(open: &Open) -> (String, String, u32) {
-    let key = words::key(open.request.operation.key);
+    let key = names::format_key(open.request.operation.key);
     match &open.work {
         Work::Write(writing) => {
             let acks = format!("{} of {} answers", writing.acks, writing.needs);
@@ -69,7 +69,7 @@ fn under_way(open: &Open) -> (String, String, u32) {
 }
 
 /// What a node shows.
-pub(super) fn node(me: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-cassandra");
     view.hue = me.me.0 + 1;
     if look.up
@@ -103,7 +103,7 @@ pub(super) fn node(me: &Server, look: &Look, detail: Detail) -> NodeView {
     }
     if !cells.is_empty() && cells.len() <= ROWS {
         let shown = |(key, cell): (&u64, &Cell)| Shown {
-            label: words::key(*key),
+            label: names::format_key(*key),
             hue: hue(cell),
             solid: !cell.deleted,
         };
@@ -130,7 +130,7 @@ pub(super) fn node(me: &Server, look: &Look, detail: Detail) -> NodeView {
         }
     }
     if detail == Detail::Full && !cells.is_empty() {
-        let rows = cells.iter().map(|(key, cell)| (words::key(*key), dated(cell), hue(cell)));
+        let rows = cells.iter().map(|(key, cell)| (names::format_key(*key), dated(cell), hue(cell)));
         view.items.push(Item::Table("values", rows.collect()));
     }
     view
@@ -149,7 +149,7 @@ fn arcs(ring: &Ring) -> Vec<RingArc> {
         Some(after) if after.len() > ring.now.len() => after,
         _ => &ring.now,
     };
-    let arc = |((from, to), _): (Span, u32)| {
+    let arc = |((from, to), _): (RingRange, u32)| {
         let old = ring.now.replicas(to).next().map_or(0, |node| node.0);
         let new = after.and_then(|after| after.replicas(to).next()).map_or(old, |node| node.0);
         let moving_from = (new != old).then_some(old);
@@ -167,16 +167,16 @@ pub(super) fn no_quorum(ring: &Ring, needs: usize, up: &[bool]) -> f64 {
 }
 
 /// Who has how much, and what of the ring has another owner than at the start.
-fn split(nodes: &[(usize, &Server)], ring: &Ring) -> Split {
+fn split(nodes: &[(usize, &Server)], ring: &Ring) -> Partitioning {
     let there = nodes.iter().filter(|(_, node)| !matches!(node.own.status, Status::New | Status::Left));
-    let share = |(at, node): &(usize, &Server)| Share {
+    let share = |(at, node): &(usize, &Server)| ServerShare {
         node: *at as u32,
         keys: node.store.cells.len() as u64,
         requests: node.served,
     };
-    let Some((_, first)) = nodes.first() else { return Split::default() };
+    let Some((_, first)) = nodes.first() else { return Partitioning::default() };
     let mut count = first.plan.members;
-    let mut moved = Moved { share: 0.0, theory: 0.0, modulo: 0.0 };
+    let mut moved = KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 };
     for (_, node) in nodes {
         let new = node.own.status == Status::Normal && node.me.0 >= first.plan.members;
         let one = |count: u32| 1.0 / f64::from(count.max(1));
@@ -198,15 +198,16 @@ fn split(nodes: &[(usize, &Server)], ring: &Ring) -> Split {
     if moved.theory > 0.0 {
         let (before, after) = (&first.start.now, &ring.now);
         let finer = if before.len() > after.len() { before } else { after };
-        let other = |(span, _): &(Span, u32)| before.replicas(span.1).next() != after.replicas(span.1).next();
+        let other =
+            |(span, _): &(RingRange, u32)| before.replicas(span.1).next() != after.replicas(span.1).next();
         moved.share = finer.spans().filter(other).map(|(span, _)| share_of(&span)).sum();
     }
     let moved = (moved.theory > 0.0).then_some(moved);
-    Split { shares: there.map(share).collect(), moved, ..Split::default() }
+    Partitioning { shares: there.map(share).collect(), moved, ..Partitioning::default() }
 }
 
 /// What a range is of the whole ring.
-fn share_of((from, to): &Span) -> f64 {
+fn share_of((from, to): &RingRange) -> f64 {
     match to.wrapping_sub(*from) {
         0 => 1.0,
         size => size as f64 / (1u128 << 64) as f64,
@@ -227,7 +228,7 @@ impl Overview for Server {
         let mut copies: Map<u64, (Option<Cell>, u32)> = Map::new();
         for (_, node) in nodes.iter().filter(|(at, _)| up[*at]) {
             for (key, cell) in node.store.cells.iter() {
-                let (newest, having) = copies.slot(*key, || (None, 0));
+                let (newest, having) = copies.get_or_insert_with(*key, || (None, 0));
                 if *newest < Some(*cell) {
                     (*newest, *having) = (Some(*cell), 0);
                 }
@@ -264,8 +265,8 @@ impl Overview for Server {
 
     /// Timestamps are the order of versions. Each row has its own replicas: what the first ones have is one replica of
     /// everything, what the second ones have another.
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
-        let Some(ring) = ring(nodes, up) else { return Data::default() };
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
+        let Some(ring) = ring(nodes, up) else { return StoredData::default() };
         let mut told: Vec<(u64, Cell)> =
             nodes.iter().flat_map(|(_, node)| node.store.told.iter()).copied().collect();
         small::sort_by_key(&mut told, |(_, cell)| cell.value);
@@ -287,16 +288,16 @@ impl Overview for Server {
             }
         }
         let write = |(key, cell): &(u64, Cell)| (*key, cell.seen().unwrap_or(NOTHING));
-        Data { replicas, ..Data::of_writes(told.iter().map(write).collect()) }
+        StoredData { replicas, ..StoredData::from_writes(told.iter().map(write).collect()) }
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
-        let at = place(words::keyed(key));
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+        let at = place(names::parse_key(key));
         let ring = ring(nodes, up)?;
         let mut homes = ring.now.replicas(at).map(|node| node.0);
         let owner = homes.next();
         let token = (at ^ 1 << 63) as i64;
-        Some(Whereabouts {
+        Some(KeyLocation {
             hash: vec![("cassandra-token", token.to_string())],
             at: Some((at >> 32) as u32),
             owner,

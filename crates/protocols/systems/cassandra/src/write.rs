@@ -13,7 +13,7 @@ use super::params::Level;
 use super::ring::place;
 use super::server::{Done, Open, Server, Timer, Work};
 use netsplit_parts::client::{Answer, Request};
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// `write_request_timeout`.
 pub(super) const TIMEOUT: Nanos = 2 * SECOND;
@@ -142,7 +142,7 @@ impl Server {
         let request = open.request;
         let Work::Write(writing) = open.work.clone() else {
             let key = request.operation.key;
-            ctx.notable(|| Text::new("cassandra-lwt-timeout").with("key", words::key(key)));
+            ctx.notable(|| Text::new("cassandra-lwt-timeout").with("key", names::format_key(key)));
             self.close(id);
             return self.reply(&request, lwt::given_up(request.operation.function), ctx);
         };
@@ -159,7 +159,7 @@ impl Server {
             return self.reply(&request, Answer::Ok(None), ctx);
         }
         ctx.notable(|| {
-            let text = Text::new("cassandra-write-timeout").with("key", words::key(key));
+            let text = Text::new("cassandra-write-timeout").with("key", names::format_key(key));
             text.with("acks", writing.acks as u64).with("needs", writing.needs as u64)
         });
         self.reply(&request, Answer::Unsure(Cause::Timeout), ctx);
@@ -175,7 +175,7 @@ impl Server {
     ) {
         let key = request.operation.key;
         ctx.note(|| {
-            let text = Text::new("cassandra-unavailable").with("key", words::key(key));
+            let text = Text::new("cassandra-unavailable").with("key", names::format_key(key));
             text.with("up", up as u64).with("needs", needs as u64)
         });
         self.reply(request, Answer::Refused(Cause::Unavailable), ctx);
@@ -190,13 +190,15 @@ impl Server {
         let window = self.config.window();
         let late = away > window || now.saturating_sub(oldest) > window;
         if !self.config.hinted_handoff || peer.state.status == Status::Left || late {
-            ctx.note(|| Text::new("cassandra-no-hint").with("node", node).with("key", words::key(key)));
+            ctx.note(|| {
+                Text::new("cassandra-no-hint").with("node", node).with("key", names::format_key(key))
+            });
             return false;
         }
         self.hinted += 1;
-        let number = u64::from(ctx.life()) << 32 | self.hinted;
+        let number = u64::from(ctx.incarnation()) << 32 | self.hinted;
         self.change(Change::Hint(node.0, number, Hint { key, cell, made: now }), ctx);
-        ctx.note(|| Text::new("cassandra-hint").with("node", node).with("key", words::key(key)));
+        ctx.note(|| Text::new("cassandra-hint").with("node", node).with("key", names::format_key(key)));
         true
     }
 
@@ -214,5 +216,5 @@ impl Server {
 
 /// What a row has, in a word.
 pub(super) fn value(cell: &Cell) -> String {
-    cell.seen().map_or_else(|| "deleted".to_owned(), words::value)
+    cell.seen().map_or_else(|| "deleted".to_owned(), names::format_value)
 }

@@ -47,7 +47,7 @@ impl Osd {
         let (now, peers, epoch) = (ctx.elapsed(), self.pinged(), self.maps.epoch());
         self.beats.retain(|osd, _| peers.contains(osd));
         for osd in peers.keys() {
-            self.beats.slot(*osd, Beat::default).sent.push(now);
+            self.beats.get_or_insert_with(*osd, Beat::default).sent.push(now);
             ctx.send(NodeId(*osd), Envelope::Server(Ceph::Ping(epoch, now)));
         }
         let tenths = u64::from(draw::below(ctx.draw(WHEN, now), 10));

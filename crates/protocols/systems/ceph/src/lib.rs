@@ -60,12 +60,12 @@ pub use store::{Disk, Write};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
-use netsplit_parts::declared::CLIENT;
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
+use netsplit_parts::names;
+use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup};
 use netsplit_parts::roles;
-use netsplit_parts::words;
 
 /// What the registry has of this folder.
 pub static RECORDS: &[&Algorithm] = &[&CEPH];
@@ -85,7 +85,7 @@ pub static CEPH: Algorithm = Algorithm {
         NodeRole { id: "monitor", prefix: "mon", tier: 1, client: false },
         CLIENT,
     ],
-    messages: &joined::<{ REQUESTS.len() + Ceph::KINDS.len() }>(&[REQUESTS, Ceph::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Ceph::KINDS.len() }>(&[REQUESTS, Ceph::KINDS]),
     hues: Hues::Shards,
     series: view::Measured::SERIES,
     lanes: &[("down", ""), ("out", "")],
@@ -95,10 +95,13 @@ pub static CEPH: Algorithm = Algorithm {
         ActionKind { id: monitor::REBUILD, label: "", on_node: true },
     ],
     promises: params::promises,
-    invariants: &[Invariant::all_of("all_copies", "all_copies"), Invariant::of("durable", "whole_log")],
+    invariants: &[
+        Invariant::equivalent_to("all_copies", "all_copies"),
+        Invariant::implied_by("durable", "whole_log"),
+    ],
     warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// The pool's number.
@@ -148,7 +151,7 @@ impl Plan {
             if !zones.contains(&zone) {
                 zones.push(zone);
             }
-            let (present, taken) = room_in.slot(zone, || (0, per_host));
+            let (present, taken) = room_in.get_or_insert_with(zone, || (0, per_host));
             if *taken == per_host {
                 (*present, *taken, host) = (host, 0, host + 1);
             }
@@ -184,7 +187,7 @@ impl Plan {
     /// The placement group of an object.
     #[must_use]
     pub fn group(&self, key: u64) -> u32 {
-        hash::group(hash::name(words::key(key).as_bytes()), self.config.pgs)
+        hash::group(hash::name(names::format_key(key).as_bytes()), self.config.pgs)
     }
 
     /// The disks that CRUSH gives to a group.
@@ -255,7 +258,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     (meta.workers, meta.sync) = (1, plan.config.sync.clone());
     nodes.push((meta, Member::Monitor(Box::new(Monitor::new(Arc::clone(&plan))))));
     let targets = (0..plan.osds).map(NodeId).collect();
-    let mut clients = ClientConfig::new(setup.workload.clone(), targets, Route::Own).asking(CEPH.operations);
+    let mut clients =
+        ClientConfig::new(setup.workload.clone(), targets, Route::Own).with_objects(CEPH.operations);
     clients.tells_patience = true;
     library_cluster(setup, nodes, clients, 2, || Member::Objecter(Objecter::new(Arc::clone(&plan))))
 }

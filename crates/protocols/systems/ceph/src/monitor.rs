@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::{self, Purpose};
-use netsplit_sim::node::{Action, Ctx, Look, NodeId};
+use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Remedy, Text};
@@ -98,7 +98,7 @@ impl Monitor {
     /// Writes the maps to a store that is empty.
     fn create_store(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.disk.write(Write::Maps(self.maps.clone()), ctx);
-        self.disk.after(false, ctx);
+        self.disk.when_durable(false, ctx);
         self.open(ctx);
     }
 
@@ -141,7 +141,7 @@ impl Monitor {
         let maps = self.maps.with(*next);
         self.saving = Some(maps.clone());
         self.disk.write(Write::Maps(maps), ctx);
-        if self.disk.after(true, ctx).is_some() {
+        if self.disk.when_durable(true, ctx).is_some() {
             self.agree(ctx);
         }
     }
@@ -240,7 +240,7 @@ impl Monitor {
             }
             Some(silent) => {
                 let since = ctx.elapsed().saturating_sub(silent);
-                self.reports.slot(osd, Map::new).insert(from, since);
+                self.reports.get_or_insert_with(osd, Map::new).insert(from, since);
                 self.check(osd, ctx);
             }
         }
@@ -300,7 +300,7 @@ impl Monitor {
 impl Role<Member> for Monitor {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.recall(disk);
-        if ctx.life() == 0 {
+        if ctx.incarnation() == 0 {
             self.create_store(ctx);
         } else if disk.maps.is_some() {
             self.open(ctx);
@@ -414,7 +414,7 @@ impl Role<Member> for Monitor {
         4_096 + 100 * self.plan.osds as usize
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::monitor(self, look, detail)
     }
 }

@@ -23,7 +23,7 @@ impl Osd {
     /// Sends its maps to somebody who has older ones, once.
     pub(super) fn share(&mut self, to: NodeId, theirs: u32, ctx: &mut Ctx<'_, Member>) {
         let epoch = self.maps.epoch();
-        let told = self.told.slot(to.0, || 0);
+        let told = self.told.get_or_insert_with(to.0, || 0);
         if theirs.max(*told) < epoch {
             *told = epoch;
             ctx.send(to, Envelope::Server(Ceph::Map(self.maps.clone())));
@@ -44,7 +44,7 @@ impl Osd {
                 if !mine && !self.groups.contains_key(&id) {
                     continue;
                 }
-                let pg = self.groups.slot(id, || Pg::new(Held::default()));
+                let pg = self.groups.get_or_insert_with(id, || Pg::new(Held::default()));
                 if pg.up != up || pg.acting != acting {
                     (pg.up, pg.acting, pg.since) = (up, acting, map.epoch);
                     if !changed.contains(&id) {
@@ -57,7 +57,7 @@ impl Osd {
         self.disk.write(Write::Maps(maps.clone()), ctx);
         self.after(Then::Nothing, ctx);
         let state = maps.last().osds[self.me as usize];
-        let up = state.up && state.life == ctx.life();
+        let up = state.up && state.life == ctx.incarnation();
         if !up && !self.booting {
             ctx.notable(|| Text::new("ceph-wrongly-down").with("epoch", maps.epoch()));
             self.beats.clear();

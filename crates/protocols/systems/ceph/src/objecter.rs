@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Body, Detail, NodeView};
@@ -165,7 +165,7 @@ impl Role<Member> for Objecter {
         Digest::new().all(open).add(self.maps.as_ref().map_or(0, |maps| u64::from(maps.epoch()))).end()
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Client, "role-client");
         view::objecter(self, detail, &mut view);
         view

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Action, Ctx, Look, NodeId};
+use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
@@ -127,9 +127,9 @@ impl Osd {
     }
 
     pub(super) fn after(&mut self, then: Then, ctx: &mut Ctx<'_, Member>) {
-        if let Some(then) = self.disk.after(then, ctx) {
+        if let Some(then) = self.disk.when_durable(then, ctx) {
             self.go_on(then, ctx);
-        } else if self.disk.refused() == 0 {
+        } else if self.disk.refused_writes() == 0 {
             self.syncing_since.get_or_insert(ctx.elapsed());
         }
     }
@@ -229,7 +229,7 @@ impl Osd {
     pub fn fullness(&self) -> Fullness {
         let objects: usize = self.groups.values().map(|pg| pg.held.objects.len()).sum();
         let full = Fullness::of(objects as u64, self.plan.room[self.me as usize]);
-        if self.disk.refused() > 0 { Fullness::Full } else { full }
+        if self.disk.refused_writes() > 0 { Fullness::Full } else { full }
     }
 
     /// Each second.
@@ -241,7 +241,7 @@ impl Osd {
             let is_due = self.boot_sent.is_none_or(|sent| now - sent >= self.plan.config.patience());
             if is_due && self.is_healthy(now) && !self.is_hung(now) {
                 self.boot_sent = Some(now);
-                self.tell_monitors(Ceph::Boot(ctx.life()), ctx);
+                self.tell_monitors(Ceph::Boot(ctx.incarnation()), ctx);
             }
         } else {
             self.miss(ctx);
@@ -260,7 +260,7 @@ impl Osd {
 
 impl Role<Member> for Osd {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
-        if ctx.life() == 0 {
+        if ctx.incarnation() == 0 {
             self.create(ctx);
         } else {
             self.recall(disk);
@@ -358,7 +358,7 @@ impl Role<Member> for Osd {
         self.groups.values().map(group).sum::<usize>() + 40 * self.beats.len() + 1_024
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::osd(self, look, detail)
     }
 }

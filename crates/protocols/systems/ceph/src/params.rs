@@ -5,8 +5,8 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::crush::Level;
-use netsplit_parts::declare::{count, real, span, switch};
-use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{count, duration, real, switch};
 use netsplit_parts::{choices, parameters};
 
 parameters! {
@@ -31,18 +31,18 @@ parameters! {
         capacity: u32 = count(1_000, 1, 1_000_000),
         scale: u64 = count(1, 1, 10_000),
         /// Whether the monitors mark an OSD out by itself: without, as with the flag `noout`.
-        marks_out: bool = switch(true).under("repair"),
+        marks_out: bool = switch(true).in_group("repair"),
         /// osd_max_backfills.
-        backfills: u32 = count(1, 1, 100).under("repair"),
+        backfills: u32 = count(1, 1, 100).in_group("repair"),
         /// osd_recovery_max_active_hdd.
-        recovery: u32 = count(3, 1, 100).under("repair"),
+        recovery: u32 = count(3, 1, 100).in_group("repair"),
         /// osd_max_pg_log_entries.
-        log: u32 = count(10_000, 1, 100_000).under("repair"),
+        log: u32 = count(10_000, 1, 100_000).in_group("repair"),
         /// What it takes to read or write a whole object (ns).
-        copy: Nanos = span(20 * MILLISECOND, 0, 10 * SECOND).under("machine"),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        broken: Broken = Broken::OPTION.under("broken"),
+        copy: Nanos = duration(20 * MILLISECOND, 0, 10 * SECOND).in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        broken: Broken = Broken::OPTION.in_group("broken"),
     }
 }
 

@@ -19,7 +19,11 @@ fn next(held: &Held, lead: &Lead) -> Option<u64> {
     let free = |key: &&u64| !lead.flying.contains_key(key);
     if lead.repair.as_ref().is_some_and(|repair| repair.fills) {
         let differs = |key: &u64, at: &Version| lead.theirs.values().any(|has| has.get(key) != Some(at));
-        return held.objects.from(&lead.cursor).find(|(key, (at, _))| differs(key, at)).map(|(key, _)| *key);
+        return held
+            .objects
+            .range_from(&lead.cursor)
+            .find(|(key, (at, _))| differs(key, at))
+            .map(|(key, _)| *key);
     }
     let own = held.missing.keys().find(free);
     own.or_else(|| lead.lacks.values().flat_map(Map::keys).find(free)).copied()

@@ -39,8 +39,12 @@ impl Storage for Disk {
         match write {
             Write::Maps(maps) => self.maps = Some(maps),
             Write::Group(id, held) => drop(self.groups.insert(id, (*held).clone())),
-            Write::Entry(id, entry, object) => self.groups.slot(id, Held::default).record(entry, object),
-            Write::Object(id, key, at, value) => self.groups.slot(id, Held::default).store(key, at, value),
+            Write::Entry(id, entry, object) => {
+                self.groups.get_or_insert_with(id, Held::default).record(entry, object)
+            }
+            Write::Object(id, key, at, value) => {
+                self.groups.get_or_insert_with(id, Held::default).store(key, at, value)
+            }
             Write::Remove(id) => drop(self.groups.remove(&id)),
         }
     }

@@ -6,7 +6,7 @@ use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{Fault, FaultKind};
-use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -52,9 +52,9 @@ fn run_and_observe(
 fn operations(seen: &[Observation]) -> Vec<(u64, bool, Nanos, Nanos, bool)> {
     let mut all = Vec::new();
     for Observation { time, node, what, .. } in seen {
-        let What::Complete(number, outcome, _) = what else { continue };
+        let ObservationKind::Complete(number, outcome, _) = what else { continue };
         let began = seen.iter().find_map(|other| match &other.what {
-            What::Invoke(operation, _) if other.node == *node && operation.number == *number => {
+            ObservationKind::Invoke(operation, _) if other.node == *node && operation.number == *number => {
                 Some((operation, other.time))
             }
             _ => None,
@@ -68,13 +68,14 @@ fn operations(seen: &[Observation]) -> Vec<(u64, bool, Nanos, Nanos, bool)> {
 
 /// When somebody first said this, and all who did.
 fn noted(seen: &[Observation], id: &str) -> Vec<Nanos> {
-    let said = seen.iter().filter(|one| matches!(&one.what, What::Note(text, _) if text.id == id));
+    let said = seen.iter().filter(|one| matches!(&one.what, ObservationKind::Note(text, _) if text.id == id));
     said.map(|one| one.time).collect()
 }
 
 fn breaches(seen: &[Observation]) -> Vec<&'static str> {
-    let breach =
-        |one: &Observation| if let What::Breach(breach) = &one.what { Some(breach.invariant) } else { None };
+    let breach = |one: &Observation| {
+        if let ObservationKind::Breach(breach) = &one.what { Some(breach.invariant) } else { None }
+    };
     seen.iter().filter_map(breach).collect()
 }
 
@@ -279,7 +280,7 @@ fn random_faults(seed: u64, nodes: u32) -> Vec<Fault> {
 /// Crashes, cuts, pauses and slow disks with a hundredth of the waiting times: no invariant breaks, and in the end everything has
 /// all of its copies. How many operations were answered, and how many groups got new primaries.
 fn storm(seed: u64, broken: &'static str) -> Result<(usize, usize), String> {
-    let word = |what: u64| draw::word(draw::mix(seed), what);
+    let word = |what: u64| draw::keyed(draw::mix(seed), what);
     let workload = Workload { clients: 4, rate: 60.0, keys: 20, stop: 12 * SECOND, ..Workload::default() };
     let said = [
         ("scale", Value::Int(100)),

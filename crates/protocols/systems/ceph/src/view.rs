@@ -1,10 +1,10 @@
 //! What nodes show of themselves, and where everything is.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{
-    Body, Branch, Cell, ClusterView, Data, Detail, Item, Mark, Moved, NodeView, Range, Share, Split, Text,
-    Whereabouts,
+    Body, Cell, ClusterView, Detail, Item, KeyLocation, KeyMovement, KeyRange, Mark, NodeView, Partitioning,
+    ServerShare, StoredData, Text, TreeRow,
 };
 
 use super::crush::{Level, ONE};
@@ -15,16 +15,16 @@ use super::{Member, Monitor, Objecter, Osd, Plan, hash, named};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::placing::modulo_moves;
-use netsplit_parts::words;
+use netsplit_parts::names;
+use netsplit_parts::placement::modulo_moved_fraction;
 
 measures! {
     /// What is measured of all nodes.
     pub struct Measured {
         /// Copies of objects that are nowhere.
-        degraded: gauge().on("copies"),
+        degraded: gauge().in_chart("copies"),
         /// Copies that are not where they should be.
-        misplaced: gauge().on("copies"),
+        misplaced: gauge().in_chart("copies"),
         /// Placement groups that serve nobody.
         inactive: gauge(),
         /// How full the fullest disk is (%).
@@ -75,7 +75,7 @@ fn names(osds: &[u32]) -> String {
     all.join(" ")
 }
 
-pub(super) fn osd(me: &Osd, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn osd(me: &Osd, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, if me.booting { "role-osd-boots" } else { "role-osd" });
     view.hue = me.me + 1;
     let waiting = me.groups.values().filter(|pg| pg.held.exists && !pg.held.whole).map(|pg| pg.filled);
@@ -126,7 +126,7 @@ pub(super) fn osd(me: &Osd, look: &Look, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn monitor(me: &Monitor, _: &Look, detail: Detail) -> NodeView {
+pub(super) fn monitor(me: &Monitor, _: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-monitors");
     let map = me.maps.last();
     view.hue = map.epoch;
@@ -146,13 +146,13 @@ pub(super) fn monitor(me: &Monitor, _: &Look, detail: Detail) -> NodeView {
 }
 
 /// A bucket or disk, and what is in it.
-fn branch(me: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<Branch>) {
+fn branch(me: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<TreeRow>) {
     let Some(bucket) = usize::try_from(-1 - id).ok().and_then(|at| me.plan.crush.buckets.get(at)) else {
         let state = map.osds[id as usize];
         let parts = [if state.up { "up" } else { "down" }, if state.taken > 0 { "in" } else { "out" }];
         let full = if state.full == Fullness::Full { ", full" } else { "" };
         let hue = if state.up && state.taken > 0 { 0 } else { 1 };
-        return tree.push(Branch {
+        return tree.push(TreeRow {
             depth,
             label: format!("n{}", id + 1),
             value: format!("{}{full}", parts.join(", ")),
@@ -167,7 +167,7 @@ fn branch(me: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<Branch>
     };
     let weight: u32 = bucket.items.iter().map(|(_, weight)| weight).sum();
     let value = format!("weight {:.1}", f64::from(weight) / f64::from(ONE));
-    tree.push(Branch { depth, label, value, hue: 0 });
+    tree.push(TreeRow { depth, label, value, hue: 0 });
     bucket.items.iter().for_each(|(item, _)| branch(me, map, *item, depth + 1, tree));
 }
 
@@ -220,8 +220,8 @@ impl There<'_> {
 }
 
 /// What had to move whenever an OSD was taken in or out. In theory it is the share of the data that this one has, or gets.
-fn moved(maps: &Maps, plan: &Plan) -> Moved {
-    let mut moved = Moved { share: 0.0, theory: 0.0, modulo: 0.0 };
+fn moved(maps: &Maps, plan: &Plan) -> KeyMovement {
+    let mut moved = KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 };
     for pair in maps.after(0).windows(2) {
         let share = pair[1].moved(&pair[0]);
         if share > 0.0 {
@@ -232,7 +232,7 @@ fn moved(maps: &Maps, plan: &Plan) -> Moved {
             let ((from, before), (to, after)) = (of(&pair[0]), of(&pair[1]));
             moved.share += share;
             moved.theory += (after - before).abs() / before.max(after).max(1.0);
-            moved.modulo += modulo_moves(from, to);
+            moved.modulo += modulo_moved_fraction(from, to);
         }
     }
     moved
@@ -256,13 +256,13 @@ impl Overview for Member {
             measured.inactive += f64::from(!active);
             let hue = leader.filter(|_| active).map_or(0, |(osd, _)| osd.me + 1);
             let solid = active && degraded + misplaced == 0;
-            view.split.map.push(Range { label: format!("{id:x}"), width: 1, hue, solid });
+            view.split.map.push(KeyRange { label: format!("{id:x}"), width: 1, hue, solid });
         }
         for osd in &there.osds {
             let objects: usize = osd.groups.values().map(|pg| pg.held.objects.len()).sum();
             let part = objects as f64 * 100.0 / osd.plan.room[osd.me as usize].max(1) as f64;
             measured.fullest = measured.fullest.max(part);
-            view.split.shares.push(Share { node: osd.me, keys: objects as u64, requests: osd.served });
+            view.split.shares.push(ServerShare { node: osd.me, keys: objects as u64, requests: osd.served });
         }
         for (osd, state) in (0..).zip(&map.osds) {
             let lanes = [("down", !state.up), ("out", state.taken == 0)];
@@ -273,19 +273,19 @@ impl Overview for Member {
         let misrouted = there.osds.iter().map(|osd| osd.misrouted).sum::<u64>();
         measured.old_map = misrouted as f64;
         let moved = Some(moved(there.maps, &first.plan)).filter(|moved| moved.theory > 0.0);
-        view.split = Split { misrouted: Some(misrouted), moved, ..view.split };
+        view.split = Partitioning { misrouted: Some(misrouted), moved, ..view.split };
         view.values = measured.values();
         view
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let there = there(nodes, up)?;
         let plan = &there.osds.first()?.plan;
-        let (key, map) = (words::keyed(key), there.maps.last());
+        let (key, map) = (names::parse_key(key), there.maps.last());
         let group = plan.group(key);
         let (wanted, acting) = (map.up(group), map.acting(group));
         let hash = vec![
-            ("ceph-hash", format!("{:#010x}", hash::name(words::key(key).as_bytes()))),
+            ("ceph-hash", format!("{:#010x}", hash::name(names::format_key(key).as_bytes()))),
             ("ceph-group", named(group)),
             ("ceph-crush", names(&wanted)),
         ];
@@ -296,21 +296,21 @@ impl Overview for Member {
         };
         let heir = wanted.iter().copied().find(|osd| !acting.contains(osd));
         let replicas = acting.into_iter().skip(1).collect();
-        Some(Whereabouts { hash, at: None, owner, replicas, heir, way: vec![way] })
+        Some(KeyLocation { hash, at: None, owner, replicas, heir, way: vec![way] })
     }
 
     /// The order of writes, by the logs of those who serve. Nothing while a group has nobody.
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
-        let Some(there) = there(nodes, up) else { return Data::default() };
-        let Some(first) = there.osds.first() else { return Data::default() };
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
+        let Some(there) = there(nodes, up) else { return StoredData::default() };
+        let Some(first) = there.osds.first() else { return StoredData::default() };
         let mut versions: Map<u64, Vec<u64>> = Map::new();
         for id in 0..first.plan.config.pgs {
             let leader = there.leader(id).filter(|(_, pg)| pg.lead().is_some_and(Lead::is_active));
-            let Some((_, pg)) = leader else { return Data::default() };
+            let Some((_, pg)) = leader else { return StoredData::default() };
             for entry in pg.held.log.iter() {
-                versions.slot(entry.key, Vec::new).push(entry.value);
+                versions.get_or_insert_with(entry.key, Vec::new).push(entry.value);
             }
         }
-        Data { versions: Some(versions.into_iter().collect()), replicas: Vec::new() }
+        StoredData { versions: Some(versions.into_iter().collect()), replicas: Vec::new() }
     }
 }

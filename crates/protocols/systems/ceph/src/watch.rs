@@ -3,13 +3,14 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::group::Pg;
 use super::lead::Lead;
 use super::pg::Version;
 use super::{Member, named};
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// Watches the nodes, event by event.
 #[derive(Clone, Debug, Default)]
@@ -19,15 +20,15 @@ pub struct Watch {
     told: [bool; 2],
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// - `all_copies`: when a client is told of a write, every OSD that serves the group has it, unless it has failed since.
     /// - `whole_log`: who serves a group knows every write that a client was told of.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let osd = |node: u32| nodes.get(node as usize)?.server()?.osd().filter(|_| up[node as usize]);
         let me = osd(who.0)?;
         for (id, at) in &me.acknowledged {
             let pg = me.groups.get(id)?;
-            let newest = self.known.slot(*id, || (*at, pg.since));
+            let newest = self.known.get_or_insert_with(*id, || (*at, pg.since));
             *newest = (*newest).max((*at, pg.since));
             // One that has started again, or is in a later interval, has said that it had it.
             let lacks = |other: &&u32| {
@@ -40,7 +41,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
             {
                 let text =
                     Text::new("breach-ceph-copies").with("osd", NodeId(*other)).with("group", named(*id));
-                return Some(Breach::new("all_copies", &[who.index(), *other as usize], text));
+                return Some(Violation::new("all_copies", &[who.index(), *other as usize], text));
             }
         }
         let lost = |(id, pg): &(&u32, &Pg)| {
@@ -50,6 +51,6 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
         let (id, _) = me.groups.iter().find(lost).filter(|_| !self.told[1])?;
         self.told[1] = true;
         let text = Text::new("breach-ceph-log").with("osd", who).with("group", named(*id));
-        Some(Breach::new("whole_log", &[who.index()], text))
+        Some(Violation::new("whole_log", &[who.index()], text))
     }
 }

@@ -36,12 +36,12 @@ pub use state::{Disk, Plan, Seat, State};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{joined, span};
-use netsplit_parts::declared::{CLIENT, SERVER};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
+use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters, roles};
 
 /// What the registry has of this folder.
@@ -55,13 +55,16 @@ pub static CHAIN: Algorithm = Algorithm {
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
     roles: &[SERVER, MASTER, CLIENT],
-    messages: &joined::<{ REQUESTS.len() + Chain::KINDS.len() }>(&[REQUESTS, Chain::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Chain::KINDS.len() }>(&[REQUESTS, Chain::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("heads", ""), ("tails", "")],
     promises,
-    invariants: &[Invariant::of("linearizable", "chain_history"), Invariant::of("durable", "chain_kept")],
+    invariants: &[
+        Invariant::implied_by("linearizable", "chain_history"),
+        Invariant::implied_by("durable", "chain_kept"),
+    ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// The master: m1.
@@ -71,11 +74,11 @@ parameters! {
     /// Settings of a node.
     pub struct Config {
         reads: Reads = Reads::OPTION,
-        heartbeat: Nanos = span(100 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        patience: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        heartbeat: Nanos = duration(100 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        patience: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -155,7 +158,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     nodes.push((meta, Member::Master(Master::new(config, plan))));
     // Whoever is asked passes a request on to who has to answer it.
     let route = if setup.workload.sticky { Route::Leader } else { Route::Any };
-    let mut clients = ClientConfig::new(setup.workload.clone(), servers, route).asking(CHAIN.operations);
+    let mut clients =
+        ClientConfig::new(setup.workload.clone(), servers, route).with_objects(CHAIN.operations);
     clients.relayed = true;
     hosted_cluster(setup, nodes, clients, 2)
 }

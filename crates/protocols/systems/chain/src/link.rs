@@ -88,7 +88,7 @@ impl Server {
 
     /// Goes on once what was written up to this write is durable.
     pub(super) fn keep(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
-        if let Some(kept) = self.disk.after((self.since, number), ctx) {
+        if let Some(kept) = self.disk.when_durable((self.since, number), ctx) {
             self.kept(kept);
             self.advance(ctx);
         }

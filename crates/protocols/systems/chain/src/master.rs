@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest;
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -46,7 +46,7 @@ impl Master {
     fn decide(&mut self, seats: Vec<Seat>, ctx: &mut Ctx<'_, Member>) {
         self.plan = Arc::new(Plan { epoch: self.plan.epoch + 1, seats });
         self.disk.write(Write::Plan(Arc::clone(&self.plan)), ctx);
-        if let Some(plan) = self.disk.after(Arc::clone(&self.plan), ctx) {
+        if let Some(plan) = self.disk.when_durable(Arc::clone(&self.plan), ctx) {
             self.tell(plan, ctx);
         }
     }
@@ -147,7 +147,7 @@ impl Role<Member> for Master {
         digest::hashed(&(&*self.plan, self.told.epoch, &self.heard))
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         view::master(self, detail)
     }
 }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -239,7 +239,7 @@ fn same(a: &Request, b: &Request) -> bool {
 impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.load(disk);
-        self.life = ctx.life();
+        self.life = ctx.incarnation();
         // Later lives know no chain, and do not know whether what they have was committed.
         self.ready = self.life == 0;
         if !self.ready {
@@ -298,7 +298,7 @@ impl Role<Member> for Server {
         2_048 + state + self.sent.len() * size_of::<Sent>()
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         view::server(self, detail)
     }
 }

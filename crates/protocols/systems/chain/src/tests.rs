@@ -4,7 +4,7 @@ use netsplit_parts::client::Request;
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
 use netsplit_sim::declare::Value;
-use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::trace::Kind;
 use netsplit_testkit::faults::RandomFaults;
@@ -39,8 +39,8 @@ fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     sim.drain(&mut seen);
     for Observation { time, what, .. } in seen {
         match what {
-            What::Invoke(..) => began = time,
-            What::Complete(_, outcome, _) => {
+            ObservationKind::Invoke(..) => began = time,
+            ObservationKind::Complete(_, outcome, _) => {
                 assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
                 spans.push((began, time - began));
             }
@@ -141,7 +141,7 @@ fn a_server_asks_the_tail_where_its_newest_version_may_not_be_committed() {
     let mut bench = second_of_four(&settings);
     let read =
         || Envelope::Client(netsplit_parts::client::ClientMessage::Request(request(9, Function::Read)));
-    let answers = |done: netsplit_sim::cluster::Done<Envelope<Chain>, ()>| -> Vec<Option<u64>> {
+    let answers = |done: netsplit_sim::cluster::StepOutput<Envelope<Chain>, ()>| -> Vec<Option<u64>> {
         let answer = |(to, message): &(NodeId, Envelope<Chain>)| match message {
             Envelope::Client(netsplit_parts::client::ClientMessage::Reply(reply)) if *to == CLIENT => {
                 match reply.answer {
@@ -185,9 +185,11 @@ fn storm(seed: u64) -> Result<(usize, usize), String> {
     sim.drain(&mut seen);
     for Observation { time, node, what, .. } in seen {
         match what {
-            What::Breach(breach) => return Err(format!("seed {seed}: {notes:#?}, at {time} ns {breach:?}")),
-            What::Complete(_, Outcome::Ok(_), _) => answered += usize::from(time > 15 * SECOND),
-            What::Note(text, true) => notes.push((time / MILLISECOND, node.0, text.id)),
+            ObservationKind::Breach(breach) => {
+                return Err(format!("seed {seed}: {notes:#?}, at {time} ns {breach:?}"));
+            }
+            ObservationKind::Complete(_, Outcome::Ok(_), _) => answered += usize::from(time > 15 * SECOND),
+            ObservationKind::Note(text, true) => notes.push((time / MILLISECOND, node.0, text.id)),
             _ => {}
         }
     }

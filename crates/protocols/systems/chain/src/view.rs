@@ -1,13 +1,13 @@
 //! What nodes show of themselves, and what is measured of all of them.
 
 use netsplit_sim::node::NodeId;
-use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
 
 use super::{Master, Member, Server};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of all nodes.
@@ -46,13 +46,14 @@ pub(super) fn server(server: &Server, detail: Detail) -> NodeView {
     view.caption = format!("{} of {}", server.clean, state.last);
     view.items.push(Item::Fact("chain-last", state.last.to_string()));
     view.items.push(Item::Fact("chain-clean", server.clean.to_string()));
-    let cell = |key| Cell { label: words::key(key), hue: 0, solid: false };
+    let cell = |key| Cell { label: names::format_key(key), hue: 0, solid: false };
     let sent = server.sent.iter().map(|sent| cell(sent.update.request.operation.key)).collect();
     view.items.push(Item::Cells("chain-sent", sent));
     if detail == Detail::Full {
         view.items.push(Item::Fact("chain-epoch", server.plan.epoch.to_string()));
         view.items.push(Item::Fact("chain-asked", server.asked.to_string()));
-        let values = state.store.iter().map(|(key, value)| (words::key(key), words::value(value), 0));
+        let values =
+            state.store.iter().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
         view.items.push(Item::Table("values", values.collect()));
     }
     view
@@ -93,12 +94,12 @@ impl Overview for Member {
     }
 
     /// What is committed, as each server of the chain knows it.
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let servers = nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(_, node)| node.replica());
         let held = |server: &Server| {
             let keys = server.state.iter().flat_map(|state| state.store.iter());
             keys.filter_map(|(key, _)| Some((key, server.value(key, server.clean)?))).collect()
         };
-        Data { versions: None, replicas: servers.filter(|server| server.whole).map(held).collect() }
+        StoredData { versions: None, replicas: servers.filter(|server| server.whole).map(held).collect() }
     }
 }

@@ -2,10 +2,11 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::Member;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// How many writes it remembers.
 const KEPT: usize = 1024;
@@ -20,13 +21,13 @@ pub struct Watch {
     told: [bool; 2],
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// After `who` handled an event; `up[i]` says whether node i is running.
     ///
     /// - `chain_history`: all servers commit the same writes in the same order (the paper's update propagation invariant, as far
     ///   as it concerns what is committed).
     /// - `chain_kept`: when the tail commits a write, every server that is up and that the master counts on has it on disk.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let me = who.index();
         let server = nodes[me].server()?.replica()?;
         self.last.resize(nodes.len(), (0, 0));
@@ -44,7 +45,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
         if slot.0 == number && other != history && !std::mem::replace(&mut self.told[0], true) {
             let text =
                 Text::new("breach-chain-history").with("node", who).with("other", NodeId(first as u32));
-            return Some(Breach::new("chain_history", &[me, first], text.with("number", number)));
+            return Some(Violation::new("chain_history", &[me, first], text.with("number", number)));
         }
         if !server.is_tail() {
             return None;
@@ -57,7 +58,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
             })?;
         let text =
             Text::new("breach-chain-kept").with("node", who).with("other", lacks.node).with("number", number);
-        let breach = Breach::new("chain_kept", &[me, lacks.node.index()], text);
+        let breach = Violation::new("chain_kept", &[me, lacks.node.index()], text);
         (!std::mem::replace(&mut self.told[1], true)).then_some(breach)
     }
 

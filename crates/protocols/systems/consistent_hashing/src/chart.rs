@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use netsplit_sim::small::{Map, Set};
 
-use netsplit_parts::hashing::{Ring, place};
+use netsplit_parts::hashing::{Ring, ring_position};
 
 /// Keys from here on are stock: data that is there to be moved and that no client touches.
 pub(super) const STOCK: u64 = 1 << 40;
@@ -46,12 +46,12 @@ impl Rings {
     }
 
     pub(super) fn place(key: u64) -> u64 {
-        place(&format!("key:{key}"))
+        ring_position(&format!("key:{key}"))
     }
 
     /// The arc that a key lies on.
     pub(super) fn arc(&self, key: u64) -> u32 {
-        self.after.arc(Self::place(key)) as u32
+        self.after.successor_index(Self::place(key)) as u32
     }
 
     /// Who had an arc at first.

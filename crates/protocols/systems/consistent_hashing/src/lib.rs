@@ -34,10 +34,10 @@ pub use server::Shard;
 
 use chart::Rings;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{count, joined, span};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, count, duration};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 /// What the registry has of this folder.
@@ -51,7 +51,7 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     nodes: (1, 50, 5),
     spares: 1,
     params: Config::TABLE,
-    messages: &joined::<{ REQUESTS.len() + Move::KINDS.len() }>(&[REQUESTS, Move::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Move::KINDS.len() }>(&[REQUESTS, Move::KINDS]),
     layout: Layout::Ring,
     series: view::Measured::SERIES,
     lanes: &[("members", "")],
@@ -86,9 +86,9 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
             },
         ]
     },
-    invariants: &[Invariant::of("linearizable", "one_owner")],
+    invariants: &[Invariant::implied_by("linearizable", "one_owner")],
     build,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
@@ -97,10 +97,10 @@ parameters! {
         virtual_nodes: u64 = count(8, 1, 256),
         stock: u64 = count(2_000, 0, 100_000),
         batch: u64 = count(20, 1, 10_000),
-        pace: Nanos = span(100 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        pace: Nanos = duration(100 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Action, Ctx, Look, Node, NodeId};
+use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -158,7 +158,7 @@ impl Shard {
                 self.copying = true;
                 self.chart.joined |= from.0 == self.chart.joiner();
                 let mut items: Vec<(u64, u64)> = Vec::new();
-                for (key, value) in self.items.from(&after) {
+                for (key, value) in self.items.range_from(&after) {
                     if self.chart.due(self.chart.rings.arc(*key), from.0) {
                         items.push((*key, *value));
                         if items.len() > batch {
@@ -323,7 +323,7 @@ impl Node for Shard {
         out.chain(self.chart.titles.values().flat_map(Title::words)).fold(digest, Digest::add).end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::shard(self, look, detail)
     }
 }

@@ -1,9 +1,10 @@
 //! What a server shows of itself, and the ring as nobody alone knows it.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{
-    Arc as RingArc, Body, ClusterView, Detail, Item, Mark, Moved, NodeView, Share, Split, Text, Whereabouts,
+    Body, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView, Partitioning, RingArc,
+    ServerShare, Text,
 };
 
 use super::chart::{Rings, STOCK, Title};
@@ -11,7 +12,7 @@ use super::server::Shard;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of all servers.
@@ -26,7 +27,7 @@ measures! {
 }
 
 /// What a server shows.
-pub(super) fn shard(me: &Shard, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn shard(me: &Shard, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-shard");
     view.hue = me.chart.me + 1;
     let joins = |owner: &u32| !me.chart.moved.contains(owner);
@@ -49,7 +50,11 @@ pub(super) fn shard(me: &Shard, look: &Look, detail: Detail) -> NodeView {
     if detail == Detail::Full {
         view.items.push(Item::Fact("ring-orphans", me.gone.to_string()));
         let rows = me.items.iter().take_while(|(key, _)| **key < STOCK).map(|(key, value)| {
-            (words::key(*key), words::value(*value), me.chart.owner(me.chart.rings.arc(*key)) + 1)
+            (
+                names::format_key(*key),
+                names::format_value(*value),
+                me.chart.owner(me.chart.rings.arc(*key)) + 1,
+            )
         });
         view.items.push(Item::Table("values", rows.collect()));
     }
@@ -69,7 +74,7 @@ impl Overview for Shard {
         let mut titles: Map<u32, (Title, bool)> = Map::new();
         for (_, server) in servers {
             for title in server.chart.titles.values() {
-                let (latest, has) = titles.slot(title.arc, || (*title, false));
+                let (latest, has) = titles.get_or_insert_with(title.arc, || (*title, false));
                 if title.number > latest.number {
                     (*latest, *has) = (*title, false);
                 }
@@ -82,7 +87,7 @@ impl Overview for Shard {
             let before = points[(at + points.len() - 1) % points.len()].0;
             let old = rings.before.owner(*point);
             let pending = *node == rings.members && !done.is_some_and(|moved| moved.contains(&old));
-            let arc = rings.after.arc(*point) as u32;
+            let arc = rings.after.successor_index(*point) as u32;
             let (mut owner, mut moving_from) = (*node, pending.then_some(old));
             if let Some((title, has)) = titles.get(&arc) {
                 (owner, moving_from) = (title.owner, (!has).then_some(title.giver));
@@ -115,22 +120,22 @@ impl Overview for Shard {
         let measured = Measured { keys_moved: received as f64, moved_share: moved, modulo_share: modulo };
         view.values = measured.values();
         let there = servers.iter().filter(|(_, s)| !s.left() && (joined || s.chart.me != rings.members));
-        let share = |(at, server): &(usize, &Self)| Share {
+        let share = |(at, server): &(usize, &Self)| ServerShare {
             node: *at as u32,
             keys: (server.items.len() - server.gone) as u64,
             requests: server.requests,
         };
-        view.split = Split {
+        view.split = Partitioning {
             shares: there.map(share).collect(),
-            moved: (theory > 0.0).then_some(Moved { share: moved, theory, modulo }),
+            moved: (theory > 0.0).then_some(KeyMovement { share: moved, theory, modulo }),
             misrouted: Some(servers.iter().map(|(_, server)| server.forwarded).sum()),
-            ..Split::default()
+            ..Partitioning::default()
         };
         view
     }
 
-    fn find(servers: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
-        let number = words::keyed(key);
+    fn find(servers: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+        let number = names::parse_key(key);
         let place = Rings::place(number);
         let (_, first) = servers.first()?;
         let arc = first.chart.rings.arc(number);
@@ -141,13 +146,13 @@ impl Overview for Shard {
         let heir = there.clone().find(|chart| Some(chart.me) == known)?.heir(arc);
         let mut way = vec![Text::new("ring-way-any")];
         way.extend(known.map(|owner| Text::new("ring-way-owner").with("owner", NodeId(owner))));
-        Some(Whereabouts {
+        Some(KeyLocation {
             hash: vec![("ring-token", format!("{place:016x}"))],
             at: Some((place >> 32) as u32),
             owner,
             heir: heir.filter(|heir| Some(*heir) != known),
             way,
-            ..Whereabouts::default()
+            ..KeyLocation::default()
         })
     }
 }

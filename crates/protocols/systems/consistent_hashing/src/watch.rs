@@ -3,10 +3,11 @@
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Set;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::server::Shard;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// The old owners whose keys were once seen to have two owners: each is told once.
 #[derive(Clone, Debug, Default)]
@@ -21,9 +22,9 @@ fn share(a: &Shard, b: &Shard) -> bool {
     a.me != b.me && arcs.into_iter().any(|arc| a.owns(*arc) && b.owns(*arc))
 }
 
-impl<N: Holds<Shard>> watch::Watch<N> for Watch {
+impl<N: AsServer<Shard>> watch::Watch<N> for Watch {
     /// `one_owner`: no two servers answer for one arc.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let at = |node: u32| {
             let place = node as usize;
             nodes.get(place)?.server().filter(|_| up.get(place) == Some(&true))
@@ -42,6 +43,6 @@ impl<N: Holds<Shard>> watch::Watch<N> for Watch {
         let (old, new) = by_join().or_else(by_leave)?;
         self.told.add(old);
         let text = Text::new("ring-breach-owners").with("old", NodeId(old)).with("new", NodeId(new));
-        Some(Breach::new("one_owner", &[old as usize, new as usize], text))
+        Some(Violation::new("one_owner", &[old as usize, new as usize], text))
     }
 }

@@ -46,9 +46,9 @@ pub use settings::{By, Config, Kind, Mistake, Rules};
 pub use value::Value;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
-use netsplit_parts::operations::{Model, Object, Shared};
+use netsplit_parts::operations::{Model, Object, ReplicatedType};
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, Setup, Start, Uses,
 };
@@ -56,18 +56,18 @@ use netsplit_parts::record::{
 /// What the registry has of this folder.
 pub static RECORDS: &[&Algorithm] = &[&TEXT, &COUNTER, &SET, &REGISTER];
 
-const fn asks(data: Shared, functions: &'static [(Function, u32)]) -> Object {
+const fn asks(data: ReplicatedType, functions: &'static [(Function, u32)]) -> Object {
     Object { model: Model::Replicated(data), functions, promise: "linearizable", aside: false }
 }
 
 static COUNTS: &[Object] =
-    &[asks(Shared::Counter, &[(Function::Add, 2), (Function::Remove, 1), (Function::Read, 1)])];
+    &[asks(ReplicatedType::Counter, &[(Function::Add, 2), (Function::Remove, 1), (Function::Read, 1)])];
 /// What can be asked of a counter that only grows.
-static GROWS: &[Object] = &[asks(Shared::Counter, &[(Function::Add, 1), (Function::Read, 1)])];
+static GROWS: &[Object] = &[asks(ReplicatedType::Counter, &[(Function::Add, 1), (Function::Read, 1)])];
 
-const SAME: Invariant = Invariant::all_of("strong_convergence", "same_updates_same_value");
-const SPECIFIED: Invariant = Invariant::all_of("as_specified", "as_updates_say");
-const LATEST: Invariant = Invariant::all_of("linearizable", "latest_seen");
+const SAME: Invariant = Invariant::equivalent_to("strong_convergence", "same_updates_same_value");
+const SPECIFIED: Invariant = Invariant::equivalent_to("as_specified", "as_updates_say");
+const LATEST: Invariant = Invariant::equivalent_to("linearizable", "latest_seen");
 
 /// What all of them have alike.
 const REPLICAS: Algorithm = Algorithm {
@@ -75,7 +75,7 @@ const REPLICAS: Algorithm = Algorithm {
     also: &[REPLICATION],
     words: "crdt",
     nodes: (2, clock::SITES as u32, 3),
-    messages: &joined::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
     hues: Hues::Shards,
     series: view::Measured::SERIES,
     lanes: &[("agreement", "")],
@@ -84,14 +84,17 @@ const REPLICAS: Algorithm = Algorithm {
     promises,
     invariants: &[SAME, SPECIFIED, LATEST],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// Texts.
 pub static TEXT: Algorithm = Algorithm {
     id: "crdt_text",
     params: settings::TEXT,
-    operations: &[asks(Shared::Text, &[(Function::Insert, 3), (Function::Erase, 1), (Function::Poll, 1)])],
+    operations: &[asks(
+        ReplicatedType::Text,
+        &[(Function::Insert, 3), (Function::Erase, 1), (Function::Poll, 1)],
+    )],
     start: Start { rate: 12.0, params: &[] },
     ..REPLICAS
 };
@@ -101,7 +104,7 @@ pub static COUNTER: Algorithm = Algorithm {
     id: "crdt_counter",
     params: settings::COUNTER,
     operations: COUNTS,
-    invariants: &[SAME, SPECIFIED, LATEST, Invariant::all_of("enough", "not_below_zero")],
+    invariants: &[SAME, SPECIFIED, LATEST, Invariant::equivalent_to("enough", "not_below_zero")],
     start: Start { rate: 12.0, params: &[] },
     ..REPLICAS
 };
@@ -110,7 +113,10 @@ pub static COUNTER: Algorithm = Algorithm {
 pub static SET: Algorithm = Algorithm {
     id: "crdt_set",
     params: settings::SET,
-    operations: &[asks(Shared::Set, &[(Function::Add, 1), (Function::Remove, 1), (Function::Poll, 1)])],
+    operations: &[asks(
+        ReplicatedType::Set,
+        &[(Function::Add, 1), (Function::Remove, 1), (Function::Poll, 1)],
+    )],
     start: Start { rate: 12.0, params: &[] },
     ..REPLICAS
 };
@@ -119,7 +125,7 @@ pub static SET: Algorithm = Algorithm {
 pub static REGISTER: Algorithm = Algorithm {
     id: "crdt_register",
     params: settings::REGISTER,
-    operations: &[Object::REGISTERS, asks(Shared::Register, &[(Function::Poll, 0)])],
+    operations: &[Object::REGISTERS, asks(ReplicatedType::Register, &[(Function::Poll, 0)])],
     start: Start { rate: 12.0, params: &[] },
     ..REPLICAS
 };
@@ -186,5 +192,5 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
     };
     let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Session);
     clients.careful = true;
-    hosted_cluster(setup, replicas, clients.asking(asked), 1)
+    hosted_cluster(setup, replicas, clients.with_objects(asked), 1)
 }

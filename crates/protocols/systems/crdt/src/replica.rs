@@ -5,7 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function, Operation};
-use netsplit_sim::node::{Ctx, Look, Message as _, Node, NodeId};
+use netsplit_sim::node::{Ctx, Message as _, Node, NodeId, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -21,7 +21,7 @@ use super::view;
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 const PHASE: Purpose = Purpose::named("crdt.phase");
 const PARTNER: Purpose = Purpose::named("crdt.partner");
@@ -129,7 +129,7 @@ impl Replica {
             (Data::Register, Function::Write) | (Data::Set, Function::Add) => vec![Wish::Put(op.value)],
             (Data::Set, Function::Remove) => vec![Wish::Take(op.value)],
             (Data::Text, Function::Insert) => {
-                let letters = words::value(op.value);
+                let letters = names::format_value(op.value);
                 let place =
                     |at: usize| u32::try_from(op.expected).unwrap_or(u32::MAX).saturating_add(at as u32);
                 letters.chars().enumerate().map(|(at, letter)| Wish::Insert(place(at), letter)).collect()
@@ -184,10 +184,10 @@ impl Replica {
                     Value::Number(sum) => vec![sum as u64],
                     Value::Versions(values) | Value::Things(values) => values,
                     Value::Text(text) => {
-                        text.chars().filter_map(|letter| words::name(&letter.to_string())).collect()
+                        text.chars().filter_map(|letter| names::pack(&letter.to_string())).collect()
                     }
                 };
-                Answer::Ok(Some(ctx.keep(&all)))
+                Answer::Ok(Some(ctx.store_list(&all)))
             }
             (_, None) => Answer::Refused(Cause::Unavailable),
             (_, Some(_)) if !self.has_left(&op) => {
@@ -268,8 +268,9 @@ impl Replica {
         }
         let tells = self.checks || self.rules.kind == Kind::MultiValue;
         for key in self.happened.changed.iter().filter(|_| tells) {
-            let text =
-                |id| Text::new(id).with("key", words::key(*key)).with("value", self.value(*key).words());
+            let text = |id| {
+                Text::new(id).with("key", names::format_key(*key)).with("value", self.value(*key).words())
+            };
             match self.value(*key) {
                 Value::Number(left) if left < 0 => ctx.notable(|| text("crdt-below-zero")),
                 Value::Versions(values) if values.len() > 1 => ctx.note(|| text("crdt-several")),
@@ -279,7 +280,7 @@ impl Replica {
     }
 
     fn then(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
-        if let Some(then) = self.disk.after(then, ctx) {
+        if let Some(then) = self.disk.when_durable(then, ctx) {
             self.run(then, ctx);
         }
     }
@@ -391,7 +392,7 @@ impl Node for Replica {
         Digest::new().add(digest::hashed(&*self.kept.state)).all(counts).end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::replica(self, look, detail)
     }
 }

@@ -4,17 +4,17 @@ use netsplit_sim::declare::{Param, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use netsplit_parts::declare::{Parameter, Setting, chained, choice, span, switch};
-use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{Parameter, Setting, choice, concat, duration, switch};
 use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of a replica, whatever it replicates.
     pub struct Config {
         by: By = By::OPTION,
-        interval: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
+        interval: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
     }
 }
 
@@ -142,13 +142,13 @@ const TEXTS: Parameter<Kind> = choice(&[("rga", ""), ("index", "")]);
 const ROWS: usize = Config::TABLE.len() + 2;
 
 const fn table(kind: Parameter<Kind>, broken: Parameter<Mistake>) -> [Param; ROWS] {
-    chained(&[&[kind.row("type")], Config::TABLE, &[broken.under("broken").row("broken")]])
+    concat(&[&[kind.param("type")], Config::TABLE, &[broken.in_group("broken").param("broken")]])
 }
 
 /// Parameters of counters. A site that checks takes away no more than it sees.
-pub const COUNTER: &[Param] = &chained::<Param, { ROWS + 1 }>(&[
+pub const COUNTER: &[Param] = &concat::<Param, { ROWS + 1 }>(&[
     &table(COUNTERS, choice(&[("none", ""), ("adds", ""), ("twice", "")])),
-    &[switch(false).row("check")],
+    &[switch(false).param("check")],
 ]);
 /// Parameters of registers.
 pub const REGISTER: &[Param] = &table(REGISTERS, choice(&[("none", ""), ("one_value", "")]));

@@ -179,7 +179,7 @@ impl State {
 
     /// Applies an update to what is there: the way of operations.
     pub fn apply(&mut self, update: &Update, rules: Rules) {
-        self.objects.slot(update.key, || Object::new(rules.kind)).apply(update, rules);
+        self.objects.get_or_insert_with(update.key, || Object::new(rules.kind)).apply(update, rules);
         self.seen.add(&update.dot);
     }
 
@@ -199,7 +199,7 @@ impl State {
     /// Joins another state to it; `changed` gets the keys of what is different then. Whether it knows of more updates.
     pub fn join(&mut self, other: &Self, rules: Rules, changed: &mut Vec<u64>) -> bool {
         for (key, theirs) in other.objects.iter() {
-            let mine = self.objects.slot(*key, || Object::new(rules.kind));
+            let mine = self.objects.get_or_insert_with(*key, || Object::new(rules.kind));
             let before = mine.clone();
             mine.join(&self.seen, theirs, &other.seen, rules);
             changed.extend((*mine != before).then_some(*key));

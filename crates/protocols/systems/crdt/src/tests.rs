@@ -6,7 +6,7 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::history::{Operation, What};
+use netsplit_sim::history::{ObservationKind, Operation};
 use netsplit_sim::network::{Network, Profile};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind as Event;
@@ -55,7 +55,8 @@ fn a_client_waits_for_its_own_site_alone() {
         sim.listen(true);
         sim.run(2 * SECOND, u64::MAX);
         let seen = engine::observations(&mut sim);
-        let done = seen.iter().find(|seen| matches!(seen.what, What::Complete(..))).expect("answered");
+        let done =
+            seen.iter().find(|seen| matches!(seen.what, ObservationKind::Complete(..))).expect("answered");
         assert_eq!(done.time, SECOND + 2 * TRIP + SYNC, "{by}");
     }
 }
@@ -158,7 +159,9 @@ fn storm(record: &Algorithm, seed: u64, chosen: &[Choice]) -> Storm {
     }
     sim.run(45 * SECOND, u64::MAX);
     let seen = engine::observations(&mut sim);
-    let breach = |what: What| if let What::Breach(breach) = what { Some(breach.invariant) } else { None };
+    let breach = |what: ObservationKind| {
+        if let ObservationKind::Breach(breach) = what { Some(breach.invariant) } else { None }
+    };
     let all: Vec<&Replica> = replicas(&sim).collect();
     let shown = |replica: &Replica| -> Vec<(u64, Value)> {
         replica.kept.state.objects.keys().map(|key| (*key, replica.value(*key))).collect()

@@ -2,7 +2,7 @@
 
 use netsplit_sim::digest::Digest;
 
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// Numbers from here on are told by their size.
 const LONG: u64 = 10_000_000;
@@ -26,7 +26,8 @@ impl Value {
     /// In words.
     #[must_use]
     pub fn words(&self) -> String {
-        let all = |values: &[u64]| values.iter().map(|value| words::value(*value)).collect::<Vec<String>>();
+        let all =
+            |values: &[u64]| values.iter().map(|value| names::format_value(*value)).collect::<Vec<String>>();
         match self {
             Self::Number(sum) if sum.unsigned_abs() < LONG => sum.to_string(),
             Self::Number(sum) => format!("{sum:.1e}"),

@@ -1,8 +1,8 @@
 //! What a replica shows of itself, and what all of them together hold.
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::view::{Body, Branch, Cell, ClusterView, Data as Held, Detail, Item, NodeView};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData as Held, TreeRow};
 
 use super::clock::{Dot, SITES};
 use super::plain::Plain;
@@ -14,7 +14,7 @@ use super::value::Value;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of all replicas.
@@ -45,7 +45,7 @@ fn parts(object: &Object, sites: u32) -> Vec<Cell> {
             (0..sites).map(|site| cell(counter.of(site).to_string(), Some(site), true)).collect()
         }
         Object::Tagged(all) => {
-            all.iter().map(|(dot, value)| cell(words::value(*value), Some(dot.site), true)).collect()
+            all.iter().map(|(dot, value)| cell(names::format_value(*value), Some(dot.site), true)).collect()
         }
         Object::Text(text) => {
             let one = |letter: &Letter| cell(letter.letter.to_string(), Some(letter.dot.site), !letter.gone);
@@ -55,14 +55,14 @@ fn parts(object: &Object, sites: u32) -> Vec<Cell> {
             all.iter().map(|(letter, site)| cell(letter.to_string(), Some(*site), true)).collect()
         }
         Object::Plain(Plain::Things(all)) => {
-            all.keys().map(|thing| cell(words::value(*thing), None, true)).collect()
+            all.keys().map(|thing| cell(names::format_value(*thing), None, true)).collect()
         }
         Object::Plain(_) => Vec::new(),
     }
 }
 
 /// Each letter under the one behind which it was typed.
-fn tree(letters: &[Letter]) -> Vec<Branch> {
+fn tree(letters: &[Letter]) -> Vec<TreeRow> {
     let mut depths: Map<Dot, u8> = Map::new();
     let row = |letter: &Letter| {
         let above = letter.behind.and_then(|dot| depths.get(&dot).copied());
@@ -70,7 +70,7 @@ fn tree(letters: &[Letter]) -> Vec<Branch> {
         depths.insert(letter.dot, depth);
         let erased = if letter.gone { ", erased" } else { "" };
         let value = format!("n{}, update {}{erased}", letter.dot.site + 1, letter.dot.number);
-        Branch { depth, label: letter.letter.to_string(), value, hue: letter.dot.site + 1 }
+        TreeRow { depth, label: letter.letter.to_string(), value, hue: letter.dot.site + 1 }
     };
     letters.iter().map(row).collect()
 }
@@ -88,7 +88,7 @@ fn short(value: &Value) -> String {
 }
 
 /// What a replica shows.
-pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
     let objects = &me.kept.state.objects;
     let text = me.rules.kind.data() == Data::Text;
     let mut view = NodeView::new(Body::Ring, if text { "role-editor" } else { "role-replica" });
@@ -104,7 +104,8 @@ pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
     }
     if let Some((key, object, value)) = &first {
         let alone = objects.len() == 1;
-        view.caption = if alone { short(value) } else { format!("{} {}", words::key(*key), short(value)) };
+        view.caption =
+            if alone { short(value) } else { format!("{} {}", names::format_key(*key), short(value)) };
         let parts = parts(object, me.sites);
         if !parts.is_empty() {
             view.items.push(Item::Cells("crdt-parts", parts));
@@ -126,7 +127,7 @@ pub(super) fn replica(me: &Replica, look: &Look, detail: Detail) -> NodeView {
     view
 }
 
-fn full(me: &Replica, look: &Look, view: &mut NodeView) {
+fn full(me: &Replica, look: &NodeStatus, view: &mut NodeView) {
     let vector = me.kept.state.seen.vector();
     let seen = (0..me.sites).map(|site| (site, vector[site as usize].to_string(), site + 1));
     view.items.push(Item::Matrix("crdt-vector", seen.collect()));
@@ -141,7 +142,7 @@ fn full(me: &Replica, look: &Look, view: &mut NodeView) {
     let objects = &me.kept.state.objects;
     let rows = objects.keys().map(|key| {
         let value = me.value(*key);
-        (words::key(*key), value.words(), value.hue())
+        (names::format_key(*key), value.words(), value.hue())
     });
     view.items.push(Item::Table("values", rows.collect()));
     if let Some(Object::Text(text)) = objects.values().next()

@@ -5,15 +5,16 @@ use std::sync::Arc;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::clock::{SITES, Vector};
 use super::replica::Replica;
 use super::spec;
 use super::update::Update;
 use super::value::Value;
-use netsplit_parts::host::Holds;
-use netsplit_parts::words;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::names;
 
 /// With more updates of one object it is no longer computed what they come to.
 const MOST: usize = 500;
@@ -42,7 +43,7 @@ impl Watch {
             self.updates.iter_mut().for_each(|(_, all)| all.retain(stays));
         }
         self.last[site as usize] = number;
-        self.updates.slot(update.key, Vec::new).push(Arc::clone(update));
+        self.updates.get_or_insert_with(update.key, Vec::new).push(Arc::clone(update));
     }
 
     /// What a replica shows otherwise than its updates say, and what they say.
@@ -57,9 +58,9 @@ impl Watch {
         })
     }
 
-    fn tell(&mut self, which: usize, nodes: &[usize], text: Text) -> Option<Breach> {
+    fn tell(&mut self, which: usize, nodes: &[usize], text: Text) -> Option<Violation> {
         self.told[which] = true;
-        Some(Breach::new(INVARIANTS[which], nodes, text))
+        Some(Violation::new(INVARIANTS[which], nodes, text))
     }
 
     /// Acknowledged updates of what a client just read that this replica has not seen.
@@ -72,7 +73,7 @@ impl Watch {
 }
 
 /// Another replica that has seen the same, and an object that it shows otherwise, with what it shows.
-fn other<N: Holds<Replica>>(nodes: &[N], replica: &Replica, up: &[bool]) -> Option<(usize, u64, String)> {
+fn other<N: AsServer<Replica>>(nodes: &[N], replica: &Replica, up: &[bool]) -> Option<(usize, u64, String)> {
     let same = |at: &usize| up[*at] && *at != replica.me as usize;
     (0..replica.sites as usize).filter(same).find_map(|at| {
         let other = nodes[at].server()?;
@@ -84,7 +85,7 @@ fn other<N: Holds<Replica>>(nodes: &[N], replica: &Replica, up: &[bool]) -> Opti
     })
 }
 
-impl<N: Holds<Replica>> watch::Watch<N> for Watch {
+impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
     fn heap(&self) -> usize {
         self.updates.values().map(|all| 40 + 8 * all.len()).sum()
     }
@@ -93,7 +94,7 @@ impl<N: Holds<Replica>> watch::Watch<N> for Watch {
     /// - `same_updates_same_value`: two replicas that have seen the same updates show the same.
     /// - `not_below_zero`: where each site takes away only what it sees, no counter falls below zero.
     /// - `latest_seen`: who answers a read has seen all updates that were acknowledged until then.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let replica = nodes.get(who.index())?.server()?;
         let happened = &replica.happened;
         happened.made.iter().for_each(|update| self.remember(update));
@@ -102,7 +103,7 @@ impl<N: Holds<Replica>> watch::Watch<N> for Watch {
         let text = |id, key: u64| {
             Text::new(id)
                 .with("node", who)
-                .with("key", words::key(key))
+                .with("key", names::format_key(key))
                 .with("value", replica.value(key).words())
         };
         let me = who.index();

@@ -138,7 +138,7 @@ impl Server {
             });
         }
         if asked.function == Function::Poll {
-            let list = ctx.keep(&shown(&cart));
+            let list = ctx.store_list(&shown(&cart));
             self.reply(&request, Answer::Ok(Some(list)), ctx);
             if versions.len() < 2 {
                 self.errands.remove(&tag);

@@ -262,7 +262,7 @@ impl Server {
     /// neither the context nor what is here knows of the last one, it goes on under another name.
     fn pair(&mut self, key: u64, known: &Versions, context: &[Pair], ctx: &mut Ctx<'_, Self>) -> Pair {
         let durable = self.config.storage == Storage::Durable;
-        let least = if durable { self.store.born.unwrap_or(0) } else { ctx.life() } << 12;
+        let least = if durable { self.store.born.unwrap_or(0) } else { ctx.incarnation() } << 12;
         let named = |birth, counter| {
             let name = Name { node: self.me.0, birth };
             Pair { name, counter, time: ctx.clock() }
@@ -388,11 +388,11 @@ impl Server {
 
     /// Some have been silent for too long.
     pub(super) fn overdue(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.late.fired();
+        self.late.timer_fired();
         let now = ctx.elapsed();
         while let Some((id, _)) = {
             let open = &self.open;
-            self.late.due(now, |id, rounds| open.get(&id).is_some_and(|open| open.rounds == rounds))
+            self.late.pop_due(now, |id, rounds| open.get(&id).is_some_and(|open| open.rounds == rounds))
         } {
             let Some(open) = self.open.get_mut(&id) else { continue };
             open.rounds += 1;

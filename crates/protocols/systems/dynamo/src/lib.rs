@@ -50,7 +50,7 @@ pub use version::{Clock, Name, Pair, Version, Versions, context, cut, merged, sh
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
@@ -70,7 +70,7 @@ pub static DYNAMO: Algorithm = Algorithm {
     spares: 2,
     params: Config::TABLE,
     operations: &[Object::CARTS],
-    messages: &joined::<{ REQUESTS.len() + Dynamo::KINDS.len() }>(&[REQUESTS, Dynamo::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Dynamo::KINDS.len() }>(&[REQUESTS, Dynamo::KINDS]),
     layout: Layout::Ring,
     hues: Hues::Shards,
     uses: |_| Uses { clock: true, ..Uses::DATA },
@@ -83,12 +83,12 @@ pub static DYNAMO: Algorithm = Algorithm {
     ],
     promises: params::promises,
     invariants: &[
-        Invariant::all_of("items", "items_stay"),
-        Invariant::all_of("overlap", "gets_meet_puts"),
-        Invariant::all_of("durable", "acknowledged_there"),
+        Invariant::equivalent_to("items", "items_stay"),
+        Invariant::equivalent_to("overlap", "gets_meet_puts"),
+        Invariant::equivalent_to("durable", "acknowledged_there"),
     ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// The cluster itself, for tests that look into nodes.
@@ -112,7 +112,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     });
     let targets = (0..setup.nodes).map(NodeId).collect();
     let mut clients =
-        ClientConfig::new(setup.workload.clone(), targets, Route::Own).asking(DYNAMO.operations);
+        ClientConfig::new(setup.workload.clone(), targets, Route::Own).with_objects(DYNAMO.operations);
     // A node that was named by hand lets the client's own part go on.
     (clients.tells_patience, clients.relayed) = (true, true);
     library_cluster(setup, nodes.collect(), clients, 1, || {

@@ -58,7 +58,7 @@ impl Server {
             return;
         }
         if self.store.born.is_none() {
-            self.change(Change::Born(ctx.life()), ctx);
+            self.change(Change::Born(ctx.incarnation()), ctx);
             // An operator starts a new node, and has it join.
             self.issue(true, ctx);
             self.confirm(Then::Rest, false, ctx);
@@ -168,7 +168,7 @@ impl Server {
         for (key, held) in self.store.objects.iter() {
             let partition = self.ring.partition(held.place);
             if !self.ring.is_home(self.me.0, partition) {
-                all.slot(partition, Vec::new).push((*key, digest_of(&held.versions)));
+                all.get_or_insert_with(partition, Vec::new).push((*key, digest_of(&held.versions)));
             }
         }
         for (partition, keys) in all {

@@ -4,42 +4,42 @@ use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use netsplit_parts::declare::{count, span, switch};
-use netsplit_parts::switches::{DISK, WORK};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{count, duration, switch};
 use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of a node, and of a client's part.
     pub struct Config {
         /// N: how many nodes are to have each object.
-        copies: u32 = count(3, 1, 7).under("quorum"),
+        copies: u32 = count(3, 1, 7).in_group("quorum"),
         /// R.
-        read: u32 = count(2, 1, 7).under("quorum"),
+        read: u32 = count(2, 1, 7).in_group("quorum"),
         /// W.
-        write: u32 = count(2, 1, 7).under("quorum"),
+        write: u32 = count(2, 1, 7).in_group("quorum"),
         /// How long a node waits for another one before it takes that for failed (ns).
-        patience: Nanos = span(200 * MILLISECOND, MILLISECOND, 60 * SECOND).under("quorum"),
-        versioning: Versioning = Versioning::OPTION.under("versions"),
+        patience: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND).in_group("quorum"),
+        versioning: Versioning = Versioning::OPTION.in_group("versions"),
         /// Pairs that a clock has at most.
-        clock_limit: u32 = count(10, 2, 100).under("versions"),
+        clock_limit: u32 = count(10, 2, 100).in_group("versions"),
         /// A cart remembers which items were deleted.
-        deletions: bool = switch(false).under("versions"),
-        coordination: Coordination = Coordination::OPTION.under("requests"),
+        deletions: bool = switch(false).in_group("versions"),
+        coordination: Coordination = Coordination::OPTION.in_group("requests"),
         /// The load balancer takes a client to the same node each time.
-        affinity: bool = switch(false).under("requests"),
-        writer: Writer = Writer::OPTION.under("requests"),
+        affinity: bool = switch(false).in_group("requests"),
+        writer: Writer = Writer::OPTION.in_group("requests"),
         /// Q: parts of equal size into which the ring is cut.
-        partitions: u32 = count(64, 8, 256).under("ring"),
+        partitions: u32 = count(64, 8, 256).in_group("ring"),
         /// Others stand in for nodes that do not answer, and hand over to them later.
-        hinted_handoff: bool = switch(true).under("repair"),
-        read_repair: bool = switch(true).under("repair"),
-        anti_entropy: bool = switch(true).under("repair"),
+        hinted_handoff: bool = switch(true).in_group("repair"),
+        read_repair: bool = switch(true).in_group("repair"),
+        anti_entropy: bool = switch(true).in_group("repair"),
         /// How often a node compares its trees with another one (ns).
-        interval: Nanos = span(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).under("repair"),
-        storage: Storage = Storage::OPTION.under("machine"),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        interval: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("repair"),
+        storage: Storage = Storage::OPTION.in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 

@@ -7,13 +7,14 @@ use netsplit_sim::digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{Branch, Text};
+use netsplit_sim::view::{Text, TreeRow};
 
 use super::message::Dynamo;
 use super::server::{Server, Then};
 use super::version::{Versions, digest_of};
-use netsplit_parts::merkle::{self, DEPTH, LEAVES, Span};
-use netsplit_parts::words;
+use netsplit_parts::merkle;
+use netsplit_parts::merkle::{DEPTH, LEAVES, RingRange};
+use netsplit_parts::names;
 
 const PARTNER: Purpose = Purpose::named("dynamo.trees");
 
@@ -22,12 +23,12 @@ const PARTNER: Purpose = Purpose::named("dynamo.trees");
 pub struct Trees {
     turn: u64,
     /// The branch of a tree that differed, down to its objects.
-    pub branch: Vec<Branch>,
+    pub branch: Vec<TreeRow>,
 }
 
 impl Server {
     /// The places of a partition.
-    fn span(&self, partition: u32) -> Span {
+    fn span(&self, partition: u32) -> RingRange {
         let count = self.ring.owners.len() as u128;
         let start = |partition: u32| (u128::from(partition) << 64).div_ceil(count) as u64;
         (start(partition).wrapping_sub(1), start(partition + 1).wrapping_sub(1))
@@ -39,7 +40,7 @@ impl Server {
             partitions.iter().map(|partition| (*partition, [0; LEAVES])).collect();
         for (key, held) in self.store.objects.iter() {
             let partition = self.ring.partition(held.place);
-            let leaf = merkle::leaf(&self.span(partition), held.place);
+            let leaf = merkle::leaf_index(&self.span(partition), held.place);
             if let Some(tree) = trees.get_mut(&partition) {
                 tree[leaf] ^= digest::of(&[*key, digest_of(&held.versions)]);
             }
@@ -51,7 +52,7 @@ impl Server {
     fn under(&self, parts: &[(u32, u8)]) -> Vec<(u64, u64)> {
         let is_under = |place: u64| {
             let partition = self.ring.partition(place);
-            parts.contains(&(partition, merkle::leaf(&self.span(partition), place) as u8))
+            parts.contains(&(partition, merkle::leaf_index(&self.span(partition), place) as u8))
         };
         let own = self.store.objects.iter().filter(|(_, held)| is_under(held.place));
         own.map(|(key, held)| (*key, digest_of(&held.versions))).collect()
@@ -70,7 +71,7 @@ impl Server {
         let word = ctx.draw(PARTNER, self.trees.turn);
         let Some(node) = others.get(draw::below(word, others.len().max(1) as u32) as usize) else { return };
         let trees = self.grow(&shared(*node));
-        let roots = trees.iter().map(|(partition, tree)| (*partition, 0, merkle::node(tree, 0, 0)));
+        let roots = trees.iter().map(|(partition, tree)| (*partition, 0, merkle::node_hash(tree, 0, 0)));
         self.say(NodeId(*node), Dynamo::Tree(0, roots.collect()), ctx);
     }
 
@@ -85,7 +86,7 @@ impl Server {
         let partitions: Vec<u32> = nodes.iter().map(|(partition, ..)| *partition).collect();
         let trees = self.grow(&partitions);
         let own = |partition: u32, level: u8, at: u8| {
-            trees.get(&partition).map_or(0, |tree| merkle::node(tree, level, at))
+            trees.get(&partition).map_or(0, |tree| merkle::node_hash(tree, level, at))
         };
         let differ = nodes.iter().filter(|(partition, at, hash)| own(*partition, level, *at) != *hash);
         let differ: Vec<(u32, u8)> = differ.map(|(partition, at, _)| (*partition, *at)).collect();
@@ -125,20 +126,20 @@ impl Server {
     }
 
     /// The way through a tree to an object that differs, and all others that do so beside it.
-    fn branch(&self, key: u64, differ: &[u64]) -> Vec<Branch> {
+    fn branch(&self, key: u64, differ: &[u64]) -> Vec<TreeRow> {
         let at = super::ring::place(key);
         let partition = self.ring.partition(at);
         let mut span = self.span(partition);
-        let row = |depth: u8, label: String| Branch { depth, label, value: "differs".to_owned(), hue: 1 };
+        let row = |depth: u8, label: String| TreeRow { depth, label, value: "differs".to_owned(), hue: 1 };
         let mut rows = vec![row(0, format!("partition {}", partition + 1))];
         for depth in 1..=DEPTH {
             let middle = span.0.wrapping_add((merkle::size(&span) / 2) as u64);
             let half = (span.0, middle);
-            span = if merkle::within(&half, at) { half } else { (middle, span.1) };
+            span = if merkle::contains(&half, at) { half } else { (middle, span.1) };
             rows.push(row(depth, format!("{:04x}…{:04x}", span.0 >> 48, span.1 >> 48)));
         }
-        let beside = differ.iter().filter(|key| merkle::within(&span, super::ring::place(**key)));
-        rows.extend(beside.map(|key| row(DEPTH + 1, words::key(*key))));
+        let beside = differ.iter().filter(|key| merkle::contains(&span, super::ring::place(**key)));
+        rows.extend(beside.map(|key| row(DEPTH + 1, names::format_key(*key))));
         rows
     }
 

@@ -9,7 +9,7 @@ use netsplit_sim::small::sort_by_key;
 use netsplit_sim::time::Nanos;
 
 use super::params::Config;
-use netsplit_parts::{keyhash, words};
+use netsplit_parts::{keyhash, names};
 
 const TOKEN: Purpose = Purpose::named("dynamo.token");
 
@@ -27,7 +27,7 @@ pub struct Issue {
 /// Place of an object on the ring: the MD5 of its key.
 #[must_use]
 pub fn place(key: u64) -> u64 {
-    keyhash::md5_place(words::key(key).as_bytes())
+    keyhash::md5_position(names::format_key(key).as_bytes())
 }
 
 /// What is the same for all nodes.
@@ -62,7 +62,7 @@ impl Ring {
         let count = plan.config.partitions;
         let key = draw::join(draw::mix(plan.seed), TOKEN.0);
         let mut order: Vec<u32> = (0..count).collect();
-        sort_by_key(&mut order, |partition| draw::word(key, u64::from(*partition)));
+        sort_by_key(&mut order, |partition| draw::keyed(key, u64::from(*partition)));
         let mut ring = Self { members: (0..plan.members).collect(), ..Self::default() };
         ring.owners = vec![0; count as usize];
         for (at, partition) in order.iter().enumerate() {
@@ -103,7 +103,7 @@ impl Ring {
             };
             let own = self.owners.iter().enumerate().filter(|(_, owner)| **owner == most);
             let own: Vec<usize> = own.map(|(at, _)| at).collect();
-            let Some(at) = own.get(draw::below(draw::word(word, turn), own.len() as u32) as usize) else {
+            let Some(at) = own.get(draw::below(draw::keyed(word, turn), own.len() as u32) as usize) else {
                 return;
             };
             self.owners[*at] = node;
@@ -118,7 +118,7 @@ impl Ring {
             let least = self.members.iter().map(|member| self.tokens(*member)).min().unwrap_or(0);
             let poor = self.members.iter().copied().filter(|member| self.tokens(*member) == least);
             let poor: Vec<u32> = poor.collect();
-            let heir = draw::below(draw::word(word, at as u64), poor.len() as u32) as usize;
+            let heir = draw::below(draw::keyed(word, at as u64), poor.len() as u32) as usize;
             self.owners[at] = poor[heir];
         }
     }

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
-use netsplit_sim::node::{Action, Ctx, Look, Node, NodeId, Storage as _};
+use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus, Storage as _};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -157,7 +157,7 @@ impl Server {
     /// A number for an operation, which no other of this node has.
     pub(super) fn number(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
         self.steps += 1;
-        u64::from(ctx.life()) << 32 | self.steps
+        u64::from(ctx.incarnation()) << 32 | self.steps
     }
 
     /// All that this node has of an object, for itself and for others.
@@ -214,13 +214,13 @@ impl Server {
     /// Goes on once all that was written counts: with a buffer at once. Nobody gets to see a version before that: a crash could take
     /// it back, and its pair would be given again.
     pub(super) fn confirm(&mut self, then: Then, durable: bool, ctx: &mut Ctx<'_, Self>) {
-        let waits = durable || self.config.storage == Storage::Durable || self.disk.refused() > 0;
+        let waits = durable || self.config.storage == Storage::Durable || self.disk.refused_writes() > 0;
         if waits {
             for change in std::mem::take(&mut self.buffer) {
                 self.disk.write(change, ctx);
             }
         }
-        let then = if waits { self.disk.after(then, ctx) } else { Some(then) };
+        let then = if waits { self.disk.when_durable(then, ctx) } else { Some(then) };
         if let Some(then) = then {
             self.go_on(then, ctx);
         }
@@ -450,7 +450,7 @@ impl Node for Server {
         self.store.heap() + buffer + open + self.errands.len() * size_of::<(u64, Errand)>() + 1_024
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::node(self, look, detail)
     }
 }

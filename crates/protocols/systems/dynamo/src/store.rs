@@ -57,8 +57,9 @@ impl Storage for Store {
                 self.objects.remove(&key);
             }
             Change::Object(key, versions) => {
-                let held =
-                    self.objects.slot(key, || Held { place: place(key), versions: Versions::default() });
+                let held = self
+                    .objects
+                    .get_or_insert_with(key, || Held { place: place(key), versions: Versions::default() });
                 held.versions = versions;
             }
             Change::Hinted(home, key, versions) if versions.is_empty() => {

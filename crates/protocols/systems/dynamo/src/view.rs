@@ -1,9 +1,9 @@
 //! What a node shows of itself, and the ring and its carts as nobody alone knows them.
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{
-    Body, Cell, ClusterView, Data, Detail, Item, NodeView, Share, Split, Text, Whereabouts,
+    Body, Cell, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, ServerShare, StoredData, Text,
 };
 
 use super::ring::{Ring, place};
@@ -12,7 +12,7 @@ use super::version::{Versions, digest_of, shown, told, union};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::{split, words};
+use netsplit_parts::{names, shard_map};
 
 measures! {
     /// What is measured of all nodes.
@@ -37,7 +37,7 @@ const CARTS: usize = 12;
 
 /// A sentence about a cart.
 pub(super) fn about(id: &'static str, key: u64) -> Text {
-    Text { id, args: vec![("key", words::key(key).into())] }
+    Text { id, args: vec![("key", names::format_key(key).into())] }
 }
 
 /// Items as people write them.
@@ -46,7 +46,7 @@ pub(super) fn items(cart: &[u64]) -> String {
     if items.is_empty() {
         return "nothing".to_owned();
     }
-    items.iter().map(|item| words::value(*item)).collect::<Vec<_>>().join(" ")
+    items.iter().map(|item| names::format_value(*item)).collect::<Vec<_>>().join(" ")
 }
 
 /// Equal versions have the same colour wherever they are.
@@ -55,7 +55,7 @@ fn hue(versions: &Versions) -> u32 {
 }
 
 /// What a node shows.
-pub(super) fn node(me: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     if me.guest.is_some() {
         return NodeView::new(Body::Client, "role-client");
     }
@@ -76,7 +76,7 @@ pub(super) fn node(me: &Server, look: &Look, detail: Detail) -> NodeView {
     }
     if !objects.is_empty() && objects.len() <= CARTS {
         let cell = |(key, held): (&u64, &super::store::Held)| Cell {
-            label: words::key(*key),
+            label: names::format_key(*key),
             hue: hue(&held.versions),
             solid: held.versions.len() == 1,
         };
@@ -86,7 +86,7 @@ pub(super) fn node(me: &Server, look: &Look, detail: Detail) -> NodeView {
     }
     if !me.store.hints.is_empty() {
         let hint = |((home, key), versions): (&(u32, u64), &Versions)| {
-            (format!("n{}", home + 1), words::key(*key), hue(versions))
+            (format!("n{}", home + 1), names::format_key(*key), hue(versions))
         };
         view.items.push(Item::Table("dynamo-hints", me.store.hints.iter().take(8).map(hint).collect()));
     }
@@ -110,7 +110,7 @@ pub(super) fn node(me: &Server, look: &Look, detail: Detail) -> NodeView {
             let at = version.own.time / 1_000_000;
             let clock = told(version);
             let text = format!("{} [{clock}] at {}.{:03} s", items(&version.items), at / 1_000, at % 1_000);
-            (words::key(*key), text, hue(&held.versions))
+            (names::format_key(*key), text, hue(&held.versions))
         })
     });
     let rows: Vec<_> = rows.collect();
@@ -140,7 +140,7 @@ impl Overview for Server {
                     continue;
                 }
                 let digest = digest_of(&held.versions);
-                let cart = carts.slot(*key, || (digest, true, 0, partition, false));
+                let cart = carts.get_or_insert_with(*key, || (digest, true, 0, partition, false));
                 cart.1 &= cart.0 == digest;
                 cart.2 += 1;
                 cart.4 |= held.versions.len() > 1;
@@ -161,7 +161,7 @@ impl Overview for Server {
             synced: sum(|node| node.synced),
         };
         let (label, hue) = if differ == 0 { ("all agree", 3) } else { ("replicas differ", 2) };
-        let share = |(at, node): &(usize, &Self)| Share {
+        let share = |(at, node): &(usize, &Self)| ServerShare {
             node: *at as u32,
             keys: node.store.objects.len() as u64,
             requests: node.served,
@@ -171,16 +171,16 @@ impl Overview for Server {
         ClusterView {
             bands: vec![("agreement", label.to_owned(), hue)],
             values: measured.values(),
-            ring: split::arcs(&owners),
-            split: Split { shares: there.map(share).collect(), ..Split::default() },
+            ring: shard_map::arcs(&owners),
+            split: Partitioning { shares: there.map(share).collect(), ..Partitioning::default() },
             ..ClusterView::default()
         }
     }
 
     /// What the first home of each cart has is one replica of everything, what the second one has another. A set of versions
     /// counts as one value.
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
-        let Some(ring) = ring(nodes, up) else { return Data::default() };
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
+        let Some(ring) = ring(nodes, up) else { return StoredData::default() };
         let own = || nodes.iter().filter(|(_, node)| node.guest.is_none());
         let mut keys: Vec<u64> = own().flat_map(|(_, node)| node.store.objects.keys().copied()).collect();
         netsplit_sim::small::sort_by_key(&mut keys, |key| *key);
@@ -198,15 +198,15 @@ impl Overview for Server {
                 replica.extend(digest.map(|digest| (key, digest)));
             }
         }
-        Data { versions: None, replicas }
+        StoredData { versions: None, replicas }
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
-        let at = place(words::keyed(key));
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+        let at = place(names::parse_key(key));
         let ring = ring(nodes, up)?;
         let partition = ring.partition(at);
         let mut homes = ring.homes(partition).iter().copied();
-        Some(Whereabouts {
+        Some(KeyLocation {
             hash: vec![
                 ("dynamo-md5", format!("{at:016x}…")),
                 ("dynamo-partition", format!("{} of {}", partition + 1, ring.owners.len())),

@@ -3,13 +3,14 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::params::Versioning;
 use super::server::Server;
 use super::version::{Version, covered};
 use super::view::{about, items};
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// Versions that were acknowledged and not replaced since; true where the first N nodes of the list did so.
 #[derive(Clone, Debug, Default)]
@@ -45,19 +46,19 @@ impl Watch {
     }
 
     /// `items_stay`: what replaces an acknowledged version has its items, but for those that somebody deleted.
-    fn items(&mut self, server: &Server, how: Versioning) -> Option<Breach> {
+    fn items(&mut self, server: &Server, how: Versioning) -> Option<Violation> {
         if let Some((key, item)) = server.done.removes {
-            self.carts.slot(key, Cart::default).deleted.push(item);
+            self.carts.get_or_insert_with(key, Cart::default).deleted.push(item);
         }
         let (stored, made) = (server.done.stored.as_ref(), server.done.made.as_ref());
         let mut gone = None;
         if let Some((key, new)) = made {
-            let cart = self.carts.slot(*key, Cart::default);
+            let cart = self.carts.get_or_insert_with(*key, Cart::default);
             let all = cart.acknowledged.iter().map(|(old, _)| lost(old, new, &cart.deleted, how));
             gone = all.into_iter().find(|gone| !gone.is_empty()).map(|gone| (*key, gone));
         }
         if let Some((key, new, strict)) = stored {
-            let cart = self.carts.slot(*key, Cart::default);
+            let cart = self.carts.get_or_insert_with(*key, Cart::default);
             let all = cart.acknowledged.iter().flat_map(|(old, _)| {
                 [lost(old, new, &cart.deleted, how), lost(new, old, &cart.deleted, how)]
             });
@@ -70,13 +71,13 @@ impl Watch {
         let (key, gone) = gone?;
         self.tells(0).then(|| {
             let text = about("dynamo-breach-items", key).with("items", items(&gone));
-            Breach::new("items_stay", &[server.me.index()], text)
+            Violation::new("items_stay", &[server.me.index()], text)
         })
     }
 
     /// `gets_meet_puts`: a get that the first N nodes answered returns each version that they had acknowledged before, or
     /// one that replaces it.
-    fn reads(&mut self, server: &Server, how: Versioning) -> Option<Breach> {
+    fn reads(&mut self, server: &Server, how: Versioning) -> Option<Violation> {
         if let Some((id, key)) = server.done.begun {
             let known = self.carts.get(&key).map_or(&[][..], |cart| &cart.acknowledged);
             let known = known.iter().filter(|(_, strict)| *strict).map(|(version, _)| version.clone());
@@ -90,16 +91,16 @@ impl Watch {
         let missed = before.iter().find(|version| !covered(version, versions, how)).filter(|_| *strict)?;
         self.tells(1).then(|| {
             let text = about("dynamo-breach-missed", *key).with("items", items(&missed.items));
-            Breach::new("gets_meet_puts", &[server.me.index()], text)
+            Violation::new("gets_meet_puts", &[server.me.index()], text)
         })
     }
 }
 
-impl<N: Holds<Server>> watch::Watch<N> for Watch {
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// Beside the two above, `siblings_stay`: a node forgets a version only for one that replaces it. `hints_arrive`: a hinted
     /// replica is deleted once its node has it. `acknowledged_there`: when a node comes back, and none is away, each acknowledged
     /// version is on some disk, or one that replaces it.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let server = nodes.get(who.index())?.server()?;
         let how = server.plan.config.versioning;
         let breach = self.items(server, how).or_else(|| self.reads(server, how));
@@ -113,14 +114,18 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
         if let Some((key, _)) = server.done.changed.iter().find(gone)
             && self.tells(2)
         {
-            return Some(Breach::new("siblings_stay", &[who.index()], about("dynamo-breach-sibling", *key)));
+            return Some(Violation::new(
+                "siblings_stay",
+                &[who.index()],
+                about("dynamo-breach-sibling", *key),
+            ));
         }
         for (home, key, versions) in &server.done.handed {
-            let there = nodes.get(*home as usize).and_then(Holds::server).filter(|_| up[*home as usize]);
+            let there = nodes.get(*home as usize).and_then(AsServer::server).filter(|_| up[*home as usize]);
             let Some(there) = there.map(|there| there.known(*key)) else { continue };
             if !versions.iter().all(|version| covered(version, &there, how)) && self.tells(3) {
                 let text = about("dynamo-breach-hint", *key).with("node", NodeId(*home));
-                return Some(Breach::new("hints_arrive", &[who.index(), *home as usize], text));
+                return Some(Violation::new("hints_arrive", &[who.index(), *home as usize], text));
             }
         }
         if !server.done.started || server.guest.is_some() {
@@ -143,8 +148,8 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
             gone.map(|(version, _)| (*key, version.clone()))
         })?;
         self.told[4] = true;
-        let text = Text::new("dynamo-breach-gone").with("key", netsplit_parts::words::key(key));
-        Some(Breach::new("acknowledged_there", &[who.index()], text.with("items", items(&version.items))))
+        let text = Text::new("dynamo-breach-gone").with("key", netsplit_parts::names::format_key(key));
+        Some(Violation::new("acknowledged_there", &[who.index()], text.with("items", items(&version.items))))
     }
 
     fn heap(&self) -> usize {

@@ -1,13 +1,13 @@
 //! What data there is, for the judges.
 
 use netsplit_sim::small;
-use netsplit_sim::view::Data;
+use netsplit_sim::view::StoredData;
 
 use super::replica::{Replica, Standing};
 use super::server::{Member, Server};
 use super::table::{Record, Stamp, Table};
 use netsplit_parts::paxos::set_of;
-use netsplit_parts::paxos::show::in_slot;
+use netsplit_parts::paxos::views::slot_value;
 
 /// What the majority's logs of a partition have written for clients: stamp, key, value. Nothing where too few are up.
 fn written(region: u32, group: u32, live: &[(usize, &Server)]) -> Option<Vec<(Stamp, u64, u64)>> {
@@ -31,7 +31,7 @@ fn written(region: u32, group: u32, live: &[(usize, &Server)]) -> Option<Vec<(St
     let (mut table, mut all) = (Table::new(region), Vec::new());
     for slot in slots {
         // Of any majority, somebody has accepted what was chosen, by the highest ballot of all that they have.
-        let known = replicas.iter().filter_map(|(_, replica)| in_slot(&replica.core, slot));
+        let known = replicas.iter().filter_map(|(_, replica)| slot_value(&replica.core, slot));
         let Some((_, value)) = known.max_by_key(|(ballot, _)| *ballot) else { continue };
         let Some(record) = Record::of(&value) else { continue };
         let made = table.apply(record).made.filter(|_| matches!(record, Record::Own(_)));
@@ -41,14 +41,14 @@ fn written(region: u32, group: u32, live: &[(usize, &Server)]) -> Option<Vec<(St
 }
 
 /// Versions in the order of their stamps, and what each copy of the table and of the index holds.
-pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> Data {
+pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let live = nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(at, node)| Some((*at, node.storage()?)));
     let live: Vec<(usize, &Server)> = live.collect();
-    let Some(plan) = live.first().map(|(_, server)| &server.plan) else { return Data::default() };
+    let Some(plan) = live.first().map(|(_, server)| &server.plan) else { return StoredData::default() };
     let (mut writes, mut replicas) = (Vec::new(), Vec::new());
     for region in 0..plan.regions.len() as u32 {
         for group in 0..plan.config.partitions {
-            let Some(own) = written(region, group, &live) else { return Data::default() };
+            let Some(own) = written(region, group, &live) else { return StoredData::default() };
             writes.extend(own);
         }
         let storage = &plan.regions[region as usize].storage;
@@ -74,5 +74,5 @@ pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> Data {
     }
     small::sort_by_key(&mut writes, |(stamp, ..)| *stamp);
     let writes = writes.into_iter().map(|(_, key, value)| (key, value)).collect();
-    Data { replicas, ..Data::of_writes(writes) }
+    StoredData { replicas, ..StoredData::from_writes(writes) }
 }

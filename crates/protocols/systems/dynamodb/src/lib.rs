@@ -53,9 +53,9 @@ pub use table::{Change, Stamp, Table};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
-use netsplit_parts::declared::CLIENT;
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, Uses,
@@ -87,7 +87,7 @@ pub static DYNAMODB: Algorithm = Algorithm {
         functions: &[(Function::Read, 1), (Function::Write, 1), (Function::Delete, 0), (Function::Cas, 0)],
         ..Object::REGISTERS
     }],
-    messages: &joined::<{ REQUESTS.len() + Dynamo::KINDS.len() }>(&[REQUESTS, Dynamo::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Dynamo::KINDS.len() }>(&[REQUESTS, Dynamo::KINDS]),
     hues: Hues::Shards,
     uses: |settings| Uses { clock: Config::of(settings).regions > 1, ..Uses::DATA },
     start: Start { rate: 0.0, params: &[("partitions", Value::Int(2))] },
@@ -95,15 +95,15 @@ pub static DYNAMODB: Algorithm = Algorithm {
     lanes: &[("leaders", "")],
     promises: params::promises,
     invariants: &[
-        Invariant::all_of("strong_reads", "strong_reads_fresh"),
-        Invariant::of("strong_reads", "one_leader_serves"),
-        Invariant::of("durable", "acknowledged_by_quorum"),
-        Invariant::of("durable", "paxos_agreement"),
-        Invariant::all_of("concurrent_kept", "no_write_dropped"),
+        Invariant::equivalent_to("strong_reads", "strong_reads_fresh"),
+        Invariant::implied_by("strong_reads", "one_leader_serves"),
+        Invariant::implied_by("durable", "acknowledged_by_quorum"),
+        Invariant::implied_by("durable", "paxos_agreement"),
+        Invariant::equivalent_to("concurrent_kept", "no_write_dropped"),
     ],
     warnings: params::warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// How long a client retries while the service is unavailable, in place of an SDK's retries with backoff.
@@ -132,7 +132,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut clients = ClientConfig::new(setup.workload.clone(), plan.routers(), route);
     (clients.careful, clients.tells_patience) = (true, true);
     clients.selection_timeout = RETRY_PERIOD;
-    hosted_cluster(setup, nodes, clients.asking(DYNAMODB.operations), 4)
+    hosted_cluster(setup, nodes, clients.with_objects(DYNAMODB.operations), 4)
 }
 
 #[cfg(test)]

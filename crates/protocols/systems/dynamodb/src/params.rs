@@ -1,16 +1,16 @@
 //! DynamoDB's settings, who is where, and what is promised.
 
-use netsplit_sim::declare::{Aspect, Condition, Law, Promise, Settings};
+use netsplit_sim::declare::{Aspect, Condition, DefaultDistribution, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use netsplit_parts::declare::{count, law, span, switch};
+use netsplit_parts::declare::{count, distribution, duration, switch};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::hashing;
+use netsplit_parts::names;
 use netsplit_parts::record::Setup;
-use netsplit_parts::words;
 use netsplit_parts::{choices, parameters};
 
 parameters! {
@@ -22,24 +22,24 @@ parameters! {
         regions: u32 = count(1, 1, 3),
         routers: u32 = count(2, 1, 10),
         /// Write units a second of the whole table: what a new on-demand table has at once.
-        write_units: u64 = count(4_000, 1, 1_000_000).under("capacity"),
+        write_units: u64 = count(4_000, 1, 1_000_000).in_group("capacity"),
         /// Read units a second of the whole table.
-        read_units: u64 = count(12_000, 1, 1_000_000).under("capacity"),
+        read_units: u64 = count(12_000, 1, 1_000_000).in_group("capacity"),
         /// KB.
-        item: u64 = count(1, 1, 400).under("capacity"),
-        lease: Nanos = span(2 * SECOND, 10 * MILLISECOND, 3600 * SECOND).under("leaders"),
-        heartbeat: Nanos = span(250 * MILLISECOND, MILLISECOND, 600 * SECOND).under("leaders"),
-        silence: Nanos = span(SECOND, 5 * MILLISECOND, 3600 * SECOND).under("leaders"),
+        item: u64 = count(1, 1, 400).in_group("capacity"),
+        lease: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("leaders"),
+        heartbeat: Nanos = duration(250 * MILLISECOND, MILLISECOND, 600 * SECOND).in_group("leaders"),
+        silence: Nanos = duration(SECOND, 5 * MILLISECOND, 3600 * SECOND).in_group("leaders"),
         /// Whether a follower asks the others before it stands for election (6.2).
-        asks_first: bool = switch(true).under("leaders"),
+        asks_first: bool = switch(true).in_group("leaders"),
         /// By how much the clocks of two nodes may run apart (ppm).
-        drift: u64 = count(1_000, 0, 100_000).under("leaders"),
-        log_nodes: u32 = count(1, 0, 3).under("repair"),
-        log_copy: Nanos = span(3 * SECOND, MILLISECOND, 3600 * SECOND).under("repair"),
-        full_copy: Nanos = span(300 * SECOND, MILLISECOND, 36_000 * SECOND).under("repair"),
-        service: Nanos = span(20 * MICROSECOND, 0, SECOND).under("machine"),
-        sync: Distribution = law(Law::Constant(100 * MICROSECOND), 10 * SECOND).under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        drift: u64 = count(1_000, 0, 100_000).in_group("leaders"),
+        log_nodes: u32 = count(1, 0, 3).in_group("repair"),
+        log_copy: Nanos = duration(3 * SECOND, MILLISECOND, 3600 * SECOND).in_group("repair"),
+        full_copy: Nanos = duration(300 * SECOND, MILLISECOND, 36_000 * SECOND).in_group("repair"),
+        service: Nanos = duration(20 * MICROSECOND, 0, SECOND).in_group("machine"),
+        sync: Distribution = distribution(DefaultDistribution::Constant(100 * MICROSECOND), 10 * SECOND).in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -229,7 +229,7 @@ impl Plan {
     /// The hash of a key, by its name.
     #[must_use]
     pub fn hash(key: u64) -> u64 {
-        hashing::place(&words::key(key))
+        hashing::ring_position(&names::format_key(key))
     }
 
     /// The partition of a key. Each has an equal part of the hashes.

@@ -113,8 +113,8 @@ impl Replica {
     #[must_use]
     pub fn lease_end(&self, plan: &Plan) -> Nanos {
         let Some(reign) = &self.reign else { return 0 };
-        let Some(needed) = (self.core.nodes() / 2).checked_sub(1) else { return Nanos::MAX };
-        let said = self.core.others().iter().filter_map(|node| reign.peers.get(node));
+        let Some(needed) = (self.core.member_count() / 2).checked_sub(1) else { return Nanos::MAX };
+        let said = self.core.peers().iter().filter_map(|node| reign.peers.get(node));
         let voters = said.filter(|peer| peer.said.standing == Standing::Votes);
         let mut asked: Vec<Nanos> = voters.map(|peer| peer.said.asked).collect();
         small::sort(&mut asked);
@@ -193,7 +193,7 @@ impl Replica {
     /// A router sends an operation.
     pub(super) fn request(&mut self, request: &Request, strong: bool, turn: &mut Turn<'_, '_>) {
         let (now, plan, operation) = (turn.now, turn.plan, request.operation);
-        let changes = operation.function.changes();
+        let changes = operation.function.may_write();
         if !changes && !strong {
             return self.read(request, turn);
         }

@@ -78,7 +78,7 @@ impl Replica {
     /// Proposes a group with one member in the place of another.
     fn replace(&mut self, old: NodeId, new: NodeId, id: &'static str, turn: &mut Turn<'_, '_>) {
         let members = self.core.members() & !set_of([old]) | set_of([new]);
-        if !self.log(turn, |core, ctx| core.change(members, ctx)) {
+        if !self.log(turn, |core, ctx| core.propose_members(members, ctx)) {
             return;
         }
         if let Some(reign) = &mut self.reign {

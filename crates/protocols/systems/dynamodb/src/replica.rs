@@ -16,8 +16,9 @@ use super::server::{Disk, Timer, Turn, Write};
 use super::table::{self, Record, Table};
 use super::tokens::{Bucket, Meter};
 use netsplit_parts::host::Envelope;
-use netsplit_parts::paxos::{self, Command, Core, Paxos, PaxosCtx, Role, Value, set_of};
-use netsplit_parts::words;
+use netsplit_parts::names;
+use netsplit_parts::paxos;
+use netsplit_parts::paxos::{Command, Paxos, PaxosCtx, Replica as Core, Role, Value, set_of};
 
 /// What a replica is good for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -78,7 +79,7 @@ impl Replica {
             election: (0, 0),
             heartbeat: plan.config.heartbeat,
             window: u64::MAX >> 1,
-            broken: paxos::Mistake::Nothing,
+            broken: paxos::PlantedBug::Nothing,
         };
         let peers = home.iter().copied().filter(|peer| *peer != me).collect();
         let core = Core::new(Arc::new(log), me, peers).in_group(group);
@@ -88,7 +89,7 @@ impl Replica {
             me,
             region,
             log_only: plan.zone(me).is_none(),
-            core: if has { core } else { core.outside() },
+            core: if has { core } else { core.non_voting() },
             table: Table::new(region),
             slot: 0,
             standing: Standing::Copies,
@@ -139,7 +140,7 @@ impl Replica {
     /// Retries the writes that a full disk refused. The log does that only on its own events, and has none without a leader.
     pub(super) fn retry_writes(&mut self, turn: &mut Turn<'_, '_>) {
         self.save_standing(turn);
-        if self.core.refused() > 0 {
+        if self.core.refused_writes() > 0 {
             // No leader has ballot 0, so this timer does nothing else.
             self.log(turn, |core, ctx| core.timer(paxos::Timer::Heartbeat(0), ctx));
         }
@@ -155,7 +156,7 @@ impl Replica {
     pub(super) fn start(&mut self, disk: &Disk, turn: &mut Turn<'_, '_>) {
         let empty = paxos::Disk::default();
         let log = disk.logs.get(&self.group).unwrap_or(&empty);
-        if turn.ctx.life() == 0 {
+        if turn.ctx.incarnation() == 0 {
             if self.core.is_member() {
                 self.stands(Standing::Votes, turn);
             }
@@ -167,7 +168,7 @@ impl Replica {
         self.log(turn, |core, ctx| core.start(log, ctx));
         self.core.recall_members();
         let first = turn.plan.home(self.region, self.group).first() == Some(&self.me);
-        if turn.ctx.life() == 0 && first {
+        if turn.ctx.incarnation() == 0 && first {
             self.stand(turn);
         }
     }
@@ -214,7 +215,7 @@ impl Replica {
         self.doubts = Some((now, 0));
         let silent = self.core.leader.filter(|leader| *leader != self.me);
         let others: Vec<NodeId> =
-            self.core.others().iter().copied().filter(|peer| Some(*peer) != silent).collect();
+            self.core.peers().iter().copied().filter(|peer| Some(*peer) != silent).collect();
         let (plan, group) = (turn.plan, self.group);
         turn.ctx.note(|| match silent {
             Some(leader) => {
@@ -251,7 +252,7 @@ impl Replica {
             }
             *denied |= set_of([from]);
         }
-        if (denied.count_ones() as usize + 1) * 2 > self.core.nodes() {
+        if (denied.count_ones() as usize + 1) * 2 > self.core.member_count() {
             self.stand(turn);
         }
     }
@@ -285,7 +286,7 @@ impl Replica {
         self.log(turn, |core, ctx| core.receive(from, message, ctx));
         if let Some(ballot) = extends {
             self.settle(turn);
-            let (decided, life) = (self.core.decided(), turn.ctx.life());
+            let (decided, life) = (self.core.decided(), turn.ctx.incarnation());
             let held = Held { ballot, asked: time, decided, life, standing: self.standing };
             turn.say(from, Talk::Held(self.group, held));
         }
@@ -342,9 +343,10 @@ impl Replica {
         self.answer(record, applied, turn);
         if let (Some(lost), Some(made), true) = (applied.dropped, applied.made, self.reign.is_some()) {
             turn.ctx.notable(|| {
-                let value = |value: Option<u64>| value.map_or_else(|| "nothing".to_owned(), words::value);
+                let value =
+                    |value: Option<u64>| value.map_or_else(|| "nothing".to_owned(), names::format_value);
                 let later = table::time(made.stamp) - table::time(lost.stamp);
-                let text = Text::new("dynamodb-loses").with("key", words::key(made.key));
+                let text = Text::new("dynamodb-loses").with("key", names::format_key(made.key));
                 text.with("lost", value(lost.value))
                     .with("kept", value(made.value))
                     .with("later", Arg::Time(later))

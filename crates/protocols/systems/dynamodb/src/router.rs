@@ -5,7 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::Cause;
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -109,7 +109,7 @@ impl Router {
         let now = ctx.elapsed();
         self.open.retain(|_, op| op.until > now);
         let plan = Arc::clone(&self.plan);
-        let (changes, reads) = (request.operation.function.changes(), plan.reads(request.client));
+        let (changes, reads) = (request.operation.function.may_write(), plan.reads(request.client));
         let anywhere = !changes && reads != Reads::Strong;
         let (kind, cost) = (usize::from(changes), plan.config.cost(changes, !anywhere));
         self.wanted[kind] += cost;
@@ -127,7 +127,7 @@ impl Router {
             Some(index) if !changes && reads == Reads::Index => index,
             _ => plan.partition(request.operation.key),
         };
-        self.next = next_number(self.next, ctx.life());
+        self.next = next_number(self.next, ctx.incarnation());
         let until = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
         self.open.insert(
             self.next,
@@ -155,14 +155,14 @@ impl Router {
             others.clone().nth(draw::below(word, count) as usize).unwrap_or(entry.leader)
         });
         // A write that is sent cannot be retried safely, so it is refused while the leader refuses connections.
-        if ctx.is_refused_by(to) && op.request.operation.function.changes() {
+        if ctx.is_refused_by(to) && op.request.operation.function.may_write() {
             return self.reply(number, Answer::Refused(Cause::Unavailable), ctx);
         }
         (op.asked, op.tries) = (Some(to), op.tries + 1);
         let mut request = Request { client: ctx.me(), attempt: 0, session: 0, ..op.request };
         request.operation.number = number;
         let routed = Talk::Routed(request, op.group, !op.anywhere);
-        if !request.operation.function.changes() {
+        if !request.operation.function.may_write() {
             ctx.set_timer(AGAIN, Timer::Again(number, op.tries));
         }
         ctx.send(to, Envelope::Server(Dynamo::Talk(routed)));
@@ -172,7 +172,7 @@ impl Router {
         if let Some(op) = self.open.remove(&number) {
             // The table's limit counts consumed capacity, and a refused request consumes none.
             if matches!(given, Answer::Refused(_)) {
-                let kind = usize::from(op.request.operation.function.changes());
+                let kind = usize::from(op.request.operation.function.may_write());
                 self.tokens[kind] += op.cost;
                 self.refunded[kind] += op.cost;
             }
@@ -265,7 +265,7 @@ impl Role<Member> for Router {
     /// What became of a write there nobody can say; a read is sent again.
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         let lost = self.open.iter().filter(|(_, op)| op.asked == Some(peer));
-        let writes = lost.filter(|(_, op)| op.request.operation.function.changes());
+        let writes = lost.filter(|(_, op)| op.request.operation.function.may_write());
         let writes: Vec<u64> = writes.map(|(number, _)| *number).collect();
         for number in writes {
             self.reply(number, Answer::Unsure(Cause::Unavailable), ctx);
@@ -288,7 +288,7 @@ impl Role<Member> for Router {
         256 * self.open.len() + 64 * self.map.len() + 256
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         view::router(self, detail)
     }
 }

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look, NodeId, Storage};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
-use netsplit_sim::view::{ClusterView, Data, Detail, NodeView, Whereabouts};
+use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
 
 use super::directory::Directory;
 use super::message::{Dynamo, Talk};
@@ -20,7 +20,7 @@ use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::paxos;
-use netsplit_parts::raft::GROUP;
+use netsplit_parts::raft::TICKET_GROUP_SHIFT;
 use netsplit_parts::roles;
 
 roles! {
@@ -74,7 +74,9 @@ impl Storage for Disk {
 
     fn apply(&mut self, write: Write) {
         match write {
-            Write::Log(group, write) => self.logs.slot(group, paxos::Disk::default).apply(write),
+            Write::Log(group, write) => {
+                self.logs.get_or_insert_with(group, paxos::Disk::default).apply(write)
+            }
             Write::Standing(group, standing) => drop(self.standing.insert(group, standing)),
         }
     }
@@ -257,7 +259,7 @@ impl Role<Member> for Server {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
-        self.act(Some((ticket >> GROUP) as u32), ctx, |replica, turn| {
+        self.act(Some((ticket >> TICKET_GROUP_SHIFT) as u32), ctx, |replica, turn| {
             replica.log(turn, |core, ctx| core.synced(ticket, ctx));
         });
     }
@@ -274,7 +276,7 @@ impl Role<Member> for Server {
         self.replicas.iter().map(|replica| size_of::<Replica>() + replica.heap()).sum::<usize>() + 512
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::server(self, look, detail)
     }
 }
@@ -300,11 +302,11 @@ impl Overview for Member {
         view::overview(nodes, up)
     }
 
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         data::data(nodes, up)
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         view::find(nodes, up, key)
     }
 }

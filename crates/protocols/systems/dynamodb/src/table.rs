@@ -162,7 +162,7 @@ impl Table {
                 Applied { answer, made: Some(change), dropped: None }
             }
             Record::Copied(source, place, change) => {
-                let known = self.places.slot(source, || 0);
+                let known = self.places.get_or_insert_with(source, || 0);
                 *known = (*known).max(place);
                 let old = self.items.get(&change.key).copied();
                 if old.is_some_and(|old| old.stamp >= change.stamp) {

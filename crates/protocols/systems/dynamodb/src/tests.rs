@@ -7,7 +7,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::chaos;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::FaultKind;
-use netsplit_sim::history::{Observation, Operation, Outcome, What};
+use netsplit_sim::history::{Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -64,7 +64,7 @@ fn cost(setup: &Setup, function: Function, warm: bool) -> (Nanos, String) {
     let before = sim.core().trace.iter().count();
     sim.run(4 * SECOND - 1, u64::MAX);
     let seen = engine::observations(&mut sim);
-    let done = seen.iter().rfind(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+    let done = seen.iter().rfind(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
         let label = DYNAMODB.messages[record.label as usize].label;
@@ -118,8 +118,8 @@ const DEAD: FaultKind = FaultKind::Crash { host: true };
 fn notes(sim: &mut Cluster<Hosted<Member>>) -> Vec<(&'static str, Nanos)> {
     let seen = engine::observations(sim);
     let note = |seen: Observation| match seen.what {
-        What::Note(text, _) => Some((text.id, seen.time)),
-        What::Breach(breach) => panic!("{breach:?}"),
+        ObservationKind::Note(text, _) => Some((text.id, seen.time)),
+        ObservationKind::Breach(breach) => panic!("{breach:?}"),
         _ => None,
     };
     seen.into_iter().filter_map(note).collect()
@@ -169,11 +169,12 @@ fn a_log_replica_keeps_the_quorum_whole_until_a_full_copy_is_back() {
         sim.schedule_action(14 * SECOND, operation(&sim, Function::Write));
         sim.run(15 * SECOND, u64::MAX);
         let seen = engine::observations(&mut sim);
-        let done = seen.iter().any(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+        let done =
+            seen.iter().any(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
         assert_eq!(done, writes, "{logs} log nodes");
-        let joined = seen
-            .iter()
-            .find(|seen| matches!(&seen.what, What::Note(text, _) if text.id == "dynamodb-log-replica"));
+        let joined = seen.iter().find(
+            |seen| matches!(&seen.what, ObservationKind::Note(text, _) if text.id == "dynamodb-log-replica"),
+        );
         if let Some(joined) = joined {
             println!("n3 is silent from 3 s on, and a log replica votes after {} ns", joined.time);
             assert!((7 * SECOND..8 * SECOND).contains(&joined.time));
@@ -257,11 +258,11 @@ fn told(seen: &[Observation]) -> Story {
     let mut all: Story = Vec::new();
     for seen in seen {
         match &seen.what {
-            What::Invoke(operation, _) => {
+            ObservationKind::Invoke(operation, _) => {
                 open.insert((seen.node.0, operation.number), all.len());
                 all.push((*operation, seen.time, None));
             }
-            What::Complete(number, Outcome::Ok(value), _) => {
+            ObservationKind::Complete(number, Outcome::Ok(value), _) => {
                 if let Some(at) = open.get(&(seen.node.0, *number)) {
                     all[*at].2 = Some((seen.time, *value));
                 }
@@ -348,13 +349,13 @@ fn promises_survive_storms() {
         let seen = engine::observations(&mut sim);
         for Observation { time, what, .. } in seen {
             match what {
-                What::Breach(breach) if breach.invariant == "no_write_dropped" => dropped += 1,
-                What::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
-                What::Complete(_, Outcome::Ok(_), _) => {
+                ObservationKind::Breach(breach) if breach.invariant == "no_write_dropped" => dropped += 1,
+                ObservationKind::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
+                ObservationKind::Complete(_, Outcome::Ok(_), _) => {
                     answered += 1;
                     late += u64::from(time > 16 * SECOND);
                 }
-                What::Note(text, _) => {
+                ObservationKind::Note(text, _) => {
                     reigns += u64::from(text.id == "dynamodb-serves");
                     changes += u64::from(text.id == "dynamodb-log-replica" || text.id == "dynamodb-returns");
                 }

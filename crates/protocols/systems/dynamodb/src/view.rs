@@ -1,9 +1,10 @@
 //! What nodes show of themselves, and what nobody alone knows.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{
-    Body, Cell, ClusterView, Detail, Item, Mark, NodeView, Range, Share, Split, Text, Whereabouts,
+    Body, Cell, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, ServerShare,
+    Text,
 };
 
 use super::directory::Directory;
@@ -15,9 +16,9 @@ use super::server::{Member, Server};
 use super::table::{self, Record};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
-use netsplit_parts::paxos::show::in_slot;
+use netsplit_parts::names;
+use netsplit_parts::paxos::views::slot_value;
 use netsplit_parts::paxos::{CHOSEN, Command, Value, nodes_in};
-use netsplit_parts::words;
 
 /// Cells of the log shown.
 const CELLS: u64 = 8;
@@ -58,7 +59,7 @@ fn names<'a>(replicas: impl Iterator<Item = &'a Replica>, plan: &Plan) -> String
 }
 
 /// A storage node or a log node.
-pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let (plan, now) = (&*me.plan, look.elapsed);
     let led = || me.replicas.iter().filter(|replica| look.up && replica.reign.is_some());
     let serves = |replica: &&Replica| replica.leads(plan, now);
@@ -132,7 +133,7 @@ fn cells(replica: &Replica) -> Vec<Cell> {
     let core = &replica.core;
     let last = core.accepted.keys().next_back().copied().unwrap_or(0).max(core.decided());
     let shown = (last + 1).saturating_sub(CELLS).max(1)..=last;
-    let cell = |slot| match in_slot(core, slot) {
+    let cell = |slot| match slot_value(core, slot) {
         Some((ballot, value)) => {
             Cell { label: letter(&value).to_owned(), hue: replica.group + 1, solid: ballot == CHOSEN }
         }
@@ -141,7 +142,7 @@ fn cells(replica: &Replica) -> Vec<Cell> {
     shown.map(cell).collect()
 }
 
-fn full(me: &Server, look: &Look, view: &mut NodeView) {
+fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
     let (plan, now) = (&*me.plan, look.elapsed);
     let does = |replica: &Replica| match replica.standing {
         _ if !look.up => "on disk",
@@ -191,12 +192,12 @@ fn full(me: &Server, look: &Look, view: &mut NodeView) {
     view.items.push(Item::Table("dynamodb-links", rows.collect()));
     let items = me.replicas.iter().flat_map(|replica| {
         replica.table.items.iter().map(move |(key, item)| {
-            let value = item.value.map_or_else(|| "deleted".to_owned(), words::value);
+            let value = item.value.map_or_else(|| "deleted".to_owned(), names::format_value);
             let (region, at) = (table::region(item.stamp) + 1, table::time(item.stamp) / MILLISECOND);
             let value =
                 if plan.regions.len() > 1 { format!("{value} of region {region} at {at} ms") } else { value };
             let index = if Some(replica.group) == plan.index() { " (index)" } else { "" };
-            (format!("{}{index}", words::key(*key)), value, replica.group + 1)
+            (format!("{}{index}", names::format_key(*key)), value, replica.group + 1)
         })
     });
     view.items.push(Item::Table("values", items.collect()));
@@ -300,13 +301,13 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
     let share = |(at, node): &(usize, &Member)| {
         let server = node.storage().filter(|server| !server.log_only)?;
         let own = leaders.iter().filter(|(leader, _, replica)| leader == at && is_table(replica));
-        Some(Share {
+        Some(ServerShare {
             node: *at as u32,
             keys: own.map(|(.., replica)| keys(replica)).sum(),
             requests: server.answered,
         })
     };
-    let range = |(.., replica): &(usize, &Server, &Replica)| Range {
+    let range = |(.., replica): &(usize, &Server, &Replica)| KeyRange {
         label: plan.name(replica.group),
         width: 1 + keys(replica) as u32,
         hue: replica.group + 1,
@@ -315,7 +316,7 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
     let mut first: Vec<_> =
         leaders.iter().filter(|(_, it, replica)| it.region == 0 && is_table(replica)).collect();
     netsplit_sim::small::sort_by_key(&mut first, |(.., replica)| u64::from(replica.group));
-    view.split = Split {
+    view.split = Partitioning {
         shares: nodes.iter().filter_map(share).collect(),
         map: first.into_iter().map(range).collect(),
         moved: None,
@@ -325,16 +326,16 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
 }
 
 /// Where an item is.
-pub(super) fn find(nodes: &[(usize, &Member)], up: &[bool], key: &str) -> Option<Whereabouts> {
+pub(super) fn find(nodes: &[(usize, &Member)], up: &[bool], key: &str) -> Option<KeyLocation> {
     let plan = &nodes.iter().find_map(|(_, node)| node.storage())?.plan;
-    let number = words::keyed(key);
+    let number = names::parse_key(key);
     let group = plan.partition(number);
     let leaders = leaders(nodes, up);
     let owner = leaders.iter().find(|(_, server, replica)| (server.region, replica.group) == (0, group));
     let owner = owner.map(|(at, ..)| *at as u32);
     let mut way = vec![Text::new("dynamodb-way-router")];
     way.extend(owner.map(|owner| Text::new("dynamodb-way-leader").with("owner", NodeId(owner))));
-    Some(Whereabouts {
+    Some(KeyLocation {
         hash: vec![
             ("dynamodb-hash", format!("{:016x}", Plan::hash(number))),
             ("dynamodb-partition", plan.name(group)),

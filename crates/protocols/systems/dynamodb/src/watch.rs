@@ -3,14 +3,15 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::replica::{Replica, Standing};
 use super::server::{Deed, Member, Server};
 use super::table::Stamp;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::names;
 use netsplit_parts::paxos::{self, Ballot};
-use netsplit_parts::words;
 
 /// What is known of a partition.
 #[derive(Clone, Debug, Default)]
@@ -37,19 +38,19 @@ impl Partition {
     fn saw(&mut self, who: NodeId, replica: &Replica) {
         let voted = replica.core.voted.keys().next_back().copied().unwrap_or(0);
         let now = voted.max(replica.core.decided());
-        let known = self.has.slot(who, || 0);
+        let known = self.has.get_or_insert_with(who, || 0);
         // Who has lost its disk has nothing of what it said.
         *known = if replica.standing == Standing::Copies { 0 } else { now.max(*known) };
     }
 
     /// What is wrong with something that a node did for a client.
-    fn judge(&mut self, who: NodeId, deed: Deed, server: &Server) -> Option<Breach> {
+    fn judge(&mut self, who: NodeId, deed: Deed, server: &Server) -> Option<Violation> {
         let (Deed::Acknowledged { group, .. } | Deed::StrongRead { group, .. } | Deed::Read { group, .. }) =
             deed;
         let name = server.plan.name(group);
         let breach = |invariant, id, more: &dyn Fn(Text) -> Text| {
             let text = Text::new(id).with("node", who).with("partition", name.clone());
-            Some(Breach::new(invariant, &[who.index()], more(text)))
+            Some(Violation::new(invariant, &[who.index()], more(text)))
         };
         let core = &server.replica(group)?.core;
         // A write that a quorum has may be acknowledged late, by whoever sent it round.
@@ -60,20 +61,20 @@ impl Partition {
             }
             Deed::Read { .. } => return None,
             Deed::Acknowledged { slot, key, stamp, .. } => {
-                let known = self.newest.slot(key, || 0);
+                let known = self.newest.get_or_insert_with(key, || 0);
                 *known = stamp.max(*known);
                 let count = self.has.values().filter(|has| **has >= slot).count();
-                if count * 2 <= core.nodes() {
+                if count * 2 <= core.member_count() {
                     let count = count as u64;
                     return breach("acknowledged_by_quorum", "dynamodb-breach-early", &|text| {
-                        text.with("key", words::key(key)).with("count", count)
+                        text.with("key", names::format_key(key)).with("count", count)
                     });
                 }
             }
             Deed::StrongRead { key, stamp, .. } => {
                 if self.newest.get(&key).is_some_and(|newest| stamp < *newest) {
                     return breach("strong_reads_fresh", "dynamodb-breach-stale", &|text| {
-                        text.with("key", words::key(key))
+                        text.with("key", names::format_key(key))
                     });
                 }
             }
@@ -83,7 +84,7 @@ impl Partition {
     }
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// What [`paxos::Watch::look`] checks of each partition's log, and
     ///
     /// - `acknowledged_by_quorum`: a write is acknowledged only once a quorum has it in its logs on disk.
@@ -91,24 +92,25 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
     /// - `strong_reads_fresh`: a strong read finds what was acknowledged in its region, or something newer.
     /// - `copies_answer`: nobody answers who has no items.
     /// - `no_write_dropped`: an acknowledged write gives way only to one that has seen it.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let storage = |at: usize| nodes[at].server().filter(|_| up[at]).and_then(Member::storage);
         let server = storage(who.index())?;
         let mut found = None;
         for replica in &server.replicas {
             let (region, group) = (server.region, replica.group);
-            let partition = self.partitions.slot(server.plan.global(region, group), Partition::default);
+            let partition =
+                self.partitions.get_or_insert_with(server.plan.global(region, group), Partition::default);
             partition.saw(who, replica);
             let core = |at: usize| {
                 let server = storage(at).filter(|server| server.region == region)?;
                 server.replica(group).filter(|it| it.standing != Standing::Copies).map(|it| &it.core)
             };
-            found = found.or(partition.log.look(nodes.len(), core, who));
+            found = found.or(partition.log.check(nodes.len(), core, who));
             if replica.reign.is_some() && replica.table.dropped > partition.dropped {
                 partition.dropped = replica.table.dropped;
                 let text = Text::new("dynamodb-breach-dropped").with("node", who);
                 let text = text.with("partition", server.plan.name(group));
-                return Some(Breach::new("no_write_dropped", &[who.index()], text));
+                return Some(Violation::new("no_write_dropped", &[who.index()], text));
             }
         }
         for deed in &server.deeds {

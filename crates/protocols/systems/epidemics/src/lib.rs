@@ -31,11 +31,11 @@ pub use message::{Epidemic, Held, Version};
 pub use site::Site;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{count, joined, real, span, switch};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, count, duration, real, switch};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Uses};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 /// What the registry has of this folder.
@@ -49,8 +49,8 @@ pub static EPIDEMICS: Algorithm = Algorithm {
     also: &[REPLICATION],
     nodes: (2, 10_000, 40),
     params: Config::TABLE,
-    operations: &[Object::DELETABLE],
-    messages: &joined::<{ REQUESTS.len() + Epidemic::KINDS.len() }>(&[REQUESTS, Epidemic::KINDS]),
+    operations: &[Object::DELETABLE_REGISTERS],
+    messages: &concat_kinds::<{ REQUESTS.len() + Epidemic::KINDS.len() }>(&[REQUESTS, Epidemic::KINDS]),
     layout: Layout::Graph,
     series: view::Measured::SERIES,
     amounts: &["told", "spreading"],
@@ -58,9 +58,9 @@ pub static EPIDEMICS: Algorithm = Algorithm {
     transport: Transport::Datagram,
     uses: |_| Uses { clock: true, ..Uses::DATA },
     promises,
-    invariants: &[Invariant::all_of("deletes", "deleted_stays")],
+    invariants: &[Invariant::equivalent_to("deletes", "deleted_stays")],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// Of copies that go to random sites, m for each, none comes to a share of e^-m (1.4 of the paper). Whoever asks does better,
@@ -75,26 +75,26 @@ const MISSED: Plot = Plot {
 parameters! {
     /// Settings of a site.
     pub struct Config {
-        cycle: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        rumors: Way = Way::OPTION.under("rumors"),
-        k: u32 = count(3, 1, 1000).under("rumors"),
-        interest: Interest = Interest::OPTION.under("rumors"),
-        feedback: bool = switch(true).under("rumors"),
-        minimize: bool = switch(false).under("rumors"),
-        connections: u32 = count(0, 0, 1000).under("rumors"),
-        hunt: u32 = count(0, 0, 1000).under("rumors"),
-        mail: bool = switch(false).under("others"),
-        anti_entropy: Repair = Repair::OPTION.under("others"),
-        anti_entropy_every: Nanos = span(5 * SECOND, MILLISECOND, 24 * 3600 * SECOND).under("others"),
-        certificates: bool = switch(true).under("deletes"),
-        certificate_for: Nanos = span(30 * SECOND, MILLISECOND, 400 * 24 * 3600 * SECOND).under("deletes"),
-        dormant_for: Nanos = span(300 * SECOND, 0, 4000 * 24 * 3600 * SECOND).under("deletes"),
-        keepers: u32 = count(2, 0, 1000).under("deletes"),
-        distance: f64 = real(0.0, 0.0, 10.0).under("machine"),
-        together: bool = switch(false).under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        service: Nanos = WORK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        cycle: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        rumors: Way = Way::OPTION.in_group("rumors"),
+        k: u32 = count(3, 1, 1000).in_group("rumors"),
+        interest: Interest = Interest::OPTION.in_group("rumors"),
+        feedback: bool = switch(true).in_group("rumors"),
+        minimize: bool = switch(false).in_group("rumors"),
+        connections: u32 = count(0, 0, 1000).in_group("rumors"),
+        hunt: u32 = count(0, 0, 1000).in_group("rumors"),
+        mail: bool = switch(false).in_group("others"),
+        anti_entropy: Repair = Repair::OPTION.in_group("others"),
+        anti_entropy_every: Nanos = duration(5 * SECOND, MILLISECOND, 24 * 3600 * SECOND).in_group("others"),
+        certificates: bool = switch(true).in_group("deletes"),
+        certificate_for: Nanos = duration(30 * SECOND, MILLISECOND, 400 * 24 * 3600 * SECOND).in_group("deletes"),
+        dormant_for: Nanos = duration(300 * SECOND, 0, 4000 * 24 * 3600 * SECOND).in_group("deletes"),
+        keepers: u32 = count(2, 0, 1000).in_group("deletes"),
+        distance: f64 = real(0.0, 0.0, 10.0).in_group("machine"),
+        together: bool = switch(false).in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -200,5 +200,5 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
         (meta, Site::new(config, near.clone(), setup.nodes))
     });
     let config = ClientConfig::new(setup.workload.clone(), nodes.clone(), Route::Session);
-    hosted_cluster(setup, servers.collect(), config.asking(EPIDEMICS.operations), 1)
+    hosted_cluster(setup, servers.collect(), config.with_objects(EPIDEMICS.operations), 1)
 }

@@ -81,7 +81,7 @@ mod tests {
             let near = Near::of(a, 10_000);
             let me = 50 * 100 + 50;
             let apart = |at: u64| {
-                let other = near.partner(me, |which| draw::word(at, which));
+                let other = near.partner(me, |which| draw::keyed(at, which));
                 assert!(other != me && other < 10_000);
                 f64::from((other % 100).abs_diff(50) + (other / 100).abs_diff(50))
             };

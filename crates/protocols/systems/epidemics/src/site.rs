@@ -5,7 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Ctx, Look, Node, NodeId, Storage};
+use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -17,7 +17,7 @@ use super::rumor::Hot;
 use super::{Config, Mistake, Repair, Way, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 const PHASE: Purpose = Purpose::named("epidemics.phase");
 const PARTNER: Purpose = Purpose::named("epidemics.partner");
@@ -174,7 +174,7 @@ impl Site {
         self.met.push(key);
         if self.config.broken != Mistake::SleepsOn {
             self.take(key, Held { awake: ctx.clock().max(known.awake + 1), ..known }, ctx);
-            ctx.notable(|| Text::new("epidemics-awakens").with("key", words::key(key)));
+            ctx.notable(|| Text::new("epidemics-awakens").with("key", names::format_key(key)));
         }
     }
 
@@ -188,7 +188,7 @@ impl Site {
         let me = ctx.me().0;
         let version = draw::join(item.held.version.time, u64::from(item.held.version.node));
         let keeps = (0..u64::from(self.config.keepers))
-            .any(|which| draw::below(draw::word(version ^ KEEPER.0, which), self.sites) == me);
+            .any(|which| draw::below(draw::keyed(version ^ KEEPER.0, which), self.sites) == me);
         if age < awake {
             ctx.set_timer(awake - age, Timer::Expire(key));
         } else if keeps && age < asleep {
@@ -496,7 +496,7 @@ impl Node for Site {
         self.items.len() * (size_of::<Item>() + 8) + self.waiting.len() * size_of::<Request>()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::site(self, look, detail)
     }
 }

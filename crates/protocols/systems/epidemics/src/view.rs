@@ -1,8 +1,8 @@
 //! What a site shows of itself, and how far the newest update has come.
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, ClusterView, Data, Detail, Dot, Item as Shown, NodeView};
+use netsplit_sim::view::{Body, ClusterView, Detail, Dot, Item as Shown, NodeView, StoredData};
 
 use super::items::Item;
 use super::message::Held;
@@ -10,7 +10,7 @@ use super::site::Site;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of all sites.
@@ -28,11 +28,11 @@ measures! {
 const KNOWS: u32 = 5;
 
 fn value(held: &Held) -> String {
-    held.value.map_or_else(|| "deleted".to_owned(), words::value)
+    held.value.map_or_else(|| "deleted".to_owned(), names::format_value)
 }
 
 /// What a site shows.
-pub(super) fn site(me: &Site, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
     let hot = me.items.values().filter(|item| item.hot.is_some()).count();
     let (role, dot) = if me.items.is_empty() {
         ("role-not-told", Dot::Faint)
@@ -67,7 +67,7 @@ pub(super) fn site(me: &Site, look: &Look, detail: Detail) -> NodeView {
             };
             let at = version.time / MILLISECOND;
             let told = format!("{} at {at} ms by n{}{state}", value(&item.held), version.node + 1);
-            (words::key(*key), told, if item.hot.is_some() { KNOWS } else { 0 })
+            (names::format_key(*key), told, if item.hot.is_some() { KNOWS } else { 0 })
         };
         view.items.push(Shown::Table("values", me.items.iter().map(row).collect()));
     }
@@ -102,10 +102,10 @@ impl Overview for Site {
         }
     }
 
-    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let holds = |(_, site): &(usize, &Self)| {
             site.items.iter().filter_map(|(key, item)| Some((*key, item.held.value?))).collect()
         };
-        Data { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+        StoredData { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
     }
 }

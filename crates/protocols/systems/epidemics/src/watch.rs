@@ -3,12 +3,13 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::message::Version;
 use super::site::Site;
-use netsplit_parts::host::Holds;
-use netsplit_parts::words;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::names;
 
 /// Remembers who knew of which deletion.
 #[derive(Clone, Debug, Default)]
@@ -17,15 +18,16 @@ pub struct Watch {
     known: Map<(u64, u32), Version>,
 }
 
-impl<N: Holds<Site>> watch::Watch<N> for Watch {
+impl<N: AsServer<Site>> watch::Watch<N> for Watch {
     /// - `certificate_wakes`: a dormant death certificate sleeps on nowhere where something came along that it had deleted.
     /// - `deleted_stays`: a site that knew of a deletion never again has what was deleted.
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let site = nodes.get(who.index())?.server()?;
         let sleeps = |key: &&u64| site.items().get(key).is_some_and(|item| item.dormant);
         if let Some(key) = site.met.iter().find(sleeps) {
-            let text = Text::new("breach-epidemics-asleep").with("node", who).with("key", words::key(*key));
-            return Some(Breach::new("certificate_wakes", &[who.index()], text));
+            let text =
+                Text::new("breach-epidemics-asleep").with("node", who).with("key", names::format_key(*key));
+            return Some(Violation::new("certificate_wakes", &[who.index()], text));
         }
         let mut risen = None;
         for (key, held) in &site.taken {
@@ -39,7 +41,8 @@ impl<N: Holds<Site>> watch::Watch<N> for Watch {
             }
         }
         let key = risen?;
-        let text = Text::new("breach-epidemics-deleted").with("node", who).with("key", words::key(key));
-        Some(Breach::new("deleted_stays", &[who.index()], text))
+        let text =
+            Text::new("breach-epidemics-deleted").with("node", who).with("key", names::format_key(key));
+        Some(Violation::new("deleted_stays", &[who.index()], text))
     }
 }

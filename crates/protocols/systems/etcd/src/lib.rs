@@ -37,9 +37,9 @@ pub use store::{Event, KeyValue, Kind, LOCK, Store, locks};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
-use netsplit_parts::declared::{CLIENT, SERVER};
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
@@ -63,8 +63,8 @@ pub static ETCD: Algorithm = Algorithm {
         NodeRole { id: "contender", prefix: "p", tier: 0, client: false },
         CLIENT,
     ],
-    operations: &[Object::COMPARED, Object { aside: true, ..Object::LOCKS }],
-    messages: &joined::<{ REQUESTS.len() + Etcd::KINDS.len() }>(&[REQUESTS, Etcd::KINDS]),
+    operations: &[Object::CAS_REGISTERS, Object { aside: true, ..Object::LOCKS }],
+    messages: &concat_kinds::<{ REQUESTS.len() + Etcd::KINDS.len() }>(&[REQUESTS, Etcd::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("leaders", ""), ("holders", "")],
     actions: &[
@@ -73,12 +73,12 @@ pub static ETCD: Algorithm = Algorithm {
     ],
     promises: params::promises,
     invariants: &[
-        Invariant::of("linearizable", "fresh_reads"),
-        Invariant::all_of("watch_gapless", "watch_gapless"),
+        Invariant::implied_by("linearizable", "fresh_reads"),
+        Invariant::equivalent_to("watch_gapless", "watch_gapless"),
     ],
     warnings: params::warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// The cluster itself, for tests that look into members.
@@ -109,7 +109,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         }
     }
     let mut clients =
-        ClientConfig::new(setup.workload.clone(), servers, Route::Leader).asking(ETCD.operations);
+        ClientConfig::new(setup.workload.clone(), servers, Route::Leader).with_objects(ETCD.operations);
     clients.careful = true;
     // `defaultWaitForReady` in client/v3/options.go.
     clients.waits_for_ready = true;

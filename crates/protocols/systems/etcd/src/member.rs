@@ -1,9 +1,9 @@
 //! The kinds of node beside the workload's clients, and what becomes of what reaches them.
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Action, Look, NodeId};
+use netsplit_sim::node::{Action, NodeId, NodeStatus};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Data, Detail, NodeView};
+use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
 
 use super::lessor::Keep;
 use super::message::{Etcd, Talk};
@@ -33,7 +33,7 @@ roles! {
 impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut EtcdCtx<'_>) {
         self.begin();
-        self.life = ctx.life();
+        self.life = ctx.incarnation();
         // The answer to a question of an earlier life is none to one of this life.
         self.reads.number_from(u64::from(self.life) << 32);
         within(ctx, |ctx| self.replica.start(disk, ctx));
@@ -142,7 +142,7 @@ impl Role<Member> for Server {
             .end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::server(self, look, detail)
     }
 }
@@ -179,7 +179,7 @@ impl Role<Member> for Session {
         size_of::<Self>()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::session(self, look, detail)
     }
 }
@@ -189,7 +189,7 @@ impl Overview for Member {
         view::cluster(members, up)
     }
 
-    fn data(members: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(members: &[(usize, &Self)], up: &[bool]) -> StoredData {
         view::data(members, up)
     }
 }

@@ -108,7 +108,7 @@ impl Message for Etcd {
         match self {
             Self::Raft(message) => message.digest(),
             Self::Propose(command) => {
-                digest::of(&[11, Entry { term: 0, payload: Payload::Command(*command) }.word()])
+                digest::of(&[11, Entry { term: 0, payload: Payload::Command(*command) }.digest()])
             }
             Self::ReadIndex(number) => digest::of(&[12, *number]),
             Self::ReadIndexed(number, index) => digest::of(&[13, *number, *index]),

@@ -5,11 +5,12 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-use netsplit_parts::declare::{count, span, switch};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{count, duration, switch};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
-use netsplit_parts::raft::{self, Rules};
+use netsplit_parts::raft;
+use netsplit_parts::raft::RaftConfig;
 use netsplit_parts::record::Setup;
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 /// The log is cut each time that so many entries more are applied (`memorySnapshotCount` of `server/etcdserver/server.go`).
@@ -18,19 +19,19 @@ const EVERY: u64 = 100;
 parameters! {
     /// Settings of a member, and of the clients that watch and lock.
     pub struct Config {
-        heartbeat: Nanos = span(100 * MILLISECOND, MILLISECOND, 10 * SECOND),
-        election: Nanos = span(SECOND, 2 * MILLISECOND, 50 * SECOND),
+        heartbeat: Nanos = duration(100 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        election: Nanos = duration(SECOND, 2 * MILLISECOND, 50 * SECOND),
         reads: Consistency = Consistency::OPTION,
-        pre_vote: bool = switch(true).under("log"),
-        snapshot_count: u64 = count(10_000, 0, 1_000_000).under("log"),
-        retention: Nanos = span(0, 0, 3600 * SECOND).under("log"),
-        watchers: u64 = count(1, 0, 100).under("clients"),
-        contenders: u64 = count(2, 0, 100).under("clients"),
-        ttl: Nanos = span(10 * SECOND, 100 * MILLISECOND, 3600 * SECOND).under("clients"),
-        hold: Nanos = span(3 * SECOND, 0, 3600 * SECOND).under("clients"),
-        sync: Distribution = DISK.under("machine"),
-        service: Nanos = WORK.under("machine"),
-        broken: Broken = Broken::OPTION.under("broken"),
+        pre_vote: bool = switch(true).in_group("log"),
+        snapshot_count: u64 = count(10_000, 0, 1_000_000).in_group("log"),
+        retention: Nanos = duration(0, 0, 3600 * SECOND).in_group("log"),
+        watchers: u64 = count(1, 0, 100).in_group("clients"),
+        contenders: u64 = count(2, 0, 100).in_group("clients"),
+        ttl: Nanos = duration(10 * SECOND, 100 * MILLISECOND, 3600 * SECOND).in_group("clients"),
+        hold: Nanos = duration(3 * SECOND, 0, 3600 * SECOND).in_group("clients"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        broken: Broken = Broken::OPTION.in_group("broken"),
     }
 }
 
@@ -64,8 +65,8 @@ choices! {
 
 impl Config {
     /// What its log is told.
-    pub(super) fn rules(&self) -> Rules {
-        Rules {
+    pub(super) fn rules(&self) -> RaftConfig {
+        RaftConfig {
             election_min: self.election,
             election_max: 2 * self.election,
             heartbeat: self.heartbeat,
@@ -85,7 +86,7 @@ impl Config {
             // It sends a snapshot as one stream (`snap.Message`).
             chunk: u32::MAX,
             measure_from: 0,
-            broken: raft::Broken::Nothing,
+            broken: raft::PlantedBug::Nothing,
         }
     }
 

@@ -146,7 +146,7 @@ impl Server {
 
     /// Whom proposals go to; nobody while a leader hands over.
     pub(super) fn leader(&self) -> Option<NodeId> {
-        self.replica.leader.filter(|_| self.replica.handing_over().is_none())
+        self.replica.leader.filter(|_| self.replica.transfer_target().is_none())
     }
 
     pub(super) fn leads(&self) -> bool {
@@ -184,7 +184,7 @@ impl Server {
     ) {
         self.requests += 1;
         // A restarted member replays its old commands, so their ids must differ from those of new requests.
-        let place = u64::from(self.replica.me().0) << 20 | u64::from(ctx.life() & 0xf_ffff);
+        let place = u64::from(self.replica.me().0) << 20 | u64::from(ctx.incarnation() & 0xf_ffff);
         let id = place << 32 | self.requests;
         self.waiting.insert(id, (ctx.elapsed(), asker));
         self.propose(Command { client, operation, tag: id << 8 | kind as u64 }, ctx);
@@ -233,7 +233,7 @@ impl Server {
         self.events += 1;
         self.deeds.clear();
         self.fresh.clear();
-        self.replica.begin();
+        self.replica.begin_event();
     }
 
     /// Applies what is committed, and answers who waited for it.

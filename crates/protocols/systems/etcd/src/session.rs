@@ -24,7 +24,7 @@ use netsplit_sim::view::Text;
 use super::message::{Etcd, Talk};
 use super::server::{EtcdCtx, Timer as Any, say};
 use super::store::{Done, Event, Kind, LOCK};
-use netsplit_parts::client::lock::{Hold, Lock};
+use netsplit_parts::client::lock::{Lock, LockState};
 
 /// How often it asks whether the member is there, and after how long it tries another one.
 const PING: Nanos = SECOND;
@@ -176,12 +176,12 @@ impl Session {
     /// Says what has become of the lock, after each thing that happened.
     pub(super) fn tell(&mut self, ctx: &mut EtcdCtx<'_>) {
         let hold = match self.step {
-            Step::Watching | Step::Resting => Hold::Free,
-            Step::Granting | Step::Acquiring | Step::Waiting => Hold::Wants,
-            Step::Holding => Hold::Has,
-            Step::Releasing => Hold::Returns,
+            Step::Watching | Step::Resting => LockState::Free,
+            Step::Granting | Step::Acquiring | Step::Waiting => LockState::Wants,
+            Step::Holding => LockState::Has,
+            Step::Releasing => LockState::Returns,
         };
-        self.lock.becomes(hold, ctx);
+        self.lock.transition(hold, ctx);
     }
 
     fn say(&self, talk: Talk, ctx: &mut EtcdCtx<'_>) {
@@ -190,9 +190,9 @@ impl Session {
 
     pub(super) fn start(&mut self, ctx: &mut EtcdCtx<'_>) {
         // Numbers of different lives differ.
-        self.number = u64::from(ctx.life() & 63) << 24;
-        self.turn = (ctx.life() & 63) << 24;
-        self.tells = u64::from(ctx.life()) << 32;
+        self.number = u64::from(ctx.incarnation() & 63) << 24;
+        self.turn = (ctx.incarnation() & 63) << 24;
+        self.tells = u64::from(ctx.incarnation()) << 32;
         self.connect(ctx);
         ctx.set_timer(PING, Any::Session(Timer::Ping));
     }

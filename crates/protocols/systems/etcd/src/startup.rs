@@ -20,7 +20,7 @@ pub(super) type ActivePeers = Set<u32>;
 
 impl Server {
     pub(super) fn dial_peers(&mut self, ctx: &mut EtcdCtx<'_>) {
-        let peers = self.replica.others();
+        let peers = self.replica.peers();
         if peers.is_empty() {
             return self.advance_ticks(1, ctx);
         }

@@ -150,7 +150,9 @@ impl Store {
     fn put(&mut self, key: u64, value: u64, lease: u64) {
         self.revision += 1;
         let revision = self.revision;
-        let held = self.keys.slot(key, || KeyValue { create_revision: revision, ..KeyValue::default() });
+        let held = self
+            .keys
+            .get_or_insert_with(key, || KeyValue { create_revision: revision, ..KeyValue::default() });
         (held.value, held.mod_revision, held.lease) = (value, revision, lease);
         held.version += 1;
         self.event(Event { revision, sub: 0, put: true, key, value, lease });

@@ -43,7 +43,7 @@ pub(super) struct Turns {
 impl Server {
     /// The loop takes it now, or when it has saved.
     pub(super) fn hand(&mut self, input: Input, ctx: &mut EtcdCtx<'_>) {
-        if self.replica.saving() {
+        if self.replica.is_syncing() {
             self.turns.waiting.push(input);
         } else {
             self.take(input, ctx);
@@ -62,7 +62,7 @@ impl Server {
             Input::Confirm(asking) => self.ask_round(asking, ctx),
             Input::Question => self.ask_index(ctx),
             Input::Transfer => {
-                within(ctx, |ctx| self.replica.transfer(ctx));
+                within(ctx, |ctx| self.replica.transfer_leadership(ctx));
             }
         }
     }
@@ -70,7 +70,7 @@ impl Server {
     /// Somebody wants another leader; false where there is nobody else. To the loop that is a message like others
     /// (`EtcdServer.MoveLeader`): it waits while the loop saves.
     pub(super) fn hand_over(&mut self, ctx: &mut EtcdCtx<'_>) -> bool {
-        let others = !self.replica.others().is_empty();
+        let others = !self.replica.peers().is_empty();
         if others {
             self.hand(Input::Transfer, ctx);
         }
@@ -78,7 +78,7 @@ impl Server {
     }
 
     pub(super) fn log_timer(&mut self, timer: raft::Timer, ctx: &mut EtcdCtx<'_>) {
-        if self.replica.saving() {
+        if self.replica.is_syncing() {
             self.turns.fired = true;
         } else {
             within(ctx, |ctx| self.replica.timer(timer, ctx));
@@ -87,7 +87,7 @@ impl Server {
 
     /// Notes when a save begins.
     pub(super) fn note_save(&mut self, ctx: &EtcdCtx<'_>) {
-        if !self.replica.saving() {
+        if !self.replica.is_syncing() {
             self.turns.since = None;
         } else if self.turns.since.is_none() {
             self.turns.since = Some(ctx.elapsed());
@@ -96,7 +96,7 @@ impl Server {
 
     /// A sync is done; with the last one the loop goes on.
     pub(super) fn saved(&mut self, ticket: u64, ctx: &mut EtcdCtx<'_>) {
-        if !self.replica.saves_until(ticket) {
+        if !self.replica.is_latest_sync(ticket) {
             return;
         }
         let took = self.turns.since.take().map_or(0, |since| ctx.elapsed().saturating_sub(since));
@@ -106,11 +106,11 @@ impl Server {
         within(ctx, |ctx| {
             self.replica.resume(lost, fired, ctx);
             self.replica.synced(ticket, ctx);
-            self.replica.gather();
+            self.replica.begin_batch();
         });
         for input in std::mem::take(&mut self.turns.waiting) {
             self.take(input, ctx);
         }
-        within(ctx, |ctx| self.replica.save_gathered(ctx));
+        within(ctx, |ctx| self.replica.finish_batch(ctx));
     }
 }

@@ -1,9 +1,9 @@
 //! How etcd wants to be seen.
 
 use netsplit_sim::history::Function;
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Body, ClusterView, Data, Detail, Item, Mark, NodeView};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, StoredData};
 
 use super::Member;
 use super::server::Server;
@@ -11,8 +11,8 @@ use super::session::{Session, Step};
 use super::store::{Kind, LOCK, locks};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
-use netsplit_parts::raft::{Entry, Payload, Replica, show};
-use netsplit_parts::words;
+use netsplit_parts::names;
+use netsplit_parts::raft::{Entry, Payload, Replica, views};
 
 /// Changes shown.
 const CHANGES: u64 = 8;
@@ -48,23 +48,23 @@ fn fact(view: &mut NodeView, label: &'static str, value: String) {
 }
 
 fn name(key: u64) -> String {
-    if locks(key) { format!("lock/{:x}", key ^ LOCK) } else { words::key(key) }
+    if locks(key) { format!("lock/{:x}", key ^ LOCK) } else { names::format_key(key) }
 }
 
 fn pair(key: u64, value: u64) -> String {
-    format!("{} = {}", name(key), words::value(value))
+    format!("{} = {}", name(key), names::format_value(value))
 }
 
 fn content(entry: &Entry) -> String {
     let command = match entry.payload {
         Payload::Noop => return "no-op".to_owned(),
-        Payload::Members(of) => return show::members(&of),
+        Payload::Members(of) => return views::format_members(&of),
         Payload::Command(command) => command,
     };
     let op = command.operation;
     match Kind::of(&command) {
         Kind::Client if op.function == Function::Cas => {
-            format!("if {}: {}", words::value(op.expected), pair(op.key, op.value))
+            format!("if {}: {}", names::format_value(op.expected), pair(op.key, op.value))
         }
         Kind::Client => pair(op.key, op.value),
         Kind::Acquire => format!("if absent: {}", name(op.key)),
@@ -79,8 +79,8 @@ fn milliseconds(span: Nanos) -> String {
     format!("{} ms", span / 1_000_000)
 }
 
-pub(super) fn server(server: &Server, look: &Look, detail: Detail) -> NodeView {
-    let mut view = show::node(&server.replica, look, detail);
+pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = views::node_view(&server.replica, look, detail);
     if detail == Detail::Dot {
         return view;
     }
@@ -109,7 +109,7 @@ pub(super) fn server(server: &Server, look: &Look, detail: Detail) -> NodeView {
     for (label, number) in numbers {
         fact(&mut view, label, number.to_string());
     }
-    show::followers(&server.replica, &mut view);
+    views::add_follower_table(&server.replica, &mut view);
     let rows = store.leases.iter().map(|(lease, ttl)| {
         let time = expiry.get(lease).map_or_else(|| "-".to_owned(), |until| milliseconds(left(until)));
         (lease.to_string(), format!("{time} / {}", milliseconds(*ttl)), 0)
@@ -117,7 +117,7 @@ pub(super) fn server(server: &Server, look: &Look, detail: Detail) -> NodeView {
     view.items.push(Item::Table("etcd-leases", rows.collect()));
     let rows = store.keys.iter().map(|(key, held)| {
         let revisions = format!("{}, {}, {}", held.create_revision, held.mod_revision, held.version);
-        (name(*key), format!("{} ({revisions})", words::value(held.value)), 0)
+        (name(*key), format!("{} ({revisions})", names::format_value(held.value)), 0)
     });
     view.items.push(Item::Table("etcd-keys", rows.collect()));
     let rows = store.since(store.revision.saturating_sub(CHANGES)).map(|event| {
@@ -131,12 +131,12 @@ pub(super) fn server(server: &Server, look: &Look, detail: Detail) -> NodeView {
 }
 
 fn log(server: &Server, view: &mut NodeView) {
-    let rows = show::shown(&server.replica);
+    let rows = views::visible_entries(&server.replica);
     let rows = rows.map(|(index, entry)| (index.to_string(), content(entry), entry.term as u32));
     view.items.push(Item::Table("log", rows.collect()));
 }
 
-pub(super) fn session(session: &Session, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn session(session: &Session, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = match session.step {
         Step::Watching => "role-watcher",
         _ if session.holds => "role-lock-holder",
@@ -160,7 +160,7 @@ pub(super) fn session(session: &Session, look: &Look, detail: Detail) -> NodeVie
     fact(&mut view, "etcd-seen", session.revision.to_string());
     fact(&mut view, "etcd-events", session.events.to_string());
     if detail == Detail::Full {
-        fact(&mut view, "etcd-member", show::name(session.server()));
+        fact(&mut view, "etcd-member", views::node_name(session.server()));
         let numbers = [
             ("etcd-gone", session.compacted),
             ("etcd-lease", session.lease),
@@ -178,7 +178,7 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
     let servers: Vec<(usize, &Server)> =
         members.iter().filter_map(|(at, member)| Some((*at, member.server()?))).collect();
     let replicas: Vec<(usize, &Replica)> = servers.iter().map(|(at, s)| (*at, &s.replica)).collect();
-    let (mut view, log) = show::cluster(&replicas, up);
+    let (mut view, log) = views::cluster_view(&replicas, up);
     let (mut events, mut holders, mut gone) = (0, 0, 0);
     let sessions = members.iter().filter_map(|(at, member)| Some((*at, member.session()?)));
     let locks = sessions.clone().find(|(_, s)| s.key.is_some()).map_or(0, |(at, _)| at);
@@ -209,17 +209,21 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
 
 /// Of any majority, the log of the one that would be elected has every committed command: what it would make of its
 /// store is the order of all changes. Nothing can be said where a part of history is gone.
-pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> Data {
+pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let servers = || members.iter().filter_map(|(at, member)| Some((*at, member.server()?)));
     let live: Vec<&Server> = servers().filter(|(at, _)| up[*at]).map(|(_, server)| server).collect();
-    let last = |server: &&&Server| (server.replica.log.last_term(), server.replica.log.last());
+    let last = |server: &&&Server| (server.replica.log.last_term(), server.replica.log.last_index());
     let most = live.iter().max_by_key(last).filter(|_| live.len() * 2 > servers().count());
-    let Some(server) = most.filter(|server| server.store.compacted == 0) else { return Data::default() };
+    let Some(server) = most.filter(|server| server.store.compacted == 0) else {
+        return StoredData::default();
+    };
     let mut store = server.store.clone();
     for (index, entry) in server.replica.log.iter().filter(|(index, _)| *index > server.applied) {
         if let Payload::Command(command) = entry.payload {
             store.apply(index, &command, false);
         }
     }
-    Data::of_writes(store.since(0).filter(|event| event.put).map(|event| (event.key, event.value)).collect())
+    StoredData::from_writes(
+        store.since(0).filter(|event| event.put).map(|event| (event.key, event.value)).collect(),
+    )
 }

@@ -12,14 +12,15 @@
 use netsplit_sim::NodeId;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::Member;
 use super::server::{Deed, Server};
 use super::session::Session;
 use super::store::{Event, KeyValue, place};
 use netsplit_parts::chunked::Chunked;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// Reads of a client that are remembered.
 const KEPT: usize = 256;
@@ -47,13 +48,13 @@ pub struct Watch {
 
 /// A function of its own, so that many breaches cost little.
 #[inline(never)]
-fn breach(who: NodeId, invariant: &'static str, id: &'static str, number: u64) -> Option<Breach> {
+fn breach(who: NodeId, invariant: &'static str, id: &'static str, number: u64) -> Option<Violation> {
     let text = Text::new(id).with("node", who).with("revision", number);
-    Some(Breach { invariant, nodes: vec![who], text })
+    Some(Violation { invariant, nodes: vec![who], text })
 }
 
 impl Watch {
-    fn server(&mut self, who: NodeId, server: &Server) -> Option<Breach> {
+    fn server(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         let now = (server.events, server.life, server.store.revision);
         let before = self.seen.insert(who.0, now).unwrap_or_default();
         if (before.0, before.1) == (now.0, now.1) {
@@ -72,7 +73,7 @@ impl Watch {
         })
     }
 
-    fn changes(&mut self, who: NodeId, server: &Server) -> Option<Breach> {
+    fn changes(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         for event in &server.fresh {
             let at = place(&self.history, |known| (known.revision, known.sub) < (event.revision, event.sub));
             match self.history.get(at) {
@@ -91,13 +92,14 @@ impl Watch {
         None
     }
 
-    fn deeds(&mut self, who: NodeId, server: &Server) -> Option<Breach> {
+    fn deeds(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         for deed in &server.deeds {
             match *deed {
                 Deed::Asked(client, number) => {
                     // A read that is asked for again began with its first attempt.
-                    let (now, floors) = (self.acknowledged, self.floors.slot(client.0, Map::new));
-                    floors.slot(number, || now);
+                    let (now, floors) =
+                        (self.acknowledged, self.floors.get_or_insert_with(client.0, Map::new));
+                    floors.get_or_insert_with(number, || now);
                     if floors.len() > KEPT {
                         floors.pop_first();
                     }
@@ -116,7 +118,7 @@ impl Watch {
         None
     }
 
-    fn session(&mut self, who: NodeId, session: &Session) -> Option<Breach> {
+    fn session(&mut self, who: NodeId, session: &Session) -> Option<Violation> {
         let told = session.told.as_ref()?;
         let (number, before) = self.watched.insert(who.0, (told.number, told.until)).unwrap_or_default();
         if number == told.number {
@@ -140,8 +142,8 @@ impl Watch {
     }
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let breach = match nodes.get(who.index())?.server()? {
             Member::Server(server) => self.server(who, server),
             Member::Session(session) => self.session(who, session),

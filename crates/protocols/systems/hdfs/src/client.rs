@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Ctx, Look, NodeId, TimerId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus, TimerId};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Body, Detail, NodeView, Text};
@@ -241,7 +241,7 @@ fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
 impl Role<Member> for Writer {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
         // An answer to a call from before a restart must not match a new call.
-        self.steps = u64::from(ctx.life()) << 32;
+        self.steps = u64::from(ctx.incarnation()) << 32;
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Hdfs>, ctx: &mut Ctx<'_, Member>) {
@@ -324,7 +324,7 @@ impl Role<Member> for Writer {
         Digest::new().all(open).add(self.steps).add(self.active as u64).end()
     }
 
-    fn observe(&self, _: &Look, _: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         NodeView::new(Body::Client, "role-client")
     }
 }

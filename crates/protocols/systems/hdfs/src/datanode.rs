@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::Purpose;
-use netsplit_sim::node::{Ctx, Look, NodeId, Storage};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -150,7 +150,7 @@ impl DataNode {
         if number < last {
             let replica = Replica { stamp: block.stamp, packets: number, whole: false, value };
             self.write(Write::Replica(block.id, replica), ctx);
-        } else if hsync && self.disk.after(Effect::Data(block), ctx).is_none() {
+        } else if hsync && self.disk.when_durable(Effect::Data(block), ctx).is_none() {
             return;
         }
         self.can(block, number, ctx);
@@ -183,7 +183,7 @@ impl DataNode {
             Write::Replica(block.id, Replica { stamp: block.stamp, packets, whole: true, value }),
             ctx,
         );
-        if !self.plan.config.hsync || self.disk.after(Effect::Whole(block), ctx).is_some() {
+        if !self.plan.config.hsync || self.disk.when_durable(Effect::Whole(block), ctx).is_some() {
             self.whole_now(block, ctx);
         }
     }
@@ -342,7 +342,7 @@ impl Role<Member> for DataNode {
             }
             Timer::WriteBack => {
                 // Nobody waits for it.
-                let _ = self.disk.after(Effect::Nothing, ctx);
+                let _ = self.disk.when_durable(Effect::Nothing, ctx);
                 ctx.set_timer(self.plan.config.write_back(), Timer::WriteBack);
             }
             Timer::Relay(block, told) => {
@@ -403,7 +403,7 @@ impl Role<Member> for DataNode {
         2 * 48 * self.held.replicas.len() + 96 * self.relays.len() + 1_024
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::datanode(self, look, detail)
     }
 }

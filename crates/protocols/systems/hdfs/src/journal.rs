@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
-use netsplit_sim::node::{Ctx, Look, NodeId, Storage};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 
@@ -35,7 +35,7 @@ impl JournalNode {
 
     /// Says so once all that was written is durable.
     fn say(&mut self, to: NodeId, message: Hdfs, ctx: &mut Ctx<'_, Member>) {
-        if let Some((to, message)) = self.disk.after((to, message), ctx) {
+        if let Some((to, message)) = self.disk.when_durable((to, message), ctx) {
             ctx.send(to, Envelope::Server(message));
         }
     }
@@ -136,7 +136,7 @@ impl Role<Member> for JournalNode {
         2 * self.held.journal.edits.heap() + 1_024
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         view::journal(self, detail)
     }
 }

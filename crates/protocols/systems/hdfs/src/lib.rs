@@ -53,11 +53,11 @@ pub use takeover::State;
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{count, joined, switch};
-use netsplit_parts::declared::CLIENT;
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, count, switch};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
+use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters, roles};
 
 /// What the registry has of this folder.
@@ -77,7 +77,7 @@ pub static HDFS: Algorithm = Algorithm {
         NodeRole { id: "journalnode", prefix: "jn", tier: 0, client: false },
         CLIENT,
     ],
-    messages: &joined::<{ REQUESTS.len() + Hdfs::KINDS.len() }>(&[REQUESTS, Hdfs::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Hdfs::KINDS.len() }>(&[REQUESTS, Hdfs::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("active", "")],
     actions: &[
@@ -86,9 +86,12 @@ pub static HDFS: Algorithm = Algorithm {
         ActionKind { id: operator::LEAVE_SAFE_MODE, label: "", on_node: true },
     ],
     promises,
-    invariants: &[Invariant::of("pipeline", "pipeline_full"), Invariant::of("durable", "last_replica")],
+    invariants: &[
+        Invariant::implied_by("pipeline", "pipeline_full"),
+        Invariant::implied_by("durable", "last_replica"),
+    ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
@@ -102,9 +105,9 @@ parameters! {
         streams: u32 = count(2, 1, 100),
         namenodes: u32 = count(2, 1, 2),
         journalnodes: u32 = count(3, 1, 7),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -279,8 +282,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     for at in 0..plan.journals.len() {
         nodes.push((meta("jn", at, 2), Member::JournalNode(JournalNode::new(Arc::clone(&plan)))));
     }
-    let mut clients =
-        ClientConfig::new(setup.workload.clone(), plan.datanodes.clone(), Route::Own).asking(HDFS.operations);
+    let mut clients = ClientConfig::new(setup.workload.clone(), plan.datanodes.clone(), Route::Own)
+        .with_objects(HDFS.operations);
     (clients.careful, clients.tells_patience) = (true, true);
     library_cluster(setup, nodes, clients, 3, || Member::Writer(Writer::new(Arc::clone(&plan))))
 }

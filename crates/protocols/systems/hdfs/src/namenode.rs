@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Action, Ctx, Look, NodeId};
+use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::{self, Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -232,10 +232,10 @@ impl Role<Member> for NameNode {
     }
 
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
-        self.safe = ctx.life() > 0;
+        self.safe = ctx.incarnation() > 0;
         // An answer to an attempt from before a restart must not match a new attempt.
-        self.steps = u64::from(ctx.life()) << 32;
-        if self.plan.namenodes.len() == 1 || self.first && ctx.life() == 0 {
+        self.steps = u64::from(ctx.incarnation()) << 32;
+        if self.plan.namenodes.len() == 1 || self.first && ctx.incarnation() == 0 {
             self.claim(ctx);
         }
         ctx.set_timer(self.plan.config.redundancy(), Timer::Monitor);
@@ -256,7 +256,7 @@ impl Role<Member> for NameNode {
             Hdfs::Report(blocks) => {
                 self.forget(from);
                 self.reported = ctx.elapsed();
-                let heard = self.nodes.slot(from, Heard::default);
+                let heard = self.nodes.get_or_insert_with(from, Heard::default);
                 (heard.at, heard.known) = (ctx.elapsed(), true);
                 heard.orders.clear();
                 blocks.into_iter().for_each(|block| self.has(from, block));
@@ -331,7 +331,7 @@ impl Role<Member> for NameNode {
         self.log.heap() + holders + space + 96 * (self.nodes.len() + self.waiting.len()) + 2_048
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::namenode(self, look, detail)
     }
 }

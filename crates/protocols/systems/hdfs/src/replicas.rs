@@ -96,7 +96,7 @@ impl NameNode {
     }
 
     pub(super) fn has(&mut self, node: NodeId, block: Block) {
-        let holders = self.holders.slot(block.id, Vec::new);
+        let holders = self.holders.get_or_insert_with(block.id, Vec::new);
         holders.retain(|(other, _)| *other != node);
         holders.push((node, block.stamp));
         if let Some(copying) = self.copying.get_mut(&block.id) {
@@ -115,7 +115,7 @@ impl NameNode {
 
     pub(super) fn heartbeat(&mut self, from: NodeId, full: bool, ctx: &mut Ctx<'_, Member>) {
         let (now, active) = (ctx.elapsed(), self.is_active());
-        let heard = self.nodes.slot(from, Heard::default);
+        let heard = self.nodes.get_or_insert_with(from, Heard::default);
         (heard.at, heard.full) = (now, full);
         let orders = match heard.known {
             false => vec![Order::Register],
@@ -239,7 +239,7 @@ impl NameNode {
                 // Where racks have the same number of them any one goes, else one of the rack that has the most.
                 let Some(last) = self.crowded(&have).pop() else { break };
                 self.order(last, Order::Delete(block));
-                self.holders.slot(block.id, Vec::new).retain(|(node, _)| *node != last);
+                self.holders.get_or_insert_with(block.id, Vec::new).retain(|(node, _)| *node != last);
                 have.retain(|node| *node != last);
             }
             let lacking = if self.urgency(block) == Some(3) { 1 } else { self.goal() - have.len() };

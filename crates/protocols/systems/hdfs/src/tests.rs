@@ -5,7 +5,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::trace::Kind;
@@ -40,13 +40,13 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static 
     sim.drain(&mut all);
     for Observation { time, node, what, .. } in all {
         match what {
-            What::Invoke(operation, _) => began.push((node, operation.number, time)),
-            What::Complete(number, outcome, _) => {
+            ObservationKind::Invoke(operation, _) => began.push((node, operation.number, time)),
+            ObservationKind::Complete(number, outcome, _) => {
                 let of = began.iter().find(|(client, known, _)| (*client, *known) == (node, number));
                 took.push((time - of.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
             }
-            What::Note(text, true) => notes.push(text.id),
-            What::Breach(breach) => breaches.push(breach.invariant),
+            ObservationKind::Note(text, true) => notes.push(text.id),
+            ObservationKind::Breach(breach) => breaches.push(breach.invariant),
             _ => {}
         }
     }
@@ -148,10 +148,10 @@ fn power_cut(hsync: bool) -> (usize, usize) {
     let (mut open, mut done) = (Vec::new(), Vec::new());
     for Observation { node, what, .. } in all {
         match what {
-            What::Invoke(operation, _) if operation.function == Function::Write => {
+            ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                 open.push((node, operation))
             }
-            What::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 let of =
                     open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));
                 done.extend(of.map(|(_, operation)| (operation.key, operation.value)));

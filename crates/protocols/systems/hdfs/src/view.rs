@@ -1,13 +1,13 @@
 //! What nodes show of themselves, and what is measured of all of them.
 
-use netsplit_sim::node::Look;
-use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView};
+use netsplit_sim::node::NodeStatus;
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
 
 use super::{Block, DataNode, JournalNode, Member, NameNode, State, operator};
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// Blocks that fit into a picture.
 const CELLS: usize = 12;
@@ -24,7 +24,7 @@ measures! {
     }
 }
 
-pub(super) fn datanode(me: &DataNode, _: &Look, detail: Detail) -> NodeView {
+pub(super) fn datanode(me: &DataNode, _: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-datanode");
     if detail == Detail::Dot {
         return view;
@@ -42,7 +42,7 @@ pub(super) fn datanode(me: &DataNode, _: &Look, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn namenode(me: &NameNode, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn namenode(me: &NameNode, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = match me.state {
         State::Active if me.safe => "role-safe-mode",
         State::Active => "role-active",
@@ -76,7 +76,7 @@ pub(super) fn namenode(me: &NameNode, look: &Look, detail: Detail) -> NodeView {
         let rows = me.space.files.iter().filter_map(|(file, id)| {
             let block = me.space.block(*id)?;
             let nodes: Vec<String> = me.replicas(block).map(|node| format!("n{}", node.0 + 1)).collect();
-            Some((words::key(*file), format!("block {id}, {}", nodes.join(" ")), *id as u32))
+            Some((names::format_key(*file), format!("block {id}, {}", nodes.join(" ")), *id as u32))
         });
         view.items.push(Item::Table("hdfs-where", rows.collect()));
     }
@@ -123,8 +123,8 @@ impl Overview for Member {
     }
 
     /// The order of renames; without what no DataNode has any more.
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
-        let Some((_, node)) = newest(nodes, up) else { return Data::default() };
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
+        let Some((_, node)) = newest(nodes, up) else { return StoredData::default() };
         let held = |block: Block| {
             nodes.iter().filter_map(|(_, node)| node.datanode()).any(|node| node.whole(block).is_some())
         };
@@ -133,6 +133,6 @@ impl Overview for Member {
             present && node.space.block(id).is_some_and(|block| !held(block))
         };
         let there = node.space.history.iter().filter(|(file, _, id)| !lost(*file, *id));
-        Data::of_writes(there.map(|(file, value, _)| (*file, *value)).collect())
+        StoredData::from_writes(there.map(|(file, value, _)| (*file, *value)).collect())
     }
 }

@@ -2,10 +2,11 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::{DataNode, Member, NameNode};
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// Watches the nodes, event by event.
 #[derive(Clone, Debug, Default)]
@@ -13,12 +14,12 @@ pub struct Watch {
     told: [bool; 2],
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// - `pipeline_full`: when a writer hears that its last packet is acknowledged, every DataNode of the pipeline has the whole
     ///   block, unless it has failed since.
     /// - `last_replica`: no DataNode is made to delete the only replica of a file's present generation. So a block is lost if and
     ///   only if all of its replicas are lost before one of them is copied.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let datanode = |node: NodeId| nodes[node.index()].server().and_then(Member::datanode);
         let me = nodes[who.index()].server()?;
         if let Some((block, pipeline)) = me.writer().and_then(|writer| writer.written.as_ref()) {
@@ -30,7 +31,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
             let lacks = *pipeline.iter().find(lacks)?;
             let text = Text::new("breach-hdfs-pipeline").with("node", lacks).with("block", block.id);
             let told = std::mem::replace(&mut self.told[0], true);
-            return (!told).then(|| Breach::new("pipeline_full", &[who.index(), lacks.index()], text));
+            return (!told).then(|| Violation::new("pipeline_full", &[who.index(), lacks.index()], text));
         }
         let block = me.datanode()?.deleted?;
         let namenodes = nodes.iter().filter_map(|node| node.server()?.namenode());
@@ -45,6 +46,6 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
             return None;
         }
         let text = Text::new("breach-hdfs-last").with("node", who).with("block", block.id);
-        Some(Breach::new("last_replica", &[who.index()], text))
+        Some(Violation::new("last_replica", &[who.index()], text))
     }
 }

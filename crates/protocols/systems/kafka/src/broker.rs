@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView};
@@ -165,7 +165,7 @@ impl Broker {
 
     fn register(&self, ctx: &mut Ctx<'_, Member>) {
         if self.recovered {
-            ctx.send(self.controller, say(Kafka::Register(ctx.life(), self.blank)));
+            ctx.send(self.controller, say(Kafka::Register(ctx.incarnation(), self.blank)));
         }
     }
 
@@ -209,7 +209,7 @@ impl Role<Member> for Broker {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.recall(disk);
         self.numbers = first_request_number(ctx);
-        if ctx.life() == 0 {
+        if ctx.incarnation() == 0 {
             // The cluster was set up before.
             (self.registration, self.works) = (Some(0), true);
             (0..self.image.partitions.len() as u32).for_each(|partition| self.take_part(partition, ctx));
@@ -273,7 +273,7 @@ impl Role<Member> for Broker {
             Kafka::Marked(producer, epoch, codes) => self.marked(producer, epoch, &codes, ctx),
             Kafka::OffsetCommit(number, offsets) => self.offset_commit(from, number, &offsets, ctx),
             Kafka::Told(epoch, tale) => self.told(from, epoch, tale, ctx),
-            Kafka::Registered(life, epoch) if life == ctx.life() && self.registration.is_none() => {
+            Kafka::Registered(life, epoch) if life == ctx.incarnation() && self.registration.is_none() => {
                 self.registration = Some(epoch);
                 self.learn(self.image.next, ctx);
                 self.beat(ctx);
@@ -381,7 +381,7 @@ impl Role<Member> for Broker {
         replicas + 8 * self.image.partitions.len() + 96 * self.parked.len() + 128 * self.delayed.len() + 1_024
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::broker(self, look, detail)
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Function, Operation, Outcome};
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -18,7 +18,7 @@ use super::writer::Writer;
 use super::{Commits, Config, Member, Plan, Sharing, Timer, first_request_number, say, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// auto.commit.interval.ms.
 const AUTO: Nanos = 5 * SECOND;
@@ -147,7 +147,7 @@ impl Consumer {
             } else if self.plan.config.transactional() {
                 line.next = Some(0);
             } else if let Some(leader) = self.known.leader(*partition) {
-                unknown.slot(leader, Vec::new).push(*partition);
+                unknown.get_or_insert_with(leader, Vec::new).push(*partition);
             }
         }
         for (leader, partitions) in unknown {
@@ -213,14 +213,14 @@ impl Consumer {
         let &(partition, from, _) = &self.batch[0];
         self.operations += 1;
         let (number, key) =
-            (self.operation(ctx), words::name(&self.plan.name(partition)).unwrap_or_default());
+            (self.operation(ctx), names::pack(&self.plan.name(partition)).unwrap_or_default());
         let operation = Operation { number, function: Function::Deliver, key, value: count, expected: from };
         ctx.invoke(operation, ctx.elapsed());
-        ctx.work(count * self.own.processing, Timer::Processed);
+        ctx.start_work(count * self.own.processing, Timer::Processed);
     }
 
     fn operation(&self, ctx: &Ctx<'_, Member>) -> u64 {
-        Operation::ASIDE | u64::from(ctx.life() & 0xff) << 32 | self.operations
+        Operation::FIRST_BACKGROUND | u64::from(ctx.incarnation() & 0xff) << 32 | self.operations
     }
 
     fn processed(&mut self, ctx: &mut Ctx<'_, Member>) {
@@ -353,7 +353,7 @@ impl Role<Member> for Consumer {
             self.begin_writing(ctx);
             return self.settle(ctx);
         }
-        ctx.set_timer(if ctx.life() == 0 { self.own.join } else { 0 }, Timer::Join);
+        ctx.set_timer(if ctx.incarnation() == 0 { self.own.join } else { 0 }, Timer::Join);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -463,7 +463,7 @@ impl Role<Member> for Consumer {
             .end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::consumer(self, look, detail)
     }
 }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look, NodeId, TimerId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus, TimerId};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -294,7 +294,7 @@ impl Role<Member> for Controller {
         self.recall(disk);
         if ctx.disk_is_full() {
             exit_on_full_disk(ctx);
-        } else if ctx.life() == 0 && self.plan.controllers.first() == Some(&self.me) {
+        } else if ctx.incarnation() == 0 && self.plan.controllers.first() == Some(&self.me) {
             self.campaign(ctx);
         } else {
             self.expect(SILENCE, ctx);
@@ -343,7 +343,7 @@ impl Role<Member> for Controller {
         32 * self.log.len() + images + 64 * (self.parked.len() + self.thread.backlog.len()) + 1_024
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::controller(self, look, detail)
     }
 }

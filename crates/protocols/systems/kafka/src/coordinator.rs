@@ -121,7 +121,7 @@ impl Broker {
         let mut all: Map<u64, Transaction> = Map::new();
         let noted = self.replicas.get(&self.plan.transactions());
         for batch in noted.into_iter().flat_map(|replica| replica.log.iter()) {
-            all.slot(batch.key, Transaction::default).apply(Change::of(batch.value), now);
+            all.get_or_insert_with(batch.key, Transaction::default).apply(Change::of(batch.value), now);
         }
         self.transactions = all;
         self.send_markers(ctx);
@@ -182,7 +182,7 @@ impl Broker {
         let mut leaders: Map<Option<u32>, Vec<u32>> = Map::new();
         for partition in &transaction.partitions {
             let leader = self.image.partitions[*partition as usize].leader;
-            leaders.slot(leader, Vec::new).push(*partition);
+            leaders.get_or_insert_with(leader, Vec::new).push(*partition);
         }
         for (leader, partitions) in leaders {
             match leader {
@@ -251,7 +251,7 @@ impl Broker {
         if !self.leads(self.plan.transactions()) {
             return ctx.send(from, say(Kafka::Transacted(number, Code::NotLeader, 0)));
         }
-        let known = self.transactions.slot(producer, Transaction::default);
+        let known = self.transactions.get_or_insert_with(producer, Transaction::default);
         let (stands, epoch, changes) = (known.stands, known.epoch, known.changes);
         if stands == Stands::Idle && !changes {
             return self.change((from, number), producer, Change::Begins(epoch + 1), ctx);

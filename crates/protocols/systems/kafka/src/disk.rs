@@ -56,7 +56,7 @@ pub enum Write {
 
 /// Adds a span to those of a partition.
 pub fn extend(spans: &mut Spans, partition: u32, from: u64, to: u64) {
-    let all = spans.slot(partition, Vec::new);
+    let all = spans.get_or_insert_with(partition, Vec::new);
     match all.last_mut() {
         Some(last) if last.1 == from => last.1 = to,
         _ => all.push((from, to)),
@@ -65,7 +65,7 @@ pub fn extend(spans: &mut Spans, partition: u32, from: u64, to: u64) {
 
 /// Forgets what was processed from an offset on.
 pub fn forget(spans: &mut Spans, partition: u32, from: u64) {
-    let all = spans.slot(partition, Vec::new);
+    let all = spans.get_or_insert_with(partition, Vec::new);
     all.iter_mut().for_each(|span| span.1 = span.1.min(from));
     all.retain(|(begin, end)| begin < end);
 }
@@ -77,7 +77,7 @@ impl Storage for Disk {
         match write {
             Write::Format => self.formatted = true,
             Write::Append(partition, batches) => {
-                let log = self.logs.slot(partition, Log::default);
+                let log = self.logs.get_or_insert_with(partition, Log::default);
                 batches.iter().for_each(|batch| log.push(*batch));
             }
             Write::Log(partition, log) => {

@@ -32,7 +32,7 @@ impl Broker {
     /// Asks a leader for more, where it is not asked already.
     pub(super) fn fetch_from(&mut self, leader: u32, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        let fetcher = self.fetchers.slot(leader, Fetcher::default);
+        let fetcher = self.fetchers.get_or_insert_with(leader, Fetcher::default);
         let (None, false, Some(epoch)) = (fetcher.asked, fetcher.syncs, self.registration) else { return };
         let follows = |replica: &&Replica| replica.lead.is_none() && replica.leader == Some(leader);
         if self.replicas.values().filter(follows).any(|replica| replica.rests <= now) {
@@ -93,7 +93,7 @@ impl Broker {
 
     /// Continues to fetch from a leader after the leader epoch checkpoint was synced.
     pub(super) fn resume_fetching(&mut self, leader: u32, ctx: &mut Ctx<'_, Member>) {
-        self.fetchers.slot(leader, Fetcher::default).syncs = false;
+        self.fetchers.get_or_insert_with(leader, Fetcher::default).syncs = false;
         self.fetch_from(leader, ctx);
     }
 

@@ -109,7 +109,7 @@ pub fn sticky(members: &[Owned], partitions: u32) -> Vec<Owned> {
 impl Group {
     /// A consumer has a new process, which cannot speak for the member that its old process was.
     fn restarted(&mut self, node: NodeId, incarnation: u32) {
-        let known = self.incarnations.slot(node, || 0);
+        let known = self.incarnations.get_or_insert_with(node, || 0);
         if *known < incarnation {
             *known = incarnation;
             self.dead.extend(self.members.remove(&node).map(|member| (node, member)));

@@ -80,14 +80,14 @@ pub use stable::{Ended, Transactions};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
-use netsplit_parts::declared::CLIENT;
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::keyhash::kafka_partition;
+use netsplit_parts::names;
+use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup};
 use netsplit_parts::roles;
-use netsplit_parts::words;
 
 /// What the registry has of this folder.
 pub static RECORDS: &[&Algorithm] = &[&KAFKA];
@@ -108,25 +108,25 @@ pub static KAFKA: Algorithm = Algorithm {
         CLIENT,
         NodeRole { id: "reader", prefix: "r", tier: 0, client: false },
     ],
-    operations: &[Object::TOPIC, Object::READERS],
-    messages: &joined::<{ REQUESTS.len() + Kafka::KINDS.len() }>(&[REQUESTS, Kafka::KINDS]),
+    operations: &[Object::TOPIC, Object::CONSUMERS],
+    messages: &concat_kinds::<{ REQUESTS.len() + Kafka::KINDS.len() }>(&[REQUESTS, Kafka::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("partitions", ""), ("group", "")],
     promises: params::promises,
     invariants: &[
-        Invariant::all_of("in_sync", "in_sync"),
-        Invariant::all_of("reads_stay", "reads_stay"),
-        Invariant::all_of("offsets_rise", "offsets_rise"),
+        Invariant::equivalent_to("in_sync", "in_sync"),
+        Invariant::equivalent_to("reads_stay", "reads_stay"),
+        Invariant::equivalent_to("offsets_rise", "offsets_rise"),
         // Group metadata and offsets share a topic (`GroupMetadataManager.scala`), so the two can be lost together.
-        Invariant::of("offsets_rise", "one_reader"),
-        Invariant::all_of("once", "once"),
-        Invariant::all_of("exactly_once", "exactly_once"),
-        Invariant::all_of("read_committed", "read_committed"),
-        Invariant::all_of("all_at_once", "all_at_once"),
+        Invariant::implied_by("offsets_rise", "one_reader"),
+        Invariant::equivalent_to("once", "once"),
+        Invariant::equivalent_to("exactly_once", "exactly_once"),
+        Invariant::equivalent_to("read_committed", "read_committed"),
+        Invariant::equivalent_to("all_at_once", "all_at_once"),
     ],
     warnings: params::warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// Who has waited for an answer for so long closes the connection (request.timeout.ms, replica.socket.timeout.ms).
@@ -180,7 +180,7 @@ impl Plan {
     #[must_use]
     pub fn partition(&self, key: u64) -> u32 {
         let known = self.partitions.get(key as usize).copied();
-        known.unwrap_or_else(|| kafka_partition(words::key(key).as_bytes(), self.config.partitions))
+        known.unwrap_or_else(|| kafka_partition(names::format_key(key).as_bytes(), self.config.partitions))
     }
 
     /// What a partition is called.
@@ -229,7 +229,7 @@ fn names(brokers: &[u32]) -> String {
 /// The number after which a process starts to count its requests. A response to an earlier incarnation's request can arrive late,
 /// and must not match a new request.
 fn first_request_number(ctx: &Ctx<'_, Member>) -> u64 {
-    u64::from(ctx.life()) << 40
+    u64::from(ctx.incarnation()) << 40
 }
 
 /// A message between nodes.
@@ -331,7 +331,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     }
     let keys = 0..setup.workload.keys.min(KEYS);
     let partitions: Vec<u32> =
-        keys.map(|key| kafka_partition(words::key(key).as_bytes(), config.partitions)).collect();
+        keys.map(|key| kafka_partition(names::format_key(key).as_bytes(), config.partitions)).collect();
     let mut keys = vec![0; config.partitions as usize];
     partitions.iter().for_each(|partition| keys[*partition as usize] += 1);
     let controllers = (brokers..first).map(NodeId).collect();
@@ -361,7 +361,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         nodes.push((meta("r", at, 4, at_once), Member::Reader(Box::new(reader))));
     }
     let all = (0..brokers).map(NodeId).collect();
-    let mut clients = ClientConfig::new(setup.workload.clone(), all, Route::Own).asking(KAFKA.operations);
+    let mut clients =
+        ClientConfig::new(setup.workload.clone(), all, Route::Own).with_objects(KAFKA.operations);
     (clients.careful, clients.tells_patience) = (true, true);
     library_cluster(setup, nodes, clients, 3, || Member::Producer(Box::new(Producer::new(Arc::clone(&plan)))))
 }

@@ -116,7 +116,7 @@ impl Broker {
             return;
         }
         self.touched.push(partition);
-        let replica = self.replicas.slot(partition, Replica::default);
+        let replica = self.replicas.get_or_insert_with(partition, Replica::default);
         if said.leader == Some(self.me) {
             return self.take_lead(partition, &said, ctx);
         }

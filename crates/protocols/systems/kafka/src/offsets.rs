@@ -25,7 +25,7 @@ impl Broker {
                     self.offsets.insert(partition, offset);
                 }
             } else if batch.transactional() {
-                self.pending.slot(batch.producer, || (batch.life, Vec::new())).1.push(offset);
+                self.pending.get_or_insert_with(batch.producer, || (batch.life, Vec::new())).1.push(offset);
             } else if !describes_group(batch) {
                 self.offsets.insert(offset.0, offset.1);
             }

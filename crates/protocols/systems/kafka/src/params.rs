@@ -5,9 +5,9 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use netsplit_parts::declare::{count, span, switch};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{count, duration, switch};
 use netsplit_parts::record::Setup;
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 choices! {
@@ -88,29 +88,29 @@ parameters! {
         min_insync: u32 = count(1, 1, 9),
         unclean: bool = switch(false),
         elr: bool = switch(true),
-        acks: Acks = Acks::OPTION.under("producers"),
-        idempotence: bool = switch(true).under("producers"),
-        linger: Nanos = span(5 * MILLISECOND, 0, 10 * SECOND).under("producers"),
-        records: u32 = count(1, 1, 10_000).under("producers"),
-        consumers: u32 = count(1, 0, 100).under("consumers"),
-        commits: Commits = Commits::OPTION.under("consumers"),
-        processing: Nanos = span(100 * MICROSECOND, 0, 600 * SECOND).under("consumers"),
-        max_poll: u32 = count(500, 1, 100_000).under("consumers"),
-        sharing: Sharing = Sharing::OPTION.under("consumers"),
-        join: Nanos = span(0, 0, 3_600 * SECOND).under("consumers"),
-        poll_interval: Nanos = span(300 * SECOND, 100 * MILLISECOND, 3_600 * SECOND).under("consumers"),
-        member_session: Nanos = span(45 * SECOND, 100 * MILLISECOND, 3_600 * SECOND).under("consumers"),
-        readers: u32 = count(0, 0, 9).under("results"),
-        isolation: Isolation = Isolation::OPTION.under("results"),
-        transaction: Nanos = span(60 * SECOND, 100 * MILLISECOND, 900 * SECOND).under("results"),
-        transaction_min_insync: u32 = count(2, 1, 3).under("results"),
-        controllers: u32 = count(3, 1, 5).under("cluster"),
-        session: Nanos = span(9 * SECOND, 100 * MILLISECOND, 600 * SECOND).under("cluster"),
-        lag: Nanos = span(30 * SECOND, 100 * MILLISECOND, 600 * SECOND).under("cluster"),
-        write_back: Nanos = span(30 * SECOND, 10 * MILLISECOND, 600 * SECOND).under("machine"),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        acks: Acks = Acks::OPTION.in_group("producers"),
+        idempotence: bool = switch(true).in_group("producers"),
+        linger: Nanos = duration(5 * MILLISECOND, 0, 10 * SECOND).in_group("producers"),
+        records: u32 = count(1, 1, 10_000).in_group("producers"),
+        consumers: u32 = count(1, 0, 100).in_group("consumers"),
+        commits: Commits = Commits::OPTION.in_group("consumers"),
+        processing: Nanos = duration(100 * MICROSECOND, 0, 600 * SECOND).in_group("consumers"),
+        max_poll: u32 = count(500, 1, 100_000).in_group("consumers"),
+        sharing: Sharing = Sharing::OPTION.in_group("consumers"),
+        join: Nanos = duration(0, 0, 3_600 * SECOND).in_group("consumers"),
+        poll_interval: Nanos = duration(300 * SECOND, 100 * MILLISECOND, 3_600 * SECOND).in_group("consumers"),
+        member_session: Nanos = duration(45 * SECOND, 100 * MILLISECOND, 3_600 * SECOND).in_group("consumers"),
+        readers: u32 = count(0, 0, 9).in_group("results"),
+        isolation: Isolation = Isolation::OPTION.in_group("results"),
+        transaction: Nanos = duration(60 * SECOND, 100 * MILLISECOND, 900 * SECOND).in_group("results"),
+        transaction_min_insync: u32 = count(2, 1, 3).in_group("results"),
+        controllers: u32 = count(3, 1, 5).in_group("cluster"),
+        session: Nanos = duration(9 * SECOND, 100 * MILLISECOND, 600 * SECOND).in_group("cluster"),
+        lag: Nanos = duration(30 * SECOND, 100 * MILLISECOND, 600 * SECOND).in_group("cluster"),
+        write_back: Nanos = duration(30 * SECOND, 10 * MILLISECOND, 600 * SECOND).in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 

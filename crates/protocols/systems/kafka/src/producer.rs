@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
@@ -332,7 +332,7 @@ fn reply(call: &Call, answer: Answer, ctx: &mut Ctx<'_, Member>) {
 impl Role<Member> for Producer {
     fn start(&mut self, _: &super::Disk, ctx: &mut Ctx<'_, Member>) {
         // Each producer gets an id that nobody had before (InitProducerId).
-        self.id = (u64::from(ctx.me().0) + 1) << 32 | u64::from(ctx.life());
+        self.id = (u64::from(ctx.me().0) + 1) << 32 | u64::from(ctx.incarnation());
         self.numbers = first_request_number(ctx);
     }
 
@@ -384,7 +384,7 @@ impl Role<Member> for Producer {
         size_of::<Line>() * self.lines.len() + 256 * self.flights.len() + 1_024
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail == Detail::Full {
             let flying = self.flights.len().to_string();

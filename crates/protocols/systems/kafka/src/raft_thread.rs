@@ -35,7 +35,7 @@ impl Controller {
     }
 
     fn work_off_backlog(&mut self, ctx: &mut Ctx<'_, Member>) {
-        while self.thread.awaited == 0 && self.disk.refused() == 0 {
+        while self.thread.awaited == 0 && self.disk.refused_writes() == 0 {
             match self.thread.backlog.pop_front() {
                 Some(Event::Message(from, message)) => self.handle_message(from, message, ctx),
                 Some(Event::Timer(timer)) => self.handle_timer(timer, ctx),
@@ -47,14 +47,14 @@ impl Controller {
     /// Writes to the page cache, and exits if the disk is full.
     pub(super) fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Member>) {
         self.disk.write(write, ctx);
-        if self.disk.refused() == 1 {
+        if self.disk.refused_writes() == 1 {
             exit_on_full_disk(ctx);
         }
     }
 
     /// Carries out an effect as soon as all earlier writes are durable.
     pub(super) fn later(&mut self, effect: Effect, ctx: &mut Ctx<'_, Member>) {
-        match self.disk.after(effect, ctx) {
+        match self.disk.when_durable(effect, ctx) {
             Some(effect) => self.now(effect, ctx),
             None => self.thread.awaited += 1,
         }

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::{Detail, NodeView};
 
@@ -204,7 +204,7 @@ impl Role<Member> for Reader {
         96 * self.lines.len() + 1_024
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::reader(self, look, detail)
     }
 }

@@ -98,8 +98,8 @@ impl Consumer {
         let Some(seat) = self.seat.as_mut().filter(|seat| seat.again) else { return self.reads() };
         (seat.again, seat.joins_since) = (false, now);
         let out = std::mem::replace(&mut seat.place, Place::Joins) == Place::Out;
-        if seat.generation == 0 && ctx.life() > 0 {
-            self.tell(Kafka::NewMember(ctx.life()), ctx);
+        if seat.generation == 0 && ctx.incarnation() > 0 {
+            self.tell(Kafka::NewMember(ctx.incarnation()), ctx);
         }
         if sharing == Sharing::Server {
             if out {
@@ -134,7 +134,7 @@ impl Consumer {
         }
         let new = given.iter().filter(|partition| !self.lines.contains_key(partition)).count();
         for partition in given {
-            self.lines.slot(*partition, Line::default);
+            self.lines.get_or_insert_with(*partition, Line::default);
         }
         if new > 0 {
             self.settle(ctx);

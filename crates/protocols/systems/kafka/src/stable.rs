@@ -33,7 +33,7 @@ impl Transactions {
     pub(super) fn learn(&mut self, batch: &Batch) {
         let producer = batch.producer;
         let Some(commit) = batch.marker() else {
-            self.open.slot(producer, || (batch.base, batch.life));
+            self.open.get_or_insert_with(producer, || (batch.base, batch.life));
             return;
         };
         if let Some((first, _)) = self.open.remove(&producer) {

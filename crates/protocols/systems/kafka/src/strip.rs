@@ -1,7 +1,7 @@
 //! A partition as a strip: what a replica or a consumer has of it.
 
 use netsplit_sim::small;
-use netsplit_sim::view::Range;
+use netsplit_sim::view::KeyRange;
 
 use super::Log;
 
@@ -11,13 +11,13 @@ const WINDOW: u64 = 500;
 /// The last records of a log, cut where an epoch begins, at the high watermark, and at the offset before which the group is done,
 /// where that is known. What is not committed is dashed.
 #[must_use]
-pub fn replica(log: &Log, done: Option<u64>) -> Vec<Range> {
+pub fn replica(log: &Log, done: Option<u64>) -> Vec<KeyRange> {
     let (end, high) = (log.end(), log.high);
     let from = end.saturating_sub(WINDOW);
     let epochs = log.epochs().iter().map(|(_, start)| *start);
     let mut cuts: Vec<u64> = epochs.chain(done).chain([from, high, end]).filter(|at| *at >= from).collect();
     small::sort(&mut cuts);
-    let part = |pair: &[u64]| Range {
+    let part = |pair: &[u64]| KeyRange {
         label: format!("{}–{}", pair[0], pair[1] - 1),
         width: (pair[1] - pair[0]) as u32,
         hue: log.epoch_at(pair[0]).unwrap_or(0),
@@ -28,10 +28,10 @@ pub fn replica(log: &Log, done: Option<u64>) -> Vec<Range> {
 
 /// The last records that a consumer has, up to `until`. Those from `next` on it has not taken on yet: they are dashed.
 #[must_use]
-pub fn read(next: u64, until: u64, hue: u32) -> Vec<Range> {
+pub fn read(next: u64, until: u64, hue: u32) -> Vec<KeyRange> {
     let from = until.saturating_sub(WINDOW).min(next);
     let part = |from: u64, to: u64, solid: bool| {
-        (from < to).then(|| Range {
+        (from < to).then(|| KeyRange {
             label: format!("{from}–{}", to - 1),
             width: (to - from) as u32,
             hue,

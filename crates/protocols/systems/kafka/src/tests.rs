@@ -3,7 +3,7 @@
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::{Fault, FaultKind};
-use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Profile, Transport};
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::trace::Kind;
@@ -40,15 +40,15 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static 
     sim.drain(&mut all);
     for Observation { time, node, what, .. } in all {
         match what {
-            What::Invoke(operation, _) if operation.function == Function::Publish => {
+            ObservationKind::Invoke(operation, _) if operation.function == Function::Publish => {
                 began.push((node, operation.number, time));
             }
-            What::Complete(number, outcome, _) if number < Operation::ASIDE => {
+            ObservationKind::Complete(number, outcome, _) if number < Operation::FIRST_BACKGROUND => {
                 let of = began.iter().find(|(client, known, _)| (*client, *known) == (node, number));
                 took.push((time - of.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
             }
-            What::Note(text, true) => notes.push(text.id),
-            What::Breach(breach) => breaches.push(breach.invariant),
+            ObservationKind::Note(text, true) => notes.push(text.id),
+            ObservationKind::Breach(breach) => breaches.push(breach.invariant),
             _ => {}
         }
     }

@@ -1,10 +1,10 @@
 //! What nodes show of themselves, and what is measured of all of them.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small;
 use netsplit_sim::view::{
-    Body, Cell, ClusterView, Data, Detail, Form, Item, Lasting, Mark, NodeView, Range, Share, Text,
-    Whereabouts,
+    Body, Cell, ClusterView, Detail, IntervalStyle, Item, KeyLocation, KeyRange, Mark, NodeView, ServerShare,
+    StoredData, Text, TimelineInterval,
 };
 
 use super::group::Stage;
@@ -17,7 +17,7 @@ use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::keyhash::kafka_murmur2;
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names::{format_key, parse_key};
 
 /// Batches of a log that fit into a picture.
 const CELLS: usize = 10;
@@ -38,9 +38,9 @@ measures! {
         /// Partitions without a leader.
         offline: gauge(),
         /// Records acknowledged.
-        acknowledged: total().on("records"),
+        acknowledged: total().in_chart("records"),
         /// Records processed.
-        processed: total().on("records"),
+        processed: total().in_chart("records"),
         /// Records processed that had been processed before.
         again: total(),
         /// Records whose group has passed them by, and which nobody processed.
@@ -70,7 +70,7 @@ fn cells(log: &Log) -> Vec<Cell> {
     last
 }
 
-pub(super) fn broker(me: &Broker, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView {
     let leads = me.replicas.values().filter(|replica| replica.lead.is_some()).count();
     let role = if me.fenced && look.up { "role-kafka-fenced" } else { "role-kafka-broker" };
     let mut view = NodeView::new(Body::Ring, role);
@@ -111,7 +111,7 @@ pub(super) fn broker(me: &Broker, look: &Look, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn controller(me: &Controller, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn controller(me: &Controller, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = match me.state {
         State::Active => "role-kafka-active",
         State::Prospective | State::Candidate => "role-kafka-candidate",
@@ -146,7 +146,7 @@ pub(super) fn controller(me: &Controller, look: &Look, detail: Detail) -> NodeVi
     view
 }
 
-pub(super) fn consumer(me: &Consumer, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn consumer(me: &Consumer, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Client, "role-kafka-consumer");
     if detail == Detail::Dot {
         return view;
@@ -167,7 +167,12 @@ pub(super) fn consumer(me: &Consumer, look: &Look, detail: Detail) -> NodeView {
     };
     if let Some(writer) = me.writer.as_ref().filter(|writer| writer.open && me.plan.config.transactional()) {
         let (text, hue) = (Text::new("kafka-open"), writer.epoch);
-        view.items.push(Item::Lasting(Lasting { form: Form::Lock, text, hue, until: None }));
+        view.items.push(Item::Lasting(TimelineInterval {
+            form: IntervalStyle::Lock,
+            text,
+            hue,
+            until: None,
+        }));
     }
     if let Some(seat) = &me.seat {
         view.hue = seat.generation;
@@ -190,7 +195,7 @@ pub(super) fn consumer(me: &Consumer, look: &Look, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn reader(me: &Reader, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn reader(me: &Reader, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = match me.isolation {
         Isolation::Committed => "role-kafka-reader-committed",
         Isolation::Uncommitted => "role-kafka-reader",
@@ -334,7 +339,7 @@ impl Overview for Member {
                 let label = format!("p{number}: {leader}, epoch {}", said.leader_epoch);
                 view.bands.push(("partitions", label, said.leader_epoch));
             }
-            view.split.map.push(Range {
+            view.split.map.push(KeyRange {
                 label: format!("p{number}"),
                 width: 1,
                 hue: said.leader.map_or(0, |leader| leader + 1),
@@ -350,42 +355,42 @@ impl Overview for Member {
             .map(|broker| {
                 let all = seen.image.partitions.iter().zip(&seen.plan.keys);
                 let keys = all.filter(|(said, _)| said.leader == Some(broker.me)).map(|(_, keys)| keys).sum();
-                Share { node: broker.me, keys, requests: broker.served }
+                ServerShare { node: broker.me, keys, requests: broker.served }
             })
             .collect();
         view
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let seen = Seen::new(nodes, up)?;
         let plan = seen.plan;
-        let key = words::keyed(key);
+        let key = parse_key(key);
         let partition = plan.partition(key);
         let said = &seen.image.partitions[partition as usize];
-        let hash = kafka_murmur2(words::key(key).as_bytes());
+        let hash = kafka_murmur2(format_key(key).as_bytes());
         let way = match said.leader {
             Some(leader) => Text::new("kafka-way").with("owner", NodeId(leader)),
             None => Text::new("kafka-way-nobody"),
         };
-        Some(Whereabouts {
+        Some(KeyLocation {
             hash: vec![("kafka-murmur2", hash.to_string()), ("kafka-partition", plan.name(partition))],
             owner: said.leader,
             replicas: said.replicas.iter().copied().filter(|node| Some(*node) != said.leader).collect(),
             way: vec![way.with("partition", plan.name(partition))],
-            ..Whereabouts::default()
+            ..KeyLocation::default()
         })
     }
 
     /// The records of each key, in the order of its partition. What a living broker has and its leader has not may be given up
     /// yet: those keys' values are a replica of their own. While it has no leader and a broker is down, nothing
     /// can be said: that one's disk may have more.
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
-        let Some(seen) = Seen::new(nodes, up) else { return Data::default() };
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
+        let Some(seen) = Seen::new(nodes, up) else { return StoredData::default() };
         let down = seen.brokers().any(|broker| !up[broker.me as usize]);
         let (mut writes, mut parted) = (Vec::new(), Vec::new());
         for partition in 0..seen.plan.offsets() {
             if down && !seen.led(partition) {
-                return Data::default();
+                return StoredData::default();
             }
             let Some(log) = seen.log(partition) else { continue };
             writes.extend(log.iter().map(|batch| (batch.key, batch.value)));
@@ -400,7 +405,7 @@ impl Overview for Member {
                 }
             }
         }
-        let mut data = Data::of_writes(writes);
+        let mut data = StoredData::from_writes(writes);
         data.replicas.extend((!parted.is_empty()).then_some(parted));
         data
     }

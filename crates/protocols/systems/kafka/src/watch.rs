@@ -5,11 +5,12 @@ use std::sync::Arc;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::seat::Place;
 use super::{Batch, Broker, Image, Log, Member, Partition, Reader, Replica, coordinator};
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// Watches the nodes, event by event.
 #[derive(Clone, Debug, Default)]
@@ -64,7 +65,7 @@ impl Watch {
         image: &Image,
         up: &[bool],
         broker: impl Fn(u32) -> Option<&'a Broker>,
-    ) -> Option<Breach> {
+    ) -> Option<Violation> {
         let high = led.replica.log.high;
         let lacks = |node: &&u32| {
             let member = broker(**node).filter(|member| up[**node as usize] && member.stands(image));
@@ -75,11 +76,11 @@ impl Watch {
         let lacks = *led.said.isr.iter().find(lacks)?;
         let text = Text::new("breach-kafka-in-sync").with("node", NodeId(lacks)).with("high", high);
         let text = text.with("partition", format!("p{}", led.partition));
-        Some(Breach::new("in_sync", &[led.node as usize, lacks as usize], text))
+        Some(Violation::new("in_sync", &[led.node as usize, lacks as usize], text))
     }
 
     /// `reads_stay`: a new leader has all that consumers have read.
-    fn reads_stay(&mut self, led: &Led<'_>) -> Option<Breach> {
+    fn reads_stay(&mut self, led: &Led<'_>) -> Option<Violation> {
         let (until, epoch) = *self.read.get(&led.partition)?;
         let log = &led.replica.log;
         if until == 0 || log.epoch_at(until - 1) == Some(epoch) {
@@ -88,11 +89,11 @@ impl Watch {
         self.read.remove(&led.partition);
         let text = Text::new("breach-kafka-read").with("node", NodeId(led.node)).with("until", until);
         let text = text.with("partition", format!("p{}", led.partition)).with("end", log.end());
-        Some(Breach::new("reads_stay", &[led.node as usize], text))
+        Some(Violation::new("reads_stay", &[led.node as usize], text))
     }
 
     /// `once`: committed records of a producer are there once, in its order.
-    fn once(&mut self, led: &Led<'_>) -> Option<Breach> {
+    fn once(&mut self, led: &Led<'_>) -> Option<Violation> {
         let log = &led.replica.log;
         let (mut from, epoch) = self.looked.get(&led.partition).copied().unwrap_or_default();
         if from > 0 && log.epoch_at(from - 1) != Some(epoch) {
@@ -106,7 +107,7 @@ impl Watch {
         let mut wrong = None;
         let own = |batch: &&Batch| batch.producer > 0 && batch.marker().is_none();
         for batch in log.read(from, log.high, usize::MAX).filter(own) {
-            let next = self.next.slot((led.partition, batch.producer), || (0, 0));
+            let next = self.next.get_or_insert_with((led.partition, batch.producer), || (0, 0));
             if (batch.life, batch.sequence) < *next {
                 wrong.get_or_insert(batch.base);
             }
@@ -115,11 +116,11 @@ impl Watch {
         self.looked.insert(led.partition, (log.high, log.epoch_at(log.high - 1).unwrap_or(0)));
         let text = Text::new("breach-kafka-once").with("offset", wrong?);
         let text = text.with("partition", format!("p{}", led.partition));
-        Some(Breach::new("once", &[led.node as usize], text))
+        Some(Violation::new("once", &[led.node as usize], text))
     }
 
     /// `exactly_once`: of the results that count, each record has one, in the records' order.
-    fn exactly_once(&mut self, led: &Led<'_>, source: u32) -> Option<Breach> {
+    fn exactly_once(&mut self, led: &Led<'_>, source: u32) -> Option<Violation> {
         let (log, stable) = (&led.replica.log, led.replica.log.stable());
         let (mut from, epoch, mut next) = self.results.get(&led.partition).copied().unwrap_or_default();
         if from > 0 && log.epoch_at(from - 1) != Some(epoch) {
@@ -142,12 +143,12 @@ impl Watch {
         let (twice, offset) = wrong?;
         let text = Text::new(if twice { "breach-kafka-two-results" } else { "breach-kafka-no-result" });
         let text = text.with("offset", offset).with("partition", format!("p{source}"));
-        Some(Breach::new("exactly_once", &[led.node as usize], text))
+        Some(Violation::new("exactly_once", &[led.node as usize], text))
     }
 
     /// `read_committed`: nobody gets a result before its transaction is committed; and `all_at_once`: who gets one gets all others
     /// of its transaction as well.
-    fn whole<'a>(who: NodeId, me: &Reader, log: impl Fn(u32) -> Option<&'a Log>) -> [Option<Breach>; 2] {
+    fn whole<'a>(who: NodeId, me: &Reader, log: impl Fn(u32) -> Option<&'a Log>) -> [Option<Violation>; 2] {
         let (mut early, mut part) = (None, None);
         for (partition, batch) in me.latest.iter().filter(|(_, batch)| batch.transactional()) {
             let Some(own) = log(*partition) else { continue };
@@ -164,30 +165,30 @@ impl Watch {
                 part.get_or_insert_with(|| text("breach-kafka-part"));
             }
         }
-        let breach = |id, text: Option<Text>| text.map(|text| Breach::new(id, &[who.index()], text));
+        let breach = |id, text: Option<Text>| text.map(|text| Violation::new(id, &[who.index()], text));
         [breach("read_committed", early), breach("all_at_once", part)]
     }
 
     /// `one_leader`: an epoch has one leader.
-    fn one_leader(&mut self, node: u32, partition: u32, epoch: u32) -> Option<Breach> {
-        let first = *self.leaders.slot((partition, epoch), || node);
+    fn one_leader(&mut self, node: u32, partition: u32, epoch: u32) -> Option<Violation> {
+        let first = *self.leaders.get_or_insert_with((partition, epoch), || node);
         (first != node).then(|| {
             let text =
                 Text::new("breach-kafka-leaders").with("node", NodeId(node)).with("other", NodeId(first));
             let text = text.with("partition", format!("p{partition}")).with("epoch", epoch);
-            Breach::new("one_leader", &[node as usize, first as usize], text)
+            Violation::new("one_leader", &[node as usize, first as usize], text)
         })
     }
 
     /// `offsets_rise`: what the group has noted as done stays done.
-    fn offsets_rise(me: &Broker) -> Option<Breach> {
+    fn offsets_rise(me: &Broker) -> Option<Violation> {
         let (partition, from, to) = me.back?;
         let text = Text::new("breach-kafka-back").with("partition", format!("p{partition}"));
-        Some(Breach::new("offsets_rise", &[me.me as usize], text.with("from", from).with("to", to)))
+        Some(Violation::new("offsets_rise", &[me.me as usize], text.with("from", from).with("to", to)))
     }
 
     /// `one_reader`: in a generation each partition is read by one member.
-    fn one_owner<N: Holds<Member>>(nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn one_owner<N: AsServer<Member>>(nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let me = nodes[who.index()].server()?.consumer()?;
         let seat = me.seat.as_ref().filter(|seat| seat.place == Place::In)?;
         let other = nodes.iter().enumerate().position(|(at, node)| {
@@ -201,20 +202,20 @@ impl Watch {
             })
         })?;
         let text = Text::new("breach-kafka-owners").with("node", who).with("other", NodeId(other as u32));
-        Some(Breach::new("one_reader", &[who.index(), other], text.with("generation", seat.assigned_in)))
+        Some(Violation::new("one_reader", &[who.index(), other], text.with("generation", seat.assigned_in)))
     }
 
     /// Each is told once.
-    fn tell(&mut self, which: usize, breach: Option<Breach>) -> Option<Breach> {
+    fn tell(&mut self, which: usize, breach: Option<Violation>) -> Option<Violation> {
         breach.filter(|_| !std::mem::replace(&mut self.told[which], true))
     }
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let member = nodes[who.index()].server()?;
         for (partition, until, epoch) in member.consumer().into_iter().flat_map(|consumer| &consumer.read) {
-            let read = self.read.slot(*partition, || (0, 0));
+            let read = self.read.get_or_insert_with(*partition, || (0, 0));
             *read = (*read).max((*until, *epoch));
         }
         if member.consumer().is_some() {
@@ -225,7 +226,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
             if reader.latest.is_empty() {
                 return None;
             }
-            let image = newest(nodes.iter().filter_map(Holds::server))?;
+            let image = newest(nodes.iter().filter_map(AsServer::server))?;
             let log = |partition: u32| {
                 let leader = image.partitions[partition as usize].leader.and_then(broker)?;
                 leader.replicas.get(&partition).map(|replica| &replica.log)
@@ -240,7 +241,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
         if me.touched.is_empty() {
             return None;
         }
-        let image = newest(nodes.iter().filter_map(Holds::server))?;
+        let image = newest(nodes.iter().filter_map(AsServer::server))?;
         for partition in &me.touched {
             let own = me.replicas.get(partition).filter(|own| own.lead.is_some());
             let two = own.and_then(|own| self.one_leader(who.0, *partition, own.epoch));

@@ -104,7 +104,7 @@ impl Consumer {
             (writer.producer, writer.step) = (producer_of(ctx.me()), Step::Begins);
             self.ask(ctx);
         } else {
-            writer.producer = (u64::from(ctx.me().0) + 1) << 32 | u64::from(ctx.life());
+            writer.producer = (u64::from(ctx.me().0) + 1) << 32 | u64::from(ctx.incarnation());
         }
     }
 
@@ -145,7 +145,7 @@ impl Consumer {
         let Some(writer) = self.writer.as_mut().filter(|writer| !writer.spoilt) else { return };
         let count = (to - from) as u32;
         let (producer, epoch) = (writer.producer, writer.epoch);
-        let (life, next) = writer.next.slot(into, || (epoch, 0));
+        let (life, next) = writer.next.get_or_insert_with(into, || (epoch, 0));
         let (life, sequence) = (*life, *next);
         let key = u64::from(partition);
         let batch = Batch { count, producer, life, sequence, key, value: from, ..Batch::default() };

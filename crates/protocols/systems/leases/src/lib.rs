@@ -36,13 +36,13 @@ pub use watch::Watch;
 
 use lock::Lock;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{count, joined, span};
-use netsplit_parts::declared::CLIENT;
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, count, duration};
 use netsplit_parts::elections::LINEARIZABLE;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::paxos;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 use store::Store;
 use worker::Worker;
@@ -64,32 +64,35 @@ pub static LEASES: Algorithm = Algorithm {
         NodeRole { id: "lock", prefix: "l", tier: 1, client: false },
         NodeRole { id: "store", prefix: "s", tier: 1, client: false },
     ],
-    messages: &joined::<{ REQUESTS.len() + Lease::KINDS.len() }>(&[REQUESTS, Lease::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Lease::KINDS.len() }>(&[REQUESTS, Lease::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("holders", "")],
     transport: Transport::Datagram,
     uses: |settings| Uses { clock: Config::of(settings).clock == Clock::Wall, ..Uses::DATA },
     promises,
-    invariants: &[Invariant::all_of("one_holder", "one_holder"), Invariant::all_of("fenced", "lease_fenced")],
+    invariants: &[
+        Invariant::equivalent_to("one_holder", "one_holder"),
+        Invariant::equivalent_to("fenced", "lease_fenced"),
+    ],
     warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a node.
     pub struct Config {
         guard: Guard = Guard::OPTION,
-        ttl: Nanos = span(2 * SECOND, 10 * MILLISECOND, 3600 * SECOND),
-        poll: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        join: Nanos = span(0, 0, 3600 * SECOND),
-        gap: Nanos = span(10 * MILLISECOND, 0, 60 * SECOND),
+        ttl: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 3600 * SECOND),
+        poll: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        join: Nanos = duration(0, 0, 3600 * SECOND),
+        gap: Nanos = duration(10 * MILLISECOND, 0, 60 * SECOND),
         clock: Clock = Clock::OPTION,
         locks: u64 = count(3, 1, 5),
         first_token: u64 = count(1, 1, 1_000_000),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -177,7 +180,7 @@ const LOG: paxos::Config = paxos::Config {
     election: (300 * MILLISECOND, 600 * MILLISECOND),
     heartbeat: 100 * MILLISECOND,
     window: 16,
-    broken: paxos::Mistake::Nothing,
+    broken: paxos::PlantedBug::Nothing,
 };
 
 /// The cluster itself, for tests that look into nodes: workers, lock servers, the store, clients.
@@ -201,7 +204,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Node>> {
         let mut meta = setup.meta(format!("l{}", index + 1), 2);
         meta.sync = all.sync.clone();
         let peers = locks.iter().copied().filter(|peer| peer != me).collect();
-        let core = paxos::Core::new(Arc::new(LOG), *me, peers);
+        let core = paxos::Replica::new(Arc::new(LOG), *me, peers);
         nodes.push((meta, Node::Lock(Box::new(Lock::new(core, Arc::clone(&all))))));
     }
     let mut meta = setup.meta("s1".to_owned(), 3);

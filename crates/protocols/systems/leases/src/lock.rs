@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Function, Operation};
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -14,13 +14,13 @@ use super::{Config, Mistake, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::paxos::PaxosCtx;
-use netsplit_parts::paxos::{Command, Core, Role as Standing};
+use netsplit_parts::paxos::{Command, Replica, Role as Standing};
 
 /// A lock server.
 #[derive(Clone, Debug)]
 pub struct Lock {
     /// Its part of the log.
-    pub core: Core,
+    pub core: Replica,
     config: Arc<Config>,
     counted: Token,
     /// Who has the lease: the node and the order with which it asked.
@@ -39,7 +39,7 @@ fn command(who: NodeId, number: Order, function: Function, token: Token) -> Comm
 }
 
 impl Lock {
-    pub(super) fn new(core: Core, config: Arc<Config>) -> Self {
+    pub(super) fn new(core: Replica, config: Arc<Config>) -> Self {
         let before = config.first_token - 1;
         Self {
             core,
@@ -54,7 +54,7 @@ impl Lock {
     }
 
     /// Lets the log act, then does what it decided.
-    fn with(&mut self, ctx: &mut Ctx<'_, Node>, act: impl FnOnce(&mut Core, &mut PaxosCtx<'_>)) {
+    fn with(&mut self, ctx: &mut Ctx<'_, Node>, act: impl FnOnce(&mut Replica, &mut PaxosCtx<'_>)) {
         let core = &mut self.core;
         ctx.scoped(0, &|m| Envelope::Server(Lease::Log(m)), &Timer::Log, &Write::Log, |ctx| act(core, ctx));
         while let Some(value) = self.core.next_decided() {
@@ -195,7 +195,7 @@ impl Role<Node> for Lock {
         Digest::new().add(self.core.digest()).add(node).add(order).add(self.token).add(self.renewals).end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::lock(self, look, detail)
     }
 }

@@ -41,7 +41,7 @@ impl Document {
         }
         if self.done.len() == DONE {
             let oldest = self.done.remove(0);
-            let floor = self.floors.slot(oldest >> 24, || oldest);
+            let floor = self.floors.get_or_insert_with(oldest >> 24, || oldest);
             *floor = oldest.max(*floor);
         }
         self.done.push(id);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Disk, Kept, Lease, Token, Write};
@@ -50,7 +50,7 @@ impl Store {
             let token = if forgets { 0 } else { self.kept.token };
             self.durable.write(Write::Keep(Kept { token, ..self.kept.clone() }), ctx);
         }
-        if let Some((to, answer)) = self.durable.after((to, answer), ctx) {
+        if let Some((to, answer)) = self.durable.when_durable((to, answer), ctx) {
             ctx.send(to, Envelope::Server(answer));
         }
     }
@@ -79,7 +79,7 @@ impl Store {
         let answer = match message {
             Lease::Get(_, _, key) => Lease::Value(order, self.kept.document.values.get(&key).copied()),
             Lease::Put(_, _, count, document) => {
-                let last = self.kept.last.slot(from.0, || (0, 0));
+                let last = self.kept.last.get_or_insert_with(from.0, || (0, 0));
                 // What its own later write has overtaken is in that one.
                 if (token, count) > *last {
                     *last = (token, count);
@@ -103,7 +103,7 @@ impl Store {
 
     /// Writes that a full disk refused and that wait for room.
     pub(super) fn refused(&self) -> usize {
-        self.durable.refused()
+        self.durable.refused_writes()
     }
 }
 
@@ -137,7 +137,7 @@ impl Role<Node> for Store {
         Digest::new().add(self.kept.token).add(self.kept.document.word()).all(last).add(self.fenced).end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::store(self, look, detail)
     }
 }

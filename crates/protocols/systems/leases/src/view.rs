@@ -1,7 +1,9 @@
 //! How the nodes want to be seen, and what is measured of all of them.
 
-use netsplit_sim::node::{Look, NodeId};
-use netsplit_sim::view::{Body, ClusterView, Detail, Form, Item, Lasting, Mark, NodeView, Text};
+use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::view::{
+    Body, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval,
+};
 
 use super::Clock;
 use super::lock::Lock;
@@ -10,8 +12,8 @@ use super::store::Store;
 use super::worker::Worker;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::measures;
-use netsplit_parts::paxos::show::{log_view, refused};
-use netsplit_parts::words;
+use netsplit_parts::names;
+use netsplit_parts::paxos::views::{log_view, refused_writes_fact};
 
 measures! {
     /// What is measured of all nodes.
@@ -31,7 +33,7 @@ fn name(node: Option<NodeId>, nobody: &str) -> String {
     node.map_or_else(|| nobody.to_owned(), |node| format!("n{}", node.0 + 1))
 }
 
-pub(super) fn worker(worker: &Worker, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = if worker.token.is_some() { "role-holder" } else { "role-waiter" };
     let mut view = NodeView::new(Body::Ring, role);
     let Some(token) = worker.token else {
@@ -50,8 +52,8 @@ pub(super) fn worker(worker: &Worker, look: &Look, detail: Detail) -> NodeView {
         view.items.push(Item::Timer("lease-left", worker.until.saturating_sub(now), worker.config.ttl));
         view.items.push(Item::Fact("lease-token", token.to_string()));
         view.items.push(Item::Fact("lease-jobs", worker.jobs.len().to_string()));
-        view.items.push(Item::Lasting(Lasting {
-            form: Form::Lease,
+        view.items.push(Item::Lasting(TimelineInterval {
+            form: IntervalStyle::Lease,
             text: Text::new("lease-with-token").with("token", token),
             hue: token as u32,
             // By its wall clock, also where it measures with the other one.
@@ -65,7 +67,7 @@ pub(super) fn worker(worker: &Worker, look: &Look, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn lock(lock: &Lock, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn lock(lock: &Lock, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = log_view(&lock.core, look, detail);
     // Who holds the lease follows from the log, once that is known to be decided.
     if detail >= Detail::Card && look.up {
@@ -76,7 +78,7 @@ pub(super) fn lock(lock: &Lock, look: &Look, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn store(store: &Store, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn store(store: &Store, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-store");
     view.hue = store.kept.token as u32;
     if detail == Detail::Dot {
@@ -90,10 +92,10 @@ pub(super) fn store(store: &Store, look: &Look, detail: Detail) -> NodeView {
     if detail == Detail::Full {
         if look.up {
             view.items.push(Item::Fact("lease-writes", store.accepted.0.to_string()));
-            view.items.extend(refused(store.refused()));
+            view.items.extend(refused_writes_fact(store.refused()));
         }
         let values = store.kept.document.values.iter();
-        let rows = values.map(|(key, value)| (words::key(*key), words::value(*value), 0));
+        let rows = values.map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
         view.items.push(Item::Table("values", rows.collect()));
     }
     view

@@ -3,11 +3,12 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::message::{Order, Token};
 use super::node::Node;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos;
 
 /// Watches the nodes, event by event.
@@ -34,16 +35,16 @@ impl Watch {
     }
 }
 
-impl<N: Holds<Node>> watch::Watch<N> for Watch {
+impl<N: AsServer<Node>> watch::Watch<N> for Watch {
     /// After `who` handled an event; `up[i]` says whether node i is running.
     ///
     /// - `lease_fenced`: the store accepts no write whose token is lower than one that it accepted before.
     /// - `one_holder`: no two workers believe at once that they hold the lease.
     /// - `lease_token`: no token is handed out twice, and each is higher than those before it.
     /// - those of the log, [`paxos::Watch`].
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let at = who.index();
-        let server = |at: usize| nodes.get(at).and_then(Holds::server).filter(|_| up[at]);
+        let server = |at: usize| nodes.get(at).and_then(AsServer::server).filter(|_| up[at]);
         match server(at)? {
             Node::Worker(_) => {
                 let holds =
@@ -55,11 +56,11 @@ impl<N: Holds<Node>> watch::Watch<N> for Watch {
                     return None;
                 }
                 let text = Text::new("breach-lease-holders").with("count", believe.len() as u64);
-                Some(Breach::new("one_holder", &believe, text))
+                Some(Violation::new("one_holder", &believe, text))
             }
             Node::Lock(lock) => {
                 let core = |at: usize| Some(&server(at)?.lock()?.core);
-                if let Some(breach) = self.log.look(nodes.len(), core, who) {
+                if let Some(breach) = self.log.check(nodes.len(), core, who) {
                     return Some(breach);
                 }
                 let holder = lock.holder?;
@@ -74,7 +75,7 @@ impl<N: Holds<Node>> watch::Watch<N> for Watch {
                         let other = known.map_or(who, |(node, _)| *node);
                         let text = Text::new("breach-lease-token").with("token", lock.token);
                         let text = text.with("holder", holder.0).with("other", other);
-                        Some(Breach::new("lease_token", &[at, holder.0.index()], text))
+                        Some(Violation::new("lease_token", &[at, holder.0.index()], text))
                     }
                 }
             }
@@ -87,7 +88,7 @@ impl<N: Holds<Node>> watch::Watch<N> for Watch {
                 if new && token < self.newest {
                     let text = Text::new("breach-lease-fenced").with("token", token);
                     let text = text.with("newest", self.newest);
-                    return Some(Breach::new("lease_fenced", &[at], text));
+                    return Some(Violation::new("lease_fenced", &[at], text));
                 }
                 self.newest = self.newest.max(if new { token } else { 0 });
                 None

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Ctx, Look, NodeId, TimerId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus, TimerId};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MICROSECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -269,8 +269,8 @@ impl Worker {
 impl Role<Node> for Worker {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Node>) {
         // No life uses another's numbers.
-        self.orders = u64::from(ctx.life()) << 32;
-        ctx.set_timer(if ctx.life() == 0 { self.config.join } else { 0 }, Timer::Poll);
+        self.orders = u64::from(ctx.incarnation()) << 32;
+        ctx.set_timer(if ctx.incarnation() == 0 { self.config.join } else { 0 }, Timer::Poll);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Lease>, ctx: &mut Ctx<'_, Node>) {
@@ -307,7 +307,7 @@ impl Role<Node> for Worker {
             .end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::worker(self, look, detail)
     }
 }

@@ -6,13 +6,13 @@ use netsplit_sim::math;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::system::declare::HOUR;
-use netsplit_parts::declare::span;
+use netsplit_parts::declare::duration;
 use netsplit_parts::parameters;
 
 parameters! {
     /// Settings of the rules that remember response times.
     pub struct Config {
-        ewma_decay: Nanos = span(10 * SECOND, MILLISECOND, HOUR),
+        ewma_decay: Nanos = duration(10 * SECOND, MILLISECOND, HOUR),
     }
 }
 

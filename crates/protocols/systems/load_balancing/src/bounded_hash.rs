@@ -14,7 +14,7 @@ use netsplit_sim::view::Text;
 use super::rule::{Ask, HashOn, Rule, View};
 use super::system::declare;
 use netsplit_parts::declare::count;
-use netsplit_parts::hashing::place;
+use netsplit_parts::hashing::ring_position;
 use netsplit_parts::parameters;
 use netsplit_parts::record::Algorithm;
 
@@ -73,7 +73,7 @@ impl BoundedHash {
         self.ring.clear();
         for backend in view.usable {
             let points = self.config.points * u64::from(view.peers[*backend as usize].weight);
-            let points = (0..points).map(|n| (place(&format!("b{}#{n}", backend + 1)), *backend));
+            let points = (0..points).map(|n| (ring_position(&format!("b{}#{n}", backend + 1)), *backend));
             self.ring.extend(points);
         }
         small::sort_by_key(&mut self.ring, |point| point.0);

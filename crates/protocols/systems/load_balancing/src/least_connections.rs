@@ -147,7 +147,7 @@ impl Schedule {
 
     fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
         if view.even {
-            let drawn = |number| view.any(draw::word(ask.word, number));
+            let drawn = |number| view.any(draw::keyed(ask.word, number));
             let (first, second) = (drawn(0)?, drawn(1)?);
             return Some(if view.open(second) < view.open(first) { second } else { first });
         }

@@ -46,7 +46,7 @@ pub(super) fn distinct(word: u64, len: u32, count: u32, into: &mut Vec<u32>) {
     into.clear();
     for i in 0..count.min(len) {
         // The place among those not drawn yet, moved past the drawn ones.
-        let mut place = draw::below(draw::word(word, u64::from(i)), len - i);
+        let mut place = draw::below(draw::keyed(word, u64::from(i)), len - i);
         let mut order = [u32::MAX; MOST];
         let drawn = &mut order[..into.len()];
         drawn.copy_from_slice(into);
@@ -66,7 +66,7 @@ fn by_weight(word: u64, view: &View<'_>, count: u32, into: &mut Vec<u32>) {
     for number in 0..count.min(view.ready.len() as u32) {
         let left = || (0u32..).zip(view.ready).filter(|(at, _)| !into.contains(at));
         let total = left().map(|(_, backend)| view.weight(*backend)).sum();
-        let mut way = place(draw::word(word, u64::from(number)), total);
+        let mut way = place(draw::keyed(word, u64::from(number)), total);
         let drawn = left().find(|(_, backend)| {
             let weight = view.weight(**backend);
             let here = way < weight;
@@ -148,7 +148,7 @@ mod tests {
         let mut counts = [[0u32; 5]; 5];
         let mut drawn = Vec::new();
         for n in 0..200_000 {
-            distinct(draw::word(3, n), 5, 2, &mut drawn);
+            distinct(draw::keyed(3, n), 5, 2, &mut drawn);
             counts[drawn[0] as usize][drawn[1] as usize] += 1;
         }
         for (a, row) in counts.iter().enumerate() {

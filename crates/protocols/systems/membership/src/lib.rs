@@ -32,12 +32,12 @@ use netsplit_sim::{Cluster, Simulation};
 pub use member::Member;
 pub use message::{Gossip, State, Update};
 
-use netsplit_parts::declare::{count, real, span, switch};
+use netsplit_parts::common_params::SERVICE_TIME;
+use netsplit_parts::declare::{count, duration, real, switch};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, Setup, Start, Uses,
 };
-use netsplit_parts::switches::WORK;
 use netsplit_parts::{choices, parameters};
 
 /// What the registry has of this folder.
@@ -69,34 +69,34 @@ pub static MEMBERSHIP: Algorithm = Algorithm {
     },
     promises,
     invariants: &[
-        Invariant::all_of("complete", "dead_are_known"),
-        Invariant::all_of("accurate", "living_are_known"),
+        Invariant::equivalent_to("complete", "dead_are_known"),
+        Invariant::equivalent_to("accurate", "living_are_known"),
     ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a member.
     pub struct Config {
         detector: Detector = Detector::OPTION,
-        period: Nanos = span(SECOND, MILLISECOND, 3600 * SECOND),
-        timeout: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND).under("swim"),
-        helpers: u32 = count(3, 0, 100).under("swim"),
-        order: Order = Order::OPTION.under("swim"),
-        suspicion: bool = switch(true).under("swim"),
-        suspicion_mult: u32 = count(5, 1, 100).under("swim"),
-        retransmit_mult: u32 = count(4, 1, 100).under("swim"),
-        lifeguard: bool = switch(false).under("swim"),
-        suspicion_max: u32 = count(6, 1, 100).under("swim"),
-        compare_every: Nanos = span(30 * SECOND, 0, 3600 * SECOND).under("swim"),
-        patience: Nanos = span(5 * SECOND, MILLISECOND, 3600 * SECOND).under("heartbeats"),
-        threshold: f64 = real(8.0, 0.1, 100.0).under("heartbeats"),
-        deviation: Nanos = span(100 * MILLISECOND, MILLISECOND, 60 * SECOND).under("heartbeats"),
-        pause: Nanos = span(3 * SECOND, 0, 600 * SECOND).under("heartbeats"),
-        together: bool = switch(false).under("machine"),
-        service: Nanos = WORK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        period: Nanos = duration(SECOND, MILLISECOND, 3600 * SECOND),
+        timeout: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND).in_group("swim"),
+        helpers: u32 = count(3, 0, 100).in_group("swim"),
+        order: Order = Order::OPTION.in_group("swim"),
+        suspicion: bool = switch(true).in_group("swim"),
+        suspicion_mult: u32 = count(5, 1, 100).in_group("swim"),
+        retransmit_mult: u32 = count(4, 1, 100).in_group("swim"),
+        lifeguard: bool = switch(false).in_group("swim"),
+        suspicion_max: u32 = count(6, 1, 100).in_group("swim"),
+        compare_every: Nanos = duration(30 * SECOND, 0, 3600 * SECOND).in_group("swim"),
+        patience: Nanos = duration(5 * SECOND, MILLISECOND, 3600 * SECOND).in_group("heartbeats"),
+        threshold: f64 = real(8.0, 0.1, 100.0).in_group("heartbeats"),
+        deviation: Nanos = duration(100 * MILLISECOND, MILLISECOND, 60 * SECOND).in_group("heartbeats"),
+        pause: Nanos = duration(3 * SECOND, 0, 600 * SECOND).in_group("heartbeats"),
+        together: bool = switch(false).in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 

@@ -6,7 +6,7 @@ use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::math;
-use netsplit_sim::node::{Ctx, Look, Node, NodeId};
+use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, Text};
@@ -395,7 +395,7 @@ impl Node for Member {
         } else if self.config.compare_every > 0 {
             // Who starts again joins by asking somebody.
             let first = ctx.draw(PHASE, 1) % self.config.compare_every + 1;
-            ctx.set_timer(if ctx.life() > 0 { 1 } else { first }, Timer::Compare);
+            ctx.set_timer(if ctx.incarnation() > 0 { 1 } else { first }, Timer::Compare);
         }
         let phase = if self.config.together { period } else { ctx.draw(PHASE, 0) % period + 1 };
         self.wait(phase, ctx);
@@ -501,7 +501,7 @@ impl Node for Member {
         opinions + self.arrivals.len() * (size_of::<Arrivals>() + 800) + self.round.len() * 4 + 256
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::member(self, self.me, look, detail)
     }
 

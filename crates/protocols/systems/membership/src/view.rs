@@ -1,6 +1,6 @@
 //! What a member shows of itself, and how its opinions compare with the truth.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView};
 
 use super::member::{Member, Opinion};
@@ -40,7 +40,7 @@ fn word(state: State) -> &'static str {
 }
 
 /// What a member shows.
-pub(super) fn member(of: &Member, me: u32, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn member(of: &Member, me: u32, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-member");
     let others = || (0..).zip(&of.opinions).filter(|(at, _)| *at != me);
     let worst = others().map(|(_, known)| known.state).max().unwrap_or_default();

@@ -2,29 +2,30 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::member::Member;
 use super::message::State;
 use super::view::id;
-use netsplit_parts::calm::Calm;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::stability::StabilityTracker;
 
 /// Watches the members, event by event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    calm: Calm,
+    calm: StabilityTracker,
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// Once nobody has come or gone for long enough:
     ///
     /// - `dead_are_known`: nobody takes a crashed member for alive;
     /// - `living_are_known`: nobody takes a living member for dead.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let me = who.index();
-        let member = nodes.get(me).filter(|_| up[me]).and_then(Holds::server)?;
-        if !self.calm.lasts(nodes.len(), up, (me, member.now), member.settles()) {
+        let member = nodes.get(me).filter(|_| up[me]).and_then(AsServer::server)?;
+        if !self.calm.check_stable(nodes.len(), up, (me, member.now), member.settles()) {
             return None;
         }
         let wrong = |(at, state): &(usize, State)| {
@@ -32,7 +33,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
         };
         let states = member.opinions().iter().map(|known| known.state).enumerate();
         let (other, state) = states.into_iter().find(wrong)?;
-        if !self.calm.tells() {
+        if !self.calm.should_report() {
             return None;
         }
         let (invariant, words) = match state {
@@ -40,6 +41,6 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
             _ => ("dead_are_known", "breach-membership-dead"),
         };
         let text = Text::new(words).with("node", who).with("other", id(other));
-        Some(Breach::new(invariant, &[me, other], text))
+        Some(Violation::new(invariant, &[me, other], text))
     }
 }

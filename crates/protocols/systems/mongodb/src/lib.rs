@@ -57,8 +57,8 @@ pub use set::{ReplicaSet, Seat};
 pub use sharded::SHARDED;
 pub use watch::Watch;
 
-use netsplit_parts::client::{ClientConfig, Near, REQUESTS, Readers, Route};
-use netsplit_parts::declare::joined;
+use netsplit_parts::client::{ClientConfig, NearestServers, REQUESTS, Readers, Route};
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup};
@@ -79,8 +79,8 @@ pub static MONGODB: Algorithm = Algorithm {
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::Marked("server"),
     presets: params::PRESETS,
-    operations: &[Object::COMPARED],
-    messages: &joined::<{ REQUESTS.len() + Mongo::KINDS.len() }>(&[REQUESTS, Mongo::KINDS]),
+    operations: &[Object::CAS_REGISTERS],
+    messages: &concat_kinds::<{ REQUESTS.len() + Mongo::KINDS.len() }>(&[REQUESTS, Mongo::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("primaries", "")],
     actions: &[
@@ -90,10 +90,10 @@ pub static MONGODB: Algorithm = Algorithm {
         INITIATE,
     ],
     promises: params::promises,
-    invariants: &[Invariant::all_of("reads_stay", "reads_stay")],
+    invariants: &[Invariant::equivalent_to("reads_stay", "reads_stay")],
     warnings: |setup| operator::warnings(&replica_set(setup), &Config::of(&setup.settings)),
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// Drivers ask those members for reads whose round trip is longer than the shortest by less than this (`localThresholdMS`).
@@ -138,13 +138,14 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let data = servers.iter().filter(|(_, server)| !server.arbiter()).map(|(_, server)| server.me);
     let targets: Vec<NodeId> = data.collect();
     let config = Config::of(&setup.settings);
-    let mut clients =
-        ClientConfig::new(setup.workload.clone(), targets.clone(), Route::Leader).asking(MONGODB.operations);
+    let mut clients = ClientConfig::new(setup.workload.clone(), targets.clone(), Route::Leader)
+        .with_objects(MONGODB.operations);
     clients.selection_timeout = SELECTION_TIMEOUT;
     if config.read_preference != Preference::Primary {
         clients.first_target = replica_set(setup).first();
         let writer = config.read_preference == Preference::Nearest;
-        clients.readers = Some(Readers::Near(Near::new(setup, setup.nodes, &targets, writer, WINDOW)));
+        clients.readers =
+            Some(Readers::Near(NearestServers::new(setup, setup.nodes, &targets, writer, WINDOW)));
     }
     hosted_cluster(setup, servers, clients, 1)
 }

@@ -4,45 +4,45 @@ use netsplit_sim::declare::{Aspect, Condition, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use netsplit_parts::declare::{count, span, switch};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{count, duration, switch};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::record::{Preset, PresetValue};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of a member, and of the clients' operations.
     pub struct Config {
         /// `w` of the clients' writes.
-        write_concern: WriteConcern = WriteConcern::OPTION.under("concerns"),
+        write_concern: WriteConcern = WriteConcern::OPTION.in_group("concerns"),
         /// `j`: whether a number of members counts those that have a write on disk.
-        journaled: bool = switch(false).under("concerns"),
+        journaled: bool = switch(false).in_group("concerns"),
         /// `wtimeout` (ns); 0 for none.
-        wtimeout: Nanos = span(0, 0, 3600 * SECOND).under("concerns"),
-        read_concern: ReadConcern = ReadConcern::OPTION.under("concerns"),
-        read_preference: Preference = Preference::OPTION.under("concerns"),
+        wtimeout: Nanos = duration(0, 0, 3600 * SECOND).in_group("concerns"),
+        read_concern: ReadConcern = ReadConcern::OPTION.in_group("concerns"),
+        read_preference: Preference = Preference::OPTION.in_group("concerns"),
         /// settings.electionTimeoutMillis (ns).
-        election: Nanos = span(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).under("elections"),
+        election: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("elections"),
         /// settings.heartbeatIntervalMillis (ns).
-        heartbeat: Nanos = span(2 * SECOND, MILLISECOND, 3600 * SECOND).under("elections"),
+        heartbeat: Nanos = duration(2 * SECOND, MILLISECOND, 3600 * SECOND).in_group("elections"),
         /// settings.heartbeatTimeoutSecs (ns).
-        silence: Nanos = span(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).under("elections"),
+        silence: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("elections"),
         /// settings.catchUpTimeoutMillis: without limit, or 0.
-        catch_up: bool = switch(true).under("elections"),
+        catch_up: bool = switch(true).in_group("elections"),
         /// members[n].priority.
-        priority: u64 = count(1, 0, 1000).under("member"),
-        member: Member = Member::OPTION.under("member"),
+        priority: u64 = count(1, 0, 1000).in_group("member"),
+        member: Member = Member::OPTION.in_group("member"),
         /// settings.chainingAllowed.
-        chaining: bool = switch(true).under("oplog"),
+        chaining: bool = switch(true).in_group("oplog"),
         /// `oplogSizeMB`, in entries.
-        oplog: u64 = count(1_000_000, 10, 1_000_000_000).under("oplog"),
+        oplog: u64 = count(1_000_000, 10, 1_000_000_000).in_group("oplog"),
         /// writeConcernMajorityJournalDefault.
-        majority_journals: bool = switch(true).under("oplog"),
+        majority_journals: bool = switch(true).in_group("oplog"),
         /// `storage.journal.commitIntervalMs` (ns).
-        journal: Nanos = span(100 * MILLISECOND, MILLISECOND, 500 * MILLISECOND).under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        service: Nanos = WORK.under("machine"),
-        broken: Broken = Broken::OPTION.under("broken"),
+        journal: Nanos = duration(100 * MILLISECOND, MILLISECOND, 500 * MILLISECOND).in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        broken: Broken = Broken::OPTION.in_group("broken"),
     }
 }
 

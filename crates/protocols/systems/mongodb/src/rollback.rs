@@ -10,8 +10,8 @@ use super::fetch::Step;
 use super::message::{Mongo, State};
 use super::oplog::{Op, OpTime, Oplog};
 use super::server::{Effect, Server, ServerCtx, Undone};
+use netsplit_parts::names;
 use netsplit_parts::store::Store;
-use netsplit_parts::words;
 
 /// Entries that are compared at once (`rollbackRemoteOplogQueryBatchSize`).
 const BATCH: u64 = 2000;
@@ -88,7 +88,11 @@ impl Server {
                     (false, true) => "mongodb-undoes-shown",
                     (false, false) => "mongodb-undoes",
                 };
-                let write = format!("{} = {}", words::key(operation.key), words::value(operation.value));
+                let write = format!(
+                    "{} = {}",
+                    names::format_key(operation.key),
+                    names::format_value(operation.value)
+                );
                 Text::new(id).with("client", client).with("write", write)
             });
         }

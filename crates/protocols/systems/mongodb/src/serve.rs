@@ -51,7 +51,7 @@ impl Server {
             return reply(&request, Answer::Refused(Cause::Error), ctx);
         }
         let held = || self.newest.get(operation.key).unwrap_or(0) == operation.expected;
-        let answer = match self.newest.known(request.client.0, operation.number) {
+        let answer = match self.newest.cached_answer(request.client.0, operation.number) {
             // A write that is sent again is not done again; the answer waits as it would have.
             Some(answer) => answer,
             // An update that matches nothing is no entry.

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Action, Ctx, Look, Node, NodeId};
+use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Set;
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::view::{ClusterView, Data, Detail, NodeView, Text};
+use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData, Text};
 
 use super::disk::{Disk, Write};
 use super::election::{Candidacy, Why};
@@ -275,16 +275,16 @@ impl Server {
 
     /// Writes the journal buffer and syncs it. Returns the effect if it need not wait for that.
     pub(super) fn after_sync(&mut self, effect: Effect, ctx: &mut ServerCtx<'_>) -> Option<Effect> {
-        let failed_before = self.disk.refused() > 0;
+        let failed_before = self.disk.refused_writes() > 0;
         for write in std::mem::take(&mut self.journal_buffer) {
             self.disk.write(write, ctx);
         }
-        if self.disk.refused() > 0 && !failed_before {
+        if self.disk.refused_writes() > 0 && !failed_before {
             // WiredTiger panics if it cannot write its journal.
             ctx.notable(|| Text::new("mongodb-disk-full"));
             ctx.exit(RESTART_DELAY);
         }
-        self.disk.after(effect, ctx)
+        self.disk.when_durable(effect, ctx)
     }
 
     /// Starts this process's request numbers above those of earlier ones, whose replies may still arrive.
@@ -369,14 +369,14 @@ impl Node for Server {
 
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
-        self.incarnation = ctx.life();
+        self.incarnation = ctx.incarnation();
         self.skip_used_numbers();
         // Recovery has to create a journal file.
-        if ctx.life() > 0 && ctx.disk_is_full() {
+        if ctx.incarnation() > 0 && ctx.disk_is_full() {
             ctx.note(|| Text::new("mongodb-cannot-start"));
             return ctx.exit(RESTART_DELAY);
         }
-        if ctx.life() == 0 {
+        if ctx.incarnation() == 0 {
             self.begin(ctx);
         } else if self.state == State::Startup2 {
             ctx.notable(|| Text::new("mongodb-copies-all"));
@@ -502,7 +502,7 @@ impl Node for Server {
             .end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::member(self, look, detail)
     }
 }
@@ -541,7 +541,7 @@ impl Overview for Server {
         view::cluster(servers, up)
     }
 
-    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         view::data(servers, up)
     }
 }

@@ -5,7 +5,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::history::{Observation, Outcome, What};
+use netsplit_sim::history::{Observation, ObservationKind, Outcome};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::trace::Kind;
 use netsplit_testkit::{SetupBuilder, faults};
@@ -39,8 +39,8 @@ fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     sim.drain(&mut seen);
     for Observation { time, what, .. } in seen {
         match what {
-            What::Invoke(..) => began = time,
-            What::Complete(_, outcome, _) => {
+            ObservationKind::Invoke(..) => began = time,
+            ObservationKind::Complete(_, outcome, _) => {
                 assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
                 spans.push((began, time - began));
             }
@@ -109,7 +109,7 @@ fn two_sets_live_in_one_cluster() {
     }
     let targets = (3..6).map(NodeId).collect();
     let clients =
-        ClientConfig::new(setup.workload.clone(), targets, Route::Leader).asking(MONGODB.operations);
+        ClientConfig::new(setup.workload.clone(), targets, Route::Leader).with_objects(MONGODB.operations);
     let mut sim = hosted_cluster(&setup, servers, clients, 1);
     let (kind, from) = (FaultKind::Crash { host: false }, vec![Selector::Node(NodeId(0))]);
     let duration = Some(60 * SECOND);

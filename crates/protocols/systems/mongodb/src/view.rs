@@ -1,8 +1,8 @@
 //! What a member shows of itself, and what is measured of all of them.
 
 use netsplit_sim::history::Function;
-use netsplit_sim::node::{Look, NodeId};
-use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView};
+use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
 
 use super::message::State;
 use super::operator;
@@ -10,7 +10,7 @@ use super::oplog::{Entry, Noop, Op};
 use super::server::Server;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// Entries of the oplog that are shown.
 const CELLS: u64 = 8;
@@ -47,13 +47,17 @@ fn content(entry: &Entry) -> String {
         Op::Noop(Noop::Periodic) => "periodic noop".to_owned(),
         Op::Write(_, operation) if operation.key >= CLUSTER => "about the cluster".to_owned(),
         Op::Write(_, operation) if operation.function == Function::Delete => {
-            format!("{} deleted", words::key(operation.key))
+            format!("{} deleted", names::format_key(operation.key))
         }
         Op::Write(_, operation) if operation.function == Function::Cas => {
-            format!("{} = {} (compared)", words::key(operation.key), words::value(operation.value))
+            format!(
+                "{} = {} (compared)",
+                names::format_key(operation.key),
+                names::format_value(operation.value)
+            )
         }
         Op::Write(_, operation) => {
-            format!("{} = {}", words::key(operation.key), words::value(operation.value))
+            format!("{} = {}", names::format_key(operation.key), names::format_value(operation.value))
         }
     }
 }
@@ -72,7 +76,7 @@ fn role(server: &Server) -> (&'static str, Mark) {
 }
 
 /// What a member shows.
-pub(super) fn member(me: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn member(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let (role, mark) = role(me);
     let mut view = NodeView::new(Body::Ring, role);
     (view.mark, view.hue) = (mark, me.term as u32);
@@ -110,7 +114,7 @@ pub(super) fn member(me: &Server, look: &Look, detail: Detail) -> NodeView {
     view
 }
 
-fn full(me: &Server, look: &Look, view: &mut NodeView) {
+fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
     if look.up {
         let source = me.fetcher.source.map_or_else(|| "nobody".to_owned(), name);
         view.items.push(Item::Fact("mongodb-source", source));
@@ -128,11 +132,11 @@ fn full(me: &Server, look: &Look, view: &mut NodeView) {
     }
     view.items.push(Item::Fact("mongodb-rollbacks", me.rollbacks.to_string()));
     let all = || me.newest.iter().take_while(|(key, _)| *key < CLUSTER);
-    let rows = all().map(|(key, value)| (words::key(key), words::value(value), 0));
+    let rows = all().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
     view.items.push(Item::Table("values", rows.collect()));
     let differ = all().filter(|(key, value)| look.up && me.stable.get(*key) != Some(*value));
-    let old = |key| me.stable.get(key).map_or_else(|| "nothing".to_owned(), words::value);
-    let rows: Vec<_> = differ.map(|(key, _)| (words::key(key), old(key), 0)).collect();
+    let old = |key| me.stable.get(key).map_or_else(|| "nothing".to_owned(), names::format_value);
+    let rows: Vec<_> = differ.map(|(key, _)| (names::format_key(key), old(key), 0)).collect();
     if !rows.is_empty() {
         view.items.push(Item::Table("mongodb-majority", rows));
     }
@@ -168,10 +172,10 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
 
 /// Of any majority, who would be elected has all that is committed: its oplog is the order of all writes. Nothing can be said
 /// where a part of it is gone.
-pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> Data {
+pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     let held = || servers.iter().map(|(_, server)| *server).filter(|server| !server.arbiter());
     let live = || servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server);
-    let Some(set) = servers.first().map(|(_, server)| &server.set) else { return Data::default() };
+    let Some(set) = servers.first().map(|(_, server)| &server.set) else { return StoredData::default() };
     let votes = live().filter(|server| server.seat().votes).count();
     let best = live().filter(|server| !server.arbiter()).max_by_key(|server| server.oplog.last());
     let whole = best.filter(|server| votes >= set.majority() && server.oplog.base().at == 0);
@@ -180,9 +184,9 @@ pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> Data {
             Op::Write(_, operation) => Some((operation.key, operation.value)),
             Op::Noop(_) => None,
         });
-        Data::of_writes(writes.collect()).versions
+        StoredData::from_writes(writes.collect()).versions
     };
-    Data {
+    StoredData {
         versions: whole.and_then(writes),
         // Who is down may bring back what is on its disk.
         replicas: held().map(|server| server.newest.iter().collect()).collect(),

@@ -3,13 +3,14 @@
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::message::State;
 use super::oplog::{Entry, Op};
 use super::server::Server;
-use netsplit_parts::host::Holds;
-use netsplit_parts::words;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::names;
 
 /// What was seen so far.
 #[derive(Clone, Debug, Default)]
@@ -37,19 +38,19 @@ impl Watch {
     }
 
     /// `one_primary`: a term has one primary at most.
-    fn one_primary(&mut self, who: NodeId, server: &Server) -> Option<Breach> {
-        let other = *self.primaries.slot(server.term, || who);
+    fn one_primary(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
+        let other = *self.primaries.get_or_insert_with(server.term, || who);
         (other != who).then(|| {
             let text = Text::new("mongodb-breach-primaries")
                 .with("term", server.term)
                 .with("other", other)
                 .with("node", who);
-            Breach::new("one_primary", &[who.index(), other.index()], text)
+            Violation::new("one_primary", &[who.index(), other.index()], text)
         })
     }
 
     /// `committed_stays`: what a majority had is there for good, in its place.
-    fn committed_stays(&mut self, who: NodeId, server: &Server, from: u64) -> Option<Breach> {
+    fn committed_stays(&mut self, who: NodeId, server: &Server, from: u64) -> Option<Violation> {
         let mut breach = None;
         for at in from + 1..=server.stable_at {
             let Some(entry) = server.oplog.get(at) else { continue };
@@ -70,19 +71,19 @@ impl Watch {
         breach.map(|(at, term, now)| Self::gone(who, at, term, now))
     }
 
-    fn gone(who: NodeId, at: u64, term: u64, now: u64) -> Breach {
+    fn gone(who: NodeId, at: u64, term: u64, now: u64) -> Violation {
         let text = Text::new("mongodb-breach-committed").with("node", who).with("at", at).with("term", term);
         let text = text.with("now", now);
-        Breach::new("committed_stays", &[who.index()], text)
+        Violation::new("committed_stays", &[who.index()], text)
     }
 
     /// `reads_stay` across restarts. A restarted member has forgotten what it showed, and may have lost the entry itself.
-    fn shown_before_restart<N: Holds<Server>>(
+    fn shown_before_restart<N: AsServer<Server>>(
         &mut self,
         nodes: &[N],
         who: NodeId,
         server: &Server,
-    ) -> Option<Breach> {
+    ) -> Option<Violation> {
         for at in server.shown.keys() {
             if let Some(Entry { term, op: Op::Write(_, operation) }) = server.oplog.get(*at) {
                 self.shown.insert((*at, who, server.incarnation), (*term, operation.key, operation.value));
@@ -102,7 +103,7 @@ impl Watch {
     }
 
     /// A new primary has all that is committed.
-    fn complete(&self, who: NodeId, server: &Server) -> Option<Breach> {
+    fn complete(&self, who: NodeId, server: &Server) -> Option<Violation> {
         let wrong = |(first, term): &(u64, u64)| {
             let time = server.oplog.time(*first);
             time.is_some_and(|time| time.term != *term) && *first > server.oplog.base().at
@@ -115,21 +116,21 @@ impl Watch {
 }
 
 /// `reads_stay`: what a read has shown is not rolled back.
-fn reads_stay(who: NodeId, server: &Server) -> Option<Breach> {
+fn reads_stay(who: NodeId, server: &Server) -> Option<Violation> {
     let undone = server.undone.iter().find(|undone| undone.shown)?;
     Some(shown_and_gone(who, undone.key, undone.value))
 }
 
-fn shown_and_gone(who: NodeId, key: u64, value: u64) -> Breach {
-    let write = format!("{} = {}", words::key(key), words::value(value));
+fn shown_and_gone(who: NodeId, key: u64, value: u64) -> Violation {
+    let write = format!("{} = {}", names::format_key(key), names::format_value(value));
     let text = Text::new("mongodb-breach-shown").with("node", who).with("write", write);
-    Breach::new("reads_stay", &[who.index()], text)
+    Violation::new("reads_stay", &[who.index()], text)
 }
 
-impl<N: Holds<Server>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let server = nodes.get(who.index())?.server().filter(|server| !server.arbiter())?;
-        let (led, stable, rollbacks) = *self.seen.slot(who.0, Default::default);
+        let (led, stable, rollbacks) = *self.seen.get_or_insert_with(who.0, Default::default);
         let leads = if server.writable { server.term } else { 0 };
         self.seen.insert(who.0, (leads, server.stable_at, server.rollbacks));
         let one = if server.state == State::Primary { self.one_primary(who, server) } else { None };

@@ -33,13 +33,13 @@ pub use site::{Copy, Site, Timer};
 pub use state::{Change, State};
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{joined, span};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Preset, PresetValue, Setup, Uses,
 };
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 /// What the registry has of this folder.
@@ -55,16 +55,16 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
     aliases: aliases::ALIASES,
     leader: Leader::InState(&["role-site"]),
     presets: &[MYSQL],
-    operations: &[Object::COMPARED],
-    messages: &joined::<{ REQUESTS.len() + Copy::KINDS.len() }>(&[REQUESTS, Copy::KINDS]),
+    operations: &[Object::CAS_REGISTERS],
+    messages: &concat_kinds::<{ REQUESTS.len() + Copy::KINDS.len() }>(&[REQUESTS, Copy::KINDS]),
     former: &[("Got", "")],
     series: view::Measured::SERIES,
     lanes: &[("agreement", "")],
     uses: |settings| Uses { clock: Config::of(settings).conflicts == Conflicts::LastWriter, ..Uses::DATA },
     promises,
-    invariants: &[Invariant::all_of("concurrent_kept", "no_write_dropped")],
+    invariants: &[Invariant::equivalent_to("concurrent_kept", "no_write_dropped")],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
@@ -72,11 +72,11 @@ parameters! {
     pub struct Config {
         topology: Topology = Topology::OPTION,
         conflicts: Conflicts = Conflicts::OPTION,
-        again: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        silence: Nanos = span(5 * SECOND, MILLISECOND, 3600 * SECOND),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        again: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        silence: Nanos = duration(5 * SECOND, MILLISECOND, 3600 * SECOND),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -182,7 +182,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
     let sites = sites.collect();
     let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Session);
     clients.careful = true;
-    hosted_cluster(setup, sites, clients.asking(MULTI_LEADER.operations), 1)
+    hosted_cluster(setup, sites, clients.with_objects(MULTI_LEADER.operations), 1)
 }
 
 #[cfg(test)]

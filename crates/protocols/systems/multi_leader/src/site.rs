@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId};
+use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -197,7 +197,7 @@ impl Site {
     }
 
     fn then(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
-        if let Some(then) = self.disk.after(then, ctx) {
+        if let Some(then) = self.disk.when_durable(then, ctx) {
             self.run(then, ctx);
         }
     }
@@ -294,7 +294,7 @@ impl Node for Site {
             .end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::site(self, look, detail)
     }
 }

@@ -98,7 +98,7 @@ impl State {
         if write.logged {
             self.log.push(change);
         }
-        let held = self.items.slot(change.key, Vec::new);
+        let held = self.items.get_or_insert_with(change.key, Vec::new);
         if held.contains(&change) {
             return Effect::default();
         }

@@ -2,7 +2,7 @@
 
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Observation, What};
+use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::trace::Kind;
 use netsplit_testkit::faults::RandomFaults;
@@ -60,7 +60,8 @@ fn a_write_costs_what_its_way_costs() {
             let arrived = sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive).count();
             assert_eq!(arrived, 2 + changes + 2 * connections, "{sites} sites, {topology}");
             let seen = engine::observations(&mut sim);
-            let done = seen.iter().find(|o| matches!(o.what, What::Complete(..))).expect("answered");
+            let done =
+                seen.iter().find(|o| matches!(o.what, ObservationKind::Complete(..))).expect("answered");
             assert_eq!(done.time, SECOND + 2 * TRIP + SYNC);
         }
     }
@@ -83,7 +84,7 @@ fn storm(seed: u64, topology: &'static str, conflicts: &'static str) -> (u64, bo
     sim.run(30 * SECOND, u64::MAX);
     let seen = engine::observations(&mut sim);
     for Observation { what, .. } in seen {
-        if let What::Breach(breach) = what {
+        if let ObservationKind::Breach(breach) = what {
             assert!(
                 breach.invariant == "no_write_dropped" && conflicts != "merge",
                 "seed {seed}: {breach:?}"

@@ -1,16 +1,16 @@
 //! What a site shows of itself, and what all of them together hold.
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, ClusterView, Data, Detail, Item, NodeView};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, StoredData};
 
 use super::site::Site;
 use super::state::Change;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of all sites.
@@ -25,7 +25,7 @@ measures! {
 }
 
 /// What a site shows.
-pub(super) fn site(me: &Site, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-site");
     if detail == Detail::Dot {
         return view;
@@ -42,12 +42,12 @@ pub(super) fn site(me: &Site, look: &Look, detail: Detail) -> NodeView {
         let rows = me.channels.sources().map(|site| (site, place(site).to_string(), 0));
         view.items.push(Item::Matrix("ml-links", rows.collect()));
         let told = |held: &Change| {
-            let (value, time) = (words::value(held.value), held.time / MILLISECOND);
+            let (value, time) = (names::format_value(held.value), held.time / MILLISECOND);
             format!("{value} of n{} at {time} ms", held.site + 1)
         };
         let rows = me.state.items.iter().map(|(key, held)| {
             let versions: Vec<String> = held.iter().map(told).collect();
-            (words::key(*key), versions.join(", and "), held[0].site + 1)
+            (names::format_key(*key), versions.join(", and "), held[0].site + 1)
         });
         view.items.push(Item::Table("values", rows.collect()));
     }
@@ -59,7 +59,7 @@ impl Overview for Site {
         let mut keys: Map<u64, (u64, bool, usize, bool)> = Map::new();
         for (_, site) in servers {
             for (key, held) in site.state.items.iter() {
-                let entry = keys.slot(*key, || (held[0].value, true, 0, false));
+                let entry = keys.get_or_insert_with(*key, || (held[0].value, true, 0, false));
                 entry.1 &= entry.0 == held[0].value;
                 entry.2 += 1;
                 entry.3 |= held.len() > 1;
@@ -77,10 +77,10 @@ impl Overview for Site {
         }
     }
 
-    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let holds = |(_, site): &(usize, &Self)| {
             site.state.items.iter().map(|(key, held)| (*key, held[0].value)).collect()
         };
-        Data { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+        StoredData { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
     }
 }

@@ -2,10 +2,11 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::site::Site;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// What was counted at each site: writes that were dropped, versions that came back, changes that were taken twice.
 #[derive(Clone, Debug, Default)]
@@ -13,16 +14,16 @@ pub struct Watch {
     known: Vec<[u64; 3]>,
 }
 
-impl<N: Holds<Site>> watch::Watch<N> for Watch {
+impl<N: AsServer<Site>> watch::Watch<N> for Watch {
     /// - `no_write_dropped`: an acknowledged write gives way only to one that has seen it.
     /// - `replaced_stays_away`: no version gives way to one that it has replaced.
     /// - `taken_once`: no site takes the same change over twice.
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let site = nodes.get(who.index())?.server()?;
         self.known.resize(nodes.len(), [0; 3]);
         let now = [site.dropped, site.undone, site.twice];
         let before = std::mem::replace(&mut self.known[who.index()], now);
-        let breach = |id, text| Some(Breach::new(id, &[who.index()], Text::new(text).with("node", who)));
+        let breach = |id, text| Some(Violation::new(id, &[who.index()], Text::new(text).with("node", who)));
         match now.iter().zip(before).position(|(now, before)| *now > before)? {
             0 => breach("no_write_dropped", "breach-no-write-dropped"),
             1 => breach("replaced_stays_away", "breach-replaced-stays-away"),

@@ -25,13 +25,14 @@ pub use server::Server;
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{count, joined, span};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, count, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE, timing_warnings};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::parameters;
-use netsplit_parts::paxos::{self, Core, Mistake, Paxos};
+use netsplit_parts::paxos;
+use netsplit_parts::paxos::{Paxos, PlantedBug, Replica};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
-use netsplit_parts::switches::{DISK, WORK};
 
 /// What the registry has of this folder.
 pub static RECORDS: &[&Algorithm] = &[&MULTI_PAXOS];
@@ -44,30 +45,30 @@ pub static MULTI_PAXOS: Algorithm = Algorithm {
     semantics: 3,
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
-    messages: &joined::<{ REQUESTS.len() + Paxos::KINDS.len() }>(&[REQUESTS, Paxos::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Paxos::KINDS.len() }>(&[REQUESTS, Paxos::KINDS]),
     series: server::Measured::SERIES,
     lanes: &[("leaders", "")],
     transport: Transport::Datagram,
     promises,
-    invariants: &[Invariant::all_of("primary_order", "primary_order")],
+    invariants: &[Invariant::equivalent_to("primary_order", "primary_order")],
     warnings: |setup| {
         let config = Config::of(&setup.settings);
         timing_warnings(config.heartbeat, config.election_min, config.election_max)
     },
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a server.
     pub struct Config {
-        election_min: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        election_max: Nanos = span(600 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        heartbeat: Nanos = span(100 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        election_min: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        election_max: Nanos = duration(600 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        heartbeat: Nanos = duration(100 * MILLISECOND, MILLISECOND, 10 * SECOND),
         window: u64 = count(16, 1, 1000),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -106,7 +107,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let name = format!("n{}", me.0 + 1);
         let config = Config::of(setup.settings_of(&name));
         let peers = servers.iter().copied().filter(|peer| peer != me).collect();
-        let core = Core::new(Arc::new(config.log()), *me, peers);
+        let core = Replica::new(Arc::new(config.log()), *me, peers);
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         meta.sync = config.sync;

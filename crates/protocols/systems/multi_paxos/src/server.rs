@@ -2,19 +2,19 @@
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
-use netsplit_sim::node::{Ctx, Look, Node, NodeId};
+use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Data, Detail, Item, NodeView};
+use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData};
 
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::paxos::show::{in_slot, log_view, written_data};
-use netsplit_parts::paxos::{Command, Core, Disk, Paxos, PaxosCtx, Role, Timer};
+use netsplit_parts::names;
+use netsplit_parts::paxos::views::{log_view, slot_value, written_data};
+use netsplit_parts::paxos::{Command, Disk, Paxos, PaxosCtx, Replica, Role, Timer};
 use netsplit_parts::store::Store;
-use netsplit_parts::words;
 
 measures! {
     /// What is measured of all servers.
@@ -34,7 +34,7 @@ measures! {
 #[derive(Clone, Debug)]
 pub struct Server {
     /// Its part of the log.
-    pub core: Core,
+    pub core: Replica,
     /// What the decided commands made.
     pub store: Store,
     service: Nanos,
@@ -43,12 +43,12 @@ pub struct Server {
 }
 
 impl Server {
-    pub(super) fn new(core: Core, service: Nanos) -> Self {
+    pub(super) fn new(core: Replica, service: Nanos) -> Self {
         Self { core, store: Store::default(), service, waiting: Map::new() }
     }
 
     /// Lets the log act, then applies what it decided.
-    fn with(&mut self, ctx: &mut Ctx<'_, Self>, act: impl FnOnce(&mut Core, &mut PaxosCtx<'_>)) {
+    fn with(&mut self, ctx: &mut Ctx<'_, Self>, act: impl FnOnce(&mut Replica, &mut PaxosCtx<'_>)) {
         let core = &mut self.core;
         ctx.scoped(0, &Envelope::Server, &|timer| timer, &|write| write, |ctx| act(core, ctx));
         while let Some(value) = self.core.next_decided() {
@@ -128,10 +128,11 @@ impl Node for Server {
         Digest::new().add(self.core.digest()).add(self.store.digest()).end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = log_view(&self.core, look, detail);
         if detail == Detail::Full && look.up {
-            let rows = self.store.iter().map(|(key, value)| (words::key(key), words::value(value), 0));
+            let rows =
+                self.store.iter().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
             view.items.push(Item::Table("values", rows.collect()));
         }
         view
@@ -163,16 +164,16 @@ impl Overview for Server {
     }
 
     /// Of any majority, somebody has accepted what was chosen in a slot, by the highest ballot of all that they have.
-    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
-        let live: Vec<&Core> =
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
+        let live: Vec<&Replica> =
             servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| &server.core).collect();
         if live.len() * 2 <= servers.len() {
-            return Data::default();
+            return StoredData::default();
         }
-        let last = |core: &&Core| core.accepted.keys().last().copied().unwrap_or(0).max(core.decided());
+        let last = |core: &&Replica| core.accepted.keys().last().copied().unwrap_or(0).max(core.decided());
         let slots = 1..=live.iter().map(last).max().unwrap_or(0);
         let value = |slot: u64| {
-            let all = live.iter().filter_map(|core| in_slot(core, slot));
+            let all = live.iter().filter_map(|core| slot_value(core, slot));
             all.max_by_key(|(ballot, _)| *ballot).map(|(_, value)| value)
         };
         written_data(slots.filter_map(value))

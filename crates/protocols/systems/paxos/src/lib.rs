@@ -25,12 +25,12 @@ pub use server::Server;
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{joined, span};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::host::{Hosted, hosted_cluster};
-use netsplit_parts::paxos::Mistake;
+use netsplit_parts::paxos::PlantedBug;
 use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 /// What the registry has of this folder.
@@ -42,24 +42,24 @@ pub static PAXOS: Algorithm = Algorithm {
     pattern: LEADER_ELECTION,
     semantics: 3,
     params: Config::TABLE,
-    messages: &joined::<{ REQUESTS.len() + Decree::KINDS.len() }>(&[REQUESTS, Decree::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Decree::KINDS.len() }>(&[REQUESTS, Decree::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("proposers", "")],
     transport: Transport::Datagram,
     promises,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a server.
     pub struct Config {
         backoff: Backoff = Backoff::OPTION,
-        pause: Nanos = span(50 * MILLISECOND, MILLISECOND, 10 * SECOND),
-        timeout: Nanos = span(500 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        pause: Nanos = duration(50 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        timeout: Nanos = duration(500 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 

@@ -41,9 +41,9 @@ impl Message for Decree {
             Self::Promise(decree, ballot, accepted) => digest
                 .add(*decree)
                 .add(*ballot)
-                .all(accepted.iter().flat_map(|(ballot, value)| [*ballot, value.word()])),
-            Self::Accept(decree, ballot, value) => digest.add(*decree).add(*ballot).add(value.word()),
-            Self::Decided(decree, values) => digest.add(*decree).all(values.iter().map(Value::word)),
+                .all(accepted.iter().flat_map(|(ballot, value)| [*ballot, value.digest()])),
+            Self::Accept(decree, ballot, value) => digest.add(*decree).add(*ballot).add(value.digest()),
+            Self::Decided(decree, values) => digest.add(*decree).all(values.iter().map(Value::digest)),
         }
         .end()
     }

@@ -7,10 +7,10 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::Operation;
-use netsplit_sim::node::{Ctx, Look, Node, NodeId, TimerId};
+use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, TimerId};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Data, Detail, NodeView, Text};
+use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData, Text};
 
 use super::message::{Acceptor, Decree, Disk, Write};
 use super::{Backoff, Config, view};
@@ -18,7 +18,7 @@ use netsplit_parts::chunked::Chunked;
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
-use netsplit_parts::paxos::{Ballot, Command, Mistake, Value, ballot, ballot_name};
+use netsplit_parts::paxos::{Ballot, Command, PlantedBug, Value, ballot, ballot_name};
 use netsplit_parts::store::Store;
 
 /// Most decided values in one message to a server that missed them.
@@ -111,7 +111,7 @@ impl Server {
 
     /// Sends once all writes so far are durable; to itself at once then.
     fn send(&mut self, to: NodeId, message: Decree, ctx: &mut Ctx<'_, Self>) {
-        if let Some((to, message)) = self.durable.after((to, message), ctx) {
+        if let Some((to, message)) = self.durable.when_durable((to, message), ctx) {
             self.deliver(to, message, ctx);
         }
     }
@@ -120,7 +120,7 @@ impl Server {
         if let Decree::Promise(decree, ballot, _) | Decree::Accepted(decree, ballot) = message
             && decree >= self.next()
         {
-            let answered = self.answered.slot(decree, || 0);
+            let answered = self.answered.get_or_insert_with(decree, || 0);
             *answered = ballot.max(*answered);
             if let Decree::Accepted(..) = message {
                 self.voted.insert(decree, ballot);
@@ -135,7 +135,7 @@ impl Server {
 
     fn stand(&mut self, decree: u64, acceptor: Acceptor, ctx: &mut Ctx<'_, Self>) {
         self.open.insert(decree, acceptor);
-        if self.config.broken != Mistake::AcceptorForgets {
+        if self.config.broken != PlantedBug::AcceptorForgets {
             self.durable.write(Write::Open(decree, acceptor), ctx);
         }
     }
@@ -247,7 +247,7 @@ impl Server {
             self.voted.remove(&decree);
             self.decided.push(value);
             (self.highest, self.refusals) = (0, 0);
-            if self.config.broken != Mistake::AcceptorForgets {
+            if self.config.broken != PlantedBug::AcceptorForgets {
                 self.durable.write(Write::Decided(value), ctx);
             }
             let Command::Client(client, operation) = value.command else { continue };
@@ -272,7 +272,7 @@ impl Server {
         match message {
             Decree::Prepare(..) | Decree::Accept(..) => self.acceptor(from, message, ctx),
             Decree::Promise(decree, ballot, accepted) => {
-                let any = self.config.broken == Mistake::AdoptsAny;
+                let any = self.config.broken == PlantedBug::AdoptsAny;
                 if let (Some(attempt), Some((theirs, value))) = (&mut self.attempt, accepted)
                     && (attempt.decree, attempt.ballot, attempt.accepting) == (decree, ballot, false)
                     && if any { attempt.adopted == 0 } else { theirs > attempt.adopted }
@@ -371,19 +371,19 @@ impl Node for Server {
 
     fn digest(&self) -> u64 {
         let open = self.open.iter().flat_map(|(decree, acceptor)| {
-            let (ballot, word) = acceptor.accepted.map_or((0, 0), |(ballot, value)| (ballot, value.word()));
+            let (ballot, word) = acceptor.accepted.map_or((0, 0), |(ballot, value)| (ballot, value.digest()));
             [*decree, acceptor.promised, ballot, word]
         });
         Digest::new()
             .add(self.decided.len() as u64)
-            .all(self.decided.iter().rev().take(64).map(Value::word))
+            .all(self.decided.iter().rev().take(64).map(Value::digest))
             .all(open)
             .add(self.attempts)
             .add(self.queue.len() as u64)
             .end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::node(self, look, detail)
     }
 }
@@ -405,7 +405,7 @@ impl Overview for Server {
         view::cluster(servers, up)
     }
 
-    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         view::data(servers, up)
     }
 }

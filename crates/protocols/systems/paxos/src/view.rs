@@ -1,14 +1,14 @@
 //! How a server wants to be seen.
 
-use netsplit_sim::node::Look;
-use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView};
+use netsplit_sim::node::NodeStatus;
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::measures;
+use netsplit_parts::names;
 use netsplit_parts::paxos::ballot_name;
-use netsplit_parts::paxos::show::{refused, written_data};
-use netsplit_parts::words;
+use netsplit_parts::paxos::views::{refused_writes_fact, written_data};
 
 measures! {
     /// What is measured of all servers.
@@ -22,7 +22,7 @@ measures! {
     }
 }
 
-pub(super) fn node(server: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = if server.attempt.is_some() { "role-proposer" } else { "role-acceptor" };
     let mut view = NodeView::new(Body::Ring, role);
     view.mark = if server.attempt.is_some() { Mark::Candidate } else { Mark::None };
@@ -49,9 +49,10 @@ pub(super) fn node(server: &Server, look: &Look, detail: Detail) -> NodeView {
         if look.up {
             view.items.push(Item::Fact("decree-preempted", server.preempted.to_string()));
             view.items.push(Item::Fact("decree-waiting", server.queue.len().to_string()));
-            view.items.extend(refused(server.durable.refused()));
+            view.items.extend(refused_writes_fact(server.durable.refused_writes()));
         }
-        let rows = server.store.iter().map(|(key, value)| (words::key(key), words::value(value), 0));
+        let rows =
+            server.store.iter().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
         view.items.push(Item::Table("values", rows.collect()));
     }
     view
@@ -76,10 +77,10 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
 
 /// The writes that the running servers would recover, if they are a majority: for each decree, the decided value or else the one
 /// accepted in the highest ballot.
-pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> Data {
+pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     let running: Vec<&Server> = servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server).collect();
     if running.len() * 2 <= servers.len() {
-        return Data::default();
+        return StoredData::default();
     }
     let value = |decree: u64| {
         let decided = running

@@ -4,11 +4,12 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::server::Server;
-use netsplit_parts::host::Holds;
-use netsplit_parts::paxos::Chosen;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::paxos::ChosenValues;
 use netsplit_parts::paxos::{Ballot, Command, Value, ballot_name};
 
 /// Watches the servers, event by event.
@@ -18,7 +19,7 @@ pub struct Watch {
     pub decided: Vec<(Value, u32)>,
     /// For each server: how many of its decrees were compared, and in which ballots it has answered for open ones.
     seen: Vec<(usize, Map<u64, Ballot>)>,
-    chosen: Chosen,
+    chosen: ChosenValues,
     /// What clients have asked servers for, by client and number.
     asked: Map<u32, Map<u64, Operation>>,
     /// Decided values that were compared with what another server, or an earlier life, had known.
@@ -28,7 +29,7 @@ pub struct Watch {
 }
 
 impl Watch {
-    fn promises(&mut self, who: NodeId, server: &Server) -> Option<Breach> {
+    fn promises(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         let answered = &mut self.seen[who.index()].1;
         answered.retain(|decree, _| *decree >= server.next());
         let promised = |decree: &u64| server.open.get(decree).map_or(0, |acceptor| acceptor.promised);
@@ -38,10 +39,10 @@ impl Watch {
         let found = broken.map(|(decree, ballot)| {
             let text = Text::new("breach-paxos-promise").with("node", who);
             let text = text.with("ballot", ballot_name(*ballot)).with("now", ballot_name(promised(decree)));
-            Breach::new("paxos_promise", &[who.index()], text)
+            Violation::new("paxos_promise", &[who.index()], text)
         });
         for (decree, ballot) in server.answered.iter() {
-            let known = answered.slot(*decree, || 0);
+            let known = answered.get_or_insert_with(*decree, || 0);
             *known = (*ballot).max(*known);
         }
         found
@@ -52,7 +53,7 @@ impl Watch {
         self.asked.get(&client.0).and_then(|of| of.get(&operation.number)) == Some(operation)
     }
 
-    fn decisions(&mut self, who: NodeId, server: &Server) -> Option<Breach> {
+    fn decisions(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         let me = who.index();
         // A new life knows less, and is compared anew.
         let from = self.seen[me].0.min(server.decided.len());
@@ -64,32 +65,32 @@ impl Watch {
             let Some((known, other)) = self.decided.get(at) else {
                 if !self.was_asked(value) {
                     let text = Text::new("breach-paxos-validity").with("slot", slot).with("node", who);
-                    found = found.or(Some(Breach::new("paxos_validity", &[me], text)));
+                    found = found.or(Some(Violation::new("paxos_validity", &[me], text)));
                 }
                 self.decided.push((*value, who.0));
-                self.chosen.forget(slot);
+                self.chosen.prune(slot);
                 continue;
             };
             self.compared += 1;
             if known.command != value.command {
                 let text = Text::new("breach-paxos-agreement").with("slot", slot);
                 let text = text.with("node", who).with("other", NodeId(*other));
-                found = found.or(Some(Breach::new("paxos_agreement", &[me, *other as usize], text)));
+                found = found.or(Some(Violation::new("paxos_agreement", &[me, *other as usize], text)));
             }
         }
         found
     }
 }
 
-impl<N: Holds<Server>> watch::Watch<N> for Watch {
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// After `who` handled an event; `up[i]` says whether node i is running. The invariants are those of the log,
     /// `paxos_chosen`, `paxos_agreement`, `paxos_validity` and `paxos_promise`, here for each decree. Proposed is what a
     /// client has asked some server for: nothing else may be decided.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         self.seen.resize(nodes.len(), (0, Map::new()));
-        let server = nodes.get(who.index()).filter(|_| up[who.index()]).and_then(Holds::server)?;
+        let server = nodes.get(who.index()).filter(|_| up[who.index()]).and_then(AsServer::server)?;
         if let Some((client, operation)) = server.asked {
-            self.asked.slot(client.0, Map::new).insert(operation.number, operation);
+            self.asked.get_or_insert_with(client.0, Map::new).insert(operation.number, operation);
         }
         let votes = server.open.iter().filter_map(|(decree, acceptor)| {
             let (ballot, value) = acceptor.accepted?;
@@ -98,7 +99,7 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
         // All of them, for each keeps its own accounts; what is told is the first that is new.
         [
             self.promises(who, server),
-            self.chosen.after(server.peers.len() + 1, who, votes),
+            self.chosen.observe(server.peers.len() + 1, who, votes),
             self.decisions(who, server),
         ]
         .into_iter()

@@ -20,7 +20,7 @@ use netsplit_sim::view::{Arg, Text};
 
 pub use protocol::{Machine, Peer, Say, Wait};
 
-use netsplit_parts::declare::{count, span};
+use netsplit_parts::declare::{count, duration};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Setup, TIME, Uses};
 use netsplit_parts::{choices, parameters};
@@ -41,22 +41,22 @@ pub static PING: Algorithm = Algorithm {
     transport: Transport::Datagram,
     uses: |_| Uses { clients: false, keys: false, work: false, disk: false, clock: true },
     promises,
-    invariants: &[Invariant::all_of("offset_within_bound", "ping_bound")],
+    invariants: &[Invariant::equivalent_to("offset_within_bound", "ping_bound")],
     warnings,
     build: |setup| Box::new(cluster(setup)),
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of the machines.
     pub struct Config {
-        interval: Nanos = span(250 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        turnaround: Nanos = span(0, 0, 10 * SECOND),
-        least: Nanos = span(0, 0, 10 * SECOND),
+        interval: Nanos = duration(250 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        turnaround: Nanos = duration(0, 0, 10 * SECOND),
+        least: Nanos = duration(0, 0, 10 * SECOND),
         /// Parts per million.
         drift: u64 = count(200, 0, 100_000),
-        timeout: Nanos = span(2 * SECOND, MILLISECOND, 3600 * SECOND),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        timeout: Nanos = duration(2 * SECOND, MILLISECOND, 3600 * SECOND),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 

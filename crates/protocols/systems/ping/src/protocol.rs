@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
-use netsplit_sim::node::{Ctx, Look, Message, Node, NodeId};
+use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, ClusterView, Detail, NodeView, Text};
@@ -70,7 +70,7 @@ pub(super) struct Now {
 
 impl Now {
     fn of(ctx: &Ctx<'_, Machine>) -> Self {
-        Self { life: ctx.life(), elapsed: ctx.elapsed(), clock: ctx.clock() }
+        Self { life: ctx.incarnation(), elapsed: ctx.elapsed(), clock: ctx.clock() }
     }
 }
 
@@ -133,7 +133,7 @@ impl Machine {
         self.latest = ctx.clock();
         for peer in (0..self.machines).map(NodeId).filter(|peer| *peer != me) {
             // Unique over lives, and not among the numbers of operations by hand.
-            let number = (u64::from(ctx.life() & 0x3ff) << 20) | (self.sent & 0xf_ffff);
+            let number = (u64::from(ctx.incarnation() & 0x3ff) << 20) | (self.sent & 0xf_ffff);
             self.sent += 1;
             self.open.insert(number, peer);
             let operation = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
@@ -181,7 +181,7 @@ impl Machine {
         if self.config.broken == Mistake::AnyAnswer {
             times.t1 = self.latest;
         }
-        let peer = self.peers.slot(from.0, Peer::default);
+        let peer = self.peers.get_or_insert_with(from.0, Peer::default);
         if peer.exchanges.len() == FILTER {
             peer.exchanges.remove(0);
         }
@@ -242,7 +242,7 @@ impl Node for Machine {
         Digest::new().all([self.sent, self.impossible]).all(open).all(peers).end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::machine(self, look, detail)
     }
 

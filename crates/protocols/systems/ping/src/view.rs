@@ -1,6 +1,6 @@
 //! What a machine shows of itself, and what all of them together say.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Body, ClusterView, Detail, Item, NodeView};
 
@@ -13,16 +13,16 @@ measures! {
     /// What is measured of all machines.
     pub struct Measured {
         /// How far away the farthest clock seems to be (ms).
-        apart: gauge().on("offsets"),
+        apart: gauge().in_chart("offsets"),
         /// How much that may be off (ms).
-        error: gauge().on("offsets"),
+        error: gauge().in_chart("offsets"),
         /// Pings that were received before they were sent, by the logs.
         impossible: total(),
     }
 }
 
 /// What a machine shows.
-pub(super) fn machine(me: &Machine, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn machine(me: &Machine, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-machine");
     if detail == Detail::Dot {
         return view;

@@ -3,7 +3,8 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::protocol::Machine;
 
@@ -25,7 +26,7 @@ fn truth(me: &Machine, other: &Machine) -> Option<(i64, Nanos)> {
 
 impl watch::Watch<Machine> for Watch {
     /// `ping_bound`: when an answer arrives, the true offset is within the bound of NTP's estimate.
-    fn after(&mut self, nodes: &[Machine], who: NodeId, _: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[Machine], who: NodeId, _: &[bool]) -> Option<Violation> {
         let me = nodes.get(who.index()).filter(|_| !self.told)?;
         let off = |peer: &u32| {
             let new = me.peer(NodeId(*peer))?.exchanges.last()?.t4 == me.now.clock;
@@ -38,6 +39,6 @@ impl watch::Watch<Machine> for Watch {
         self.told = true;
         let text =
             Text::new("breach-ping-bound").with("node", who).with("peer", peer).with("by", Arg::Time(by));
-        Some(Breach::new("ping_bound", &[who.index(), peer.index()], text))
+        Some(Violation::new("ping_bound", &[who.index(), peer.index()], text))
     }
 }

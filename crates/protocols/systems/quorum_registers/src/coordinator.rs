@@ -12,7 +12,7 @@ use super::server::{Server, Timer};
 use super::{Ask, Mistake, Tags};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// Which servers are asked, where not all are.
 const WHOM: Purpose = Purpose::named("quorum_registers.whom");
@@ -170,8 +170,8 @@ impl Server {
         self.highest = self.highest.max(best.map_or(0, |best| best.tag.time));
         if let Some(best) = best.filter(|_| !first && before != held) {
             ctx.note(|| {
-                let text = Text::new("quorum-differs").with("key", words::key(key));
-                text.with("node", from).with("value", words::value(best.value))
+                let text = Text::new("quorum-differs").with("key", names::format_key(key));
+                text.with("node", from).with("value", names::format_value(best.value))
             });
         }
         let Some(open) = self.hear(from, step, self.quorums.0) else { return };
@@ -211,7 +211,7 @@ impl Server {
             if missed {
                 ctx.note(|| {
                     Text::new("quorum-misses")
-                        .with("key", words::key(asked.key))
+                        .with("key", names::format_key(asked.key))
                         .with("client", open.request.client)
                 });
             }

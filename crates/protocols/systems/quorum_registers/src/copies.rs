@@ -33,7 +33,7 @@ impl Storage for Copies {
     fn apply(&mut self, write: Change) {
         match write {
             Change::Kept(Update { key, held, home }) => {
-                let newest = self.held.slot(key, || held);
+                let newest = self.held.get_or_insert_with(key, || held);
                 *newest = held.max(*newest);
                 self.told.push((key, held));
                 if let Some(home) = home {

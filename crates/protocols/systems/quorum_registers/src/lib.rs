@@ -21,7 +21,7 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::{Aspect, Condition, Law, Promise, Settings};
+use netsplit_sim::declare::{Aspect, Condition, DefaultDistribution, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
@@ -36,7 +36,7 @@ pub use server::Server;
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{count, joined, law, span, switch};
+use netsplit_parts::declare::{concat_kinds, count, distribution, duration, switch};
 use netsplit_parts::host::{Hosted, hosted_cluster, library_cluster};
 use netsplit_parts::record::{Algorithm, Invariant, Setup, Uses};
 use netsplit_parts::workload::Arrivals;
@@ -50,7 +50,7 @@ pub static QUORUM_REGISTERS: Algorithm = Algorithm {
     id: "quorum_registers",
     nodes: (1, 15, 3),
     params: Config::TABLE,
-    messages: &joined::<{ REQUESTS.len() + Quorum::KINDS.len() }>(&[REQUESTS, Quorum::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Quorum::KINDS.len() }>(&[REQUESTS, Quorum::KINDS]),
     series: view::Measured::SERIES,
     transport: Transport::Datagram,
     uses: |settings| {
@@ -59,9 +59,9 @@ pub static QUORUM_REGISTERS: Algorithm = Algorithm {
     },
     promises,
     warnings,
-    invariants: &[Invariant::of("linearizable", "tags_rise")],
+    invariants: &[Invariant::implied_by("linearizable", "tags_rise")],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
@@ -75,10 +75,10 @@ parameters! {
         coordinator: Place = Place::OPTION,
         ask: Ask = Ask::OPTION,
         sloppy: bool = switch(false),
-        patience: Nanos = span(100 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        service: Nanos = span(0, 0, SECOND).under("machine"),
-        sync: Distribution = law(Law::Constant(0), 10 * SECOND).under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        patience: Nanos = duration(100 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        service: Nanos = duration(0, 0, SECOND).in_group("machine"),
+        sync: Distribution = distribution(DefaultDistribution::Constant(0), 10 * SECOND).in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -209,7 +209,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         Place::First => (vec![NodeId(0)], Route::Sticky),
     };
     let mut clients =
-        ClientConfig::new(setup.workload.clone(), targets, route).asking(QUORUM_REGISTERS.operations);
+        ClientConfig::new(setup.workload.clone(), targets, route).with_objects(QUORUM_REGISTERS.operations);
     // A write that is done twice has two tags, and what was written in between would be gone.
     clients.careful = true;
     clients.tells_patience = true;

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
-use netsplit_sim::node::{Ctx, Look, Node, NodeId, Storage};
+use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -17,7 +17,7 @@ use super::{Config, Watch, view};
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// What a server waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,7 +94,7 @@ impl Server {
     /// A number for a step, of no other step of this server.
     pub(super) fn step(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
         self.steps += 1;
-        u64::from(ctx.life()) << 32 | self.steps
+        u64::from(ctx.incarnation()) << 32 | self.steps
     }
 
     fn change(&mut self, change: Change, ctx: &mut Ctx<'_, Self>) {
@@ -107,8 +107,9 @@ impl Server {
         if newest.is_some_and(|newest| newest.tag > update.held.tag) {
             let newest = newest.unwrap_or_default();
             ctx.note(|| {
-                let text = Text::new("quorum-older").with("key", words::key(update.key));
-                text.with("value", words::value(update.held.value)).with("kept", words::value(newest.value))
+                let text = Text::new("quorum-older").with("key", names::format_key(update.key));
+                text.with("value", names::format_value(update.held.value))
+                    .with("kept", names::format_value(newest.value))
             });
         }
         if newest != Some(update.held) || update.home.is_some() {
@@ -117,7 +118,7 @@ impl Server {
         if update.home.is_some() {
             self.await_return(ctx);
         }
-        if let Some((to, step)) = self.disk.after((from, step), ctx) {
+        if let Some((to, step)) = self.disk.when_durable((from, step), ctx) {
             self.say(to, Quorum::Ack(step), ctx);
         }
     }
@@ -153,7 +154,7 @@ impl Server {
         // Something newer may have come meanwhile, and goes next.
         if self.copies.held.get(&update.key) == Some(&update.held) {
             ctx.notable(|| {
-                let text = Text::new("quorum-returned").with("key", words::key(update.key));
+                let text = Text::new("quorum-returned").with("key", names::format_key(update.key));
                 text.with("home", home)
             });
             self.change(Change::Returned(update.key, home), ctx);
@@ -232,7 +233,7 @@ impl Node for Server {
         self.copies.heap() + open + self.recent.len() * size_of::<(NodeId, u64, u32)>() + 1_024
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::server(self, look, detail)
     }
 }

@@ -6,8 +6,8 @@ use netsplit_sim::Bench;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Function, Observation, Outcome, What};
-use netsplit_sim::network::{Own, Profile};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
+use netsplit_sim::network::{LatencyOverride, Profile};
 use netsplit_sim::trace::Kind;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
@@ -57,7 +57,7 @@ fn costs(setup: &mut Setup) -> (Vec<Nanos>, f64) {
     let client = setup.nodes;
     for copy in 0..setup.nodes {
         for (ways, (from, to)) in [([0, 2], (client, copy)), ([1, 3], (copy, client))] {
-            let own = |kind: usize| Own {
+            let own = |kind: usize| LatencyOverride {
                 kind: KINDS[kind],
                 latency: Distribution::Constant(trip(kind, copy)),
                 adds: false,
@@ -74,8 +74,8 @@ fn costs(setup: &mut Setup) -> (Vec<Nanos>, f64) {
     sim.drain(&mut seen);
     for Observation { time, what, .. } in seen {
         match what {
-            What::Invoke(..) => began = time,
-            What::Complete(_, Outcome::Ok(_), _) => took.push(time - began),
+            ObservationKind::Invoke(..) => began = time,
+            ObservationKind::Complete(_, Outcome::Ok(_), _) => took.push(time - began),
             _ => {}
         }
     }
@@ -171,10 +171,10 @@ fn drawn_quorums_miss_versions_as_often_as_the_formula_says() {
         let (mut written, mut reads, mut missed) = (Vec::new(), 0_u32, [0_u32; 4]);
         for Observation { what, .. } in seen {
             match what {
-                What::Invoke(operation, _) if operation.function == Function::Write => {
+                ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                     written.push(operation.value)
                 }
-                What::Complete(_, Outcome::Ok(value), _) if written.len() > 100 => {
+                ObservationKind::Complete(_, Outcome::Ok(value), _) if written.len() > 100 => {
                     // A write answers nothing.
                     let Some(value) = value else { continue };
                     let behind = written.iter().rev().position(|known| *known == value).expect("written");
@@ -245,9 +245,9 @@ fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, u
     sim.drain(&mut seen);
     for Observation { node, what, .. } in seen {
         match what {
-            What::Breach(breach) => falls |= breach.invariant == "tags_rise",
-            What::Invoke(operation, _) => open.push((node, operation)),
-            What::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Breach(breach) => falls |= breach.invariant == "tags_rise",
+            ObservationKind::Invoke(operation, _) => open.push((node, operation)),
+            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 answered += 1;
                 let of =
                     open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));

@@ -1,8 +1,8 @@
 //! What a server shows of itself, and what all of them together hold.
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::{self, Map};
-use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, NodeView};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData};
 
 use super::coordinator::Open;
 use super::message::{Held, Tag};
@@ -10,7 +10,7 @@ use super::server::Server;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of all nodes.
@@ -30,10 +30,10 @@ fn hue(held: &Held) -> u32 {
 }
 
 fn under_way(open: &Open, (r, w): (u32, u32)) -> (String, String, u32) {
-    let key = words::key(open.request.operation.key);
+    let key = names::format_key(open.request.operation.key);
     match open.tells {
         Some(held) => (
-            format!("{key} = {}", words::value(held.value)),
+            format!("{key} = {}", names::format_value(held.value)),
             format!("{} of {w} have it", open.heard.len()),
             hue(&held),
         ),
@@ -42,7 +42,7 @@ fn under_way(open: &Open, (r, w): (u32, u32)) -> (String, String, u32) {
 }
 
 /// What a server shows.
-pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let held = &me.copies.held;
     let mut view = NodeView::new(Body::Ring, if me.keeps { "role-copy" } else { "role-no-copy" });
     let newest = held.values().max_by_key(|held| held.tag);
@@ -51,11 +51,12 @@ pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
         return view;
     }
     view.caption = match (held.len(), newest) {
-        (1, Some(newest)) => words::value(newest.value),
+        (1, Some(newest)) => names::format_value(newest.value),
         (0, _) => String::new(),
         (keys, _) => format!("{keys} keys"),
     };
-    let cells = held.iter().map(|(key, held)| Cell { label: words::key(*key), hue: hue(held), solid: true });
+    let cells =
+        held.iter().map(|(key, held)| Cell { label: names::format_key(*key), hue: hue(held), solid: true });
     if !held.is_empty() {
         view.items.push(Item::Cells("quorum-copies", cells.collect()));
     }
@@ -71,9 +72,13 @@ pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
     }
     if detail == Detail::Full && !held.is_empty() {
         let rows = held.iter().map(|(key, held)| {
-            let version =
-                format!("{}, tag {} by c{}", words::value(held.value), held.tag.time, client(me, held.tag));
-            (words::key(*key), version, hue(held))
+            let version = format!(
+                "{}, tag {} by c{}",
+                names::format_value(held.value),
+                held.tag.time,
+                client(me, held.tag)
+            );
+            (names::format_key(*key), version, hue(held))
         });
         view.items.push(Item::Table("values", rows.collect()));
     }
@@ -101,7 +106,7 @@ impl Overview for Server {
             (checked, missed) = (checked + node.checked.0, missed + node.checked.1);
             hints += node.copies.hints.len();
             for (key, held) in node.copies.held.iter() {
-                let tag = newest.slot(*key, || held.tag);
+                let tag = newest.get_or_insert_with(*key, || held.tag);
                 *tag = held.tag.max(*tag);
             }
         }
@@ -124,7 +129,7 @@ impl Overview for Server {
     }
 
     /// Tags are the order of the versions.
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let told = nodes.iter().flat_map(|(_, node)| node.copies.told.iter());
         let mut versions: Vec<(u64, Held)> = told.copied().collect();
         small::sort_by_key(&mut versions, |(_, held)| u64::from(held.tag.writer) << 32 | held.tag.operation);
@@ -133,9 +138,9 @@ impl Overview for Server {
         let holds = |(_, node): &(usize, &Self)| {
             node.copies.held.iter().map(|(key, held)| (*key, held.value)).collect()
         };
-        Data {
+        StoredData {
             replicas: homes(nodes, up).map(holds).collect(),
-            ..Data::of_writes(versions.into_iter().map(|(key, held)| (key, held.value)).collect())
+            ..StoredData::from_writes(versions.into_iter().map(|(key, held)| (key, held.value)).collect())
         }
     }
 }

@@ -3,12 +3,13 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::message::Tag;
 use super::server::Server;
-use netsplit_parts::host::Holds;
-use netsplit_parts::words;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::names;
 
 /// Watches the operations.
 #[derive(Clone, Debug, Default)]
@@ -20,14 +21,14 @@ pub struct Watch {
     told: bool,
 }
 
-impl<N: Holds<Server>> watch::Watch<N> for Watch {
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// `tags_rise`: no operation ends with a lower tag than one that had ended before it began, and no write with the same.
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let me = who.index();
         let server = nodes[me].server()?;
         if let Some((operation, key)) = server.begun {
             let ended = self.ended.get(&key).copied().unwrap_or_default();
-            self.before.slot((me, operation), || ended);
+            self.before.get_or_insert_with((me, operation), || ended);
             if self.before.len() > 256 {
                 // Of those that never ended.
                 let old = |operation: u64| (operation & 0xffff_ffff) + 1_024 < server.steps;
@@ -36,17 +37,17 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
         }
         let done = server.done?;
         let before = self.before.remove(&(me, done.operation))?;
-        let ended = self.ended.slot(done.key, Tag::default);
+        let ended = self.ended.get_or_insert_with(done.key, Tag::default);
         *ended = done.tag.max(*ended);
         let rises = done.tag > before || done.tag == before && !done.wrote;
         if rises || std::mem::replace(&mut self.told, true) {
             return None;
         }
         let id = if done.wrote { "breach-quorum-write" } else { "breach-quorum-read" };
-        Some(Breach::new(
+        Some(Violation::new(
             "tags_rise",
             &[me],
-            Text::new(id).with("node", who).with("key", words::key(done.key)),
+            Text::new(id).with("node", who).with("key", names::format_key(done.key)),
         ))
     }
 

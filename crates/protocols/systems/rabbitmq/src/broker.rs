@@ -6,7 +6,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Action, Ctx, Look, NodeId};
+use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Set;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -103,7 +103,7 @@ impl Broker {
             let replica = Replica::new(NodeId(me), Arc::clone(&rules), plan.members(number));
             let waiting = if number == MAIN { plan.config.waiting } else { 0 };
             Queue {
-                replica: replica.with_detector().in_group(number, raft::Seats::default()),
+                replica: replica.with_detector().in_group(number, raft::Roster::default()),
                 fifo: Fifo::new(&plan.config, waiting, plan.keys),
                 applied: 0,
                 replayed: 0,
@@ -147,7 +147,7 @@ impl Broker {
         self.events += 1;
         self.fresh.clear();
         self.effects.clear();
-        self.queues.iter_mut().for_each(|own| own.replica.begin());
+        self.queues.iter_mut().for_each(|own| own.replica.begin_event());
     }
 
     /// Applies what is committed, and does what follows from it.
@@ -176,7 +176,9 @@ impl Broker {
                         ctx.send(from, say(Rabbit::Talk(Talk::Alarm(*full))));
                     }
                     for queue in 0..QUEUES {
-                        within(queue, ctx, |ctx| self.queues[queue as usize].replica.greet(from, ctx));
+                        within(queue, ctx, |ctx| {
+                            self.queues[queue as usize].replica.send_heartbeat(from, ctx)
+                        });
                     }
                     self.look_after(ctx);
                 }
@@ -307,7 +309,7 @@ pub(super) fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>
 impl Role<Member> for Broker {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.begin();
-        self.life = ctx.life();
+        self.life = ctx.incarnation();
         for queue in 0..QUEUES {
             if self.plan.has(self.me, queue) {
                 self.start_queue(queue, disk.log(queue), ctx);
@@ -406,7 +408,7 @@ impl Role<Member> for Broker {
         let done = match action.id.as_str() {
             "transfer_leadership" => {
                 let replica = &mut self.queues[MAIN as usize].replica;
-                within(MAIN, ctx, |ctx| replica.transfer(ctx))
+                within(MAIN, ctx, |ctx| replica.transfer_leadership(ctx))
             }
             remedy::RESTART if self.is_classic() => {
                 self.rejoin(ctx);
@@ -444,7 +446,7 @@ impl Role<Member> for Broker {
         size_of::<Self>() + self.queues.iter().map(queue).sum::<usize>() + lines + self.peers.heap()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::broker(self, look, detail)
     }
 }
@@ -453,7 +455,7 @@ impl Broker {
     fn start_queue(&mut self, queue: u32, disk: &raft::Disk, ctx: &mut Ctx<'_, Member>) {
         let (is_raft, declares) = (self.is_raft(queue), self.plan.first(queue) == self.me && self.life == 0);
         let own = &mut self.queues[queue as usize];
-        own.replayed = disk.log.last();
+        own.replayed = disk.log.last_index();
         if !is_raft {
             own.replica.recall(disk);
             return self.recover_classic(ctx);
@@ -470,7 +472,7 @@ impl Broker {
 
     /// A command that came from a broker, or from this one, goes into the log, with the time by this leader's clock.
     pub(super) fn propose(&mut self, queue: u32, mut command: Command, ctx: &mut Ctx<'_, Member>) {
-        if !self.leads(queue) || self.queues[queue as usize].replica.handing_over().is_some() {
+        if !self.leads(queue) || self.queues[queue as usize].replica.transfer_target().is_some() {
             return;
         }
         command.operation.expected = ctx.clock();

@@ -21,7 +21,7 @@ const DECLARATION_TICKET: u64 = u64::MAX;
 impl Broker {
     /// Starts the queue with what its journal holds.
     pub(super) fn recover_classic(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let is_new = self.queues[MAIN as usize].replica.log.last() == 0;
+        let is_new = self.queues[MAIN as usize].replica.log.last_index() == 0;
         let steps = [
             (is_new && self.life > 0, Order::Anew),
             (true, Order::Recover),
@@ -42,12 +42,12 @@ impl Broker {
     pub(super) fn journal(&mut self, command: Command, ctx: &mut Ctx<'_, Member>) -> Result<(), DiskFull> {
         let replica = &mut self.queues[MAIN as usize].replica;
         let entry = Entry { term: 0, payload: Payload::Command(command) };
-        let mut unwritten = replica.log.slice(replica.stable, replica.log.last());
+        let mut unwritten = replica.log.slice(replica.stable, replica.log.last_index());
         unwritten.push(entry);
         let needs_space = matches!(Order::of(&command).0, Order::Enqueue(..))
             && self.plan.config.delivery_mode == Delivery::Persistent;
         match ctx.write(Write::Log(MAIN, raft::Write::Log(replica.stable, unwritten))) {
-            Ok(()) => replica.stable = replica.log.last() + 1,
+            Ok(()) => replica.stable = replica.log.last_index() + 1,
             Err(full) if needs_space => {
                 ctx.notable(|| Text::new("rabbitmq-write-failed"));
                 ctx.exit(RESTART_DELAY);
@@ -56,7 +56,7 @@ impl Broker {
             Err(DiskFull) => {}
         }
         replica.log.push(entry);
-        replica.commit = replica.log.last();
+        replica.commit = replica.log.last_index();
         Ok(())
     }
 }

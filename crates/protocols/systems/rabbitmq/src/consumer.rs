@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -20,7 +20,7 @@ use super::{Disk, Member, Plan, Timer, say, view};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// What may differ from one consumer to the other.
 #[derive(Clone, Copy, Debug)]
@@ -104,7 +104,7 @@ impl Consumer {
             return;
         }
         self.opened += 1;
-        let life = u64::from(ctx.life() & 0xff);
+        let life = u64::from(ctx.incarnation() & 0xff);
         let session = u64::from(ctx.me().0) << 32 | life << 24 | self.opened;
         self.session = Some(session);
         self.first_session.get_or_insert(session);
@@ -112,7 +112,7 @@ impl Consumer {
     }
 
     fn operation(&self, ctx: &Ctx<'_, Member>) -> u64 {
-        Operation::ASIDE | u64::from(ctx.life() & 0xff) << 32 | self.processed
+        Operation::FIRST_BACKGROUND | u64::from(ctx.incarnation() & 0xff) << 32 | self.processed
     }
 
     /// Begins with the next message.
@@ -121,11 +121,11 @@ impl Consumer {
         let next = self.leftovers.pop_front().or_else(|| Some((session, self.held.pop_front()?)));
         let Some((session, message)) = next else { return };
         self.work = Some((session, message));
-        let (number, key) = (self.operation(ctx), words::name("queue").unwrap_or_default());
+        let (number, key) = (self.operation(ctx), names::pack("queue").unwrap_or_default());
         let operation =
             Operation { number, function: Function::Deliver, key, value: 1, expected: message.place };
         ctx.invoke(operation, ctx.elapsed());
-        ctx.work(self.own.processing, Timer::Processed);
+        ctx.start_work(self.own.processing, Timer::Processed);
     }
 
     fn processed(&mut self, ctx: &mut Ctx<'_, Member>) {
@@ -179,7 +179,7 @@ impl Consumer {
 
 impl Role<Member> for Consumer {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
-        let wait = if ctx.life() == 0 { self.own.join } else { 0 };
+        let wait = if ctx.incarnation() == 0 { self.own.join } else { 0 };
         ctx.set_timer(wait, Timer::Subscribe);
     }
 
@@ -233,7 +233,7 @@ impl Role<Member> for Consumer {
         size_of::<Self>() + messages * size_of::<Message>() + self.finished.heap()
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         view::consumer(self, detail)
     }
 }

@@ -48,7 +48,7 @@ fn publisher(content: u64) -> u64 {
 impl Broker {
     /// A publisher's message goes to a classic queue.
     pub(super) fn spend(&mut self, from: NodeId, content: u64, ctx: &mut Ctx<'_, Member>) {
-        let (_, left) = self.credit.left.slot(publisher(content), || (from.0, FIRST));
+        let (_, left) = self.credit.left.get_or_insert_with(publisher(content), || (from.0, FIRST));
         *left = left.saturating_sub(1);
         if *left == 0 {
             ctx.note(|| Text::new("rabbitmq-flow").with("client", from));
@@ -58,7 +58,7 @@ impl Broker {
     /// The queue has taken a message that came by this broker.
     pub(super) fn take(&mut self, broker: u32, content: u64, ctx: &mut Ctx<'_, Member>) {
         let publisher = publisher(content);
-        let taken = self.credit.taken.slot((broker, publisher), || 0);
+        let taken = self.credit.taken.get_or_insert_with((broker, publisher), || 0);
         *taken += 1;
         if *taken < MORE {
             return;

@@ -35,7 +35,7 @@ pub struct Detector(Map<u32, Peer>);
 impl Detector {
     /// Another broker lives; whether the connection to it is new.
     pub fn heard(&mut self, peer: NodeId, now: Nanos) -> bool {
-        let own = self.0.slot(peer.0, Peer::default);
+        let own = self.0.get_or_insert_with(peer.0, Peer::default);
         let since = std::mem::replace(&mut own.heard, now);
         if own.connected {
             if own.gaps.len() == WINDOW {

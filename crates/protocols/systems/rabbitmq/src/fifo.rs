@@ -219,7 +219,7 @@ impl Fifo {
         let (order, writer) = Order::of(command);
         if writer.number > 0 {
             let first = if self.anew { writer.number } else { 1 };
-            let next = self.writers.slot((writer.broker, writer.life), || first);
+            let next = self.writers.get_or_insert_with((writer.broker, writer.life), || first);
             if writer.number != *next {
                 return;
             }
@@ -284,7 +284,7 @@ impl Fifo {
 
     fn enqueue(&mut self, key: u64, value: u64) {
         self.counts.entered += 1;
-        let new = self.seen.slot(value >> 24, Seen::default).add(value & 0xff_ffff);
+        let new = self.seen.get_or_insert_with(value >> 24, Seen::default).add(value & 0xff_ffff);
         self.counts.repeated += u64::from(!new);
         let message = Message { place: self.counts.entered, key, value, failed: 0, again: false };
         self.lost.remove(&(key, value));
@@ -416,7 +416,7 @@ impl Fifo {
             if consumer.held.len() < consumer.prefetch as usize {
                 self.turn.push_back(session);
             }
-            let last = self.last.slot(message.key, || 0);
+            let last = self.last.get_or_insert_with(message.key, || 0);
             self.counts.disordered += u64::from(message.place < *last);
             *last = message.place.max(*last);
             self.counts.delivered += 1;

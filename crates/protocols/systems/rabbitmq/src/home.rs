@@ -78,7 +78,7 @@ impl Broker {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let latest = Other { incarnation, since: ctx.elapsed(), clients };
-        let other = self.union.others.slot(peer.0, || latest);
+        let other = self.union.others.get_or_insert_with(peer.0, || latest);
         other.clients = clients;
         if other.incarnation != incarnation {
             let is_new_process = other.incarnation >> 16 != incarnation >> 16;

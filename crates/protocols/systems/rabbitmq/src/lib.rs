@@ -61,9 +61,9 @@ pub use room::{Full, Room};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
-use netsplit_parts::declared::{CLIENT, SERVER};
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
+use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::{self, Members};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
@@ -87,7 +87,7 @@ pub static RABBITMQ: Algorithm = Algorithm {
     leader: netsplit_parts::record::Leader::InState(&["role-leader", "role-rabbitmq-home"]),
     roles: &[SERVER, NodeRole { id: "consumer", prefix: "k", tier: 0, client: false }, CLIENT],
     operations: &[Object::TOPIC, CONSUMERS],
-    messages: &joined::<{ REQUESTS.len() + Rabbit::KINDS.len() }>(&[REQUESTS, Rabbit::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Rabbit::KINDS.len() }>(&[REQUESTS, Rabbit::KINDS]),
     former: &[("Memory alarm", "Resource alarm")],
     series: view::Measured::SERIES,
     lanes: &[("leaders", "")],
@@ -100,14 +100,14 @@ pub static RABBITMQ: Algorithm = Algorithm {
     promises: params::promises,
     warnings: params::warnings,
     invariants: &[
-        Invariant::all_of("handled", "handled"),
-        Invariant::all_of("delivered_once", "delivered_once"),
-        Invariant::all_of("in_order", "in_order"),
+        Invariant::equivalent_to("handled", "handled"),
+        Invariant::equivalent_to("delivered_once", "delivered_once"),
+        Invariant::equivalent_to("in_order", "in_order"),
     ],
     // All messages go through one queue.
     uses: |_| Uses { keys: false, ..Uses::DATA },
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// The queue to which clients publish.
@@ -245,7 +245,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         nodes.push((meta(name, 1, &Distribution::Constant(0)), node));
     }
     let clients = ClientConfig::new(setup.workload.clone(), brokers, Route::Leader);
-    hosted_cluster(setup, nodes, clients.asking(RABBITMQ.operations), 2)
+    hosted_cluster(setup, nodes, clients.with_objects(RABBITMQ.operations), 2)
 }
 
 #[cfg(test)]

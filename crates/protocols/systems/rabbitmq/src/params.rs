@@ -5,11 +5,12 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use netsplit_parts::declare::{count, integer, span};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{count, duration, integer};
 use netsplit_parts::elections::DURABLE;
-use netsplit_parts::raft::{self, Rules};
+use netsplit_parts::raft;
+use netsplit_parts::raft::RaftConfig;
 use netsplit_parts::record::Setup;
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 choices! {
@@ -104,24 +105,24 @@ parameters! {
         waiting: u32 = count(0, 0, 100_000),
         delivery_limit: i64 = integer(20, -1, 100_000),
         letters: Letters = Letters::OPTION,
-        ack_timeout: Nanos = span(1_800 * SECOND, SECOND, 86_400 * SECOND),
-        away_timeout: Nanos = span(60 * SECOND, 0, 86_400 * SECOND),
-        consumers: u32 = count(2, 0, 100).under("consumers"),
-        prefetch: u32 = count(0, 0, 65_535).under("consumers"),
-        processing: Nanos = span(10 * MILLISECOND, 0, 3_600 * SECOND).under("consumers"),
-        join: Nanos = span(0, 0, 3_600 * SECOND).under("consumers"),
-        recovery: Nanos = span(5 * SECOND, 0, 3_600 * SECOND).under("consumers"),
-        answers: Answers = Answers::OPTION.under("consumers"),
-        poison: u32 = count(0, 0, 1_000_000).under("consumers"),
-        trouble: Trouble = Trouble::OPTION.under("consumers"),
-        partitions: Partitions = Partitions::OPTION.under("history"),
-        memory: u32 = count(0, 0, 1_000_000).under("machine"),
-        disk: u32 = count(0, 0, 1_000_000).under("machine"),
-        disk_free_limit: u32 = count(50, 0, 1_000_000).under("machine"),
-        message_size: u32 = count(1, 1, 100_000).under("machine"),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        ack_timeout: Nanos = duration(1_800 * SECOND, SECOND, 86_400 * SECOND),
+        away_timeout: Nanos = duration(60 * SECOND, 0, 86_400 * SECOND),
+        consumers: u32 = count(2, 0, 100).in_group("consumers"),
+        prefetch: u32 = count(0, 0, 65_535).in_group("consumers"),
+        processing: Nanos = duration(10 * MILLISECOND, 0, 3_600 * SECOND).in_group("consumers"),
+        join: Nanos = duration(0, 0, 3_600 * SECOND).in_group("consumers"),
+        recovery: Nanos = duration(5 * SECOND, 0, 3_600 * SECOND).in_group("consumers"),
+        answers: Answers = Answers::OPTION.in_group("consumers"),
+        poison: u32 = count(0, 0, 1_000_000).in_group("consumers"),
+        trouble: Trouble = Trouble::OPTION.in_group("consumers"),
+        partitions: Partitions = Partitions::OPTION.in_group("history"),
+        memory: u32 = count(0, 0, 1_000_000).in_group("machine"),
+        disk: u32 = count(0, 0, 1_000_000).in_group("machine"),
+        disk_free_limit: u32 = count(50, 0, 1_000_000).in_group("machine"),
+        message_size: u32 = count(1, 1, 100_000).in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -161,8 +162,8 @@ pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
 
 /// What a queue's log is told. Followers with a leader wait for nothing, and a leader looks once a second (`tick_timeout`) who lacks
 /// something; votes are asked for again after 1 to 2 s (`election_timeout_action`).
-pub(super) fn rules() -> Rules {
-    Rules {
+pub(super) fn rules() -> RaftConfig {
+    RaftConfig {
         election_min: SECOND,
         election_max: 2 * SECOND,
         heartbeat: SECOND,
@@ -181,7 +182,7 @@ pub(super) fn rules() -> Rules {
         keep: 0,
         chunk: u32::MAX,
         measure_from: 0,
-        broken: raft::Broken::Nothing,
+        broken: raft::PlantedBug::Nothing,
     }
 }
 

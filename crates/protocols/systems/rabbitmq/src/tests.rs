@@ -4,7 +4,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Observation, Operation, Outcome, What};
+use netsplit_sim::history::{Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MICROSECOND, MILLISECOND};
 use netsplit_testkit::faults::RandomFaults;
@@ -36,12 +36,12 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
     sim.drain(&mut all);
     for Observation { time, node, what, .. } in all {
         match what {
-            What::Invoke(operation, _) => began.push((node, operation.number, time)),
-            What::Complete(number, Outcome::Ok(_), _) if number < Operation::ASIDE => {
+            ObservationKind::Invoke(operation, _) => began.push((node, operation.number, time)),
+            ObservationKind::Complete(number, Outcome::Ok(_), _) if number < Operation::FIRST_BACKGROUND => {
                 let of = began.iter().rev().find(|(client, known, _)| (*client, *known) == (node, number));
                 took.push(time - of.expect("begun").2);
             }
-            What::Breach(breach) => breaches.push(breach.invariant),
+            ObservationKind::Breach(breach) => breaches.push(breach.invariant),
             _ => {}
         }
     }
@@ -326,7 +326,7 @@ fn parted(partitions: &'static str) -> [usize; 4] {
     let mut served = [(); 4].map(|()| Vec::new());
     for Observation { time, node, what, .. } in all {
         match what {
-            What::Complete(number, Outcome::Ok(_), _) if number < Operation::ASIDE => {
+            ObservationKind::Complete(number, Outcome::Ok(_), _) if number < Operation::FIRST_BACKGROUND => {
                 let spans = [(0, 10), (75, 85), (110, 120), (145, 155)];
                 for (span, served) in spans.into_iter().zip(&mut served) {
                     if (span.0 * SECOND..span.1 * SECOND).contains(&time) && !served.contains(&node) {
@@ -334,7 +334,7 @@ fn parted(partitions: &'static str) -> [usize; 4] {
                     }
                 }
             }
-            What::Breach(breach) => assert!(grave(&[breach.invariant]).is_empty(), "{breach:?}"),
+            ObservationKind::Breach(breach) => assert!(grave(&[breach.invariant]).is_empty(), "{breach:?}"),
             _ => {}
         }
     }

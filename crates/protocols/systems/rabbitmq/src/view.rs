@@ -1,7 +1,7 @@
 //! What nodes show of themselves, and what is measured of all of them.
 
-use netsplit_sim::node::{Look, NodeId};
-use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView};
+use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
 
 use super::broker::node_of;
 use super::fifo::{Counts, Fifo, Message};
@@ -11,7 +11,7 @@ use super::{Broker, Consumer, DEAD, MAIN, Member, Queue, remedy};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::raft::{Payload, Role, show};
+use netsplit_parts::raft::{Payload, Role, views};
 
 /// Messages that fit into a picture.
 const CELLS: usize = 8;
@@ -20,15 +20,15 @@ measures! {
     /// What is measured of all nodes.
     pub struct Measured {
         /// Messages that wait in the queue.
-        ready: gauge().on("queue"),
+        ready: gauge().in_chart("queue"),
         /// Messages that consumers have.
-        unacknowledged: gauge().on("queue"),
+        unacknowledged: gauge().in_chart("queue"),
         /// Messages in the queue for dead letters.
         dead: gauge(),
         /// Messages published.
-        entered: total().on("messages"),
+        entered: total().in_chart("messages"),
         /// Messages that consumers have processed.
-        done: total().on("messages"),
+        done: total().in_chart("messages"),
         /// Deliveries of messages that had been delivered before.
         redelivered: total(),
         /// Messages that publishers sent twice, and that are in the queue twice.
@@ -89,10 +89,10 @@ fn stored_messages(queue: &Queue) -> impl Iterator<Item = (u64, u64)> {
     })
 }
 
-pub(super) fn broker(me: &Broker, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView {
     let own = &me.queues[MAIN as usize];
     let (replica, fifo) = (&own.replica, &own.fifo);
-    let mut view = show::node(replica, look, Detail::Dot);
+    let mut view = views::node_view(replica, look, Detail::Dot);
     let others = (0..me.plan.brokers).filter(|peer| *peer != me.me && me.peers.alive(*peer)).count();
     if me.is_classic() {
         let home = me.plan.has(me.me, MAIN);
@@ -114,7 +114,7 @@ pub(super) fn broker(me: &Broker, look: &Look, detail: Detail) -> NodeView {
         } else {
             format!("term {}", replica.term)
         };
-        fact(&mut view, "entries", replica.log.last() as usize);
+        fact(&mut view, "entries", replica.log.last_index() as usize);
         return view;
     }
     if me.plan.has(me.me, MAIN) {
@@ -162,7 +162,7 @@ pub(super) fn broker(me: &Broker, look: &Look, detail: Detail) -> NodeView {
         (peer, state.to_owned(), u32::from(!me.peers.alive(peer)))
     });
     view.items.push(Item::Matrix("rabbitmq-peers", peers.collect()));
-    show::followers(replica, &mut view);
+    views::add_follower_table(replica, &mut view);
     view
 }
 
@@ -183,7 +183,7 @@ pub(super) fn consumer(me: &Consumer, detail: Detail) -> NodeView {
     ));
     fact(&mut view, "rabbitmq-processed", me.processed as usize);
     if me.session.is_some() {
-        view.items.push(Item::Fact("rabbitmq-broker", show::name(NodeId(me.broker))));
+        view.items.push(Item::Fact("rabbitmq-broker", views::node_name(NodeId(me.broker))));
     }
     view
 }
@@ -194,7 +194,7 @@ impl Overview for Member {
         let mut view = ClusterView::default();
         for (at, broker) in brokers().filter(|(at, broker)| up[*at] && broker.leads(MAIN)) {
             let term = broker.queues[MAIN as usize].replica.term;
-            let name = show::name(NodeId(at as u32));
+            let name = views::node_name(NodeId(at as u32));
             let label = if broker.is_classic() { name } else { format!("{name}, term {term}") };
             view.bands.push(("leaders", label, term.max(1) as u32));
         }
@@ -228,20 +228,20 @@ impl Overview for Member {
 
     /// All messages that ever came in and were not lost with a memory, as the log has them whose broker would be elected by those
     /// that run, and those that consumers took from a classic queue. What becomes of them there is another promise's matter.
-    fn data(members: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(members: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let brokers = || members.iter().filter_map(|(at, member)| Some((*at, member.broker()?)));
         let live: Vec<_> =
             brokers().filter(|(at, _)| up[*at]).map(|(_, broker)| &broker.queues[MAIN as usize]).collect();
-        let most = live.iter().max_by_key(|own| (own.replica.log.last_term(), own.replica.log.last()));
+        let most = live.iter().max_by_key(|own| (own.replica.log.last_term(), own.replica.log.last_index()));
         // A classic queue is on one broker.
         let away =
             brokers().any(|(at, broker)| !up[at] && broker.is_classic() && broker.plan.has(broker.me, MAIN));
         let is_classic = brokers().any(|(_, broker)| broker.is_classic());
         let enough = if is_classic { !away } else { live.len() * 2 > brokers().count() };
-        let Some(own) = most.filter(|_| enough) else { return Data::default() };
+        let Some(own) = most.filter(|_| enough) else { return StoredData::default() };
         let consumers = members.iter().filter_map(|(_, member)| member.consumer());
         let finished = consumers.flat_map(|consumer| consumer.finished.iter().copied());
         let writes = finished.chain(stored_messages(own)).filter(|message| !own.fifo.lost.contains(message));
-        Data::of_writes(writes.collect())
+        StoredData::from_writes(writes.collect())
     }
 }

@@ -3,12 +3,13 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Set;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::fifo::{Effect, Message};
 use super::{Broker, Consumer, DEAD, MAIN, Member, QUEUES};
 use netsplit_parts::chunked::Chunked;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// Watches the nodes, event by event.
 #[derive(Clone, Debug, Default)]
@@ -22,13 +23,13 @@ pub struct Watch {
     told: Set<&'static str>,
 }
 
-fn breach(invariant: &'static str, id: &'static str, nodes: &[usize], place: u64) -> Option<Breach> {
-    Some(Breach::new(invariant, nodes, Text::new(id).with("place", place)))
+fn breach(invariant: &'static str, id: &'static str, nodes: &[usize], place: u64) -> Option<Violation> {
+    Some(Violation::new(invariant, nodes, Text::new(id).with("place", place)))
 }
 
 impl Watch {
     /// `same_queue`: all replicas of a queue come to the same after the same entry of its log.
-    fn same_queue(&mut self, broker: &Broker) -> Option<Breach> {
+    fn same_queue(&mut self, broker: &Broker) -> Option<Violation> {
         let mut wrong = None;
         for (queue, index, print) in broker.fresh.iter().filter(|(queue, ..)| broker.is_raft(*queue)) {
             let known = &mut self.prints[*queue as usize];
@@ -39,11 +40,11 @@ impl Watch {
             }
         }
         let text = Text::new("breach-rabbitmq-differs").with("node", NodeId(broker.me)).with("index", wrong?);
-        Some(Breach::new("same_queue", &[broker.me as usize], text))
+        Some(Violation::new("same_queue", &[broker.me as usize], text))
     }
 
     /// `handled`: a classic queue still has its unprocessed messages after a restart.
-    fn survives_restart(&mut self, broker: &Broker) -> Option<Breach> {
+    fn survives_restart(&mut self, broker: &Broker) -> Option<Violation> {
         if !broker.is_classic() || !broker.leads(MAIN) {
             return None;
         }
@@ -57,7 +58,7 @@ impl Watch {
 
     /// What the queues themselves say: `handled`, `delivered_once`, `in_order`, and `letters_kept`: a dead letter leaves its queue only once it is
     /// in the other one.
-    fn effects(&mut self, broker: &Broker) -> Vec<Option<Breach>> {
+    fn effects(&mut self, broker: &Broker) -> Vec<Option<Violation>> {
         let me = [broker.me as usize];
         let (mut found, mut mild) = (Vec::new(), Vec::new());
         for (queue, effect) in &broker.effects {
@@ -89,7 +90,12 @@ impl Watch {
 
     /// `prefetch`: a consumer has no more than it is to have; `one_consumer`: nobody else has a message that it got, but after a
     /// lost connection or too long a time.
-    fn consumer<N: Holds<Member>>(who: NodeId, me: &Consumer, nodes: &[N], up: &[bool]) -> Option<Breach> {
+    fn consumer<N: AsServer<Member>>(
+        who: NodeId,
+        me: &Consumer,
+        nodes: &[N],
+        up: &[bool],
+    ) -> Option<Violation> {
         let got = me.held.back().copied().or(me.work.map(|(_, message)| message))?;
         if me.unacknowledged() > me.most() {
             return breach("prefetch", "breach-rabbitmq-prefetch", &[who.index()], got.place);
@@ -105,12 +111,12 @@ impl Watch {
             other.is_some_and(|other| other.has(got.place) && stands(other) && stands(me))
         })?;
         let text = Text::new("breach-rabbitmq-two").with("node", who).with("other", NodeId(other as u32));
-        Some(Breach::new("one_consumer", &[who.index(), other], text.with("place", got.place)))
+        Some(Violation::new("one_consumer", &[who.index(), other], text.with("place", got.place)))
     }
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let found = match nodes.get(who.index())?.server()? {
             Member::Broker(broker) if broker.fresh.is_empty() => return None,
             Member::Broker(broker) => {

@@ -22,7 +22,7 @@ pub use server::{Deed, Server};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::raft::{Members, Raft};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
@@ -40,7 +40,7 @@ pub static RAFT: Algorithm = Algorithm {
     spares: 4,
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
-    messages: &joined::<{ REQUESTS.len() + Raft::KINDS.len() }>(&[REQUESTS, Raft::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Raft::KINDS.len() }>(&[REQUESTS, Raft::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("leaders", "")],
     actions: &[
@@ -51,10 +51,10 @@ pub static RAFT: Algorithm = Algorithm {
     ],
     transport: Transport::Datagram,
     promises: params::promises,
-    invariants: &[Invariant::of("linearizable", "fresh_reads")],
+    invariants: &[Invariant::implied_by("linearizable", "fresh_reads")],
     warnings: params::warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// The cluster itself, for tests that look into servers.

@@ -5,34 +5,34 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-use netsplit_parts::declare::{count, real, span, switch};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{count, duration, real, switch};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE, timing_warnings};
-use netsplit_parts::raft::{Broken, Rules};
+use netsplit_parts::raft::{PlantedBug, RaftConfig};
 use netsplit_parts::record::Setup;
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of a server.
     pub struct Config {
-        election_min: Nanos = span(150 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        election_max: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        heartbeat: Nanos = span(50 * MILLISECOND, MILLISECOND, 10 * SECOND),
-        pre_vote: bool = switch(false).under("elections"),
-        check_quorum: bool = switch(false).under("elections"),
-        refuse_votes: bool = switch(false).under("elections"),
+        election_min: Nanos = duration(150 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        election_max: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        heartbeat: Nanos = duration(50 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        pre_vote: bool = switch(false).in_group("elections"),
+        check_quorum: bool = switch(false).in_group("elections"),
+        refuse_votes: bool = switch(false).in_group("elections"),
         reads: Reads = Reads::OPTION,
-        drift: f64 = real(1000.0, 0.0, 500_000.0).under("reads"),
-        max_entries: u64 = count(64, 1, 1024).under("log"),
-        inflight: u64 = count(64, 1, 1024).under("log"),
-        batch: Nanos = span(0, 0, SECOND).under("log"),
-        snapshot_every: u64 = count(1000, 0, 1_000_000).under("log"),
-        snapshot_chunk: u64 = count(65_536, 64, 1_048_576).under("log"),
-        membership: Membership = Membership::OPTION.under("log"),
-        sync: Distribution = DISK.under("machine"),
-        service: Nanos = WORK.under("machine"),
-        measure_from: Nanos = span(0, 0, 3600 * SECOND).under("machine"),
-        broken: Broken = Broken::OPTION.under("broken"),
+        drift: f64 = real(1000.0, 0.0, 500_000.0).in_group("reads"),
+        max_entries: u64 = count(64, 1, 1024).in_group("log"),
+        inflight: u64 = count(64, 1, 1024).in_group("log"),
+        batch: Nanos = duration(0, 0, SECOND).in_group("log"),
+        snapshot_every: u64 = count(1000, 0, 1_000_000).in_group("log"),
+        snapshot_chunk: u64 = count(65_536, 64, 1_048_576).in_group("log"),
+        membership: Membership = Membership::OPTION.in_group("log"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        measure_from: Nanos = duration(0, 0, 3600 * SECOND).in_group("machine"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -62,9 +62,9 @@ choices! {
 
 impl Config {
     /// What its log is told, where no server's election timeout is shorter than `quickest` (ns).
-    pub(super) fn rules(&self, quickest: Nanos) -> Rules {
+    pub(super) fn rules(&self, quickest: Nanos) -> RaftConfig {
         let lease = (quickest as f64 / (1.0 + self.drift / 1e6)) as u64;
-        Rules {
+        RaftConfig {
             election_min: self.election_min,
             election_max: self.election_max.max(self.election_min),
             heartbeat: self.heartbeat,

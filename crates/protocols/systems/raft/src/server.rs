@@ -5,16 +5,16 @@ use std::sync::Arc;
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Action, Ctx, Look, Node};
+use netsplit_sim::node::{Action, Ctx, Node, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Data, Detail, NodeView};
+use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
 
 use super::{Config, Reads, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::raft::{
-    Broken, Command, Disk, Members, Payload, Raft, RaftCtx, Replica, Role, Rules, Timer,
+    Command, Disk, Members, Payload, PlantedBug, Raft, RaftConfig, RaftCtx, Replica, Role, Timer,
 };
 use netsplit_parts::store::{Applied, Store};
 
@@ -63,7 +63,7 @@ fn within<R>(ctx: &mut ServerCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -
 impl Server {
     /// A server that knows the first configuration.
     #[must_use]
-    pub fn new(me: NodeId, config: Arc<Config>, rules: Arc<Rules>, initial: Members) -> Self {
+    pub fn new(me: NodeId, config: Arc<Config>, rules: Arc<RaftConfig>, initial: Members) -> Self {
         Self {
             replica: Replica::new(me, rules, initial),
             config,
@@ -81,7 +81,7 @@ impl Server {
     fn begin(&mut self) {
         self.events += 1;
         self.deeds.clear();
-        self.replica.begin();
+        self.replica.begin_event();
     }
 
     /// Applies what is committed, answers who waited for it, and makes a snapshot where one is due.
@@ -95,8 +95,8 @@ impl Server {
         // Of the state before this event: observers see each entry before it is dropped.
         if self.replica.wants_snapshot(self.applied) {
             let mut state = self.store.clone();
-            if self.broken() == Broken::SnapshotWithoutSessions {
-                state.forget_sessions();
+            if self.broken() == PlantedBug::SnapshotWithoutSessions {
+                state.clear_sessions();
             }
             let (index, digest, bytes) = (self.applied, state.digest(), state.bytes());
             within(ctx, |ctx| self.replica.compact(index, digest, bytes, Arc::new(state), ctx));
@@ -122,8 +122,8 @@ impl Server {
 
     fn apply(&mut self, term: u64, command: &Command, ctx: &mut ServerCtx<'_>) {
         let operation = command.operation;
-        if self.broken() == Broken::NoSessions {
-            self.store.forget_sessions();
+        if self.broken() == PlantedBug::NoSessions {
+            self.store.clear_sessions();
         }
         let applied = self.store.apply(command.client.0, &operation);
         if let Applied::Fresh(_) = applied {
@@ -148,15 +148,15 @@ impl Server {
     /// Who is out of the cluster and knows no leader names the servers that are in, as far as it knows, one after the
     /// other: clients know the first ones only.
     fn insider(&mut self) -> Option<NodeId> {
-        if !self.replica.out() {
+        if !self.replica.is_excluded() {
             return None;
         }
-        let others = self.replica.others();
+        let others = self.replica.peers();
         self.turn += 1;
         others.get(self.turn as usize % others.len().max(1)).copied()
     }
 
-    fn broken(&self) -> Broken {
+    fn broken(&self) -> PlantedBug {
         self.config.broken
     }
 
@@ -167,7 +167,7 @@ impl Server {
         // A leader that hands over takes nothing more into its log.
         let logged = !read || self.config.reads == Reads::Log;
         let elsewhere =
-            if leads { self.replica.handing_over().filter(|_| logged) } else { self.replica.leader };
+            if leads { self.replica.transfer_target().filter(|_| logged) } else { self.replica.leader };
         if !leads || elsewhere.is_some() {
             let elsewhere = elsewhere.filter(|leader| *leader != ctx.me()).or_else(|| self.insider());
             let answer =
@@ -176,8 +176,8 @@ impl Server {
             return;
         }
         // What has been applied was committed: the client that asks again has its answer at once (dissertation, 6.3).
-        let known = self.store.known(request.client.0, operation.number);
-        if let Some(answer) = known.filter(|_| self.broken() != Broken::NoSessions) {
+        let known = self.store.cached_answer(request.client.0, operation.number);
+        if let Some(answer) = known.filter(|_| self.broken() != PlantedBug::NoSessions) {
             reply(&request, Answer::Ok(answer), ctx);
             return;
         }
@@ -191,7 +191,7 @@ impl Server {
             }
             _ => {
                 // Who waits is noted first: alone in its cluster, a leader may commit at once.
-                self.replies.insert(self.replica.log.last() + 1, request);
+                self.replies.insert(self.replica.log.last_index() + 1, request);
                 let command = Command { client: request.client, operation, tag: 0 };
                 within(ctx, |ctx| self.replica.propose(Payload::Command(command), ctx));
             }
@@ -250,7 +250,7 @@ impl Node for Server {
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
         self.begin();
         let done = within(ctx, |ctx| match action.id.as_str() {
-            "transfer_leadership" => self.replica.transfer(ctx),
+            "transfer_leadership" => self.replica.transfer_leadership(ctx),
             "remove_node" => self.replica.leave(ctx),
             "remove_silent" => self.replica.remove_silent(ctx),
             _ => false,
@@ -268,7 +268,7 @@ impl Node for Server {
         Digest::new().add(self.replica.digest()).add(self.store.digest()).end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::node(self, look, detail)
     }
 }
@@ -278,7 +278,7 @@ impl Overview for Server {
         view::cluster(servers, up)
     }
 
-    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         view::data(servers, up)
     }
 }

@@ -7,11 +7,12 @@
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::server::{Deed, Server};
 use netsplit_parts::chunked::Chunked;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 use netsplit_parts::raft::{Members, Payload, Replica, Role};
 
 /// Operations of a client that are remembered.
@@ -54,7 +55,7 @@ impl Seen {
         while self.terms.last().is_some_and(|(_, first)| *first >= from) {
             self.terms.pop();
         }
-        for index in from.max(replica.log.base())..=replica.log.last() {
+        for index in from.max(replica.log.base_index())..=replica.log.last_index() {
             let term = replica.log.term_at(index);
             if index > 0 && self.terms.last().is_none_or(|(last, _)| *last != term) {
                 self.terms.push((term, index));
@@ -100,7 +101,7 @@ pub struct Watch {
 
 impl Watch {
     /// A server's event is over.
-    pub fn look(&mut self, server: &Server) -> Option<Breach> {
+    pub fn look(&mut self, server: &Server) -> Option<Violation> {
         let replica = &server.replica;
         let at = replica.me().index();
         if self.seen.len() <= at {
@@ -139,9 +140,9 @@ impl Watch {
         seen.known = true;
         seen.term = replica.term;
         seen.leads = replica.role == Role::Leader;
-        seen.last = replica.log.last();
-        seen.base = replica.log.base();
-        seen.last_word = replica.log.get(seen.last).map_or(0, |entry| entry.word());
+        seen.last = replica.log.last_index();
+        seen.base = replica.log.base_index();
+        seen.last_word = replica.log.get(seen.last).map_or(0, |entry| entry.digest());
         seen.truncated = replica.truncated;
         seen.installed = replica.installed;
         seen.stable = replica.stable;
@@ -151,13 +152,13 @@ impl Watch {
     }
 
     /// Two logs with an entry of the same index and term agree up to there: so it is for each entry and the one before.
-    fn log_matching(&mut self, replica: &Replica) -> Option<Breach> {
+    fn log_matching(&mut self, replica: &Replica) -> Option<Violation> {
         let log = &replica.log;
-        for index in replica.edited.max(log.base() + 1)..=log.last() {
+        for index in replica.edited.max(log.base_index() + 1)..=log.last_index() {
             let Some(entry) = log.get(index) else { continue };
-            let mine = (entry.word(), log.term_at(index - 1));
-            let known = self.entries.slot(index, Map::new);
-            let first = *known.slot(entry.term, || mine);
+            let mine = (entry.digest(), log.term_at(index - 1));
+            let known = self.entries.get_or_insert_with(index, Map::new);
+            let first = *known.get_or_insert_with(entry.term, || mine);
             if first != mine {
                 let text = Text::new("breach-log-matching").with("index", index).with("term", entry.term);
                 return Some(breach("log_matching", &[replica.me()], text));
@@ -170,19 +171,19 @@ impl Watch {
     }
 
     /// Election safety, leader append-only and leader completeness.
-    fn leadership(&mut self, replica: &Replica, before: &Seen) -> Option<Breach> {
+    fn leadership(&mut self, replica: &Replica, before: &Seen) -> Option<Violation> {
         let (me, term, log) = (replica.me(), replica.term, &replica.log);
         if replica.role != Role::Leader {
             return None;
         }
         if before.leads && before.term == term {
-            let same = log.last() >= before.last
+            let same = log.last_index() >= before.last
                 && replica.truncated == before.truncated
-                && log.get(before.last).is_none_or(|entry| entry.word() == before.last_word);
+                && log.get(before.last).is_none_or(|entry| entry.digest() == before.last_word);
             let text = || Text::new("breach-append-only").with("leader", me).with("term", term);
             return (!same).then(|| breach("leader_append_only", &[me], text()));
         }
-        let first = *self.leaders.slot(term, || me.0);
+        let first = *self.leaders.get_or_insert_with(term, || me.0);
         if first != me.0 {
             let text = Text::new("breach-election-safety").with("a", NodeId(first)).with("b", me);
             return Some(breach("election_safety", &[NodeId(first), me], text.with("term", term)));
@@ -191,19 +192,19 @@ impl Watch {
         // What was committed in an earlier term; a leader that was elected long ago may hear of its votes late.
         let later = self.committed_in.iter().find(|(in_term, _)| *in_term >= term);
         let until = later.map_or(self.committed.len() as u64, |(_, first)| first - 1);
-        let lacks = (log.base() + 1..=until).find(|index| {
+        let lacks = (log.base_index() + 1..=until).find(|index| {
             let known = self.committed.get(*index as usize - 1);
-            log.get(*index).map(|entry| entry.word()) != known.copied()
+            log.get(*index).map(|entry| entry.digest()) != known.copied()
         })?;
         let text = Text::new("breach-leader-completeness").with("leader", me).with("term", term);
         Some(breach("leader_completeness", &[me], text.with("index", lacks)))
     }
 
     /// State-machine safety: at each index, one entry is committed.
-    fn commitment(&mut self, replica: &Replica, before: &Seen) -> Option<Breach> {
+    fn commitment(&mut self, replica: &Replica, before: &Seen) -> Option<Violation> {
         let log = &replica.log;
         // What was committed in an earlier life is checked as it is committed again.
-        let from = before.commit.min(replica.commit).max(log.base()) + 1;
+        let from = before.commit.min(replica.commit).max(log.base_index()) + 1;
         for index in from..=replica.commit {
             let Some(entry) = log.get(index) else { continue };
             if let Payload::Members(members) = entry.payload
@@ -213,14 +214,14 @@ impl Watch {
                 self.changes += 1;
             }
             match self.committed.get(index as usize - 1) {
-                Some(word) if *word != entry.word() => {
+                Some(word) if *word != entry.digest() => {
                     let text = Text::new("breach-state-machine").with("server", replica.me());
                     let text = text.with("index", index);
                     return Some(breach("state_machine_safety", &[replica.me()], text));
                 }
                 Some(_) => {}
                 None if index as usize == self.committed.len() + 1 => {
-                    self.committed.push(entry.word());
+                    self.committed.push(entry.digest());
                     if self.committed_in.last().is_none_or(|(term, _)| *term < replica.term) {
                         self.committed_in.push((replica.term, index));
                     }
@@ -231,16 +232,16 @@ impl Watch {
         None
     }
 
-    fn deeds(&mut self, server: &Server) -> Option<Breach> {
+    fn deeds(&mut self, server: &Server) -> Option<Violation> {
         let me = server.replica.me();
         for deed in &server.deeds {
             match *deed {
                 Deed::Asked(client, number, key) => {
                     let floor = self.acknowledged.get(&key).copied().unwrap_or(0);
-                    remember(self.floors.slot(client.0, Map::new), number, floor);
+                    remember(self.floors.get_or_insert_with(client.0, Map::new), number, floor);
                 }
                 Deed::Applied(index, client, number) => {
-                    let first = remember(self.effects.slot(client.0, Map::new), number, index);
+                    let first = remember(self.effects.get_or_insert_with(client.0, Map::new), number, index);
                     if first != index {
                         let text = Text::new("breach-applied-twice").with("client", client);
                         let text = text.with("number", number + 1).with("first", first).with("second", index);
@@ -249,7 +250,7 @@ impl Watch {
                 }
                 Deed::Acknowledged(index, term, key) => {
                     self.writes += 1;
-                    let highest = self.acknowledged.slot(key, || 0);
+                    let highest = self.acknowledged.get_or_insert_with(key, || 0);
                     *highest = index.max(*highest);
                     if index > self.top.0 {
                         self.top = (index, term, server.replica.members);
@@ -282,12 +283,12 @@ impl Watch {
         let holds = |seen: &Seen| seen.stable >= index && (index <= seen.base || seen.term_at(index) == term);
         let copies = self.seen.iter().enumerate().filter(|(_, seen)| holds(seen));
         let copies = copies.fold(0u128, |set, (at, _)| set | 1 << at);
-        let kept = self.top.2.quorum(copies) || self.members.0.quorum(copies);
+        let kept = self.top.2.is_quorum(copies) || self.members.0.is_quorum(copies);
         (!kept).then(|| copies.count_ones())
     }
 
     /// What was acknowledged stays on a majority's disks.
-    fn durability(&self, replica: &Replica, before: &Seen) -> Option<Breach> {
+    fn durability(&self, replica: &Replica, before: &Seen) -> Option<Violation> {
         let shrank = replica.stable < before.stable || replica.truncated != before.truncated;
         if !shrank || self.top.0 == 0 {
             return None;
@@ -300,19 +301,19 @@ impl Watch {
     /// Whether a server's configuration may still decide: it could be elected, or leads and is not deposed.
     fn decides(&self, at: usize) -> bool {
         let mine = &self.seen[at];
-        if !mine.known || !mine.members.has(NodeId(at as u32)) && !mine.leads {
+        if !mine.known || !mine.members.contains(NodeId(at as u32)) && !mine.leads {
             return false;
         }
         let end = |seen: &Seen| (seen.term_at(seen.last), seen.last);
         let of = |follows: &dyn Fn(&Seen) -> bool| {
             let all = self.seen.iter().enumerate().filter(|(_, seen)| follows(seen));
-            mine.members.quorum(all.fold(0u128, |set, (at, _)| set | 1 << at))
+            mine.members.is_quorum(all.fold(0u128, |set, (at, _)| set | 1 << at))
         };
         of(&|seen| end(seen) <= end(mine)) || (mine.leads && of(&|seen| seen.term <= mine.term))
     }
 
     /// Any two configurations that can still decide have a server in common in every pair of quorums.
-    fn configurations(&self, replica: &Replica, before: &Seen) -> Option<Breach> {
+    fn configurations(&self, replica: &Replica, before: &Seen) -> Option<Violation> {
         let changed = replica.members != before.members || replica.members_index != before.members_index;
         if !changed && (before.leads || replica.role != Role::Leader) {
             return None;
@@ -320,7 +321,7 @@ impl Watch {
         let deciding: Vec<usize> = (0..self.seen.len()).filter(|at| self.decides(*at)).collect();
         for (place, a) in deciding.iter().enumerate() {
             for b in &deciding[place + 1..] {
-                if !self.seen[*a].members.meets(&self.seen[*b].members) {
+                if !self.seen[*a].members.quorums_intersect(&self.seen[*b].members) {
                     let (a, b) = (NodeId(*a as u32), NodeId(*b as u32));
                     let text = Text::new("breach-configurations").with("a", a).with("b", b);
                     return Some(breach("configurations_intersect", &[a, b], text));
@@ -331,8 +332,8 @@ impl Watch {
     }
 }
 
-impl<N: Holds<Server>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         self.look(nodes.get(who.index())?.server()?)
     }
 
@@ -351,13 +352,13 @@ impl Seen {
     }
 }
 
-fn breach(invariant: &'static str, nodes: &[NodeId], text: Text) -> Breach {
-    Breach { invariant, nodes: nodes.to_vec(), text }
+fn breach(invariant: &'static str, nodes: &[NodeId], text: Text) -> Violation {
+    Violation { invariant, nodes: nodes.to_vec(), text }
 }
 
 /// The value of a number, kept at its first mention; old ones are forgotten.
 fn remember(of: &mut Map<u64, u64>, number: u64, value: u64) -> u64 {
-    let first = *of.slot(number, || value);
+    let first = *of.get_or_insert_with(number, || value);
     if of.len() > KEPT {
         of.pop_first();
     }

@@ -34,7 +34,7 @@ impl Server {
     /// Whether the cluster's state is ok: all slots have an owner that has not failed, and a majority of the masters is there.
     pub(super) fn judge(&mut self, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
-        if self.leads() && !self.fine && ctx.life() > 0 && now < STARTS {
+        if self.leads() && !self.fine && ctx.incarnation() > 0 && now < STARTS {
             return;
         }
         let works = |owner: u32| self.about(owner).is_some_and(|peer| peer.state != State::Failed);

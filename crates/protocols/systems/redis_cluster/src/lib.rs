@@ -48,13 +48,13 @@ pub use slots::{Slots, Span};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::keyhash::redis_slot;
+use netsplit_parts::names;
 use netsplit_parts::record::{
     Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, SHARDING, Setup,
 };
-use netsplit_parts::words;
 
 /// What the registry has of this folder.
 pub static RECORDS: &[&Algorithm] = &[&REDIS_CLUSTER];
@@ -71,7 +71,7 @@ pub static REDIS_CLUSTER: Algorithm = Algorithm {
     aliases: aliases::ALIASES,
     products: &[("redis", "")],
     leader: Leader::OfKey,
-    messages: &joined::<{ REQUESTS.len() + Redis::KINDS.len() }>(&[REQUESTS, Redis::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Redis::KINDS.len() }>(&[REQUESTS, Redis::KINDS]),
     layout: Layout::Ring,
     hues: Hues::Shards,
     series: view::Measured::SERIES,
@@ -85,9 +85,12 @@ pub static REDIS_CLUSTER: Algorithm = Algorithm {
     ],
     promises: params::promises,
     warnings: params::warnings,
-    invariants: &[Invariant::all_of("one_owner", "one_owner"), Invariant::all_of("one_place", "one_place")],
+    invariants: &[
+        Invariant::equivalent_to("one_owner", "one_owner"),
+        Invariant::equivalent_to("one_place", "one_place"),
+    ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// What all nodes know from the start.
@@ -131,7 +134,7 @@ impl Plan {
 
 /// A key's name. With hash tags there are four groups of keys, each in one slot.
 fn name(key: u64, tags: bool) -> String {
-    if tags { format!("{{g{}}}:{}", key % 4, words::key(key)) } else { words::key(key) }
+    if tags { format!("{{g{}}}:{}", key % 4, names::format_key(key)) } else { names::format_key(key) }
 }
 
 fn plain_slot(key: u64) -> u64 {

@@ -5,9 +5,9 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use netsplit_parts::declare::{count, span, switch};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{count, duration, switch};
 use netsplit_parts::record::Setup;
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 parameters! {
@@ -16,22 +16,22 @@ parameters! {
         /// `--cluster-replicas` of `redis-cli --cluster create`.
         replicas: u32 = count(1, 0, 5),
         /// cluster-node-timeout (ns).
-        timeout: Nanos = span(15 * SECOND, 100 * MILLISECOND, 3600 * SECOND),
+        timeout: Nanos = duration(15 * SECOND, 100 * MILLISECOND, 3600 * SECOND),
         /// cluster-require-full-coverage.
         full_coverage: bool = switch(true),
         /// cluster-replica-validity-factor.
         validity: u32 = count(10, 0, 1000),
         /// WAIT after each write, for so many replicas and one second.
-        wait: u32 = count(0, 0, 5).under("commands"),
+        wait: u32 = count(0, 0, 5).in_group("commands"),
         /// Keys have hash tags.
-        tags: bool = switch(false).under("commands"),
+        tags: bool = switch(false).in_group("commands"),
         /// Slots that redis-cli moves at once.
-        slots_at_once: u32 = count(1, 1, 16_384).under("commands"),
+        slots_at_once: u32 = count(1, 1, 16_384).in_group("commands"),
         /// appendonly, and appendfsync.
-        appendonly: Append = Append::OPTION.under("machine"),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        broken: Broken = Broken::OPTION.under("broken"),
+        appendonly: Append = Append::OPTION.in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        broken: Broken = Broken::OPTION.in_group("broken"),
     }
 }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::Purpose;
-use netsplit_sim::node::{Action, Ctx, Look, Node, NodeId};
+use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -340,10 +340,10 @@ impl Node for Server {
 
     fn start(&mut self, disk: &Disk, ctx: &mut ServerCtx<'_>) {
         let joins = self.me >= self.plan.first && disk.saved.is_none();
-        if ctx.life() > 0 {
+        if ctx.incarnation() > 0 {
             self.recall(disk);
             self.fine = false;
-            self.data.begin(u64::from(self.me + 1) << 40 | u64::from(ctx.life()) << 32);
+            self.data.begin(u64::from(self.me + 1) << 40 | u64::from(ctx.incarnation()) << 32);
         }
         if joins {
             ctx.notable(|| Text::new("redis-joins"));
@@ -426,7 +426,7 @@ impl Node for Server {
         2_048 + self.peers.len() * 200 + 2 * items + self.data.backlog.len() * 40 + self.disk.heap()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::server(self, look, detail)
     }
 }

@@ -103,7 +103,7 @@ mod tests {
     fn runs_are_what_single_slots_would_be() {
         let (mut slots, mut plain) = (Slots::none(), vec![None; usize::from(SLOTS)]);
         for round in 0..300u64 {
-            let word = netsplit_sim::draw::word(7, round);
+            let word = netsplit_sim::draw::keyed(7, round);
             let (a, b) = ((word % 16_384) as u16, (word >> 20) % 3000);
             let span = Span { from: a, to: (u64::from(a) + b).min(16_383) as u16 };
             let owner = (word >> 40 & 3 != 0).then_some((word >> 42) as u32 % 4);

@@ -7,7 +7,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{Fault, FaultKind};
-use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -56,7 +56,7 @@ fn redis(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
 
 /// When notes with this id were made, and by whom.
 fn noted(seen: &[Observation], id: &str) -> Vec<(Nanos, u32)> {
-    let is = |o: &&Observation| matches!(&o.what, What::Note(text, _) if text.id == id);
+    let is = |o: &&Observation| matches!(&o.what, ObservationKind::Note(text, _) if text.id == id);
     seen.iter().filter(is).map(|o| (o.time, o.node.0)).collect()
 }
 
@@ -66,8 +66,8 @@ fn acknowledged(seen: &[Observation]) -> Vec<(u64, u64, Nanos)> {
     let mut done = Vec::new();
     for o in seen {
         match &o.what {
-            What::Invoke(operation, _) => open.push((o.node, *operation)),
-            What::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Invoke(operation, _) => open.push((o.node, *operation)),
+            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 let of = open.iter().find(|(client, asked)| *client == o.node && asked.number == *number);
                 let (_, asked) = of.expect("begun");
                 done.extend((asked.function == Function::Write).then_some((asked.key, asked.value, o.time)));
@@ -85,8 +85,8 @@ fn a_command_takes_one_round_trip_once_the_client_knows_the_slot() {
     let mut took = Vec::new();
     for o in &seen {
         match o.what {
-            What::Invoke(..) => began = o.time,
-            What::Complete(..) => took.push(o.time - began),
+            ObservationKind::Invoke(..) => began = o.time,
+            ObservationKind::Complete(..) => took.push(o.time - began),
             _ => {}
         }
     }
@@ -151,7 +151,7 @@ fn slots_move_in_the_order_of_redis_cli() {
         !has(1) && !has(2)
     });
     assert_eq!(lost.count(), 0);
-    assert!(!seen.iter().any(|o| matches!(o.what, What::Breach(_))));
+    assert!(!seen.iter().any(|o| matches!(o.what, ObservationKind::Breach(_))));
 }
 
 #[test]
@@ -250,7 +250,7 @@ fn one_owner_an_epoch_and_all_agree_in_the_end() {
     let runs = seeds.count;
     let (mut failovers, mut answered) = (0, 0);
     for seed in seeds {
-        let word = |what: u64| draw::word(draw::mix(seed), what);
+        let word = |what: u64| draw::keyed(draw::mix(seed), what);
         let said = [
             ("timeout", Value::Duration(300 * MILLISECOND)),
             ("replicas", Value::Int((word(0) % 3) as i64)),
@@ -266,7 +266,7 @@ fn one_owner_an_epoch_and_all_agree_in_the_end() {
         let storm = RandomFaults { kinds, rate: 0.7, max_at_once: 2, period: SECOND..25 * SECOND };
         let faults = storm.generate_bounded(seed, 0..setup.nodes);
         let (sim, seen) = run(&setup, &faults, &[], 50 * SECOND);
-        if let Some(breach) = seen.iter().find(|o| matches!(o.what, What::Breach(_))) {
+        if let Some(breach) = seen.iter().find(|o| matches!(o.what, ObservationKind::Breach(_))) {
             panic!("seed {seed}: {breach:?}");
         }
         failovers += noted(&seen, "redis-takes-over").len();

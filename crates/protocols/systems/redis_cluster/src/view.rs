@@ -1,9 +1,9 @@
 //! What servers show of themselves, and who really has which slots.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
-    Arc as RingArc, Body, ClusterView, Data, Detail, Item, Mark, NodeView, Range, Share, Split, Text,
-    Whereabouts,
+    Body, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, RingArc,
+    ServerShare, StoredData, Text,
 };
 
 use super::replicate::Link;
@@ -13,7 +13,7 @@ use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::keyhash::{crc16, redis_tag};
 use netsplit_parts::measures;
-use netsplit_parts::{split, words};
+use netsplit_parts::{names, shard_map};
 
 measures! {
     /// What is measured of all servers.
@@ -38,7 +38,7 @@ fn spans(spans: &[Span]) -> String {
     }
 }
 
-pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view =
         NodeView::new(Body::Ring, if me.leads() { "role-redis-master" } else { "role-redis-replica" });
     view.hue = me.own.shard + 1;
@@ -69,7 +69,7 @@ pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
         let link = if me.data.link == Link::Up { "up" } else { "down" };
         view.items.push(Item::Fact("redis-link", link.to_owned()));
     }
-    let range = |(span, owner): (Span, Option<u32>)| Range {
+    let range = |(span, owner): (Span, Option<u32>)| KeyRange {
         label: owner.map_or_else(|| "nobody".to_owned(), |owner| format!("n{}", owner + 1)),
         width: span.width(),
         hue: owner.and_then(|owner| me.about(owner)).map_or(0, |peer| peer.shard + 1),
@@ -90,7 +90,7 @@ pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
     let last = me.data.items.iter().filter_map(|(key, values)| Some((key, values.last()?)));
     let rows = last.map(|(key, value)| {
         let slot = me.plan.slot(*key);
-        (name(*key, me.plan.config.tags), format!("{}, slot {slot}", words::value(*value)), 0)
+        (name(*key, me.plan.config.tags), format!("{}, slot {slot}", names::format_value(*value)), 0)
     });
     view.items.push(Item::Table("values", rows.collect()));
     view
@@ -140,7 +140,7 @@ impl Overview for Server {
         let mut view = ClusterView { values: measured.values(), ..ClusterView::default() };
         let running = servers.iter().filter(|(node, _)| there(*node)).map(|(_, server)| *server);
         view.remedy = remedy::find(&running.collect::<Vec<_>>());
-        let place = |slot: u16| split::place(usize::from(slot), usize::from(SLOTS));
+        let place = |slot: u16| shard_map::slot_start(usize::from(slot), usize::from(SLOTS));
         for (span, owner) in slots.parts(Span::ALL) {
             let Some(owner) = owner else { continue };
             let mut from = span.from;
@@ -170,17 +170,20 @@ impl Overview for Server {
                 view.bands.push(("masters", format!("n{}", node + 1), server.own.shard + 1));
             }
             let (keys, requests) = (server.data.items.len() as u64, server.served);
-            view.split.shares.extend((count > 0).then_some(Share { node: *node, keys, requests }));
+            view.split.shares.extend((count > 0).then_some(ServerShare { node: *node, keys, requests }));
         }
-        view.split = Split { misrouted: Some(sum(|server| server.redirected)), ..view.split };
+        view.split = Partitioning { misrouted: Some(sum(|server| server.redirected)), ..view.split };
         view
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let servers = servers(nodes);
         let (_, first) = servers.first()?;
-        let text =
-            if key.contains('{') { key.to_owned() } else { name(words::keyed(key), first.plan.config.tags) };
+        let text = if key.contains('{') {
+            key.to_owned()
+        } else {
+            name(names::parse_key(key), first.plan.config.tags)
+        };
         let tag = redis_tag(text.as_bytes());
         let crc = crc16(tag);
         let slot = crc % SLOTS;
@@ -200,18 +203,18 @@ impl Overview for Server {
         }));
         way.extend(heir.map(|heir| Text::new("redis-way-ask").with("heir", NodeId(heir))));
         let replicas = copies.map(|(node, _)| *node).collect();
-        let at = Some(split::place(usize::from(slot), usize::from(SLOTS)));
-        Some(Whereabouts { hash, at, owner, replicas, heir, way })
+        let at = Some(shard_map::slot_start(usize::from(slot), usize::from(SLOTS)));
+        Some(KeyLocation { hash, at, owner, replicas, heir, way })
     }
 
     /// Of each key the values that its owner has had. Nothing while an owner is down, for a replica may take over with less, nor
     /// while somebody still has what counts no more.
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let servers = servers(nodes);
         let owners = owners(&servers);
         let there = |node: u32| up.get(node as usize) == Some(&true);
         if owners.parts(Span::ALL).iter().any(|(_, owner)| !owner.is_some_and(there)) {
-            return Data::default();
+            return StoredData::default();
         }
         let owner = |key: u64| {
             let (_, server) = servers.first()?;
@@ -229,11 +232,11 @@ impl Overview for Server {
                 if owners.owner(server.plan.slot(*key)) == Some(*node) {
                     versions.push((*key, values.clone()));
                 } else if values.last().is_some_and(|value| !counts(*key, value)) {
-                    return Data::default();
+                    return StoredData::default();
                 }
             }
         }
         netsplit_sim::small::sort_by_key(&mut versions, |(key, _)| *key);
-        Data { versions: Some(versions), replicas: Vec::new() }
+        StoredData { versions: Some(versions), replicas: Vec::new() }
     }
 }

@@ -3,11 +3,12 @@
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Set;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::Server;
-use netsplit_parts::host::Holds;
-use netsplit_parts::words;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::names;
 
 /// What it has told already.
 #[derive(Clone, Debug, Default)]
@@ -19,7 +20,7 @@ pub struct Watch {
 
 impl Watch {
     /// `one_owner`.
-    fn owners(&mut self, own: &Server, others: &[(u32, &Server)]) -> Option<Breach> {
+    fn owners(&mut self, own: &Server, others: &[(u32, &Server)]) -> Option<Violation> {
         let same = |other: &&(u32, &Server)| {
             other.1.leads() && other.0 != own.me && other.1.own.config_epoch == own.own.config_epoch
         };
@@ -32,14 +33,14 @@ impl Watch {
                     .with("one", NodeId(pair.0))
                     .with("other", NodeId(pair.1));
                 let text = text.with("slot", u64::from(span.from)).with("epoch", own.own.config_epoch);
-                return Some(Breach::new("one_owner", &[pair.0 as usize, pair.1 as usize], text));
+                return Some(Violation::new("one_owner", &[pair.0 as usize, pair.1 as usize], text));
             }
         }
         None
     }
 
     /// `one_place`.
-    fn places(&mut self, own: &Server, others: &[(u32, &Server)]) -> Option<Breach> {
+    fn places(&mut self, own: &Server, others: &[(u32, &Server)]) -> Option<Violation> {
         let key = own.set?;
         let source = own.importing.owner(own.plan.slot(key))?;
         let (_, server) = others.iter().find(|(node, _)| *node == source)?;
@@ -47,14 +48,14 @@ impl Watch {
         if leaves || !server.data.items.contains_key(&key) || !self.keys.add(key) {
             return None;
         }
-        let text = Text::new("redis-breach-places").with("key", words::key(key));
+        let text = Text::new("redis-breach-places").with("key", names::format_key(key));
         let text = text.with("source", NodeId(source)).with("target", NodeId(own.me));
-        Some(Breach::new("one_place", &[source as usize, own.me as usize], text))
+        Some(Violation::new("one_place", &[source as usize, own.me as usize], text))
     }
 }
 
-impl<N: Holds<Server>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let own = nodes.get(who.index())?.server()?;
         if !own.leads() {
             return None;

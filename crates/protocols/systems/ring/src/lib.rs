@@ -30,12 +30,12 @@ pub use server::Server;
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, JOBS, Route};
-use netsplit_parts::declare::{joined, span};
-use netsplit_parts::elections::synchronous;
+use netsplit_parts::common_params::SERVICE_TIME;
+use netsplit_parts::declare::{concat_kinds, duration};
+use netsplit_parts::elections::synchronous_promises;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
-use netsplit_parts::switches::WORK;
 use netsplit_parts::{choices, parameters};
 
 const ORDER: Purpose = Purpose::named("ring.order");
@@ -52,30 +52,30 @@ pub static RING: Algorithm = Algorithm {
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
     operations: &[Object::WORK],
-    messages: &joined::<{ JOBS.len() + Ring::KINDS.len() }>(&[JOBS, Ring::KINDS]),
+    messages: &concat_kinds::<{ JOBS.len() + Ring::KINDS.len() }>(&[JOBS, Ring::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("coordinators", "")],
     transport: Transport::Datagram,
     uses: |_| Uses::WORK,
     promises: |_| PROMISES.to_vec(),
     invariants: &[
-        Invariant::all_of("one_coordinator", "all_follow"),
-        Invariant::of("one_coordinator", "ring_highest"),
+        Invariant::equivalent_to("one_coordinator", "all_follow"),
+        Invariant::implied_by("one_coordinator", "ring_highest"),
     ],
     warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a node.
     pub struct Config {
         order: Order = Order::OPTION,
-        check: Nanos = span(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        timeout: Nanos = span(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        retry: Nanos = span(2 * SECOND, MILLISECOND, 3600 * SECOND),
-        service: Nanos = WORK,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        check: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        timeout: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        retry: Nanos = duration(2 * SECOND, MILLISECOND, 3600 * SECOND),
+        service: Nanos = SERVICE_TIME,
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -101,7 +101,7 @@ choices! {
     }
 }
 
-static PROMISES: [Promise; 2] = synchronous("");
+static PROMISES: [Promise; 2] = synchronous_promises("");
 
 /// A node that restarts its election before its number has gone around the ring can never win.
 fn warnings(setup: &Setup) -> Vec<Text> {
@@ -121,7 +121,7 @@ fn numbers(setup: &Setup) -> Vec<u32> {
         Order::Shuffled => {
             let key = draw::join(draw::mix(setup.seed), ORDER.0);
             let mut all: Vec<u32> = (1..=count).collect();
-            small::sort_by_key(&mut all, |number| draw::word(key, u64::from(*number)));
+            small::sort_by_key(&mut all, |number| draw::keyed(key, u64::from(*number)));
             all
         }
     }
@@ -139,7 +139,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         meta.workers = 1;
         (meta, Server::new(Arc::new(config), Arc::clone(&numbers), *me))
     });
-    let clients =
-        ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader).asking(RING.operations);
+    let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader)
+        .with_objects(RING.operations);
     hosted_cluster(setup, nodes.collect(), clients, 1)
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
-use netsplit_sim::node::{Ctx, Look, Node, NodeId, TimerId};
+use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, TimerId};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, Text};
 
@@ -282,8 +282,8 @@ impl Node for Server {
 
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Self>) {
         self.now = ctx.elapsed();
-        self.start = u64::from(ctx.life()) << 32;
-        if ctx.life() == 0 {
+        self.start = u64::from(ctx.incarnation()) << 32;
+        if ctx.incarnation() == 0 {
             // All are there, and all start.
             self.elect(ctx);
         } else {
@@ -340,7 +340,7 @@ impl Node for Server {
             .end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::node(self, look, detail)
     }
 }

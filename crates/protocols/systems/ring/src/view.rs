@@ -1,6 +1,6 @@
 //! How a node of the ring wants to be seen, and what is measured of all of them.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView};
 
 use super::server::Server;
@@ -19,7 +19,7 @@ measures! {
     }
 }
 
-pub(super) fn node(server: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let (role, mark) = if server.participant {
         ("role-electing", Mark::Candidate)
     } else if server.coordinates() {

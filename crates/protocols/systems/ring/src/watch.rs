@@ -2,12 +2,13 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::message::Token;
 use super::server::Server;
-use netsplit_parts::calm::Calm;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::stability::StabilityTracker;
 
 /// What the observer remembers of a node.
 #[derive(Clone, Copy, Debug, Default)]
@@ -26,12 +27,12 @@ pub struct Watch {
     /// Since which event every live node sends to the next live one; 0 while that is not so.
     whole: u64,
     seen: Vec<Seen>,
-    calm: Calm,
+    calm: StabilityTracker,
     /// Nodes that became coordinator.
     pub elected: u64,
 }
 
-impl<N: Holds<Server>> watch::Watch<N> for Watch {
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// After `who` handled an event; `up[i]` says whether node i is running.
     ///
     /// - `ring_highest`: nobody is elected while a node with a higher number is up, where the ring has been whole and
@@ -39,9 +40,9 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
     /// - `ring_passed`: nobody passes on a number that is lower than its own.
     /// - `all_follow`: all follow the highest number that is up, once crashes and restarts have paused for long
     ///   enough.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         self.event += 1;
-        let servers: Vec<&Server> = nodes.iter().filter_map(Holds::server).collect();
+        let servers: Vec<&Server> = nodes.iter().filter_map(AsServer::server).collect();
         let count = servers.len();
         self.seen.resize(count, Seen::default());
         let next = |at: usize| (1..=count as u32).find(|steps| up[servers[at].along(*steps).index()]);
@@ -53,7 +54,7 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
         };
         let me = who.index();
         let server = servers.get(me).copied().filter(|_| up[me])?;
-        let calm = self.calm.lasts(count, up, (me, server.now), server.settles());
+        let calm = self.calm.check_stable(count, up, (me, server.now), server.settles());
         let seen = &mut self.seen[me];
         if server.start != seen.start {
             (seen.start, seen.started) = (server.start, self.event);
@@ -70,18 +71,18 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
             if let Some(higher) = higher {
                 let text = Text::new("breach-ring-highest").with("node", who);
                 let text = text.with("higher", NodeId(higher as u32));
-                return Some(Breach::new("ring_highest", &[me, higher], text));
+                return Some(Violation::new("ring_highest", &[me, higher], text));
             }
         }
         let highest = (0..count).filter(|at| up[*at]).max_by_key(|at| servers[*at].number())?;
         if calm && server.coordinator != Some(NodeId(highest as u32)) {
-            return self.calm.breach("breach-ring-apart", me, highest);
+            return self.calm.all_follow_violation("breach-ring-apart", me, highest);
         }
         let passed = (server.passed != self.seen[me].passed).then_some(server.passed).flatten();
         self.seen[me].passed = server.passed;
         let lower = passed.filter(|token| token.number < server.number())?;
         let text = Text::new("breach-ring-passed").with("node", who).with("other", lower.number);
         let text = text.with("number", server.number());
-        Some(Breach::new("ring_passed", &[me, lower.owner.index()], text))
+        Some(Violation::new("ring_passed", &[me, lower.owner.index()], text))
     }
 }

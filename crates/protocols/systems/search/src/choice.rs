@@ -195,7 +195,7 @@ mod tests {
         for share in [0.5, 0.9, 0.95, 0.99] {
             let (mut quantile, mut above, mut all) = (Quantile::new(share, 0.01), 0.0, 0.0);
             for n in 0..100_000 {
-                let span = law.sample(draw::word(3, n));
+                let span = law.sample(draw::keyed(3, n));
                 // It has to find its place first.
                 if let Some(at) = quantile.get().filter(|_| n > 10_000) {
                     above += f64::from(u8::from(span > at));

@@ -36,11 +36,11 @@ pub fn place(document: u32, shards: u32) -> u32 {
 /// So many documents in so many shards. What a word is worth hangs on how rare it is in all of them.
 #[must_use]
 pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
-    let texts: Vec<Vec<u8>> = (0..documents).map(corpus::text).collect();
+    let texts: Vec<Vec<u8>> = (0..documents).map(corpus::document_words).collect();
     let mean = texts.iter().map(|text| text.len() as f64).sum::<f64>() / f64::from(documents.max(1));
     let counts = |text: &[u8]| -> Map<u8, u32> {
         let mut counts = Map::new();
-        text.iter().for_each(|word| *counts.slot(*word, || 0) += 1);
+        text.iter().for_each(|word| *counts.get_or_insert_with(*word, || 0) += 1);
         counts
     };
     let counted: Vec<Map<u8, u32>> = texts.iter().map(|text| counts(text)).collect();
@@ -68,7 +68,7 @@ impl Shard {
     pub fn search(&self, wanted: &[u8], top: u32) -> Vec<Hit> {
         let mut found: Map<u32, u32> = Map::new();
         for hit in wanted.iter().flat_map(|word| &self.postings[usize::from(*word)]) {
-            *found.slot(hit.document, || 0) += hit.worth;
+            *found.get_or_insert_with(hit.document, || 0) += hit.worth;
         }
         best(found.iter().map(|(document, worth)| Hit { worth: *worth, document: *document }).collect(), top)
     }
@@ -94,7 +94,7 @@ mod tests {
             let all = index(1500, shards);
             assert_eq!(all.iter().map(|shard| shard.documents).sum::<u32>(), whole.documents);
             for query in (0..60).map(corpus::query) {
-                let wanted = corpus::wanted(query);
+                let wanted = corpus::query_words(query);
                 let found = all.iter().flat_map(|shard| shard.search(&wanted, 10)).collect();
                 assert_eq!(best(found, 10), whole.search(&wanted, 10));
             }
@@ -107,14 +107,14 @@ mod tests {
         let (frequent, rare) = (0, 31);
         let found = whole.search(&[frequent, rare], 500);
         for hit in &found {
-            let text = corpus::text(hit.document);
+            let text = corpus::document_words(hit.document);
             assert!(text.contains(&frequent) || text.contains(&rare), "{hit:?}");
         }
         let with = (0..500).filter(|document| {
-            let text = corpus::text(*document);
+            let text = corpus::document_words(*document);
             text.contains(&frequent) || text.contains(&rare)
         });
         assert_eq!(with.count(), found.len());
-        assert!(corpus::text(found[0].document).contains(&rare), "{:?}", found[0]);
+        assert!(corpus::document_words(found[0].document).contains(&rare), "{:?}", found[0]);
     }
 }

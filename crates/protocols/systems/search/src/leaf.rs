@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::Purpose;
-use netsplit_sim::node::{Ctx, Look, NodeId, WorkId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus, WorkId};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 
@@ -71,7 +71,7 @@ impl Leaf {
                 ctx.send(twin, Envelope::Server(Scatter::Begun(ask.search)));
             }
             let takes = self.plan.config.service.sample(ctx.draw(WORK, ask.work));
-            let work = ctx.work(takes.max(1), Timer::Done(ask.search));
+            let work = ctx.start_work(takes.max(1), Timer::Done(ask.search));
             self.working.push(Working { ask, from, began: ctx.elapsed(), work });
         }
     }
@@ -83,7 +83,7 @@ impl Leaf {
         let found = Found {
             search,
             sent: ask.sent,
-            hits: self.index().search(&corpus::wanted(ask.query), self.plan.config.top),
+            hits: self.index().search(&corpus::query_words(ask.query), self.plan.config.top),
             worked: ctx.elapsed().saturating_sub(began),
             waiting: self.queue.len() as u32,
         };
@@ -165,7 +165,7 @@ impl Role<Member> for Leaf {
         lists + self.early.len() * size_of::<u64>()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::leaf(self, look, detail)
     }
 }

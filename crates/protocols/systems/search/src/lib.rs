@@ -24,7 +24,7 @@ mod watch;
 use std::ops::Range;
 use std::sync::Arc;
 
-use netsplit_sim::declare::{Aspect, Condition, Law, Layout, NodeRole, Promise, Settings};
+use netsplit_sim::declare::{Aspect, Condition, DefaultDistribution, Layout, NodeRole, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -39,9 +39,9 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::corpus;
-use netsplit_parts::declare::{count, joined, law, real, span};
-use netsplit_parts::declared::CLIENT;
+use netsplit_parts::declare::{concat_kinds, count, distribution, duration, real};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
+use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, LOAD_BALANCING, SHARDING, Setup, Start, Uses};
 use netsplit_parts::{choices, parameters, roles};
@@ -62,7 +62,7 @@ pub static SEARCH: Algorithm = Algorithm {
         CLIENT,
     ],
     operations: &[Object::SEARCH],
-    messages: &joined::<{ REQUESTS.len() + Scatter::KINDS.len() }>(&[REQUESTS, Scatter::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Scatter::KINDS.len() }>(&[REQUESTS, Scatter::KINDS]),
     layout: Layout::Tiers,
     hues: Hues::Shards,
     uses: |_| Uses::WORK,
@@ -70,9 +70,12 @@ pub static SEARCH: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("probation", "")],
     promises,
-    invariants: &[Invariant::all_of("exact", "best_hits"), Invariant::all_of("complete", "all_hits")],
+    invariants: &[
+        Invariant::equivalent_to("exact", "best_hits"),
+        Invariant::equivalent_to("complete", "all_hits"),
+    ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
@@ -82,15 +85,15 @@ parameters! {
         documents: u32 = count(2000, 100, 20_000),
         top: u32 = count(10, 1, 100),
         choice: Rule = Rule::OPTION,
-        hedge: Hedge = Hedge::OPTION.under("copies"),
-        quantile: f64 = real(0.95, 0.5, 0.999).under("copies"),
+        hedge: Hedge = Hedge::OPTION.in_group("copies"),
+        quantile: f64 = real(0.95, 0.5, 0.999).in_group("copies"),
         /// 0: none.
-        timeout: Nanos = span(0, 0, 60 * SECOND).under("answers"),
+        timeout: Nanos = duration(0, 0, 60 * SECOND).in_group("answers"),
         /// Per cent.
-        enough: u32 = count(1, 1, 100).under("answers"),
-        service: Distribution = law(Law::LogNormal(10 * MILLISECOND, 0.5), 3600 * SECOND).under("machine"),
-        workers: u32 = count(4, 1, 1000).under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        enough: u32 = count(1, 1, 100).in_group("answers"),
+        service: Distribution = distribution(DefaultDistribution::LogNormal(10 * MILLISECOND, 0.5), 3600 * SECOND).in_group("machine"),
+        workers: u32 = count(4, 1, 1000).in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -155,7 +158,7 @@ impl Plan {
 
     /// The best hits of the shards that are asked for.
     fn best(&self, query: u64, of: impl Fn(u32) -> bool) -> Vec<Hit> {
-        let (wanted, top) = (corpus::wanted(query), self.config.top);
+        let (wanted, top) = (corpus::query_words(query), self.config.top);
         let shards = (0..).zip(&self.shards).filter(|(shard, _)| of(*shard));
         index::best(shards.flat_map(|(_, shard)| shard.search(&wanted, top)).collect(), top)
     }
@@ -211,7 +214,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         (setup.meta(format!("n{}", leaf + 1), 1), Member::Leaf(Leaf::new(Arc::clone(&plan), shard)))
     }));
     let clients = ClientConfig::new(setup.workload.clone(), vec![Plan::ROOT], Route::Session);
-    let mut clients = clients.asking(SEARCH.operations);
+    let mut clients = clients.with_objects(SEARCH.operations);
     clients.cancels = true;
     hosted_cluster(setup, servers, clients, 2)
 }

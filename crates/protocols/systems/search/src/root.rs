@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -16,7 +16,7 @@ use super::{Hedge, Member, Mistake, Plan, Timer, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// How far an answer moves the time after which a second copy is sent, at most.
 const STEP: f64 = 0.01;
@@ -120,7 +120,7 @@ impl Root {
 
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
         // Answers to searches of an earlier life are for nobody.
-        let id = u64::from(ctx.life()) << 32 | self.next;
+        let id = u64::from(ctx.incarnation()) << 32 | self.next;
         self.next += 1;
         let parts = vec![Part::default(); self.plan.shards.len()];
         let began = ctx.elapsed();
@@ -293,12 +293,12 @@ impl Root {
         if !missing.is_empty() {
             let what = if enough { "search-partial" } else { "search-refused" };
             let shards = view::names(&missing);
-            ctx.note(|| Text::new(what).with("query", words::key(query)).with("shards", shards));
+            ctx.note(|| Text::new(what).with("query", names::format_key(query)).with("shards", shards));
         }
         let answer = if enough {
             let head = [u64::from(answered), u64::from(all)].into_iter();
             let list: Vec<u64> = head.chain(search.hits.iter().map(|hit| u64::from(hit.document))).collect();
-            Answer::Ok(Some(ctx.keep(&list)))
+            Answer::Ok(Some(ctx.store_list(&list)))
         } else {
             Answer::Refused(Cause::Unavailable)
         };
@@ -392,7 +392,7 @@ impl Role<Member> for Root {
         1_024 + self.choice.heap() + self.open.values().map(search).sum::<usize>()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::root(self, look, detail)
     }
 }

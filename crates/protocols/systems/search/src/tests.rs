@@ -5,10 +5,10 @@ use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::history::{Cause, Observation, Outcome, What};
+use netsplit_sim::history::{Cause, Observation, ObservationKind, Outcome};
 use netsplit_sim::small::Map;
 use netsplit_sim::trace::Kind;
-use netsplit_sim::watch::Breach;
+use netsplit_sim::watch::Violation;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
@@ -40,8 +40,8 @@ fn ends(seen: Vec<Observation>) -> Vec<(Nanos, Outcome)> {
     let mut ends = Vec::new();
     for o in seen {
         match o.what {
-            What::Invoke(operation, _) => drop(open.insert((o.node, operation.number), o.time)),
-            What::Complete(number, outcome, _) => {
+            ObservationKind::Invoke(operation, _) => drop(open.insert((o.node, operation.number), o.time)),
+            ObservationKind::Complete(number, outcome, _) => {
                 ends.push((o.time - open.remove(&(o.node, number)).expect("begun"), outcome));
             }
             _ => {}
@@ -157,9 +157,13 @@ fn a_leaf_that_refuses_is_replaced_and_one_that_is_silent_makes_answers_late_par
         let mut setup = baseline().seed(2).nodes(8).rate(20.0).params(params).build();
         setup.workload.timeout = SECOND;
         let (_, seen) = run(&setup, vec![crash(leaves, host)], 10 * SECOND);
-        let lacks = seen.iter().filter(|o| matches!(&o.what, What::Breach(it) if it.invariant == "all_hits"));
+        let lacks = seen
+            .iter()
+            .filter(|o| matches!(&o.what, ObservationKind::Breach(it) if it.invariant == "all_hits"));
         let lacks = lacks.count();
-        let odd = seen.iter().any(|o| matches!(&o.what, What::Breach(it) if it.invariant == "best_hits"));
+        let odd = seen
+            .iter()
+            .any(|o| matches!(&o.what, ObservationKind::Breach(it) if it.invariant == "best_hits"));
         assert!(!odd);
         let ends = ends(seen);
         let of = |what: fn(&Outcome) -> bool| ends.iter().filter(|(_, end)| what(end)).count();
@@ -202,8 +206,8 @@ fn nobody_waits_for_a_leaf_on_probation_and_few_for_one_that_ranks_low() {
 }
 
 /// What speaks against the answers of a run in which leaves crash, pause, are slow and cannot be reached.
-fn storm(seed: u64, broken: &'static str) -> (usize, Option<Breach>) {
-    let word = |what: u64| draw::word(draw::mix(seed), what);
+fn storm(seed: u64, broken: &'static str) -> (usize, Option<Violation>) {
+    let word = |what: u64| draw::keyed(draw::mix(seed), what);
     let one_of = |ids: &[&'static str], what| Value::Choice(ids[(word(what) % ids.len() as u64) as usize]);
     let params = [
         ("replicas", Value::Int(1 + (word(0) % 3) as i64)),
@@ -223,10 +227,12 @@ fn storm(seed: u64, broken: &'static str) -> (usize, Option<Breach>) {
     let (_, mut seen) = run(&setup, faults, 12 * SECOND);
     let may_lack = Config::of(&setup.settings).enough < 100;
     let breach = seen.iter().find_map(|o| match &o.what {
-        What::Breach(breach) if breach.invariant != "all_hits" || !may_lack => Some(breach.clone()),
+        ObservationKind::Breach(breach) if breach.invariant != "all_hits" || !may_lack => {
+            Some(breach.clone())
+        }
         _ => None,
     });
-    seen.retain(|o| !matches!(o.what, What::Breach(_)));
+    seen.retain(|o| !matches!(o.what, ObservationKind::Breach(_)));
     (ends(seen).iter().filter(|(_, end)| matches!(end, Outcome::Ok(_))).count(), breach)
 }
 

@@ -1,8 +1,9 @@
 //! What nodes show of themselves, and what all of them together come to.
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{
-    Body, Cell, ClusterView, Detail, Group, Item, NodeView, Range, Share, Split, Text, Whereabouts,
+    Body, Cell, ClusterView, Detail, Group, Item, KeyLocation, KeyRange, NodeView, Partitioning, ServerShare,
+    Text,
 };
 
 use super::index::place;
@@ -11,7 +12,7 @@ use super::{Leaf, Member, Plan};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// A row of more shards is no picture any more.
 const CELLS: usize = 16;
@@ -24,9 +25,9 @@ measures! {
     /// What is measured of all nodes.
     pub struct Measured {
         /// Questions to leaves.
-        questions: total().on("leaf-questions"),
+        questions: total().in_chart("leaf-questions"),
         /// Those of them that another leaf had already.
-        copies: total().on("leaf-questions"),
+        copies: total().in_chart("leaf-questions"),
         /// Answers without some shard.
         partial: total(),
         /// After how long a second copy is sent (ms).
@@ -52,11 +53,11 @@ fn waits(root: &Root) -> Option<(&Search, Vec<u32>)> {
 
 fn waiting(root: &Root) -> Option<Text> {
     let (search, missing) = waits(root)?;
-    let text = Text::new("search-waits").with("query", words::key(search.query()));
+    let text = Text::new("search-waits").with("query", names::format_key(search.query()));
     Some(text.with("count", missing.len() as u64).with("shards", names(&missing)))
 }
 
-pub(super) fn root(me: &Root, _: &Look, detail: Detail) -> NodeView {
+pub(super) fn root(me: &Root, _: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-search-root");
     if detail == Detail::Dot {
         return view;
@@ -87,7 +88,7 @@ pub(super) fn root(me: &Root, _: &Look, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn leaf(me: &Leaf, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn leaf(me: &Leaf, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-search-leaf");
     view.hue = me.shard + 1;
     if detail == Detail::Dot || !look.up {
@@ -116,12 +117,12 @@ impl Overview for Member {
             slow_after: root.slow.get().map_or(f64::NAN, |slow| slow as f64 / 1e6),
         };
         let out = || leaves().filter(|(at, _)| root.choice.known[*at as usize - 1].out);
-        let share = |(node, leaf): (u32, &Leaf)| Share {
+        let share = |(node, leaf): (u32, &Leaf)| ServerShare {
             node,
             keys: u64::from(leaf.index().documents),
             requests: leaf.served,
         };
-        let range = |(shard, part): (u32, &super::Shard)| Range {
+        let range = |(shard, part): (u32, &super::Shard)| KeyRange {
             label: (shard + 1).to_string(),
             width: part.documents,
             hue: shard + 1,
@@ -137,10 +138,10 @@ impl Overview for Member {
         ClusterView {
             bands: out().map(|(at, leaf)| ("probation", format!("n{at}"), leaf.shard + 1)).collect(),
             values: measured.values(),
-            split: Split {
+            split: Partitioning {
                 shares: leaves().filter(|(at, _)| up[*at as usize]).map(share).collect(),
                 map: (0..).zip(&root.plan.shards).map(range).collect(),
-                ..Split::default()
+                ..Partitioning::default()
             },
             groups: (0..root.plan.shards.len() as u32)
                 .filter(|_| root.plan.shards.len() <= GROUPS)
@@ -153,21 +154,21 @@ impl Overview for Member {
     }
 
     /// Where the document of this number is.
-    fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<Whereabouts> {
+    fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
         let plan = &nodes.iter().find_map(|(_, node)| node.root())?.plan;
         let document =
-            u32::try_from(words::keyed(key)).ok().filter(|known| *known < plan.config.documents)?;
+            u32::try_from(names::parse_key(key)).ok().filter(|known| *known < plan.config.documents)?;
         let shard = place(document, plan.shards.len() as u32);
         let mut leaves = plan.replicas(shard).map(|leaf| Plan::node(leaf).0);
-        let text = netsplit_parts::corpus::text(document);
+        let text = netsplit_parts::corpus::document_words(document);
         let text: Vec<&str> =
             text.iter().map(|word| netsplit_parts::corpus::WORDS[usize::from(*word)]).collect();
-        Some(Whereabouts {
+        Some(KeyLocation {
             hash: vec![("search-shard", (shard + 1).to_string()), ("search-text", text.join(" "))],
             owner: leaves.next(),
             replicas: leaves.collect(),
             way: vec![Text::new("search-way")],
-            ..Whereabouts::default()
+            ..KeyLocation::default()
         })
     }
 }

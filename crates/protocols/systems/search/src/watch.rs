@@ -3,13 +3,14 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::index::Hit;
 use super::root::{Ended, Root};
 use super::{Member, view};
-use netsplit_parts::host::Holds;
-use netsplit_parts::words;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::names;
 
 /// What each search should find.
 #[derive(Clone, Debug, Default)]
@@ -19,31 +20,31 @@ pub struct Watch {
 }
 
 impl Watch {
-    fn look(&mut self, root: &Root, ended: &Ended) -> Option<Breach> {
-        let all = self.best.slot(ended.query, || root.plan.best(ended.query, |_| true));
-        let text = |id| Text::new(id).with("query", words::key(ended.query));
+    fn look(&mut self, root: &Root, ended: &Ended) -> Option<Violation> {
+        let all = self.best.get_or_insert_with(ended.query, || root.plan.best(ended.query, |_| true));
+        let text = |id| Text::new(id).with("query", names::format_key(ended.query));
         let right = match ended.missing.is_empty() {
             true => ended.hits == *all,
             false => ended.hits == root.plan.best(ended.query, |shard| !ended.missing.contains(&shard)),
         };
         if !right {
-            return Some(Breach::new("best_hits", &[0], text("search-breach-odd")));
+            return Some(Violation::new("best_hits", &[0], text("search-breach-odd")));
         }
         let lacks = all.iter().filter(|hit| !ended.hits.contains(hit)).count() as u64;
         let text =
             || text("search-breach-lacks").with("count", lacks).with("shards", view::names(&ended.missing));
-        (lacks > 0).then(|| Breach::new("all_hits", &[0], text()))
+        (lacks > 0).then(|| Violation::new("all_hits", &[0], text()))
     }
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     fn heap(&self) -> usize {
         self.best.values().map(|hits| size_of::<(u64, Vec<Hit>)>() + hits.len() * size_of::<Hit>()).sum()
     }
 
     /// - `best_hits`: an answer has the best hits of the shards that it says are in it.
     /// - `all_hits`: it lacks none of the best hits of all shards.
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let root = nodes.get(who.index())?.server()?.root()?;
         root.ended.iter().find_map(|ended| self.look(root, ended))
     }

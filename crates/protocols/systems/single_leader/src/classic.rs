@@ -14,10 +14,10 @@ use super::rules::Rules;
 use super::server::Server;
 use super::{Mistake, SINGLE_LEADER, view};
 use netsplit_parts::client::{REQUESTS, Route};
-use netsplit_parts::declare::{joined, span};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::host::build_hosted;
 use netsplit_parts::record::{Algorithm, Setup};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 /// Acknowledges when the primary's disk has the write.
@@ -39,23 +39,23 @@ pub static SYNCHRONOUS: Algorithm = Algorithm {
     nodes: (1, 15, 3),
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
-    messages: &joined::<{ REQUESTS.len() + Copy::KINDS.len() }>(&[REQUESTS, Copy::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Copy::KINDS.len() }>(&[REQUESTS, Copy::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("primaries", "")],
     promises: |_| promises(true),
     build: |setup| build(setup, true),
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a server.
     pub struct Config {
-        heartbeat: Nanos = span(500 * MILLISECOND, MILLISECOND, 60 * SECOND),
-        failover: Nanos = span(3 * SECOND, MILLISECOND, 3600 * SECOND),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
+        heartbeat: Nanos = duration(500 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        failover: Nanos = duration(3 * SECOND, MILLISECOND, 3600 * SECOND),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
         acks: Acks = Acks::OPTION,
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 

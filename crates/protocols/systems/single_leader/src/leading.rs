@@ -302,9 +302,10 @@ impl Server {
 
     /// Where a write has waited for too long, none waits any more until the followers have caught up.
     pub(super) fn fall_back(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.deadlines.fired();
+        self.deadlines.timer_fired();
         let (waiting, epoch) = (&self.waiting, self.epoch as u32);
-        let due = self.deadlines.due(ctx.elapsed(), |write, of| of == epoch && waiting.contains_key(&write));
+        let due =
+            self.deadlines.pop_due(ctx.elapsed(), |write, of| of == epoch && waiting.contains_key(&write));
         if due.is_some() && self.leads() {
             self.waits = false;
             ctx.notable(|| Text::new("sl-falls-back").with("time", Arg::Time(self.rules.fallback)));

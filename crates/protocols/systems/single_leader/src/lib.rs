@@ -40,10 +40,10 @@ pub use rules::Rules;
 pub use server::{Server, Timer};
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Readers, Route};
-use netsplit_parts::declare::{count, joined, looks, span, switch};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, count, duration, message_kind, switch};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 /// What the registry has of this folder.
@@ -59,7 +59,11 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     products: &[("postgres", "postgres_local"), ("postgresql", "postgres_local"), ("mysql", "alone")],
     leader: netsplit_parts::record::Leader::Marked("server"),
     presets: presets::PRESETS,
-    messages: &joined::<{ REQUESTS.len() + Copy::KINDS.len() + 1 }>(&[REQUESTS, Copy::KINDS, &[CANCEL]]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Copy::KINDS.len() + 1 }>(&[
+        REQUESTS,
+        Copy::KINDS,
+        &[CANCEL],
+    ]),
     series: view::Measured::SERIES,
     lanes: &[("primaries", "")],
     actions: &[
@@ -68,15 +72,15 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     ],
     promises,
     invariants: &[
-        Invariant::of("durable", "acknowledged_is_copied"),
-        Invariant::all_of("read_lasts", "read_is_kept"),
+        Invariant::implied_by("durable", "acknowledged_is_copied"),
+        Invariant::equivalent_to("read_lasts", "read_is_kept"),
     ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// How a client's cancel request looks.
-const CANCEL: MessageKind = looks("Cancel", Role::Client, Shape::HollowTriangle);
+const CANCEL: MessageKind = message_kind("Cancel", Role::Client, Shape::HollowTriangle);
 
 parameters! {
     /// Settings of a server.
@@ -86,23 +90,23 @@ parameters! {
         confirm: Confirm = Confirm::OPTION,
         tells: Tells = Tells::OPTION,
         standbys: Standbys = Standbys::OPTION,
-        wal_sender_timeout: Nanos = span(60 * SECOND, 0, 3600 * SECOND),
-        fallback: Nanos = span(10 * SECOND, 0, 3600 * SECOND),
+        wal_sender_timeout: Nanos = duration(60 * SECOND, 0, 3600 * SECOND),
+        fallback: Nanos = duration(10 * SECOND, 0, 3600 * SECOND),
         commit: Commit = Commit::OPTION,
         cancel_on_timeout: bool = switch(false),
         own_disk: bool = switch(true),
-        wal_writer_delay: Nanos = span(200 * MILLISECOND, MILLISECOND, 10 * SECOND),
-        failover: Failover = Failover::OPTION.under("failover"),
-        patience: Nanos = span(3 * SECOND, MILLISECOND, 3600 * SECOND).under("failover"),
-        heartbeat: Nanos = span(500 * MILLISECOND, MILLISECOND, 60 * SECOND).under("failover"),
-        successor: Successor = Successor::OPTION.under("failover"),
-        fencing: Fencing = Fencing::OPTION.under("failover"),
-        reads: Reads = Reads::OPTION.under("reads"),
-        apply: Nanos = span(0, 0, 60 * SECOND).under("reads"),
-        sync: Distribution = DISK.under("machine"),
-        full_disk: FullDisk = FullDisk::OPTION.under("machine"),
-        service: Nanos = WORK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        wal_writer_delay: Nanos = duration(200 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        failover: Failover = Failover::OPTION.in_group("failover"),
+        patience: Nanos = duration(3 * SECOND, MILLISECOND, 3600 * SECOND).in_group("failover"),
+        heartbeat: Nanos = duration(500 * MILLISECOND, MILLISECOND, 60 * SECOND).in_group("failover"),
+        successor: Successor = Successor::OPTION.in_group("failover"),
+        fencing: Fencing = Fencing::OPTION.in_group("failover"),
+        reads: Reads = Reads::OPTION.in_group("reads"),
+        apply: Nanos = duration(0, 0, 60 * SECOND).in_group("reads"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        full_disk: FullDisk = FullDisk::OPTION.in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Action, Ctx, Look, Node, NodeId};
+use netsplit_sim::node::{Action, Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -210,7 +210,7 @@ impl Server {
                 self.confirm(ctx);
             }
         } else if !std::mem::replace(&mut self.applying, true) {
-            ctx.work(self.rules.apply, Timer::Applied);
+            ctx.start_work(self.rules.apply, Timer::Applied);
         }
     }
 
@@ -300,9 +300,9 @@ impl Node for Server {
             return;
         }
         self.recall(disk);
-        if ctx.life() == 0 && self.me.0 == 0 {
+        if ctx.incarnation() == 0 && self.me.0 == 0 {
             self.promote(ctx);
-        } else if ctx.life() == 0 {
+        } else if ctx.incarnation() == 0 {
             self.leader = Some(NodeId(0));
         } else if !self.rules.classic {
             self.durable = self.log.len() as u64;
@@ -408,7 +408,7 @@ impl Node for Server {
         digest.all([self.applied, self.matched, self.open, self.readers.len() as u64, flags]).end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::server(self, look, detail)
     }
 }

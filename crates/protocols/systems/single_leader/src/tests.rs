@@ -8,7 +8,7 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
 use netsplit_sim::declare::Value;
-use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::small::Set;
@@ -48,8 +48,8 @@ fn costs(mut setup: Setup) -> Vec<(Nanos, usize)> {
     sim.drain(&mut seen);
     for Observation { time, what, .. } in seen {
         match what {
-            What::Invoke(..) => began = time,
-            What::Complete(_, outcome, _) => {
+            ObservationKind::Invoke(..) => began = time,
+            ObservationKind::Complete(_, outcome, _) => {
                 assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
                 let sent = |sent: Nanos| (began..began + SECOND).contains(&sent);
                 let records = sim.core().trace.iter();
@@ -157,21 +157,21 @@ fn storm(seed: u64, kinds: &[&str], chosen: Chosen<'_>) -> Came {
     let mut last = None;
     for Observation { time, node, what, .. } in seen {
         match what {
-            What::Invoke(operation, _) if operation.function == Function::Write => {
+            ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                 writes.push(((node.0, operation.number), operation.value));
                 open.add((node.0, operation.number));
             }
-            What::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 came.answered += usize::from(time > 32 * SECOND);
                 if open.contains(&(node.0, number)) {
                     done.push((node.0, number));
                 }
             }
-            What::Note(text, true) if text.id == "sl-takes-over" => {
+            ObservationKind::Note(text, true) if text.id == "sl-takes-over" => {
                 came.failovers += usize::from(last != Some(node));
                 last = Some(node);
             }
-            What::Breach(breach) => came.breaches.push(breach.invariant),
+            ObservationKind::Breach(breach) => came.breaches.push(breach.invariant),
             _ => {}
         }
     }
@@ -247,7 +247,7 @@ fn a_client_reads_its_own_write_at_a_follower_if_that_waits_for_it() {
         sim.run(2 * SECOND, u64::MAX);
         let seen = engine::observations(&mut sim);
         let answers = seen.iter().filter_map(|o| match &o.what {
-            What::Complete(_, Outcome::Ok(value), _) => Some(*value),
+            ObservationKind::Complete(_, Outcome::Ok(value), _) => Some(*value),
             _ => None,
         });
         assert_eq!(answers.collect::<Vec<_>>(), [None, expected], "{reads}");

@@ -2,17 +2,19 @@
 
 use std::cmp::Reverse;
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::view::{Body, Cell, ClusterView, Data, Detail, Item, Mark, NodeView, Remedy, Text, Told};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, Mark, NodeView, Remedy, StoredData, Text, UnsafeWrites,
+};
 
 use super::Successor;
 use super::server::Server;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// Entries of the log that are shown.
 const CELLS: usize = 8;
@@ -33,7 +35,7 @@ measures! {
 }
 
 /// What a server shows.
-pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let (leads, classic) = (me.leads(), me.rules.classic);
     let role = match (leads, classic) {
         (true, true) => "role-primary",
@@ -86,7 +88,8 @@ pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
     if detail == Detail::Full {
         let rows = me.followers.iter().map(|(peer, of)| (*peer, format!("{} stored", of.stored), 0));
         view.items.push(Item::Matrix("sl-followers", rows.collect()));
-        let rows = me.values.iter().map(|(key, value)| (words::key(*key), words::value(*value), 0));
+        let rows =
+            me.values.iter().map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
         view.items.push(Item::Table("values", rows.collect()));
     }
     view
@@ -94,7 +97,7 @@ pub(super) fn server(me: &Server, look: &Look, detail: Detail) -> NodeView {
 
 /// What clients were told is saved, where so many entries are acknowledged: those that no follower is known to have, and those
 /// that are gone.
-fn told(me: &Server, look: &Look, acknowledged: u64) -> Told {
+fn told(me: &Server, look: &NodeStatus, acknowledged: u64) -> UnsafeWrites {
     let copied = me.followers.values().map(|follower| follower.stored).fold(me.inherited, u64::max);
     let alone = if me.leads() && !me.peers.is_empty() { acknowledged.saturating_sub(copied) } else { 0 };
     let news = me.given_up.filter(|(at, ..)| look.elapsed.saturating_sub(*at) < NEWS);
@@ -103,7 +106,7 @@ fn told(me: &Server, look: &Look, acknowledged: u64) -> Told {
         vec![cell; count.min(GONE) as usize]
     };
     let after = (me.log.len() as u64).saturating_sub(acknowledged);
-    Told { alone, after, lost: me.lost, gone: news.map_or_else(Vec::new, gone) }
+    UnsafeWrites { alone, after, lost: me.lost, gone: news.map_or_else(Vec::new, gone) }
 }
 
 impl Overview for Server {
@@ -128,7 +131,7 @@ impl Overview for Server {
         view
     }
 
-    fn data(servers: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         data(servers, up)
     }
 }
@@ -161,7 +164,7 @@ fn remedy(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
 }
 
 /// The log of the newest leader is the order of all writes that count. A leader that is down counts until it is replaced.
-fn data(servers: &[(usize, &Server)], up: &[bool]) -> Data {
+fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     let live = || servers.iter().filter(|(at, _)| up[*at]);
     let newest = servers.iter().max_by_key(|(_, server)| {
         let standing = server.standing();
@@ -170,9 +173,9 @@ fn data(servers: &[(usize, &Server)], up: &[bool]) -> Data {
         (server.epoch, leader, standing.last, standing.length)
     });
     let mut versions: Map<u64, Vec<u64>> = Map::new();
-    let Some((_, newest)) = newest else { return Data::default() };
+    let Some((_, newest)) = newest else { return StoredData::default() };
     for entry in newest.log.iter() {
-        let values = versions.slot(entry.operation.key, Vec::new);
+        let values = versions.get_or_insert_with(entry.operation.key, Vec::new);
         // What was asked for again is there again.
         if !values.contains(&entry.operation.value) {
             values.push(entry.operation.value);
@@ -180,5 +183,5 @@ fn data(servers: &[(usize, &Server)], up: &[bool]) -> Data {
     }
     let holds =
         |(_, server): &(usize, &Server)| server.values.iter().map(|(key, value)| (*key, *value)).collect();
-    Data { versions: Some(versions.into_iter().collect()), replicas: live().map(holds).collect() }
+    StoredData { versions: Some(versions.into_iter().collect()), replicas: live().map(holds).collect() }
 }

@@ -76,7 +76,7 @@ impl Lease {
     /// Somebody has voted for it, asked at this instant. Its lease counts from then on.
     pub fn count(&mut self, from: NodeId, asked: Nanos, length: Nanos) {
         if self.asked.is_some_and(|since| asked >= since) {
-            let until = self.votes.slot(from, || 0);
+            let until = self.votes.get_or_insert_with(from, || 0);
             *until = (*until).max(asked + length);
         }
     }

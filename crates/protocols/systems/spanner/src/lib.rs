@@ -36,11 +36,11 @@ pub use watch::Watch;
 
 use message::GROUPS;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{count, joined, span, switch};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, Uses};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::truetime::TrueTime;
 use netsplit_parts::{choices, parameters};
 
@@ -57,39 +57,39 @@ pub static SPANNER: Algorithm = Algorithm {
     params: Config::TABLE,
     leader: Leader::Marked("server"),
     operations: &[Object::LISTS],
-    messages: &joined::<{ REQUESTS.len() + Spanner::KINDS.len() }>(&[REQUESTS, Spanner::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + Spanner::KINDS.len() }>(&[REQUESTS, Spanner::KINDS]),
     hues: Hues::Shards,
     uses: |_| Uses { clock: true, ..Uses::DATA },
     series: server::Measured::SERIES,
     lanes: &[("leaders", ""), ("commit_wait", "")],
     promises,
     invariants: &[
-        Invariant::of("strict_serializable", "timestamps_rise"),
-        Invariant::of("strict_serializable", "snapshot_final"),
-        Invariant::of("durable", "same_outcome"),
-        Invariant::all_of("durable", "paxos_agreement"),
+        Invariant::implied_by("strict_serializable", "timestamps_rise"),
+        Invariant::implied_by("strict_serializable", "snapshot_final"),
+        Invariant::implied_by("durable", "same_outcome"),
+        Invariant::equivalent_to("durable", "paxos_agreement"),
     ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a server.
     pub struct Config {
         groups: u32 = count(3, 1, GROUPS as u64),
-        lease: Nanos = span(10 * SECOND, 100 * MILLISECOND, 3600 * SECOND),
-        advance: Nanos = span(8 * SECOND, 10 * MILLISECOND, 3600 * SECOND),
+        lease: Nanos = duration(10 * SECOND, 100 * MILLISECOND, 3600 * SECOND),
+        advance: Nanos = duration(8 * SECOND, 10 * MILLISECOND, 3600 * SECOND),
         on_demand: bool = switch(true),
-        staleness: Nanos = span(0, 0, 3600 * SECOND),
-        heartbeat: Nanos = span(200 * MILLISECOND, MILLISECOND, 10 * SECOND),
-        patience: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        timeout: Nanos = span(5 * SECOND, MILLISECOND, 3600 * SECOND),
-        poll: Nanos = span(30 * SECOND, MILLISECOND, 3600 * SECOND).under("truetime"),
-        drift: u64 = count(200, 0, 100_000).under("truetime"),
-        master: Nanos = span(MILLISECOND, 0, SECOND).under("truetime"),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        staleness: Nanos = duration(0, 0, 3600 * SECOND),
+        heartbeat: Nanos = duration(200 * MILLISECOND, MILLISECOND, 10 * SECOND),
+        patience: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        timeout: Nanos = duration(5 * SECOND, MILLISECOND, 3600 * SECOND),
+        poll: Nanos = duration(30 * SECOND, MILLISECOND, 3600 * SECOND).in_group("truetime"),
+        drift: u64 = count(200, 0, 100_000).in_group("truetime"),
+        master: Nanos = duration(MILLISECOND, 0, SECOND).in_group("truetime"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -149,7 +149,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     };
     let homes: Arc<[NodeId]> = (0..setup.workload.clients).map(home).collect();
     let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Own);
-    let mut clients = clients.asking(SPANNER.operations);
+    let mut clients = clients.with_objects(SPANNER.operations);
     (clients.tells_patience, clients.careful) = (true, true);
     let config = Arc::new(Config::of(&setup.settings));
     library_cluster(setup, nodes.collect(), clients, 1, || {

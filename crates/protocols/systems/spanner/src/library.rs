@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function, Step};
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -83,7 +83,7 @@ fn groups_of(keys: impl Iterator<Item = u64>, groups: u32) -> Vec<u32> {
 
 impl Work {
     fn steps(&self) -> impl Iterator<Item = Step> {
-        Step::of(&self.steps)
+        Step::decode(&self.steps)
     }
 
     /// The keys of a group that it reads, each once.
@@ -116,7 +116,7 @@ impl Work {
         let mut lists = self.seen.clone();
         let mut reads: Vec<Vec<u64>> = Vec::new();
         for step in self.steps() {
-            let list = lists.slot(step.key, Vec::new);
+            let list = lists.get_or_insert_with(step.key, Vec::new);
             if step.append > 0 {
                 list.push(step.append);
             } else {
@@ -124,7 +124,7 @@ impl Work {
             }
         }
         let reads: Vec<&[u64]> = reads.iter().map(Vec::as_slice).collect();
-        Step::answer(&reads)
+        Step::encode_reads(&reads)
     }
 }
 
@@ -153,7 +153,7 @@ impl Library {
 
     /// The client wants something done.
     fn begin(&mut self, request: Request, ctx: &mut Context<'_>) {
-        let (number, steps) = (request.operation.number, ctx.kept(request.operation.value));
+        let (number, steps) = (request.operation.number, ctx.list(request.operation.value));
         if request.operation.function != Function::Transact || steps.is_empty() {
             return Self::answer(&request, Answer::Refused(Cause::Error), ctx);
         }
@@ -254,7 +254,7 @@ impl Library {
     /// It is done.
     fn end(&mut self, number: u64, ctx: &mut Context<'_>) {
         if let Some(work) = self.works.remove(&number) {
-            let list = ctx.keep(&work.answer());
+            let list = ctx.store_list(&work.answer());
             Self::answer(&work.request, Answer::Ok(Some(list)), ctx);
         }
     }
@@ -394,7 +394,7 @@ impl Role<Member> for Library {
         400 * self.works.len() + 200
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         super::view::library(self, detail)
     }
 }

@@ -94,7 +94,7 @@ impl Replica {
             match &mut self.reign {
                 // No promise goes beyond the present, or later writes would have to wait for it.
                 Some(_) if leads && waiting.at > turn.now.latest => {
-                    let delay = turn.time.until(waiting.at - turn.now.latest);
+                    let delay = turn.time.wait_time(waiting.at - turn.now.latest);
                     alarm = Some(alarm.map_or(delay, |sooner| sooner.min(delay)));
                 }
                 Some(reign) if leads => {

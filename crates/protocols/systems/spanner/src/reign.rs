@@ -174,7 +174,7 @@ impl Replica {
                     return;
                 }
                 let Some(reign) = &mut self.reign else { return };
-                let open = reign.open.slot(txn, || Open::new(elapsed));
+                let open = reign.open.get_or_insert_with(txn, || Open::new(elapsed));
                 open.heard = elapsed;
                 if open.ticket == 0 {
                     reign.tickets += 1;
@@ -195,7 +195,7 @@ impl Replica {
                 Some(outcome) => self.tell(from, txn, group, outcome, turn),
                 None => {
                     let Some(reign) = &mut self.reign else { return };
-                    let open = reign.open.slot(txn, || Open::new(elapsed));
+                    let open = reign.open.get_or_insert_with(txn, || Open::new(elapsed));
                     if !open.votes.iter().any(|(known, _)| *known == group) {
                         open.votes.push((group, at));
                     }
@@ -208,7 +208,7 @@ impl Replica {
                 Some(outcome) => self.tell(from, txn, group, outcome, turn),
                 None => {
                     let Some(reign) = &mut self.reign else { return };
-                    let open = reign.open.slot(txn, || Open::new(elapsed));
+                    let open = reign.open.get_or_insert_with(txn, || Open::new(elapsed));
                     if !open.askers.contains(&(from, group)) {
                         open.askers.push((from, group));
                     }
@@ -221,14 +221,14 @@ impl Replica {
             Talk::Wound(txn, _) if self.outcome(txn).is_none() => {
                 let Some(reign) = &mut self.reign else { return };
                 // Its client's word may still be on the way here.
-                let open = reign.open.slot(txn, || Open::new(elapsed));
+                let open = reign.open.get_or_insert_with(txn, || Open::new(elapsed));
                 if !std::mem::replace(&mut open.pressed, true) {
                     self.press_others(txn, turn);
                 }
             }
             Talk::Refused(txn, _) if self.outcome(txn).is_none() => {
                 let Some(reign) = &mut self.reign else { return };
-                if reign.open.slot(txn, || Open::new(elapsed)).stage < Stage::Preparing {
+                if reign.open.get_or_insert_with(txn, || Open::new(elapsed)).stage < Stage::Preparing {
                     let why =
                         if from == txn.node(self.nodes) { "spanner-client-gone" } else { "spanner-no-vote" };
                     self.abort(txn, why, turn);
@@ -244,7 +244,7 @@ impl Replica {
         }
         let elapsed = turn.ctx.elapsed();
         let Some(reign) = &mut self.reign else { return };
-        let open = reign.open.slot(txn, || Open::new(elapsed));
+        let open = reign.open.get_or_insert_with(txn, || Open::new(elapsed));
         if open.stage != Stage::Reading {
             return;
         }

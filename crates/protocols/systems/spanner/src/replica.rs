@@ -18,7 +18,8 @@ use super::store::{Deed, Record, Store};
 use super::{Config, Mistake};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::paxos::{self, Core, Paxos, PaxosCtx, Role};
+use netsplit_parts::paxos;
+use netsplit_parts::paxos::{Paxos, PaxosCtx, Replica as Core, Role};
 
 /// What is decided and not yet in the state.
 #[derive(Clone, Debug)]
@@ -72,7 +73,7 @@ impl Replica {
             election: (0, 0),
             heartbeat: config.heartbeat,
             window: u64::MAX >> 1,
-            broken: paxos::Mistake::Nothing,
+            broken: paxos::PlantedBug::Nothing,
         };
         let peers = (0..nodes).map(NodeId).filter(|peer| *peer != me).collect();
         Self {
@@ -119,9 +120,9 @@ impl Replica {
         self.lease.vote = disk.votes.get(&self.group).copied();
         let log = disk.logs.get(&self.group).unwrap_or(&empty);
         self.log(turn, |core, ctx| core.start(log, ctx));
-        if turn.ctx.life() > 0 {
+        if turn.ctx.incarnation() > 0 {
             // No timestamp that the life before can have given lies beyond.
-            self.quiet = turn.now.latest + 2 * turn.time.widest();
+            self.quiet = turn.now.latest + 2 * turn.time.max_uncertainty();
             self.relics = true;
         }
     }
@@ -189,7 +190,7 @@ impl Replica {
     /// Some time has passed.
     pub(super) fn tick(&mut self, turn: &mut Turn<'_, '_>) {
         self.durable.retry(turn.ctx);
-        if self.core.refused() > 0 {
+        if self.core.refused_writes() > 0 {
             // The log retries refused writes only on its own events. No leader has ballot 0, so this timer does nothing else.
             self.log(turn, |core, ctx| core.timer(paxos::Timer::Heartbeat(0), ctx));
         }
@@ -246,7 +247,7 @@ impl Replica {
     /// Its lease is over.
     fn fall(&mut self, turn: &mut Turn<'_, '_>) {
         self.lease.drop();
-        self.log(turn, Core::resign);
+        self.log(turn, Core::step_down);
         let group = self.group;
         if self.reign.take().is_some() {
             turn.ctx.notable(|| Text::new("spanner-falls").with("group", group_name(group)));
@@ -275,7 +276,7 @@ impl Replica {
         match talk {
             Talk::AskLease(group, asked) if self.votes_for(from, turn) => {
                 let vote = (from, Talk::LeaseVote(*group, *asked));
-                if let Some((to, vote)) = self.durable.after(vote, turn.ctx) {
+                if let Some((to, vote)) = self.durable.when_durable(vote, turn.ctx) {
                     turn.say(to, vote);
                 }
             }
@@ -359,7 +360,7 @@ impl Replica {
                     let (txn, time) = (record.txn.name(), Arg::Time(record.at));
                     turn.ctx.note(|| Text::new("spanner-waits").with("txn", txn).with("time", time));
                 }
-                alarm = Some(turn.time.until(record.at - turn.now.earliest));
+                alarm = Some(turn.time.wait_time(record.at - turn.now.earliest));
                 break;
             }
             let Some(next) = self.decided.pop_front() else { break };

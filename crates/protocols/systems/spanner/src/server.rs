@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look, NodeId, Storage};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{ClusterView, Detail, NodeView};
@@ -18,9 +18,9 @@ use super::watch::Watch;
 use netsplit_parts::client::{Answer, ClientMessage, Reply};
 use netsplit_parts::declare::{Role, gauge};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
+use netsplit_parts::names;
 use netsplit_parts::paxos;
 use netsplit_parts::truetime::{Daemon, Interval, TrueTime};
-use netsplit_parts::words;
 use netsplit_parts::{measures, roles};
 
 /// What a node acts in.
@@ -79,7 +79,9 @@ impl Storage for Disk {
 
     fn apply(&mut self, write: Write) {
         match write {
-            Write::Log(group, write) => self.logs.slot(group, paxos::Disk::default).apply(write),
+            Write::Log(group, write) => {
+                self.logs.get_or_insert_with(group, paxos::Disk::default).apply(write)
+            }
             Write::Vote(group, Some(vote)) => drop(self.votes.insert(group, vote)),
             Write::Vote(group, None) => drop(self.votes.remove(&group)),
         }
@@ -237,7 +239,7 @@ impl Role<Member> for Server {
         self.replicas.iter().map(|replica| size_of::<Replica>() + replica.heap()).sum()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         super::view::server(self, look, detail)
     }
 }
@@ -278,7 +280,7 @@ impl Overview for Member {
                     for lock in reign.locks.0.iter().filter(|lock| !lock.held) {
                         view.bands.push((
                             "commit_wait",
-                            format!("{} for {}", lock.txn.name(), words::key(lock.key)),
+                            format!("{} for {}", lock.txn.name(), names::format_key(lock.key)),
                             hue,
                         ));
                         view.held.push((lock.txn.node(replica.nodes).0, "waits_for_a_lock"));

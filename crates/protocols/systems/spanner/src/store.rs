@@ -86,7 +86,7 @@ impl Record {
             number: self.txn.number,
             function: Function::Transact,
             key: u64::from(self.txn.attempt) << 2 | self.deed as u64,
-            value: ctx.keep(&words),
+            value: ctx.store_list(&words),
             expected: self.at,
         };
         Command::Client(NodeId(self.txn.client), operation)
@@ -97,7 +97,7 @@ impl Record {
     pub fn of(value: &Value, ctx: &Context<'_>) -> Option<Self> {
         let Command::Client(_, operation) = value.command else { return None };
         let (deed, _, number, attempt) = about(value)?;
-        let words = ctx.kept(operation.value);
+        let words = ctx.list(operation.value);
         let [birth, client, coordinator, parts, reads, rest @ ..] = &words[..] else { return None };
         let (parts, rest) = rest.split_at_checked(*parts as usize)?;
         let (reads, writes) = rest.split_at_checked(*reads as usize)?;
@@ -162,7 +162,7 @@ impl Store {
             if done {
                 self.committed = self.committed.max(*at);
                 for (key, element) in &plan.writes {
-                    self.lists.slot(*key, Chunked::default).push((*at, *element));
+                    self.lists.get_or_insert_with(*key, Chunked::default).push((*at, *element));
                 }
             }
         }

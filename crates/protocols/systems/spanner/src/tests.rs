@@ -6,7 +6,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::FaultKind;
-use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::trace::Kind;
@@ -45,7 +45,7 @@ fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, u
     let before = sim.core().trace.iter().count();
     sim.run(2 * SECOND + 900 * MS, u64::MAX);
     let seen = engine::observations(&mut sim);
-    let done = seen.iter().find(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+    let done = seen.iter().find(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     let took = done.expect("answered").time - 2 * SECOND;
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
@@ -118,7 +118,7 @@ fn an_idle_group_is_safe_up_to_eight_seconds_ago_where_nobody_asks() {
     sim.schedule_action(9 * SECOND, transaction(3, &[(0, 0), (1, 0)]));
     sim.run(30 * SECOND, u64::MAX);
     let seen = engine::observations(&mut sim);
-    let done = seen.iter().find(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+    let done = seen.iter().find(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     let took = done.expect("answered").time - 9 * SECOND;
     println!("it waited for {took} ns");
     assert!((6 * SECOND..8 * SECOND).contains(&took), "{took}");
@@ -162,7 +162,8 @@ fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
     );
     sim.run(at + 2 * SECOND, u64::MAX);
     let seen = engine::observations(&mut sim);
-    let done = seen.iter().filter(|seen| matches!(seen.what, What::Complete(_, Outcome::Ok(_), _)));
+    let done =
+        seen.iter().filter(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     assert_eq!(done.count(), 2, "the client is cut off from n1 alone, and is answered by n2");
 }
 
@@ -172,8 +173,8 @@ fn told(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
     sim.drain(&mut seen);
     for Observation { time, what, .. } in seen {
         match what {
-            What::Complete(_, Outcome::Ok(_), _) => answers.push(time),
-            What::Note(text, _) => notes.push(text.id),
+            ObservationKind::Complete(_, Outcome::Ok(_), _) => answers.push(time),
+            ObservationKind::Note(text, _) => notes.push(text.id),
             _ => {}
         }
     }
@@ -235,12 +236,12 @@ fn transactions_survive_storms() {
         let seen = engine::observations(&mut sim);
         for Observation { time, what, .. } in seen {
             match what {
-                What::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
-                What::Complete(_, Outcome::Ok(_), _) => {
+                ObservationKind::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
+                ObservationKind::Complete(_, Outcome::Ok(_), _) => {
                     answered += 1;
                     late += u64::from(time > 16 * SECOND);
                 }
-                What::Note(text, _) => reigns += u64::from(text.id == "spanner-leads"),
+                ObservationKind::Note(text, _) => reigns += u64::from(text.id == "spanner-leads"),
                 _ => {}
             }
         }

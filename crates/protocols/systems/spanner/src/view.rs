@@ -1,7 +1,7 @@
 //! What nodes show of themselves.
 
-use netsplit_sim::node::Look;
-use netsplit_sim::view::{Body, Cell, Detail, Form, Item, Lasting, Mark, NodeView, Text};
+use netsplit_sim::node::NodeStatus;
+use netsplit_sim::view::{Body, Cell, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval};
 
 use super::library::{Library, Stage};
 use super::locks::Lock;
@@ -10,7 +10,7 @@ use super::replica::Replica;
 use super::server::Server;
 use super::store::about;
 use netsplit_parts::chunked::Chunked;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// Cells of the log shown.
 const CELLS: usize = 8;
@@ -27,7 +27,7 @@ fn names<'a>(replicas: impl Iterator<Item = &'a Replica>) -> String {
 }
 
 /// A server: what it leads, how sure it is of the time, and what waits.
-pub(super) fn server(server: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let led = || server.replicas.iter().filter(|replica| look.up && replica.reign.is_some());
     let first = led().next();
     let mut view = NodeView::new(Body::Ring, if first.is_some() { "role-leader" } else { "role-replica" });
@@ -60,7 +60,7 @@ pub(super) fn server(server: &Server, look: &Look, detail: Detail) -> NodeView {
 }
 
 /// How sure it is of the time, its leases, and what waits until its time has surely come.
-fn now(server: &Server, look: &Look, view: &mut NodeView) {
+fn now(server: &Server, look: &NodeStatus, view: &mut NodeView) {
     let (says, clock) = server.says;
     let since = look.clock.saturating_sub(clock);
     let (earliest, latest) = (says.earliest + since, says.latest + since);
@@ -84,9 +84,10 @@ fn now(server: &Server, look: &Look, view: &mut NodeView) {
 fn lasting(replica: &Replica, view: &mut NodeView) {
     let Some(reign) = &replica.reign else { return };
     let hue = replica.group + 1;
-    let mut push = |form, text, until| view.items.push(Item::Lasting(Lasting { form, text, hue, until }));
+    let mut push =
+        |form, text, until| view.items.push(Item::Lasting(TimelineInterval { form, text, hue, until }));
     let leads = Text::new("spanner-leads-group").with("group", group_name(replica.group));
-    push(Form::Lease, leads, Some(replica.lease.end(replica.nodes)));
+    push(IntervalStyle::Lease, leads, Some(replica.lease.end(replica.nodes)));
     for lock in reign.locks.0.iter().filter(|lock| lock.held) {
         // Who read a row and then writes it has two locks there: the stronger one counts.
         let stronger = |other: &Lock| {
@@ -94,16 +95,16 @@ fn lasting(replica: &Replica, view: &mut NodeView) {
         };
         if lock.exclusive || !reign.locks.0.iter().any(stronger) {
             let id = if lock.exclusive { "spanner-locked" } else { "spanner-read-locked" };
-            let text = Text::new(id).with("key", words::key(lock.key)).with("txn", lock.txn.name());
-            push(Form::Lock, text, None);
+            let text = Text::new(id).with("key", names::format_key(lock.key)).with("txn", lock.txn.name());
+            push(IntervalStyle::Lock, text, None);
         }
     }
     for at in reign.dated.values() {
-        push(Form::Wait, Text::new("spanner-commit-wait"), Some(*at));
+        push(IntervalStyle::Wait, Text::new("spanner-commit-wait"), Some(*at));
     }
 }
 
-fn full(server: &Server, look: &Look, view: &mut NodeView) {
+fn full(server: &Server, look: &NodeStatus, view: &mut NodeView) {
     if look.up {
         for replica in server.replicas.iter().filter(|replica| replica.reign.is_some()) {
             if let Some(start) = replica.lease.start {
@@ -125,12 +126,16 @@ fn full(server: &Server, look: &Look, view: &mut NodeView) {
                     (true, false) => "reads",
                     (false, _) => "waits",
                 };
-                (words::key(lock.key), format!("{} {does}", lock.txn.name()), replica.group + 1)
+                (names::format_key(lock.key), format!("{} {does}", lock.txn.name()), replica.group + 1)
             })
         });
         view.items.push(Item::Table("spanner-locks", rows.collect()));
         let lists = server.replicas.iter().flat_map(|replica| {
-            replica.store.lists.iter().map(|(key, list)| (words::key(*key), last(list), replica.group + 1))
+            replica
+                .store
+                .lists
+                .iter()
+                .map(|(key, list)| (names::format_key(*key), last(list), replica.group + 1))
         });
         view.items.push(Item::Table("values", lists.collect()));
     } else {
@@ -146,7 +151,7 @@ fn full(server: &Server, look: &Look, view: &mut NodeView) {
 fn last(list: &Chunked<(u64, u64)>) -> String {
     let from = list.len().saturating_sub(ELEMENTS);
     let shown = list.slice(from, list.len());
-    let shown: Vec<String> = shown.iter().map(|(_, element)| words::value(*element)).collect();
+    let shown: Vec<String> = shown.iter().map(|(_, element)| names::format_value(*element)).collect();
     let before = if from > 0 { "… " } else { "" };
     format!("{before}{}", shown.join(" "))
 }

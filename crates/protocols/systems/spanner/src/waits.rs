@@ -9,7 +9,7 @@ use super::reign::{Open, Stage};
 use super::replica::Replica;
 use super::server::Turn;
 use super::store::{Deed, Record};
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 impl Replica {
     /// Gives out locks, and lets those go on who have all of theirs.
@@ -29,7 +29,7 @@ impl Replica {
                 for Clash { holder, older, key } in wounded {
                     turn.ctx.note(|| {
                         let text = Text::new("spanner-wounds").with("txn", holder.name());
-                        text.with("older", older.name()).with("key", words::key(key))
+                        text.with("older", older.name()).with("key", names::format_key(key))
                     });
                     self.give_up(holder, turn);
                 }

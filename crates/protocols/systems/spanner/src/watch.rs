@@ -4,12 +4,13 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Set;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::message::{Txn, group_name};
 use super::server::{Member, Server};
 use super::store::{Deed, about, stamp};
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos;
 
 /// Outcomes that are remembered, to be compared with those of other groups.
@@ -54,13 +55,13 @@ impl Watch {
     }
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// What [`paxos::Watch::look`] checks of each group's log, and
     ///
     /// - `timestamps_rise`: promises and commits of a group have rising timestamps, whoever leads.
     /// - `snapshot_final`: nothing is written as of an instant at which somebody has already read there.
     /// - `same_outcome`: no transaction commits in one group and is aborted in another.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let spanserver = |node: usize| nodes[node].server().filter(|_| up[node]).and_then(Member::spanserver);
         let server: &Server = spanserver(who.index())?;
         self.groups.resize_with(server.replicas.len(), Group::default);
@@ -69,7 +70,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
             let name = || group_name(at as u32);
             let core = |node: usize| spanserver(node)?.replicas.get(at).map(|replica| &replica.core);
             let group = &mut self.groups[at];
-            found = found.or(group.log.look(nodes.len(), core, who));
+            found = found.or(group.log.check(nodes.len(), core, who));
             let new: Vec<paxos::Value> = group.log.decided[group.slot..].to_vec();
             group.slot = group.log.decided.len();
             let (mut last, read_at) = (group.last, group.read_at);
@@ -84,18 +85,19 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
                     let text = text("breach-timestamps-rise")
                         .with("time", Arg::Time(time))
                         .with("last", Arg::Time(last));
-                    found = found.or(Some(Breach::new("timestamps_rise", &[at], text)));
+                    found = found.or(Some(Violation::new("timestamps_rise", &[at], text)));
                 }
                 if rises {
                     last = last.max(time);
                 }
                 if matches!(deed, Deed::Commit | Deed::Outcome) && time <= read_at {
                     let text = text("breach-snapshot-final").with("time", Arg::Time(time));
-                    found = found.or(Some(Breach::new("snapshot_final", &[at], text)));
+                    found = found.or(Some(Violation::new("snapshot_final", &[at], text)));
                 }
                 if deed != Deed::Prepare && self.contradicts((client.0, number, attempt, deed != Deed::Abort))
                 {
-                    found = found.or(Some(Breach::new("same_outcome", &[at], text("breach-same-outcome"))));
+                    found =
+                        found.or(Some(Violation::new("same_outcome", &[at], text("breach-same-outcome"))));
                 }
             }
             self.groups[at].last = last;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::node::{Look, NodeId, Storage};
+use netsplit_sim::node::{NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text};
@@ -85,7 +85,7 @@ impl Coordinator {
             _ => return answer(&request, Answer::Refused(Cause::Error), ctx),
         };
         self.count += 1;
-        let txn = Txn { life: ctx.life(), number: self.count, attempt: 0 };
+        let txn = Txn { life: ctx.incarnation(), number: self.count, attempt: 0 };
         let phase = Phase::Voting(Vec::new());
         self.open.insert(txn.age(), Open { txn, request, task, phase, obstacle: None, seen: Vec::new() });
         ctx.set_timer(self.config.timeout, Timer::Patience(txn));
@@ -118,12 +118,12 @@ impl Coordinator {
             let all: Map<u64, u64> = open.seen.drain(..).collect();
             let all: Vec<u64> = all.iter().flat_map(|(account, has)| [*account, *has]).collect();
             // Nothing has changed, so there is nothing to decide: the locks go.
-            let list = ctx.keep(&all);
+            let list = ctx.store_list(&all);
             return self.end(txn, Answer::Ok(Some(list)), ctx);
         }
         open.phase = Phase::Deciding;
         self.write(Record::Committed(txn, task), ctx);
-        if let Some(txn) = self.durable.after(txn, ctx) {
+        if let Some(txn) = self.durable.when_durable(txn, ctx) {
             self.committed(txn, ctx);
         }
     }
@@ -141,7 +141,7 @@ impl Coordinator {
     /// Tells those who take part in what is committed, until all have acknowledged.
     fn announce(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         let Some(task) = self.books.committed.get(&txn) else { return };
-        let parts = self.missing.slot(txn, || task.parts(self.participants));
+        let parts = self.missing.get_or_insert_with(txn, || task.parts(self.participants));
         ctx.send_all(parts.iter().copied(), &Envelope::Server(TwoPhase::Commit(txn)));
         ctx.set_timer(self.config.patience, Timer::Doubt(txn));
     }
@@ -292,7 +292,7 @@ impl Role<Server> for Coordinator {
         256 * self.open.len() + 48 * self.missing.len() + self.books.heap()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Balancer, "role-coordinator");
         view.mark = Mark::Leader;
         if detail > Detail::Dot {

@@ -32,11 +32,11 @@ pub use watch::Watch;
 
 use message::COORDINATOR;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{joined, span, switch};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, duration, switch};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 /// What the registry has of this folder.
@@ -50,24 +50,27 @@ pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
     params: Config::TABLE,
     leader: Leader::Marked("server"),
     operations: &[Object::ACCOUNTS],
-    messages: &joined::<{ REQUESTS.len() + TwoPhase::KINDS.len() }>(&[REQUESTS, TwoPhase::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + TwoPhase::KINDS.len() }>(&[REQUESTS, TwoPhase::KINDS]),
     series: server::Measured::SERIES,
     lanes: &[("in_doubt", "")],
     promises: |_| PROMISES.to_vec(),
-    invariants: &[Invariant::of("linearizable", "one_outcome"), Invariant::all_of("durable", "commit_kept")],
+    invariants: &[
+        Invariant::implied_by("linearizable", "one_outcome"),
+        Invariant::equivalent_to("durable", "commit_kept"),
+    ],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
     /// Settings of a server.
     pub struct Config {
-        timeout: Nanos = span(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        patience: Nanos = span(300 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        timeout: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
+        patience: Nanos = duration(300 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         cooperative: bool = switch(false),
-        service: Nanos = WORK.under("machine"),
-        sync: Distribution = DISK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -111,7 +114,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         (meta, server)
     });
     let clients = ClientConfig::new(setup.workload.clone(), vec![COORDINATOR], Route::Sticky);
-    let mut clients = clients.asking(TWO_PHASE_COMMIT.operations);
+    let mut clients = clients.with_objects(TWO_PHASE_COMMIT.operations);
     // The coordinator remembers no requests: what may have been done is not asked for again.
     clients.careful = true;
     hosted_cluster(setup, nodes.collect(), clients, 1)

@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::{self, Digest};
-use netsplit_sim::node::{Look, NodeId, Storage};
+use netsplit_sim::node::{NodeId, NodeStatus, Storage};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text};
@@ -20,7 +20,7 @@ use netsplit_parts::client::{Answer, ClientMessage, Reply};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 /// A participant.
 #[derive(Clone, Debug)]
@@ -73,7 +73,7 @@ impl Participant {
 
     /// Says something once all writes so far are durable.
     fn say_after(&mut self, to: NodeId, message: TwoPhase, ctx: &mut Context<'_>) {
-        if let Some((to, message)) = self.durable.after((to, message), ctx) {
+        if let Some((to, message)) = self.durable.when_durable((to, message), ctx) {
             ctx.send(to, Envelope::Server(message));
         }
     }
@@ -138,7 +138,7 @@ impl Participant {
     /// What its accounts have.
     fn all(&self) -> Vec<(u64, u64)> {
         let known = (0..self.accounts).filter(|account| self.has(*account));
-        let named = self.books.balances.from(&self.accounts).map(|(account, _)| *account);
+        let named = self.books.balances.range_from(&self.accounts).map(|(account, _)| *account);
         known.chain(named).map(|account| (account, self.books.balance(account))).collect()
     }
 
@@ -277,7 +277,7 @@ impl Role<Server> for Participant {
         256 + self.books.heap() + 48 * self.waiting.len()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         let (role, mark) = match (self.doubt.is_empty(), self.books.prepared.is_empty()) {
             (false, _) => ("role-in-doubt", Mark::LeaderInDoubt),
             (true, false) => ("role-prepared", Mark::Candidate),
@@ -302,8 +302,8 @@ impl Role<Server> for Participant {
                 held.any(|held| held.after.iter().any(|(changed, _)| changed == account))
             };
             let rows = self.all().into_iter();
-            let rows =
-                rows.map(|(account, has)| (words::key(account), has.to_string(), locked(&account).into()));
+            let rows = rows
+                .map(|(account, has)| (names::format_key(account), has.to_string(), locked(&account).into()));
             view.items.push(Item::Table("two-phase-accounts", rows.collect()));
         }
         view

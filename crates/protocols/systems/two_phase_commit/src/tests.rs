@@ -6,7 +6,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::{Settings, Value};
-use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::trace::Kind;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, seeds};
@@ -147,14 +147,14 @@ fn cost(read_share: f64) -> (Vec<Nanos>, usize, u64, usize) {
         cluster(&baseline().latency(Distribution::Constant(10 * MILLISECOND)).workload(workload).build());
     cluster.run(10 * SECOND, u64::MAX);
     let seen = engine::observations(&mut cluster);
-    let times = |wanted: fn(&What) -> bool| {
+    let times = |wanted: fn(&ObservationKind) -> bool| {
         seen.iter().filter(move |seen: &&Observation| wanted(&seen.what)).map(|seen| seen.time)
     };
-    let begun = times(|what| matches!(what, What::Invoke(..)));
-    let done = times(|what| matches!(what, What::Complete(_, Outcome::Ok(_), _)));
+    let begun = times(|what| matches!(what, ObservationKind::Invoke(..)));
+    let done = times(|what| matches!(what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     let took = done.zip(begun).map(|(done, begun)| done - begun).collect();
     let events = |kind| cluster.core().trace.iter().filter(|record| record.kind == kind).count();
-    let writes = (0..3).map(|node| cluster.core().writes(NodeId(node)).0).sum();
+    let writes = (0..3).map(|node| cluster.core().write_counts(NodeId(node)).0).sum();
     (took, events(Kind::Arrive), writes, events(Kind::Synced))
 }
 
@@ -207,8 +207,8 @@ fn no_money_is_lost_in_a_storm() {
         let seen = engine::observations(&mut cluster);
         for Observation { time, what, .. } in seen {
             match what {
-                What::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
-                What::Complete(_, Outcome::Ok(_), _) => answered += 1,
+                ObservationKind::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
+                ObservationKind::Complete(_, Outcome::Ok(_), _) => answered += 1,
                 _ => {}
             }
         }

@@ -3,11 +3,12 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::message::Txn;
 use super::server::Server;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// Looks at participants that are told to commit.
 #[derive(Clone, Debug, Default)]
@@ -16,10 +17,10 @@ pub struct Watch {
     told: Map<NodeId, Txn>,
 }
 
-impl<N: Holds<Server>> watch::Watch<N> for Watch {
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// - `one_outcome`: nobody has aborted what the coordinator commits.
     /// - `commit_kept`: whoever is told to commit still knows what.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         let node = nodes.get(who.index()).filter(|_| up[who.index()])?;
         let (txn, aborted) = node.server()?.participant()?.torn?;
         if self.told.insert(who, txn) == Some(txn) {
@@ -30,6 +31,6 @@ impl<N: Holds<Server>> watch::Watch<N> for Watch {
         } else {
             ("commit_kept", Text::new("breach-commit-kept"))
         };
-        Some(Breach::new(invariant, &[who.index()], text.with("node", who).with("txn", txn.name())))
+        Some(Violation::new(invariant, &[who.index()], text.with("node", who).with("txn", txn.name())))
     }
 }

@@ -23,7 +23,7 @@ use super::message::Zk;
 use super::server::Timer;
 use super::talk::{Ask, Talk};
 use super::tree::Path;
-use netsplit_parts::client::lock::{Hold, Lock};
+use netsplit_parts::client::lock::{Lock, LockState};
 use netsplit_parts::host::Envelope;
 
 const PAUSE: Purpose = Purpose::named("zookeeper.reconnect");
@@ -146,7 +146,7 @@ impl Contender {
 
     pub(super) fn start(&mut self, ctx: &mut Ctx<'_>) {
         // Numbers of different lives differ, as the workload's do.
-        self.number = u64::from(ctx.life() & 63) << 24;
+        self.number = u64::from(ctx.incarnation() & 63) << 24;
         self.connect(ctx);
         ctx.set_timer(self.config.timeout / 6, Timer::Session);
     }
@@ -154,14 +154,14 @@ impl Contender {
     /// Says what has become of the lock, after each thing that happened.
     pub(super) fn tell(&mut self, ctx: &mut Ctx<'_>) {
         let hold = match self.step {
-            _ if self.holds => Hold::Has,
-            Step::Leaving => Hold::Returns,
+            _ if self.holds => LockState::Has,
+            Step::Leaving => LockState::Returns,
             // Whether it was given back it will learn when it is connected again.
-            Step::Away if self.lock.hold() != Hold::Has => return,
-            Step::Away => Hold::Free,
-            _ => Hold::Wants,
+            Step::Away if self.lock.state() != LockState::Has => return,
+            Step::Away => LockState::Free,
+            _ => LockState::Wants,
         };
-        self.lock.becomes(hold, ctx);
+        self.lock.transition(hold, ctx);
     }
 
     fn say(&self, talk: Talk, ctx: &mut Ctx<'_>) {

@@ -46,7 +46,7 @@ impl Server {
     pub(super) fn connect(&mut self, ctx: &mut ZkCtx<'_>) {
         self.links += 1;
         let following = &mut self.following;
-        following.link = u64::from(ctx.life()) << 32 | self.links;
+        following.link = u64::from(ctx.incarnation()) << 32 | self.links;
         (following.sent, following.got) = (0, 0);
         following.heard = ctx.elapsed();
         self.up(Zab::FollowerInfo(self.accepted), ctx);

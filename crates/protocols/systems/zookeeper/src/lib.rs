@@ -42,9 +42,9 @@ pub use tree::{Change, Path, Tree, Znode};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::joined;
-use netsplit_parts::declared::{CLIENT, SERVER};
+use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, LEADER_ELECTION, REPLICATION, Setup};
 
@@ -61,14 +61,14 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::Marked("server"),
     roles: &[SERVER, NodeRole { id: "contender", prefix: "p", tier: 0, client: false }, CLIENT],
-    operations: &[Object::COMPARED, Object { aside: true, ..Object::LOCKS }],
-    messages: &joined::<{ REQUESTS.len() + Zk::KINDS.len() }>(&[REQUESTS, Zk::KINDS]),
+    operations: &[Object::CAS_REGISTERS, Object { aside: true, ..Object::LOCKS }],
+    messages: &concat_kinds::<{ REQUESTS.len() + Zk::KINDS.len() }>(&[REQUESTS, Zk::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("leaders", ""), ("holders", "")],
     actions: &[ActionKind { id: "close_session", label: "", on_node: true }],
     promises: params::promises,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 /// The cluster itself, for tests that look into servers.
@@ -99,6 +99,6 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         nodes.push((meta, Member::Contender(Contender::new(index, Arc::clone(&config)))));
     }
     let clients =
-        ClientConfig::new(setup.workload.clone(), servers, Route::Leader).asking(ZOOKEEPER.operations);
+        ClientConfig::new(setup.workload.clone(), servers, Route::Leader).with_objects(ZOOKEEPER.operations);
     hosted_cluster(setup, nodes, clients, 2)
 }

@@ -1,7 +1,7 @@
 //! The kinds of node beside the workload's clients.
 
-use netsplit_sim::node::{Action, Look, NodeId};
-use netsplit_sim::view::{ClusterView, Data, Detail, NodeView};
+use netsplit_sim::node::{Action, NodeId, NodeStatus};
+use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
 
 use super::contender::Contender;
 use super::disk::Disk;
@@ -58,7 +58,7 @@ impl Role<Member> for Contender {
         self.digest()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::contender(self, look, detail)
     }
 }
@@ -68,7 +68,7 @@ impl Overview for Member {
         view::cluster(members, up)
     }
 
-    fn data(members: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(members: &[(usize, &Self)], up: &[bool]) -> StoredData {
         view::data(members, up)
     }
 }

@@ -4,16 +4,16 @@ use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use netsplit_parts::declare::{count, span};
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{count, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of a server, and of the clients that contend for a lock.
     pub struct Config {
         /// tickTime (ns).
-        tick: Nanos = span(2 * SECOND, 10 * MILLISECOND, 60 * SECOND),
+        tick: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 60 * SECOND),
         /// initLimit: ticks within which a leader and its followers come into sync.
         init_limit: u64 = count(10, 1, 1000),
         /// syncLimit: ticks without a word after which either gives the other up.
@@ -21,14 +21,14 @@ parameters! {
         reads: Reads = Reads::OPTION,
         /// commitLogCount: committed transactions kept, out of which a follower that lags is sent what it lacks.
         kept: u64 = count(500, 1, 100_000),
-        contenders: u64 = count(0, 0, 100).under("sessions"),
-        recipe: Recipe = Recipe::OPTION.under("sessions"),
-        hold: Nanos = span(2 * SECOND, 0, 3600 * SECOND).under("sessions"),
+        contenders: u64 = count(0, 0, 100).in_group("sessions"),
+        recipe: Recipe = Recipe::OPTION.in_group("sessions"),
+        hold: Nanos = duration(2 * SECOND, 0, 3600 * SECOND).in_group("sessions"),
         /// The session timeout that clients ask for (ns).
-        session: Nanos = span(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).under("sessions"),
-        sync: Distribution = DISK,
-        service: Nanos = WORK,
-        broken: Broken = Broken::OPTION.under("broken"),
+        session: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("sessions"),
+        sync: Distribution = SYNC_TIME,
+        service: Nanos = SERVICE_TIME,
+        broken: Broken = Broken::OPTION.in_group("broken"),
     }
 }
 

@@ -117,7 +117,7 @@ impl Server {
                 return;
             }
         };
-        let line = self.clients.lines.slot(request.client.0, Line::default);
+        let line = self.clients.lines.get_or_insert_with(request.client.0, Line::default);
         if let Some(item) = line.items.iter_mut().find(|item| item.number & !SWAP == operation.number) {
             item.attempt = request.attempt;
             return;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Context, Look, TimerId};
+use netsplit_sim::node::{Context, NodeStatus, TimerId};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -309,7 +309,7 @@ impl declare::Role<Member> for Server {
             .end()
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::server(self, look, detail)
     }
 }

@@ -42,7 +42,7 @@ impl Server {
             let owner = self.tree.sessions.get(&session).copied().unwrap_or_default();
             ctx.notable(|| Text::new("zk-expires").with("owner", owner).with("session", session));
             self.expiries += 1;
-            let number = u64::from(ctx.life() & 63) << 24 | self.expiries;
+            let number = u64::from(ctx.incarnation() & 63) << 24 | self.expiries;
             self.propose(self.me, self.me, number, Change::Close(session, true), ctx);
         }
     }
@@ -50,7 +50,7 @@ impl Server {
     /// Whether a session is connected through another server. Whoever asks first in a leader's time is believed.
     pub(super) fn belongs_elsewhere(&mut self, session: u64, server: NodeId) -> bool {
         let lives = self.leading.sessions.contains_key(&session);
-        lives && *self.leading.owners.slot(session, || server) != server
+        lives && *self.leading.owners.get_or_insert_with(session, || server) != server
     }
 
     /// The same for a client without a session: what comes after a later request of its, by another server than that, or

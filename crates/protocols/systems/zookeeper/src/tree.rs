@@ -96,7 +96,7 @@ pub struct Tree {
 impl Tree {
     fn set(&mut self, key: u64, value: u64) {
         let zxid = self.zxid;
-        let znode = self.znodes.slot(key, || Znode { created: zxid, ..Znode::default() });
+        let znode = self.znodes.get_or_insert_with(key, || Znode { created: zxid, ..Znode::default() });
         (znode.value, znode.changed) = (value, zxid);
         znode.version += 1;
     }
@@ -120,7 +120,7 @@ impl Tree {
                 u64::from(same)
             }
             Change::Create(key, session) if self.sessions.contains_key(&session) => {
-                let count = self.sequence.slot(key, || 0);
+                let count = self.sequence.get_or_insert_with(key, || 0);
                 let path = (key, *count);
                 *count += 1;
                 let znode =
@@ -147,7 +147,7 @@ impl Tree {
                 0
             }
         };
-        let done = self.done.slot(lane(txn.client, txn.number), Vec::new);
+        let done = self.done.get_or_insert_with(lane(txn.client, txn.number), Vec::new);
         done.push((txn.number, answer));
         if done.len() > KEPT {
             done.remove(0);

@@ -1,8 +1,8 @@
 //! How ZooKeeper wants to be seen.
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small;
-use netsplit_sim::view::{Body, Branch, Cell, ClusterView, Data, Detail, Item, Mark, NodeView};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, TreeRow};
 
 use super::Member;
 use super::contender::{Contender, LOCK, Step};
@@ -12,7 +12,7 @@ use super::server::Server;
 use super::tree::{ANY, Change, NEVER, Tree};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of all nodes.
@@ -24,9 +24,9 @@ measures! {
         /// Transactions that are committed in the latest epoch.
         committed: gauge(),
         /// Sessions in the latest state.
-        sessions: gauge().on("zk-sessions"),
+        sessions: gauge().in_chart("zk-sessions"),
         /// Sessions that expired, in that state.
-        expired: gauge().on("zk-sessions"),
+        expired: gauge().in_chart("zk-sessions"),
         /// Clients that believe that they hold the lock.
         holders: gauge(),
         /// What clients that watch were told.
@@ -51,7 +51,7 @@ fn fact(view: &mut NodeView, label: &'static str, value: String) {
     view.items.push(Item::Fact(label, value));
 }
 
-pub(super) fn server(server: &Server, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = match server.role {
         Role::Looking => "role-looking",
         Role::Following => "role-follower",
@@ -104,10 +104,10 @@ fn change(change: &Change) -> String {
     match *change {
         Change::Nothing | Change::SetIf(_, _, NEVER) => "-".to_owned(),
         Change::Set(key, value) | Change::SetIf(key, value, ANY) => {
-            format!("{} = {}", words::key(key), words::value(value))
+            format!("{} = {}", names::format_key(key), names::format_value(value))
         }
         Change::SetIf(key, value, version) => {
-            format!("{} = {} if version {version}", words::key(key), words::value(value))
+            format!("{} = {} if version {version}", names::format_key(key), names::format_value(value))
         }
         Change::Create(..) => "create".to_owned(),
         Change::Delete((_, child)) => format!("delete {child}"),
@@ -146,7 +146,7 @@ fn memory(server: &Server, view: &mut NodeView) {
         });
         view.items.push(Item::Matrix("zk-followers", rows.collect()));
     }
-    let root = Branch { depth: 0, label: "/".to_owned(), value: String::new(), hue: 0 };
+    let root = TreeRow { depth: 0, label: "/".to_owned(), value: String::new(), hue: 0 };
     let mut rows = vec![root];
     // A key may have children without data of its own.
     let mut parents: Vec<u64> = server.tree.znodes.keys().copied().collect();
@@ -155,15 +155,15 @@ fn memory(server: &Server, view: &mut NodeView) {
     parents.dedup();
     for key in &parents {
         let znode = server.tree.znodes.get(key);
-        rows.push(Branch {
+        rows.push(TreeRow {
             depth: 1,
-            label: words::key(*key),
-            value: znode.map_or_else(String::new, |znode| words::value(znode.value)),
+            label: names::format_key(*key),
+            value: znode.map_or_else(String::new, |znode| names::format_value(znode.value)),
             hue: znode.map_or(0, |znode| epoch(znode.changed) as u32),
         });
         let first = (*key, 0);
-        let children = server.tree.children.from(&first).take_while(|((of, _), _)| of == key);
-        rows.extend(children.map(|((_, child), znode)| Branch {
+        let children = server.tree.children.range_from(&first).take_while(|((of, _), _)| of == key);
+        rows.extend(children.map(|((_, child), znode)| TreeRow {
             depth: 2,
             label: child.to_string(),
             value: zxid(znode.owner),
@@ -173,7 +173,7 @@ fn memory(server: &Server, view: &mut NodeView) {
     view.items.push(Item::Tree("zk-znodes", rows));
 }
 
-pub(super) fn contender(client: &Contender, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn contender(client: &Contender, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = match client.step {
         _ if client.holds => "role-lock-holder",
         Step::Away => "role-away",
@@ -189,7 +189,8 @@ pub(super) fn contender(client: &Contender, look: &Look, detail: Detail) -> Node
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = client.child.map_or_else(String::new, |child| format!("{}/{child}", words::key(LOCK)));
+    view.caption =
+        client.child.map_or_else(String::new, |child| format!("{}/{child}", names::format_key(LOCK)));
     if !client.connected() {
         let silent = look.elapsed.saturating_sub(client.heard());
         let timeout = client.config.timeout;
@@ -254,12 +255,12 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
 
 /// Of any majority, the log of the one that would be elected has every committed transaction: the order of all writes.
 /// Nothing can be said where a part of it is only in snapshots.
-pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> Data {
+pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let servers = || members.iter().filter_map(|(at, member)| Some((*at, member.server()?)));
     let live: Vec<&Server> = servers().filter(|(at, _)| up[*at]).map(|(_, server)| server).collect();
     let most = live.iter().max_by_key(|server| (server.current, server.last()));
     let whole = |server: &&&Server| live.len() * 2 > servers().count() && server.base.zxid == 0;
-    let Some(server) = most.filter(whole) else { return Data::default() };
+    let Some(server) = most.filter(whole) else { return StoredData::default() };
     let mut tree = Tree::default();
     let mut writes = Vec::new();
     for txn in server.log.iter() {
@@ -270,5 +271,5 @@ pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> Data {
             _ => {}
         }
     }
-    Data::of_writes(writes)
+    StoredData::from_writes(writes)
 }

@@ -7,7 +7,8 @@
 use netsplit_sim::NodeId;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::contender::Contender;
 use super::message::{Txn, counter, epoch};
@@ -15,7 +16,7 @@ use super::server::Server;
 use super::tree::{Change, Path};
 use super::{Member, message};
 use netsplit_parts::chunked::Chunked;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// A delivered transaction.
 #[derive(Clone, Copy, Debug)]
@@ -60,7 +61,7 @@ fn zxid_of(text: Text, zxid: u64) -> Text {
 
 impl Watch {
     /// Before a primary broadcasts it has delivered all that was delivered of earlier epochs (primary integrity).
-    fn begins(&mut self, who: NodeId, server: &Server) -> Option<Breach> {
+    fn begins(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         let (own, delivered) = (server.epoch(), server.tree.zxid);
         if own <= self.primary.0 {
             return None;
@@ -80,7 +81,7 @@ impl Watch {
     }
 
     /// The next transaction that a server delivers, after this one.
-    fn delivers(&mut self, who: NodeId, txn: &Txn, before: u64) -> Option<Breach> {
+    fn delivers(&mut self, who: NodeId, txn: &Txn, before: u64) -> Option<Violation> {
         let told = |invariant, text| told(who, invariant, text, txn.zxid);
         match txn.change {
             Change::Delete(path) => drop(self.deleted.insert(path, txn.zxid)),
@@ -129,18 +130,18 @@ impl Watch {
     }
 
     /// What was not told of this node before: it hides nothing that comes after it.
-    fn news(&self, who: NodeId, found: Option<Breach>) -> Option<Breach> {
+    fn news(&self, who: NodeId, found: Option<Violation>) -> Option<Violation> {
         found.filter(|breach| !self.told.contains(&(who.0, breach.invariant)))
     }
 
-    fn server(&mut self, who: NodeId, server: &Server) -> Option<Breach> {
+    fn server(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         if server.clients.regressed && !self.told.contains(&(who.0, "session_order")) {
             let text = Text::new("zk-breach-served").with("node", who);
-            return Some(Breach { invariant: "session_order", nodes: vec![who], text });
+            return Some(Violation { invariant: "session_order", nodes: vec![who], text });
         }
         let (delivered, last) = (server.tree.zxid, server.last());
         let leads = if server.established() { server.epoch() } else { 0 };
-        let seen = self.seen.slot(who.0, Seen::default);
+        let seen = self.seen.get_or_insert_with(who.0, Seen::default);
         if (seen.delivered, seen.last, seen.leads) == (delivered, last, leads) {
             return None;
         }
@@ -174,7 +175,7 @@ impl Watch {
         self.deleted.get(&path).or(ended).copied()
     }
 
-    fn ephemerals(&mut self, who: NodeId, server: &Server) -> Option<Breach> {
+    fn ephemerals(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
         let mut paths = Vec::new();
         let mut wrong = None;
         for (path, znode) in server.tree.children.iter() {
@@ -184,43 +185,43 @@ impl Watch {
                 wrong = Some(*path);
             }
         }
-        let seen = self.seen.slot(who.0, Seen::default);
+        let seen = self.seen.get_or_insert_with(who.0, Seen::default);
         let before = std::mem::replace(&mut seen.ephemerals, paths);
         let there = |path: &Path| server.tree.children.contains_key(path);
         let path =
             before.iter().find(|path| !there(path) && self.gone(**path).is_none()).copied().or(wrong)?;
         let text = Text::new("zk-breach-ephemeral").with("node", who).with("child", u64::from(path.1));
-        Some(Breach { invariant: "ephemeral", nodes: vec![who], text })
+        Some(Violation { invariant: "ephemeral", nodes: vec![who], text })
     }
 
     /// What a session's client has seen.
-    fn contender(&mut self, who: NodeId, client: &Contender) -> Option<Breach> {
+    fn contender(&mut self, who: NodeId, client: &Contender) -> Option<Violation> {
         if client.regressed {
             let text = Text::new("zk-breach-session").with("node", who);
-            return Some(Breach { invariant: "session_order", nodes: vec![who], text });
+            return Some(Violation { invariant: "session_order", nodes: vec![who], text });
         }
         let (path, since) = client.watches?;
         let gone = self.gone(path)?;
         (since > 0 && since < gone && client.zxid >= gone).then(|| {
             let text = Text::new("zk-breach-watch").with("node", who).with("child", u64::from(path.1));
-            Breach { invariant: "watch_order", nodes: vec![who], text }
+            Violation { invariant: "watch_order", nodes: vec![who], text }
         })
     }
 }
 
 /// A function of its own, so that many breaches cost little.
 #[inline(never)]
-fn told(who: NodeId, invariant: &'static str, text: Text, zxid: u64) -> Option<Breach> {
-    Some(Breach { invariant, nodes: vec![who], text: zxid_of(text.with("node", who), zxid) })
+fn told(who: NodeId, invariant: &'static str, text: Text, zxid: u64) -> Option<Violation> {
+    Some(Violation { invariant, nodes: vec![who], text: zxid_of(text.with("node", who), zxid) })
 }
 
-fn integrity(who: NodeId, epoch: u64, zxid: u64) -> Breach {
+fn integrity(who: NodeId, epoch: u64, zxid: u64) -> Violation {
     let text = Text::new("zk-breach-primary").with("node", who).with("primary", epoch);
-    Breach { invariant: "primary_integrity", nodes: vec![who], text: zxid_of(text, zxid) }
+    Violation { invariant: "primary_integrity", nodes: vec![who], text: zxid_of(text, zxid) }
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let breach = match nodes.get(who.index())?.server()? {
             Member::Server(server) => self.server(who, server),
             Member::Contender(client) => self.contender(who, client),

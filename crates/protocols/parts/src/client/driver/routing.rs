@@ -30,7 +30,7 @@ impl Client {
             return ctx.me();
         }
         let number = operation.number;
-        match self.config.readers.as_ref().filter(|_| !operation.function.changes()) {
+        match self.config.readers.as_ref().filter(|_| !operation.function.may_write()) {
             Some(Readers::Others) => self.choose_follower(number, attempt, ctx),
             Some(Readers::Near(nearest)) => {
                 nearest.choose(self.index, self.server, avoid, number, attempt, ctx)

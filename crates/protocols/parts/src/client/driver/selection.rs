@@ -23,12 +23,12 @@ impl Client {
     /// Returns whether it is safe for servers to receive this operation twice.
     pub(super) fn can_repeat(&self, number: u64) -> bool {
         !self.config.careful
-            || self.pending.get(number).is_some_and(|pending| !pending.operation.function.changes())
+            || self.pending.get(number).is_some_and(|pending| !pending.operation.function.may_write())
     }
 
     /// Returns whether the operation is a read that may go to a server that does not take writes.
     fn is_follower_read(&self, pending: &Pending) -> bool {
-        self.config.readers.is_some() && !pending.operation.function.changes()
+        self.config.readers.is_some() && !pending.operation.function.may_write()
     }
 
     /// Moves on to another server if `reply` says that this one cannot serve the attempt. Returns whether it

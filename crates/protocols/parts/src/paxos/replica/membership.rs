@@ -94,7 +94,7 @@ impl Replica {
     /// Returns the first slot from `first` on for which acceptors reported a membership change.
     pub(super) fn first_change_slot(reported: &Map<u64, (Ballot, Value)>, first: u64) -> Option<u64> {
         let is_change = |value: &Value| matches!(value.command, Command::Members(_));
-        reported.from(&first).find(|(_, (_, value))| is_change(value)).map(|(slot, _)| *slot)
+        reported.range_from(&first).find(|(_, (_, value))| is_change(value)).map(|(slot, _)| *slot)
     }
 
     /// Reacts to a decided membership change. `is_own` is true if this replica proposed it in its current

@@ -8,12 +8,13 @@ use serde_json::{Value, json};
 
 /// The sentence about the last operation that was given by hand.
 fn last_answer(x: &Experiment) -> String {
-    x.log_around(Some("answer"), 100, 0).rows.pop().expect("an answer").sentence
+    x.event_log().page(Some("answer"), 100, 0).rows.pop().expect("an answer").sentence
 }
 
 /// The nodes that have logged a sentence with this text, in order.
 fn nodes_that_logged(x: &Experiment, text: &str) -> Vec<String> {
-    let entries = x.log(0, usize::MAX).into_iter().filter(|entry| entry.sentence.contains(text));
+    let entries =
+        x.event_log().entries(0, usize::MAX).into_iter().filter(|entry| entry.sentence.contains(text));
     entries.map(|entry| entry.node).collect()
 }
 
@@ -32,7 +33,7 @@ fn writing(params: &Value, faults: &Value) -> Value {
 fn levels_count_the_replicas_of_all_datacenters() {
     let mut document = documents::load("cassandra", "cassandra-two-datacenters");
     let overlap = results::verdict(&documents::run(&document), "overlap");
-    assert!(!overlap.promised && overlap.speaks_against(), "{overlap:?}");
+    assert!(!overlap.promised && overlap.is_violated(), "{overlap:?}");
     for (strategy, write, read, promised) in [
         ("network_topology", "quorum", "quorum", true),
         ("network_topology", "all", "one", true),
@@ -101,7 +102,7 @@ fn a_second_join_is_refused_until_the_operator_retries() {
         documents::advance(&mut x, 120 * SECOND);
         assert_eq!(nodes_that_logged(&x, "refuses to join"), ["n5"]);
         assert_eq!(nodes_that_logged(&x, "is a member of the ring"), ["n4"]);
-        x.act(x.remedy().expect("a restart of n5").to_action()).expect("a valid action");
+        x.inject_action(x.remedy().expect("a restart of n5").to_action()).expect("a valid action");
         documents::advance(&mut x, u64::MAX);
         assert_eq!(nodes_that_logged(&x, "is a member of the ring"), ["n4", "n5"]);
         assert_eq!(x.remedy(), None);
@@ -128,7 +129,7 @@ fn restarted_nodes_remember_who_has_joined() {
     ]);
     let mut x = documents::open(&document);
     let owners = |x: &Experiment| -> Vec<_> {
-        (0..40).map(|key| x.find(&format!("k{key}")).expect("a key").owner).collect()
+        (0..40).map(|key| x.locate_key(&format!("k{key}")).expect("a key").owner).collect()
     };
     let before_join = owners(&x);
     documents::advance(&mut x, 11 * SECOND);
@@ -166,7 +167,7 @@ fn a_full_disk_stops_a_node_until_it_is_restarted() {
     documents::advance(&mut x, 12 * SECOND);
     assert_eq!(results::successes(&x, 3..12), 0);
     for second in 13..16 {
-        x.act(x.remedy().expect("a restart").to_action()).expect("a valid action");
+        x.inject_action(x.remedy().expect("a restart").to_action()).expect("a valid action");
         documents::advance(&mut x, second * SECOND);
     }
     documents::advance(&mut x, 28 * SECOND);
@@ -189,7 +190,7 @@ fn more_replicas_than_nodes_get_a_warning() {
     let warnings = |replication: u32| {
         let mut document = documents::load("cassandra", "cassandra-two-datacenters");
         document["system"]["params"]["replication"] = json!(replication);
-        documents::open(&document).setting_warnings().len()
+        documents::open(&document).diagnostics().setting_warnings().len()
     };
     assert_eq!((warnings(2), warnings(3)), (0, 1));
 }

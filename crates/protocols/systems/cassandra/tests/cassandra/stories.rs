@@ -1,8 +1,10 @@
 //! Checks that the stories about Cassandra turn out as their notes say.
 
-use netsplit_lab::judges::{self, BUDGET};
+use netsplit_lab::Grade;
+use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::check::promises;
+use netsplit_lab::check::promises::DEFAULT_STEP_BUDGET;
 use netsplit_lab::scenario::{self};
-use netsplit_lab::{Grade, catalogue};
 use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_until, story};
 
@@ -32,8 +34,8 @@ fn a_power_failure_after_the_write_excuses_its_loss() {
         "workload": {"clients": 1, "start": "12s"},
         "operations": [{"at": "1s", "client": "c1", "f": "write", "key": "x", "value": 1}],
         "faults": [{"at": "1.5s", "for": "1s", "kind": "crash", "host": true, "nodes": ["n1", "n2", "n3"]}]}"#;
-    let scenario = scenario::read(text, &catalogue()).expect("valid");
-    let rows = judges::rows(&run_until(&scenario, 12), BUDGET);
+    let scenario = scenario::read(text, &owned_catalog()).expect("valid");
+    let rows = promises::check_all(&run_until(&scenario, 12), DEFAULT_STEP_BUDGET);
     let durable = rows.iter().find(|row| row.id == "durable").expect("judged");
     assert_eq!((durable.number, durable.grade), (1, Grade::AssumptionBroken), "{durable:?}");
 }

@@ -124,7 +124,7 @@ fn names_fall_into_groups_as_in_ceph() {
         assert_eq!(hash::group(hash::name(name.as_bytes()), 32), group, "{name}");
         assert_eq!(plan.place(group, &[ONE; 12]), disks, "{name}");
     }
-    assert_eq!((plan.group(words::keyed("cart")), plan.hosts[5], plan.racks[11]), (0x18, 2, 2));
+    assert_eq!((plan.group(names::parse_key("cart")), plan.hosts[5], plan.racks[11]), (0x18, 2, 2));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 /// How often the log has a sentence with this text.
 fn logged(x: &Experiment, text: &str) -> usize {
-    x.log(0, usize::MAX).iter().filter(|entry| entry.sentence.contains(text)).count()
+    x.event_log().entries(0, usize::MAX).iter().filter(|entry| entry.sentence.contains(text)).count()
 }
 
 /// Twelve OSDs with a tenth of the usual timeouts.
@@ -44,7 +44,10 @@ fn a_min_size_that_crush_cannot_meet_gets_a_warning_and_serves_nothing() {
     let mut document = cluster(&json!([]));
     document["system"]["params"] = json!({"size": 5, "min_size": 4, "apart": "rack"});
     let x = documents::run(&document);
-    assert_eq!((x.setting_warnings().len(), results::successes_and_failures(&x, 0..16).0), (1, 0));
+    assert_eq!(
+        (x.diagnostics().setting_warnings().len(), results::successes_and_failures(&x, 0..16).0),
+        (1, 0)
+    );
 }
 
 #[test]
@@ -85,7 +88,7 @@ fn osds_that_were_wrongly_marked_down_boot_as_soon_as_their_peers_answer() {
     let marked_down = logged(&x, "down: for 20 s");
     assert!(marked_down > 0);
     assert_eq!(
-        x.log(0, usize::MAX).iter().filter(|entry| entry.sentence.ends_with(" up")).count(),
+        x.event_log().entries(0, usize::MAX).iter().filter(|entry| entry.sentence.ends_with(" up")).count(),
         marked_down
     );
 }
@@ -110,7 +113,7 @@ fn an_operator_rebuilds_a_lost_monitor_store_from_the_osds() {
     ])));
     documents::advance(&mut x, 9 * SECOND);
     assert!(results::successes_and_failures(&x, 6..9).1 > 0);
-    x.act(x.remedy().expect("a rebuild").to_action()).expect("a valid action");
+    x.inject_action(x.remedy().expect("a rebuild").to_action()).expect("a valid action");
     documents::advance(&mut x, u64::MAX);
     assert_eq!((x.remedy(), results::successes_and_failures(&x, 13..16).1), (None, 0));
     assert_eq!(results::verdict(&x, "linearizable").verdict, "kept");

@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 
 use netsplit_parts::host::Hosted;
-use netsplit_parts::words;
+use netsplit_parts::names;
 use netsplit_sim::declare::Value;
 use netsplit_sim::draw;
 use netsplit_sim::fault::FaultKind;
-use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, Item};
@@ -45,16 +45,16 @@ impl Observer<Hosted<Shard>> for Run {
         self.clients.record(seen);
         for o in seen {
             match &o.what {
-                What::Breach(breach) => return Err(format!("{breach:?}")),
-                What::Note(text, _) => {
+                ObservationKind::Breach(breach) => return Err(format!("{breach:?}")),
+                ObservationKind::Note(text, _) => {
                     self.left += usize::from(text.id == "ring-left");
                     self.handed += usize::from(text.id == "ring-takes-over");
                 }
-                What::Invoke(op, _) if op.function == Function::Write => {
+                ObservationKind::Invoke(op, _) if op.function == Function::Write => {
                     let written = Written { key: op.key, value: op.value, asked: o.time, done: None };
                     self.writes.insert((o.node.0, op.number), written);
                 }
-                What::Complete(number, Outcome::Ok(_), _) => {
+                ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                     if let Some(written) = self.writes.get_mut(&(o.node.0, *number)) {
                         written.done = Some(o.time);
                     }
@@ -82,7 +82,7 @@ fn says(sim: &Cluster<Hosted<Shard>>, node: u32, what: &str) -> bool {
 
 /// A join at some time in two of three runs, and some servers that leave, one after the other or at once.
 fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
-    let word = |what: u64| draw::word(draw::mix(seed), 1000 + what);
+    let word = |what: u64| draw::keyed(draw::mix(seed), 1000 + what);
     let nodes = 2 + (word(0) % 5) as u32;
     let algorithm = &consistent_hashing::CONSISTENT_HASHING;
     let mut setup =
@@ -132,9 +132,9 @@ fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
     for key in 0..KEYS {
         let owners: Vec<u32> = servers().filter(|node| sim.nodes()[*node as usize].keeps(key)).collect();
         let [owner] = owners[..] else { return Err(format!("owners of {key}: {owners:?}")) };
-        let kept = values(&sim, owner).get(&words::key(key)).cloned();
+        let kept = values(&sim, owner).get(&names::format_key(key)).cloned();
         let writes = || run.writes.values().filter(|written| written.key == key);
-        let of = writes().find(|written| Some(words::value(written.value)) == kept);
+        let of = writes().find(|written| Some(names::format_value(written.value)) == kept);
         let until = of.map_or(0, |written| written.done.unwrap_or(Nanos::MAX));
         if let Some(lost) = writes().find(|written| written.done.is_some() && written.asked > until) {
             return Err(format!("{key} = {} is gone, n{} has {kept:?}", lost.value, owner + 1));

@@ -6,7 +6,8 @@ use netsplit_testkit::stories::{alternative, run_until, story};
 /// What clients were answered last, and how many copies differ in the end.
 fn ends(scenario: &Scenario) -> (String, f64) {
     let x = run_until(scenario, 60);
-    let last = x.log_around(Some("answer"), 100, 0).rows.pop().map(|row| row.sentence).unwrap_or_default();
+    let last =
+        x.event_log().page(Some("answer"), 100, 0).rows.pop().map(|row| row.sentence).unwrap_or_default();
     let differ = x.report().metrics.own["differ"];
     (last.split(": asked").next().unwrap_or_default().to_owned(), differ)
 }

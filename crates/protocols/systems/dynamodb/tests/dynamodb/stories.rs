@@ -1,6 +1,7 @@
 //! Checks that the stories about DynamoDB turn out as their notes say.
 
-use netsplit_lab::judges::{self, BUDGET};
+use netsplit_lab::check::promises;
+use netsplit_lab::check::promises::DEFAULT_STEP_BUDGET;
 use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_until, story};
@@ -21,7 +22,7 @@ fn a_read_fails_or_is_old_by_how_it_was_asked() {
 #[test]
 fn what_the_last_writer_wins_is_counted_and_no_breach() {
     let x = run_until(&story("dynamodb-two-regions"), 60);
-    let rows = judges::rows(&x, BUDGET);
+    let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
     let row = |id: &str| rows.iter().find(|row| row.id == id).map(|row| (row.number, row.grade));
     assert_eq!(row("concurrent_kept"), Some((1, Grade::NeverPromised)));
     assert_eq!((row("durable"), row("eventual")), (Some((0, Grade::Kept)), Some((0, Grade::Kept))));

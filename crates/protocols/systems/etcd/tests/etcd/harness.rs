@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_checker::live::Live;
+use netsplit_checker::live::LiveChecker;
 use netsplit_checker::{self as checker, Call, History};
 use netsplit_parts::host::Hosted;
 use netsplit_parts::workload::{Arrivals, Workload};
@@ -11,7 +11,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Function, Operation, Outcome, What};
+use netsplit_sim::history::{Function, ObservationKind, Operation, Outcome};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
@@ -114,8 +114,8 @@ impl Recorder {
         for observation in observations {
             match observation.what {
                 // Lock operations are checked by the lab.
-                What::Invoke(op, _) if op.number >= Operation::ASIDE => {}
-                What::Invoke(op, _) => {
+                ObservationKind::Invoke(op, _) if op.number >= Operation::FIRST_BACKGROUND => {}
+                ObservationKind::Invoke(op, _) => {
                     let call = match op.function {
                         Function::Write => Call::Write { key: op.key, value: op.value },
                         Function::Cas => {
@@ -129,7 +129,7 @@ impl Recorder {
                         self.history.invoke(self.processes, call, observation.time, observation.event);
                     self.open.insert((observation.node.0, op.number), (record, op.function, op.key));
                 }
-                What::Complete(number, outcome, _) => {
+                ObservationKind::Complete(number, outcome, _) => {
                     let Some((record, function, key)) = self.open.remove(&(observation.node.0, number))
                     else {
                         continue;
@@ -158,14 +158,14 @@ impl Recorder {
                     };
                     self.history.complete(record, outcome, observation.time, observation.event);
                 }
-                What::Breach(breach) => self.stats.violations.push(breach.invariant),
+                ObservationKind::Breach(breach) => self.stats.violations.push(breach.invariant),
                 _ => {}
             }
         }
     }
 
     fn linearizable(&self) -> Result<(), String> {
-        let mut live = Live::new();
+        let mut live = LiveChecker::new();
         for _ in 0..50 {
             if live.feed(&self.history, 200_000) {
                 break;
@@ -183,7 +183,7 @@ fn agree(sim: &Etcd) -> bool {
     let all = servers(sim);
     let same = all.iter().all(|server| server.store == all[0].store && server.applied == all[0].applied);
     let revision = all[0].store.revision;
-    same && all.iter().any(|server| server.replica.settled())
+    same && all.iter().any(|server| server.replica.has_committed_in_term())
         && sessions(sim).iter().all(|session| session.key.is_some() || session.revision == revision)
 }
 
@@ -205,7 +205,7 @@ pub fn watched_violations(seed: u64, bug: &'static str) -> Vec<&'static str> {
 }
 
 fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, String> {
-    let bits = |purpose: u64, step: u64| draw::word(draw::join(draw::mix(seed ^ 0xe7cd), purpose), step);
+    let bits = |purpose: u64, step: u64| draw::keyed(draw::join(draw::mix(seed ^ 0xe7cd), purpose), step);
     let nodes = 3 + 2 * (seed % 2) as u32;
     let mut setup = baseline().seed(seed).nodes(nodes).build();
     let mut set = |id: &str, value: Value| setup.settings.set(id, value).expect("declared");
@@ -239,7 +239,7 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
         if sim.now() >= next {
             next = sim.now() + bits(1, count) % (700 * MILLISECOND);
             let any = NodeId(draw::below(bits(2, count), nodes));
-            let leader = servers(&sim).iter().position(|server| server.replica.settled());
+            let leader = servers(&sim).iter().position(|server| server.replica.has_committed_in_term());
             let victim = leader.filter(|_| bits(3, count) & 1 == 0).map_or(any, |at| NodeId(at as u32));
             let mut span = MILLISECOND
                 + bits(4, count)

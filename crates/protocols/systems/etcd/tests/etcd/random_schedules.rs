@@ -2,7 +2,7 @@
 
 use netsplit_parts::host::Hosted;
 use netsplit_sim::declare::Value;
-use netsplit_sim::history::{Observation, What};
+use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_etcd::{self as etcd, Member, locks};
@@ -81,7 +81,7 @@ fn a_key_whose_lease_is_gone_is_told() {
     let told = |sim: &mut Etcd| -> Vec<&'static str> {
         let observations = engine::observations(sim);
         let breach = |observation: Observation| {
-            if let What::Breach(breach) = observation.what { Some(breach.invariant) } else { None }
+            if let ObservationKind::Breach(breach) = observation.what { Some(breach.invariant) } else { None }
         };
         observations.into_iter().filter_map(breach).collect()
     };

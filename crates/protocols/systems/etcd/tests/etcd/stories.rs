@@ -11,7 +11,7 @@ fn ok(x: &Experiment) -> u64 {
 
 /// When a node whose name begins so first said something like this after an instant (s).
 fn said(x: &Experiment, who: &str, what: &str, after: f64) -> Option<f64> {
-    let lines = x.log(0, usize::MAX).into_iter();
+    let lines = x.event_log().entries(0, usize::MAX).into_iter();
     let told = lines.filter(|line| line.node.starts_with(who) && line.sentence.contains(what));
     let mut times = told.map(|line| line.time as f64 / 1e9);
     times.find(|time| *time >= after)
@@ -19,7 +19,7 @@ fn said(x: &Experiment, who: &str, what: &str, after: f64) -> Option<f64> {
 
 /// What was answered to what somebody asked by hand.
 fn answers(x: &Experiment, what: &str) -> Vec<String> {
-    let lines = x.log(0, usize::MAX);
+    let lines = x.event_log().entries(0, usize::MAX);
     let asked = lines.iter().filter(|line| line.sentence.starts_with(what));
     asked.map(|line| line.sentence.clone()).collect()
 }
@@ -60,7 +60,9 @@ fn a_watch_is_told_that_history_is_gone_or_goes_on() {
         run_and_check(&alternative("etcd-watch-compaction"), 100),
     );
     assert_eq!((results::counter(&gone, "watch_gone"), results::counter(&kept, "watch_gone")), (1, 0));
-    assert!(gone.breaches().is_empty() && kept.breaches().is_empty());
+    assert!(
+        gone.checks().invariant_violations().is_empty() && kept.checks().invariant_violations().is_empty()
+    );
     assert!(results::counter(&kept, "watch_events") > results::counter(&gone, "watch_events"));
 }
 
@@ -73,11 +75,13 @@ fn a_lock_goes_with_its_lease() {
         let (expired, next) = (expired.expect("it expires"), next.expect("p2 holds the lock"));
         assert!((8.5..12.0).contains(&expired) && next >= expired && next < expired + 0.5, "{id}");
         assert_eq!(results::counter(&run_and_check(&story(id), 13), "holders"), believers, "{id}");
-        assert!(x.breaches().is_empty(), "{id}");
+        assert!(x.checks().invariant_violations().is_empty(), "{id}");
         // The history alone shows it, and nobody had promised that it cannot be.
-        let found = (0..x.violations().len()).filter_map(|index| x.finding(index)).collect::<Vec<_>>();
+        let found = (0..x.checks().violations().len())
+            .filter_map(|index| x.checks().finding(index))
+            .collect::<Vec<_>>();
         assert_eq!(found.len(), believers as usize - 1, "{id}: {found:?}");
-        assert!(x.violation_grades().iter().all(|grade| *grade == Grade::NeverPromised));
+        assert!(x.checks().violation_grades().iter().all(|grade| *grade == Grade::NeverPromised));
         assert!(found.iter().all(|found| found.sentence == "p2 got the lock while p1 had it."), "{found:?}");
     }
 }
@@ -85,7 +89,7 @@ fn a_lock_goes_with_its_lease() {
 #[test]
 fn a_leader_whose_disk_hangs_does_not_know_that_it_was_replaced() {
     let x = run_and_check(&story("etcd-stalled-disk"), 100);
-    let bands: Vec<_> = x.bands().into_iter().filter(|band| band.lane == "leaders").collect();
+    let bands: Vec<_> = x.time_series().bands().into_iter().filter(|band| band.lane == "leaders").collect();
     let leads =
         |at: usize| (bands[at].label.as_str(), bands[at].from as f64 / 1e9, bands[at].to as f64 / 1e9);
     let (old, new) = (leads(0), leads(1));
@@ -95,19 +99,19 @@ fn a_leader_whose_disk_hangs_does_not_know_that_it_was_replaced() {
     // Clients go on with the new one.
     let answered = [7, 10, 17].map(|at| ok(&run_and_check(&story("etcd-stalled-disk"), at)));
     assert!(answered[1] > answered[0] + 20 && answered[2] > answered[1] + 80, "{answered:?}");
-    assert!(x.breaches().is_empty());
-    assert_eq!(x.consistency().map(|found| found.grade), Some(Grade::Kept));
+    assert!(x.checks().invariant_violations().is_empty());
+    assert_eq!(x.checks().consistency().map(|found| found.grade), Some(Grade::Kept));
 }
 
 #[test]
 fn a_serializable_read_is_old_and_a_linearizable_one_waits() {
     let old = run_and_check(&story("etcd-stale-read"), 100);
     println!("{:#?}", answers(&old, "c"));
-    let found = old.consistency().expect("etcd speaks of it");
+    let found = old.checks().consistency().expect("etcd speaks of it");
     assert_eq!(found.grade, Grade::NeverPromised, "{}", found.sentence);
     assert!(found.sentence.contains("c1 read x = 1 after x = 2"), "{}", found.sentence);
     let waits = run_and_check(&alternative("etcd-stale-read"), 100);
-    assert_eq!(waits.consistency().map(|found| found.grade), Some(Grade::Kept));
+    assert_eq!(waits.checks().consistency().map(|found| found.grade), Some(Grade::Kept));
     assert_eq!((ok(&old), ok(&waits)), (8, 8));
 }
 
@@ -121,12 +125,18 @@ fn mistakes_show_and_without_them_nothing_does() {
         ("broken-etcd-revokes", "lease_kept"),
     ] {
         let x = run_and_check(&story(id), 100);
-        let breaches: Vec<_> = x.breaches().iter().map(|breach| breach.invariant).collect();
+        let breaches: Vec<_> =
+            x.checks().invariant_violations().iter().map(|breach| breach.invariant).collect();
         assert!(breaches.contains(&invariant), "{id}: {breaches:?}");
         let published = run_and_check(&alternative(id), 100);
-        assert!(published.breaches().is_empty(), "{id}: {:?}", published.breaches());
-        assert_eq!(published.consistency().map(|found| found.grade), Some(Grade::Kept), "{id}");
+        assert!(
+            published.checks().invariant_violations().is_empty(),
+            "{id}: {:?}",
+            published.checks().invariant_violations()
+        );
+        assert_eq!(published.checks().consistency().map(|found| found.grade), Some(Grade::Kept), "{id}");
     }
-    let seen = run_and_check(&story("broken-etcd-read-index"), 100).consistency().map(|found| found.grade);
+    let seen =
+        run_and_check(&story("broken-etcd-read-index"), 100).checks().consistency().map(|found| found.grade);
     assert_eq!(seen, Some(Grade::Broken), "clients see it too");
 }

@@ -4,7 +4,7 @@ use netsplit_parts::raft::Role;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Outcome, What};
+use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -46,7 +46,7 @@ fn lab_of(nodes: u32, reads: &'static str, more: &[(&str, Value)], election: Nan
     let mut sim = etcd::cluster(&setup);
     sim.watch(true);
     sim.run(2 * SECOND, u64::MAX);
-    assert!(servers(&sim)[0].replica.settled());
+    assert!(servers(&sim)[0].replica.has_committed_in_term());
     sim
 }
 
@@ -70,7 +70,9 @@ fn ask(sim: &mut Etcd, member: u64, function: u64, value: u64, expected: u64) ->
     let messages = count(sim) - count(quiet.as_ref());
     let seen = engine::observations(sim);
     let found = seen.iter().find_map(|o| match o.what {
-        What::Complete(_, Outcome::Ok(answer), _) if o.time >= start => Some((o.time - start, answer)),
+        ObservationKind::Complete(_, Outcome::Ok(answer), _) if o.time >= start => {
+            Some((o.time - start, answer))
+        }
         _ => None,
     });
     let (took, answer) = found.expect("answered");
@@ -249,7 +251,8 @@ fn without_a_majority_only_serializable_reads_are_answered() {
             sim.schedule_action(at, Action { id: "operation".to_owned(), node: Some(client), args });
             sim.run(at + 5 * SECOND, u64::MAX);
             let seen = engine::observations(&mut sim);
-            let answered = seen.iter().any(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)));
+            let answered =
+                seen.iter().any(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
             let expected = if reads == "serializable" { up > 0 } else { up.count_ones() * 2 > nodes };
             assert_eq!(answered, expected, "{reads}, function {function}, up {up:b} of {nodes}");
         }
@@ -326,7 +329,7 @@ fn a_transfer_waits_for_the_disk() {
     sim.schedule_fault(faults::on_nodes(sim.now() + 1, 300 * MILLISECOND, FaultKind::StallDisk, &[0]));
     put(&mut sim, 0, 1);
     sim.run(sim.now() + 100 * MILLISECOND, u64::MAX);
-    assert!(servers(&sim)[0].replica.saving());
+    assert!(servers(&sim)[0].replica.is_syncing());
     let transfer = Action { id: "transfer_leadership".to_owned(), node: Some(NodeId(0)), args: Vec::new() };
     sim.schedule_action(sim.now() + 1, transfer);
     sim.run(sim.now() + 100 * MILLISECOND, u64::MAX);
@@ -358,7 +361,8 @@ fn the_log_is_cut_every_hundred_entries_and_keeps_five_thousand() {
     setup.workload.stop = 60 * SECOND;
     setup.settings.set("contenders", Value::Int(0)).expect("declared");
     let mut sim = etcd::cluster(&setup);
-    let log = |sim: &Etcd| (servers(sim)[0].replica.log.base(), servers(sim)[0].replica.log.last());
+    let log =
+        |sim: &Etcd| (servers(sim)[0].replica.log.base_index(), servers(sim)[0].replica.log.last_index());
     while log(&sim).1 < 5_050 {
         sim.run(sim.now() + 10 * MILLISECOND, u64::MAX);
     }

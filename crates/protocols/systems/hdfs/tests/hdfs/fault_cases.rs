@@ -21,7 +21,7 @@ fn writers(params: &Value, faults: &Value) -> Value {
 fn take_remedy(x: &mut Experiment, action: &str, node: &str, seconds: u64) {
     let remedy = x.remedy().expect("a remedy");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), (action, Some(node)));
-    x.act(remedy.to_action()).expect("the action is valid");
+    x.inject_action(remedy.to_action()).expect("the action is valid");
     let until = x.now() + seconds * SECOND;
     documents::advance(x, until);
 }

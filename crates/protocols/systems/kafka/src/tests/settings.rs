@@ -1,6 +1,6 @@
 //! Each weaker setting breaks a promise that the stronger one keeps, under the same faults.
 
-use netsplit_sim::view::Data;
+use netsplit_sim::view::StoredData;
 use netsplit_testkit::{engine, faults, seeds};
 
 use super::*;
@@ -36,17 +36,17 @@ fn lost(seed: u64, params: &[(&'static str, Value)]) -> (usize, usize) {
     let (mut begun, mut kept) = (Vec::new(), Vec::new());
     for Observation { node, what, .. } in all {
         match what {
-            What::Invoke(operation, _) if operation.function == Function::Publish => {
+            ObservationKind::Invoke(operation, _) if operation.function == Function::Publish => {
                 begun.push((node, operation));
             }
-            What::Complete(number, Outcome::Ok(_), _) => {
+            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 let own = |(client, known): &&(NodeId, Operation)| (*client, known.number) == (node, number);
                 kept.extend(begun.iter().find(own).map(|(_, operation)| (operation.key, operation.value)));
             }
             _ => {}
         }
     }
-    let Data { versions, .. } = sim.data();
+    let StoredData { versions, .. } = sim.data();
     let there = versions.expect("a partition that somebody leads");
     let has = |(key, value): &&(u64, u64)| {
         there.iter().any(|(known, values)| known == key && values.contains(value))

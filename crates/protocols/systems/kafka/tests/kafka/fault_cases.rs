@@ -31,7 +31,8 @@ fn lost_writes(x: &Experiment) -> u64 {
 
 /// The second and the node of each note that contains these words.
 fn notes(x: &Experiment, words: &str) -> Vec<(u64, String)> {
-    let entries = x.log(0, usize::MAX).into_iter().filter(|entry| entry.sentence.contains(words));
+    let entries =
+        x.event_log().entries(0, usize::MAX).into_iter().filter(|entry| entry.sentence.contains(words));
     entries.map(|entry| (entry.time / SECOND, entry.node)).collect()
 }
 
@@ -267,7 +268,10 @@ fn the_last_known_leader_is_elected_even_with_an_empty_disk() {
 #[test]
 fn a_minimum_above_the_replication_factor_gets_a_warning() {
     let warnings = |params: Value| {
-        documents::open(&variation("kafka-kill-processes", &params, json!([]))).setting_warnings().len()
+        documents::open(&variation("kafka-kill-processes", &params, json!([])))
+            .diagnostics()
+            .setting_warnings()
+            .len()
     };
     assert_eq!((warnings(json!({"replication": 1})), warnings(json!({"replication": 2}))), (1, 0));
 }

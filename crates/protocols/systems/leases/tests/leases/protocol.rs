@@ -6,7 +6,7 @@ use netsplit_parts::record::Setup;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Observation, What};
+use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -295,7 +295,7 @@ impl Told {
         self.sim.drain(&mut seen);
         self.clients.record(&seen);
         self.notes.extend(seen.into_iter().filter_map(|o| match o.what {
-            What::Note(text, _) => Some((o.time, o.node, text)),
+            ObservationKind::Note(text, _) => Some((o.time, o.node, text)),
             _ => None,
         }));
     }

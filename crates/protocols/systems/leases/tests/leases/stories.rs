@@ -13,11 +13,11 @@ fn the_client_who_woke_up_late() {
     ] {
         let x = run_and_check(&story(id), 100);
         assert_eq!(
-            (results::counter(&x, "stale"), x.consistency().expect("something was promised").grade),
+            (results::counter(&x, "stale"), x.checks().consistency().expect("something was promised").grade),
             (stale, expected),
             "{id}"
         );
-        let log = x.log_around(None, 100_000, 0).rows;
+        let log = x.event_log().page(None, 100_000, 0).rows;
         let said = log.iter().any(|row| row.sentence.contains("33 < 34"));
         assert_eq!(said, stale == 0, "{id}");
     }

@@ -9,7 +9,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::Cause;
-use netsplit_sim::node::{Action, Ctx, Look, WorkId};
+use netsplit_sim::node::{Action, Ctx, NodeStatus, WorkId};
 use netsplit_sim::time::{Nanos, SECOND, nanos_from_f64};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -149,7 +149,11 @@ impl Backend {
     /// Tells every balancer whether this backend wants requests.
     fn register(&self, ctx: &mut Ctx<'_, Tier>) {
         for balancer in self.config.balancers.iter() {
-            ctx.send_within(*balancer, Envelope::Server(Hop::Register(!self.draining, ctx.life())), RENEWAL);
+            ctx.send_within(
+                *balancer,
+                Envelope::Server(Hop::Register(!self.draining, ctx.incarnation())),
+                RENEWAL,
+            );
         }
     }
 
@@ -251,7 +255,7 @@ impl Backend {
                 job.work.request.work
             };
             let takes = self.config.set.service.sample(word);
-            let cold = self.coldness(ctx.elapsed(), ctx.life());
+            let cold = self.coldness(ctx.elapsed(), ctx.incarnation());
             if cold > 1.0 { nanos_from_f64(takes as f64 * cold) } else { takes }
         };
         if let Some((node, ticket)) = job.work.twin {
@@ -259,7 +263,7 @@ impl Backend {
             ctx.send(node, Envelope::Server(Hop::Cancel(ticket, Some(job.from))));
         }
         self.serial += 1;
-        let serial = (u64::from(ctx.life()) << 28) | self.serial;
+        let serial = (u64::from(ctx.incarnation()) << 28) | self.serial;
         // The place is needed for the timer, and the timer's work for the place: first the place.
         let nothing = Running { job, stage: Stage::Called };
         let Some(number) = self.running.add(serial, nothing) else {
@@ -267,7 +271,7 @@ impl Backend {
             return;
         };
         // A request always takes some time of a worker.
-        let work = ctx.work(takes.max(1), TierTimer::Backend(BackendTimer::Done(number)));
+        let work = ctx.start_work(takes.max(1), TierTimer::Backend(BackendTimer::Done(number)));
         if let Some(running) = self.running.get_mut(number) {
             running.stage = Stage::Own(work);
         }
@@ -458,7 +462,7 @@ impl Role<Tier> for Backend {
         let lists = self.queue.len() * size_of::<Job>() + self.early.len() * size_of::<(NodeId, u64)>();
         lists + self.running.heap()
     }
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::backend(self, look, detail)
     }
 }

@@ -74,7 +74,7 @@ pub const BASE: Algorithm = Algorithm {
     promises,
     warnings,
     build: |setup| build(setup, super::super::round_robin::make),
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 fn warnings(setup: &Setup) -> Vec<Text> {

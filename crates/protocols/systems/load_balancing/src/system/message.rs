@@ -11,7 +11,7 @@ use netsplit_sim::time::Nanos;
 
 use super::params::Check;
 use netsplit_parts::client::{Answer, ClientMessage, Request};
-use netsplit_parts::declare::{joined, looks};
+use netsplit_parts::declare::{concat_kinds, message_kind};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::messages;
 
@@ -67,12 +67,14 @@ messages! {
 }
 
 /// How the messages between clients and balancers look. Clients cancel as servers do: `client::CANCEL_KIND`.
-const REQUESTS: &[MessageKind] =
-    &[looks("Request", Role::Client, Shape::Circle), looks("Reply", Role::Client, Shape::HollowCircle)];
+const REQUESTS: &[MessageKind] = &[
+    message_kind("Request", Role::Client, Shape::Circle),
+    message_kind("Reply", Role::Client, Shape::HollowCircle),
+];
 
 /// All messages of this pattern.
 pub const MESSAGES: &[MessageKind] =
-    &joined::<{ REQUESTS.len() + Hop::KINDS.len() }>(&[REQUESTS, Hop::KINDS]);
+    &concat_kinds::<{ REQUESTS.len() + Hop::KINDS.len() }>(&[REQUESTS, Hop::KINDS]);
 
 impl Message for Hop {
     fn kind(&self) -> u8 {

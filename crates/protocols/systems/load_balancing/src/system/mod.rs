@@ -128,7 +128,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, tells_idle: bool) -> Cluster<Host
         balancers.to_vec()
     };
     let clients = ClientConfig::new(setup.workload.clone(), asked, Route::Session);
-    let mut clients = clients.asking(declare::BASE.operations);
+    let mut clients = clients.with_objects(declare::BASE.operations);
     clients.cancels = abandoned == Abandoned::Cancel;
     clients.tells_patience = abandoned == Abandoned::Deadline;
     clients.relayed = routers > 0;

@@ -1,10 +1,10 @@
 //! The parameters that all rules of this pattern share.
 
-use netsplit_sim::declare::{Law, Param};
+use netsplit_sim::declare::{DefaultDistribution, Param};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use netsplit_parts::declare::{Parameter, chained, choice, count, law, real, span, switch};
+use netsplit_parts::declare::{Parameter, choice, concat, count, distribution, duration, real, switch};
 use netsplit_parts::{choices, parameters};
 
 /// The longest span that most of them allow.
@@ -12,7 +12,7 @@ pub const HOUR: Nanos = 3600 * SECOND;
 
 /// A span that is off at 0.
 const fn off() -> Parameter<Nanos> {
-    span(0, 0, HOUR)
+    duration(0, 0, HOUR)
 }
 
 /// A number that is off at 0.
@@ -27,85 +27,85 @@ const fn percent(usual: u64) -> Parameter<u32> {
 parameters! {
     /// What a backend is set to.
     pub struct Working {
-        service: Distribution = law(Law::Exponential(100 * MILLISECOND), HOUR),
+        service: Distribution = distribution(DefaultDistribution::Exponential(100 * MILLISECOND), HOUR),
         workers: u32 = count(1, 1, 10_000),
         /// 0: no limit.
         queue_limit: u32 = count(100, 0, 1_000_000),
-        weight: u32 = count(1, 1, 1000).under("backends"),
-        discipline: Discipline = Discipline::OPTION.under("backends"),
+        weight: u32 = count(1, 1, 1000).in_group("backends"),
+        discipline: Discipline = Discipline::OPTION.in_group("backends"),
         /// 0: not at all.
-        warm_up: Nanos = off().under("backends"),
-        cold_factor: f64 = real(4.0, 1.0, 100.0).under("backends"),
+        warm_up: Nanos = off().in_group("backends"),
+        cold_factor: f64 = real(4.0, 1.0, 100.0).in_group("backends"),
         /// 0: never.
-        shed_wait: Nanos = off().under("backends"),
-        abandoned: Abandoned = Abandoned::OPTION.under("backends"),
+        shed_wait: Nanos = off().in_group("backends"),
+        abandoned: Abandoned = Abandoned::OPTION.in_group("backends"),
         /// 0: never.
-        error_from: Nanos = span(0, 0, 86_400 * SECOND).under("backends"),
-        error_latency: Nanos = span(MILLISECOND, 0, HOUR).under("backends"),
+        error_from: Nanos = duration(0, 0, 86_400 * SECOND).in_group("backends"),
+        error_latency: Nanos = duration(MILLISECOND, 0, HOUR).in_group("backends"),
     }
 }
 
 parameters! {
     /// What a balancer is set to. With 0 there is none of what is named, where the parameter's help says so.
     pub struct Balancing {
-        check_interval: Nanos = off().under("checks"),
-        check_kind: Check = Check::OPTION.under("checks"),
-        check_timeout: Nanos = span(SECOND, MILLISECOND, HOUR).under("checks"),
-        check_fall: u32 = count(3, 1, 100).under("checks"),
-        check_rise: u32 = count(2, 1, 100).under("checks"),
-        max_fails: u32 = none(1000).under("checks"),
-        fail_timeout: Nanos = span(10 * SECOND, MILLISECOND, HOUR).under("checks"),
-        outlier_errors: u32 = none(1000).under("checks"),
+        check_interval: Nanos = off().in_group("checks"),
+        check_kind: Check = Check::OPTION.in_group("checks"),
+        check_timeout: Nanos = duration(SECOND, MILLISECOND, HOUR).in_group("checks"),
+        check_fall: u32 = count(3, 1, 100).in_group("checks"),
+        check_rise: u32 = count(2, 1, 100).in_group("checks"),
+        max_fails: u32 = none(1000).in_group("checks"),
+        fail_timeout: Nanos = duration(10 * SECOND, MILLISECOND, HOUR).in_group("checks"),
+        outlier_errors: u32 = none(1000).in_group("checks"),
         /// Thousandths of a deviation.
-        outlier_success: u32 = none(10_000).under("checks"),
-        outlier_interval: Nanos = span(10 * SECOND, MILLISECOND, HOUR).under("checks"),
-        outlier_ejection: Nanos = span(30 * SECOND, MILLISECOND, HOUR).under("checks"),
+        outlier_success: u32 = none(10_000).in_group("checks"),
+        outlier_interval: Nanos = duration(10 * SECOND, MILLISECOND, HOUR).in_group("checks"),
+        outlier_ejection: Nanos = duration(30 * SECOND, MILLISECOND, HOUR).in_group("checks"),
         /// Per cent.
-        outlier_max_percent: u32 = percent(10).under("checks"),
+        outlier_max_percent: u32 = percent(10).in_group("checks"),
         /// Per cent.
-        panic_threshold: u32 = percent(0).under("checks"),
-        connect_timeout: Nanos = off().under("retries"),
-        response_timeout: Nanos = span(60 * SECOND, MILLISECOND, HOUR).under("retries"),
-        request_timeout: Nanos = off().under("retries"),
-        retries: u32 = none(10).under("retries"),
-        retry_on: RetryOn = RetryOn::OPTION.under("retries"),
-        retry_elsewhere: bool = switch(true).under("retries"),
-        retry_once: bool = switch(false).under("retries"),
-        retry_backoff: Nanos = off().under("retries"),
-        retry_pause: Nanos = off().under("retries"),
-        retry_open: u32 = none(100_000).under("retries"),
+        panic_threshold: u32 = percent(0).in_group("checks"),
+        connect_timeout: Nanos = off().in_group("retries"),
+        response_timeout: Nanos = duration(60 * SECOND, MILLISECOND, HOUR).in_group("retries"),
+        request_timeout: Nanos = off().in_group("retries"),
+        retries: u32 = none(10).in_group("retries"),
+        retry_on: RetryOn = RetryOn::OPTION.in_group("retries"),
+        retry_elsewhere: bool = switch(true).in_group("retries"),
+        retry_once: bool = switch(false).in_group("retries"),
+        retry_backoff: Nanos = off().in_group("retries"),
+        retry_pause: Nanos = off().in_group("retries"),
+        retry_open: u32 = none(100_000).in_group("retries"),
         /// Per cent.
-        retry_budget: u32 = percent(0).under("retries"),
+        retry_budget: u32 = percent(0).in_group("retries"),
         /// Per cent.
-        non_idempotent: u32 = percent(0).under("retries"),
-        hedge: Hedge = Hedge::OPTION.under("retries"),
-        hedge_after: Nanos = span(50 * MILLISECOND, 0, HOUR).under("retries"),
-        maxconn: u32 = none(100_000).under("limits"),
-        queue_max: u32 = none(1_000_000).under("limits"),
-        queue_timeout: Nanos = off().under("limits"),
-        max_open: u32 = none(1_000_000).under("limits"),
-        slow_start: Nanos = off().under("limits"),
+        non_idempotent: u32 = percent(0).in_group("retries"),
+        hedge: Hedge = Hedge::OPTION.in_group("retries"),
+        hedge_after: Nanos = duration(50 * MILLISECOND, 0, HOUR).in_group("retries"),
+        maxconn: u32 = none(100_000).in_group("limits"),
+        queue_max: u32 = none(1_000_000).in_group("limits"),
+        queue_timeout: Nanos = off().in_group("limits"),
+        max_open: u32 = none(1_000_000).in_group("limits"),
+        slow_start: Nanos = off().in_group("limits"),
         /// Per cent.
-        slow_start_least: u32 = percent(10).under("limits"),
-        sticky: Sticky = Sticky::OPTION.under("limits"),
+        slow_start_least: u32 = percent(10).in_group("limits"),
+        sticky: Sticky = Sticky::OPTION.in_group("limits"),
     }
 }
 
 parameters! {
     /// What is around balancers and backends.
     pub struct Tiers {
-        balancers: u32 = count(1, 1, 64).under("tiers"),
+        balancers: u32 = count(1, 1, 64).in_group("tiers"),
         /// 0: never.
-        view_sync: Nanos = off().under("tiers"),
-        routers: u32 = count(0, 0, 8).under("tiers"),
-        spread: Spread = Spread::OPTION.under("tiers"),
-        front_check: Nanos = span(SECOND, MILLISECOND, HOUR).under("tiers"),
-        fan_out: u32 = count(1, 1, 200).under("tiers"),
-        databases: u32 = count(0, 0, 1).under("tiers"),
-        database_service: Distribution = law(Law::Exponential(10 * MILLISECOND), HOUR).under("tiers"),
-        database_workers: u32 = count(4, 1, 10_000).under("tiers"),
+        view_sync: Nanos = off().in_group("tiers"),
+        routers: u32 = count(0, 0, 8).in_group("tiers"),
+        spread: Spread = Spread::OPTION.in_group("tiers"),
+        front_check: Nanos = duration(SECOND, MILLISECOND, HOUR).in_group("tiers"),
+        fan_out: u32 = count(1, 1, 200).in_group("tiers"),
+        databases: u32 = count(0, 0, 1).in_group("tiers"),
+        database_service: Distribution = distribution(DefaultDistribution::Exponential(10 * MILLISECOND), HOUR).in_group("tiers"),
+        database_workers: u32 = count(4, 1, 10_000).in_group("tiers"),
         /// The last two show on a bench only, where tests set them.
-        broken: Mistake = choice(&[("none", ""), ("left_out_chosen", ""), ("leak", "")]).under("broken"),
+        broken: Mistake = choice(&[("none", ""), ("left_out_chosen", ""), ("leak", "")]).in_group("broken"),
     }
 }
 
@@ -210,5 +210,5 @@ pub const SHARED: usize = Working::TABLE.len() + Balancing::TABLE.len() + Tiers:
 /// A rule's own parameters, and after them all that are shared.
 #[must_use]
 pub const fn with<const ALL: usize>(own: &[Param]) -> [Param; ALL] {
-    chained(&[own, Working::TABLE, Balancing::TABLE, Tiers::TABLE])
+    concat(&[own, Working::TABLE, Balancing::TABLE, Tiers::TABLE])
 }

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look};
+use netsplit_sim::node::{Ctx, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -118,7 +118,7 @@ impl Router {
 impl Role<Tier> for Router {
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Tier>) {
         // An answer to a probe from before a restart must not match a new probe.
-        self.probes = u64::from(ctx.life()) << 32;
+        self.probes = u64::from(ctx.incarnation()) << 32;
         ctx.set_timer(self.config.check, TierTimer::Router(RouterTimer::Check));
     }
     fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Tier>) {
@@ -169,7 +169,7 @@ impl Role<Tier> for Router {
     fn heap(&self) -> usize {
         size_of_val(&self.missed[..]) + size_of_val(&self.live[..])
     }
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         view::router(self, detail)
     }
 }

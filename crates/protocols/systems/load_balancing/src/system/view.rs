@@ -1,13 +1,13 @@
 //! What backends and routers show of themselves; balancers: [`super::balancer::view`].
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
 
 use super::backend::{Backend, Stage};
 use super::router::{MISSES, Router};
 
 /// What a backend shows.
-pub(super) fn backend(me: &Backend, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn backend(me: &Backend, look: &NodeStatus, detail: Detail) -> NodeView {
     let role = if me.config.is_database { "role-database" } else { "role-backend" };
     let mut view = NodeView::new(Body::Backend, role);
     view.hue = u32::from(me.failing);

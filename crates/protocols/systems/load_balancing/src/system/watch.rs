@@ -2,11 +2,12 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::balancer::Balancer;
 use super::tier::Tier;
-use netsplit_parts::host::Holds;
+use netsplit_parts::host::AsServer;
 
 /// The books are compared after so many events of balancers.
 const NOW_AND_THEN: u64 = 64;
@@ -23,7 +24,7 @@ pub struct Watch {
 
 impl Watch {
     /// `left_out_unused`: no backend is in use that a check has left out.
-    fn left_out(&mut self, who: NodeId, balancer: &Balancer) -> Option<Breach> {
+    fn left_out(&mut self, who: NodeId, balancer: &Balancer) -> Option<Violation> {
         if self.lists.len() <= who.index() {
             self.lists.resize(who.index() + 1, 0);
         }
@@ -34,11 +35,11 @@ impl Watch {
         let backend = balancer.node(balancer.used_though_out()?);
         self.told_left_out = true;
         let text = Text::new("breach-lb-left-out").with("node", who).with("backend", backend);
-        Some(Breach::new("left_out_unused", &[who.index(), backend.index()], text))
+        Some(Violation::new("left_out_unused", &[who.index(), backend.index()], text))
     }
 
     /// `open_counted`: a balancer counts as many open requests at a backend as it has tries under way there.
-    fn open(&mut self, who: NodeId, balancer: &Balancer) -> Option<Breach> {
+    fn open(&mut self, who: NodeId, balancer: &Balancer) -> Option<Violation> {
         self.events += 1;
         if self.told_open || !self.events.is_multiple_of(NOW_AND_THEN) {
             return None;
@@ -51,12 +52,12 @@ impl Watch {
         let backend = balancer.node(at);
         let text = Text::new("breach-lb-open").with("node", who).with("backend", backend);
         let text = text.with("counted", peer.open).with("under_way", live);
-        Some(Breach::new("open_counted", &[who.index(), backend.index()], text))
+        Some(Violation::new("open_counted", &[who.index(), backend.index()], text))
     }
 }
 
-impl<N: Holds<Tier>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Breach> {
+impl<N: AsServer<Tier>> watch::Watch<N> for Watch {
+    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
         let balancer = nodes.get(who.index())?.server()?.balancer()?;
         self.left_out(who, balancer).or_else(|| self.open(who, balancer))
     }

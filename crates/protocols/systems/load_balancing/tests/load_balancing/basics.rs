@@ -7,7 +7,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind};
-use netsplit_sim::history::{Cause, Function, Observation, Operation, Outcome, What};
+use netsplit_sim::history::{Cause, Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -30,7 +30,7 @@ fn run(sim: &mut dyn Simulation, until: Nanos) -> Vec<Observation> {
 
 fn begun(seen: &[Observation]) -> Vec<(NodeId, Operation, Nanos)> {
     let invoked = seen.iter().filter_map(|o| match o.what {
-        What::Invoke(operation, intended) => Some((o.node, operation, intended)),
+        ObservationKind::Invoke(operation, intended) => Some((o.node, operation, intended)),
         _ => None,
     });
     invoked.collect()
@@ -48,8 +48,8 @@ impl Ends {
         let mut ends = Self::default();
         for o in seen.iter().filter(|o| o.time >= from && o.time < to) {
             match o.what {
-                What::Complete(_, Outcome::Ok(_), _) => ends.ok += 1,
-                What::Complete(_, Outcome::Fail(cause) | Outcome::Unknown(cause), _) => {
+                ObservationKind::Complete(_, Outcome::Ok(_), _) => ends.ok += 1,
+                ObservationKind::Complete(_, Outcome::Fail(cause) | Outcome::Unknown(cause), _) => {
                     *ends.failed.entry(cause).or_default() += 1;
                 }
                 _ => {}
@@ -153,13 +153,13 @@ fn every_operation_ends_once_or_is_open() {
         let mut names: BTreeMap<(u32, u64), u32> = BTreeMap::new();
         for o in &seen {
             match o.what {
-                What::Invoke(operation, intended) => {
+                ObservationKind::Invoke(operation, intended) => {
                     assert_eq!(operation.function, Function::Call);
                     assert!(intended <= o.time);
                     assert!(open.insert((o.node.0, operation.number), o.time).is_none());
                     *names.entry((o.node.0, operation.number)).or_default() += 1;
                 }
-                What::Complete(number, _, attempts) => {
+                ObservationKind::Complete(number, _, attempts) => {
                     assert!(open.remove(&(o.node.0, number)).is_some(), "{id}: ended twice");
                     assert!((1..=3).contains(&attempts));
                 }
@@ -187,8 +187,10 @@ fn closed_loop_asks_one_at_a_time() {
     let mut ended = 0;
     for o in run(&mut sim, 20 * SECOND) {
         match o.what {
-            What::Invoke(operation, _) => assert!(open.insert(o.node.0, operation.number).is_none()),
-            What::Complete(number, ..) => {
+            ObservationKind::Invoke(operation, _) => {
+                assert!(open.insert(o.node.0, operation.number).is_none())
+            }
+            ObservationKind::Complete(number, ..) => {
                 assert_eq!(open.remove(&o.node.0), Some(number));
                 ended += 1;
             }

@@ -106,7 +106,7 @@ fn a_circuit_breaker_below_the_fan_out_gets_a_warning() {
     let warnings = |max_open: u32| {
         let params = json!({"fan_out": 4, "max_open": max_open});
         let system = json!({"pattern": "load_balancing", "algorithm": "round_robin", "params": params});
-        documents::open(&json!({"version": 1, "system": system})).setting_warnings().len()
+        documents::open(&json!({"version": 1, "system": system})).diagnostics().setting_warnings().len()
     };
     assert_eq!([warnings(0), warnings(3), warnings(4)], [0, 1, 0]);
 }

@@ -6,7 +6,7 @@ use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::FaultKind;
-use netsplit_sim::history::{Outcome, What};
+use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::math;
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -135,10 +135,12 @@ fn latencies(world: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Vec<Nanos> {
     let mut spans = Vec::new();
     for o in seen {
         match o.what {
-            What::Invoke(operation, _) => {
+            ObservationKind::Invoke(operation, _) => {
                 open.insert((o.node, operation.number), o.time);
             }
-            What::Complete(number, Outcome::Ok(_), _) => spans.push(o.time - open[&(o.node, number)]),
+            ObservationKind::Complete(number, Outcome::Ok(_), _) => {
+                spans.push(o.time - open[&(o.node, number)])
+            }
             _ => {}
         }
     }

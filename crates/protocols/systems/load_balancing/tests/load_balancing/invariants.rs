@@ -11,7 +11,7 @@ use netsplit_sim::declare::{Kind, Param, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{Fault, FaultKind};
-use netsplit_sim::history::{Cause, Outcome, What};
+use netsplit_sim::history::{Cause, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
@@ -221,11 +221,11 @@ fn check(seed: u64) -> Result<[u64; 4], String> {
     let [mut ok, mut timed_out, mut shed, mut failed] = [0u64; 4];
     for o in &seen {
         match o.what {
-            What::Invoke(operation, _) => {
+            ObservationKind::Invoke(operation, _) => {
                 let new = open.insert((o.node.0, operation.number));
                 new.then_some(()).ok_or_else(|| format!("{id}: an operation began twice"))?;
             }
-            What::Complete(number, outcome, _) => {
+            ObservationKind::Complete(number, outcome, _) => {
                 if !open.remove(&(o.node.0, number)) {
                     return Err(format!("{id}: an operation ended twice"));
                 }

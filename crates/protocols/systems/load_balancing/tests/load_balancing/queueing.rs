@@ -12,7 +12,7 @@ use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::history::{Outcome, What};
+use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::math;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_system_load_balancing::rule::Make;
@@ -91,10 +91,10 @@ fn times_of(sim: &mut dyn Simulation, jobs: usize) -> Vec<f64> {
         sim.drain(&mut seen);
         for observation in seen.drain(..) {
             match observation.what {
-                What::Invoke(operation, intended) => {
+                ObservationKind::Invoke(operation, intended) => {
                     open.insert(operation.number, intended);
                 }
-                What::Complete(number, outcome, _) => {
+                ObservationKind::Complete(number, outcome, _) => {
                     assert!(matches!(outcome, Outcome::Ok(_)));
                     let began = open.remove(&number).expect("invoked");
                     if skip > 0 {

@@ -218,7 +218,7 @@ fn each_worker_learns_on_its_own() {
 fn a_dead_balancer_moves_few_clients_by_maglev() {
     let moved = |scenario: &Scenario| -> u32 {
         let x = run_until(scenario, 15);
-        let entries = x.log_around(None, 100_000, 0).rows;
+        let entries = x.event_log().page(None, 100_000, 0).rows;
         let said = entries.iter().find(|entry| entry.sentence.contains("clients move")).expect("it is said");
         println!("{} ms: {}", said.time / 1_000_000, said.sentence);
         let words: Vec<&str> = said.sentence.split(' ').collect();

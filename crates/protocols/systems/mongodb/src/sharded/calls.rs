@@ -46,7 +46,7 @@ impl Calls {
 
     /// Asks the primary of a set.
     pub(super) fn ask(&mut self, set: u8, ask: Ask, ctx: &mut Ctx<'_, Member>) {
-        self.number = next_number(self.number, ctx.life());
+        self.number = next_number(self.number, ctx.incarnation());
         self.open.push(Call { number: self.number, set, ask, due: 0, silent: true });
         self.send(self.open.len() - 1, ctx);
     }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Action, Ctx, Look, NodeId};
+use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -316,7 +316,7 @@ impl Role<Member> for Catalogue {
         netsplit_sim::Node::heap(&self.server) + 64 * self.waiting.len() + 1_024
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::catalogue(self, look, detail)
     }
 }

@@ -3,7 +3,7 @@
 
 use netsplit_sim::history::Function;
 use netsplit_sim::small::Map;
-use netsplit_sim::view::Data;
+use netsplit_sim::view::StoredData;
 
 use super::super::oplog::Op;
 use super::super::server::Server;
@@ -97,7 +97,7 @@ fn versions(
                 _ if copied => Entry::Copied(operation.value),
                 _ => Entry::Written(operation.value),
             };
-            keys.slot(operation.key, || Logs::new(shards)).entries[set].push(entry);
+            keys.get_or_insert_with(operation.key, || Logs::new(shards)).entries[set].push(entry);
         }
     }
     let mut writes = Vec::new();
@@ -108,7 +108,7 @@ fn versions(
             writes.extend(logs.values(owner).into_iter().map(|value| (key, value)));
         }
     }
-    Data::of_writes(writes).versions
+    StoredData::from_writes(writes).versions
 }
 
 /// Of each shard the documents that it owns, in as many copies as it has members: one copy has one member of each shard.
@@ -126,14 +126,14 @@ fn copies(plan: &Plan, chart: &Chart, nodes: &[(usize, &Member)]) -> Vec<Vec<(u6
 }
 
 /// What there is, by the map that the config servers' primary has.
-pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> Data {
+pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let catalogues = || nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(_, node)| node.catalogue());
     let Some(catalogue) = catalogues().find(|catalogue| catalogue.server.writable) else {
-        return Data::default();
+        return StoredData::default();
     };
-    let Some(chart) = view::truth(catalogues()) else { return Data::default() };
+    let Some(chart) = view::truth(catalogues()) else { return StoredData::default() };
     let plan = &catalogue.plan;
-    Data { versions: versions(plan, &chart, nodes, up), replicas: copies(plan, &chart, nodes) }
+    StoredData { versions: versions(plan, &chart, nodes, up), replicas: copies(plan, &chart, nodes) }
 }
 
 #[cfg(test)]

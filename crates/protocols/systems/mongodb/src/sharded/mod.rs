@@ -51,14 +51,14 @@ use super::params::{ReadConcern, WriteConcern};
 use super::server::{self, Server};
 use super::set::{ReplicaSet, Seat};
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::{count, joined, span, switch};
-use netsplit_parts::declared::CLIENT;
+use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
+use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::keyhash::{Bson, mongodb_hashed};
+use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, SHARDING, Setup, Start};
-use netsplit_parts::switches::{DISK, WORK};
 use netsplit_parts::{choices, parameters, roles};
 
 /// The sharded cluster.
@@ -76,17 +76,20 @@ pub static SHARDED: Algorithm = Algorithm {
         NodeRole { id: "router", prefix: "m", tier: 1, client: false },
         CLIENT,
     ],
-    operations: &[Object::DELETABLE],
-    messages: &joined::<{ REQUESTS.len() + Sharded::KINDS.len() }>(&[REQUESTS, Sharded::KINDS]),
+    operations: &[Object::DELETABLE_REGISTERS],
+    messages: &concat_kinds::<{ REQUESTS.len() + Sharded::KINDS.len() }>(&[REQUESTS, Sharded::KINDS]),
     hues: Hues::Shards,
     start: Start { rate: 0.0, params: &[("shard_key", Value::Choice("hashed"))] },
     series: view::Measured::SERIES,
     actions: &[super::RESYNC, super::INITIATE],
     promises,
-    invariants: &[Invariant::of("linearizable", "one_owner"), Invariant::of("durable", "moved_whole")],
+    invariants: &[
+        Invariant::implied_by("linearizable", "one_owner"),
+        Invariant::implied_by("durable", "moved_whole"),
+    ],
     warnings,
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
-    ..Algorithm::PLAIN
+    ..Algorithm::DEFAULTS
 };
 
 parameters! {
@@ -95,22 +98,22 @@ parameters! {
         members: u32 = count(3, 1, 7),
         configs: u32 = count(3, 1, 7),
         routers: u32 = count(2, 1, 10),
-        shard_key: ShardKey = ShardKey::OPTION.under("keys"),
-        rising: bool = switch(false).under("keys"),
-        same: u64 = count(1, 1, 1000).under("keys"),
-        balancer: bool = switch(true).under("moves"),
-        range: u64 = count(128, 1, 1024).under("moves"),
-        document: u64 = count(16, 1, 16).under("moves"),
-        round: Nanos = span(10 * SECOND, SECOND / 10, 3600 * SECOND).under("moves"),
-        orphans: Nanos = span(900 * SECOND, SECOND / 10, 36_000 * SECOND).under("moves"),
-        write_concern: WriteConcern = WriteConcern::OPTION.under("concerns"),
-        read_concern: ReadConcern = ReadConcern::OPTION.under("concerns"),
-        election: Nanos = span(10 * SECOND, SECOND / 100, 3600 * SECOND).under("elections"),
-        heartbeat: Nanos = span(2 * SECOND, SECOND / 1000, 3600 * SECOND).under("elections"),
-        silence: Nanos = span(10 * SECOND, SECOND / 100, 3600 * SECOND).under("elections"),
-        sync: Distribution = DISK.under("machine"),
-        service: Nanos = WORK.under("machine"),
-        broken: Mistake = Mistake::OPTION.under("broken"),
+        shard_key: ShardKey = ShardKey::OPTION.in_group("keys"),
+        rising: bool = switch(false).in_group("keys"),
+        same: u64 = count(1, 1, 1000).in_group("keys"),
+        balancer: bool = switch(true).in_group("moves"),
+        range: u64 = count(128, 1, 1024).in_group("moves"),
+        document: u64 = count(16, 1, 16).in_group("moves"),
+        round: Nanos = duration(10 * SECOND, SECOND / 10, 3600 * SECOND).in_group("moves"),
+        orphans: Nanos = duration(900 * SECOND, SECOND / 10, 36_000 * SECOND).in_group("moves"),
+        write_concern: WriteConcern = WriteConcern::OPTION.in_group("concerns"),
+        read_concern: ReadConcern = ReadConcern::OPTION.in_group("concerns"),
+        election: Nanos = duration(10 * SECOND, SECOND / 100, 3600 * SECOND).in_group("elections"),
+        heartbeat: Nanos = duration(2 * SECOND, SECOND / 1000, 3600 * SECOND).in_group("elections"),
+        silence: Nanos = duration(10 * SECOND, SECOND / 100, 3600 * SECOND).in_group("elections"),
+        sync: Distribution = SYNC_TIME.in_group("machine"),
+        service: Nanos = SERVICE_TIME.in_group("machine"),
+        broken: Mistake = Mistake::OPTION.in_group("broken"),
     }
 }
 
@@ -298,7 +301,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         nodes.push((meta(setup, &plan, format!("m{}", at + 1), 2), Member::Router(router)));
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), plan.routers.clone(), Route::Leader)
-        .asking(SHARDED.operations);
+        .with_objects(SHARDED.operations);
     (clients.careful, clients.tells_patience, clients.rising) = (true, true, plan.config.rising);
     clients.selection_timeout = super::SELECTION_TIMEOUT;
     hosted_cluster(setup, nodes, clients, 3)

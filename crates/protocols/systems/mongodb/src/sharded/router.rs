@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
-use netsplit_sim::node::{Ctx, Look, NodeId};
+use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -95,7 +95,7 @@ impl Router {
     /// Schedules another try of a request whose outcome is unknown.
     fn resend_in_doubt(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.open.get_mut(&number) else { return };
-        if op.request.operation.function.changes() {
+        if op.request.operation.function.may_write() {
             op.in_doubt = op.in_doubt.or(op.asked.and_then(|node| self.plan.set_of(node)));
         }
         self.resend_later(number, ctx);
@@ -125,7 +125,7 @@ impl Role<Member> for Router {
             Envelope::Client(ClientMessage::Request(request)) => {
                 let now = ctx.elapsed();
                 self.open.retain(|_, op| op.until > now);
-                self.next = next_number(self.next, ctx.life());
+                self.next = next_number(self.next, ctx.incarnation());
                 let until =
                     if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
                 self.open
@@ -191,7 +191,7 @@ impl Role<Member> for Router {
         Digest::new().all(open).add(self.calls.digest()).add(version).add(self.stale).add(self.next).end()
     }
 
-    fn observe(&self, _: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         view::router(self, detail)
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Function;
-use netsplit_sim::node::{Action, Ctx, Look, NodeId};
+use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -123,7 +123,7 @@ impl Shard {
     }
 
     fn routed(&mut self, from: NodeId, request: Request, version: Version, ctx: &mut Ctx<'_, Member>) {
-        let (key, changes) = (request.operation.key, request.operation.function.changes());
+        let (key, changes) = (request.operation.key, request.operation.function.may_write());
         let known = self.chart.as_ref().map(|chart| chart.of(self.set).major);
         if self.server.writable {
             let unknown = known.is_none_or(|known| known < version.major);
@@ -377,7 +377,7 @@ impl Role<Member> for Shard {
         netsplit_sim::Node::heap(&self.server) + changes + 128 * (self.held.len() + self.steps.len()) + 1_024
     }
 
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         view::shard(self, look, detail)
     }
 }

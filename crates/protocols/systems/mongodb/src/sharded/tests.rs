@@ -2,7 +2,7 @@
 
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::fault::FaultKind;
-use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::MILLISECOND;
 use netsplit_testkit::faults::RandomFaults;
@@ -32,8 +32,8 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> Seen {
     sim.drain(&mut all);
     for Observation { time, node, what, .. } in all {
         match what {
-            What::Invoke(operation, _) => open.push((node, operation, time)),
-            What::Complete(number, outcome, _) => {
+            ObservationKind::Invoke(operation, _) => open.push((node, operation, time)),
+            ObservationKind::Complete(number, outcome, _) => {
                 let of =
                     open.iter().find(|(client, operation, _)| (*client, operation.number) == (node, number));
                 let (_, operation, began) = of.expect("it began");
@@ -42,8 +42,8 @@ fn seen(sim: &mut Cluster<Hosted<Member>>) -> Seen {
                     found.acknowledged.push((operation.key, operation.value));
                 }
             }
-            What::Note(text, true) => found.notes.push(text.id),
-            What::Breach(breach) => found.breaches.push(breach.invariant),
+            ObservationKind::Note(text, true) => found.notes.push(text.id),
+            ObservationKind::Breach(breach) => found.breaches.push(breach.invariant),
             _ => {}
         }
     }

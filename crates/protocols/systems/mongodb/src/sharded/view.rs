@@ -1,8 +1,9 @@
 //! What nodes show of themselves, the map as nobody alone knows it, and where a key is.
 
-use netsplit_sim::node::{Look, NodeId};
+use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
-    Body, ClusterView, Data, Detail, Item, Mark, NodeView, Range, Remedy, Share, Split, Text, Whereabouts,
+    Body, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, Remedy,
+    ServerShare, StoredData, Text,
 };
 
 use super::chart::{Chart, END, Place};
@@ -11,7 +12,7 @@ use super::{Catalogue, Member, Plan, Router, Shard, ShardKey};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
-use netsplit_parts::words;
+use netsplit_parts::names;
 
 measures! {
     /// What is measured of the cluster.
@@ -30,7 +31,7 @@ fn name(place: Place, plan: &Plan) -> String {
     match plan.config.shard_key {
         _ if place == 0 => "MinKey".to_owned(),
         _ if place >= END => "MaxKey".to_owned(),
-        ShardKey::Ranged => words::key(u64::from(place) * plan.config.same),
+        ShardKey::Ranged => names::format_key(u64::from(place) * plan.config.same),
         ShardKey::Hashed => format!("{:.0} %", 100.0 * f64::from(place) / f64::from(END)),
     }
 }
@@ -41,9 +42,9 @@ fn ranges(
     plan: &Plan,
     moving: impl Fn(Place) -> bool,
     width: impl Fn(Place, Place) -> u32,
-) -> Vec<Range> {
+) -> Vec<KeyRange> {
     let ends = chart.0.iter().skip(1).map(|chunk| chunk.from).chain([END]);
-    let range = |(chunk, end): (&super::Chunk, Place)| Range {
+    let range = |(chunk, end): (&super::Chunk, Place)| KeyRange {
         label: name(chunk.from, plan),
         width: width(chunk.from, end),
         hue: u32::from(chunk.shard) + 1,
@@ -61,7 +62,7 @@ fn version(chart: &Chart) -> String {
     format!("{}|{}", version.major, version.minor)
 }
 
-pub(super) fn shard(me: &Shard, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn shard(me: &Shard, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = super::super::view::member(&me.server, look, detail);
     view.hue = u32::from(me.set) + 1;
     if detail == Detail::Dot {
@@ -85,7 +86,7 @@ pub(super) fn shard(me: &Shard, look: &Look, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn catalogue(me: &Catalogue, look: &Look, detail: Detail) -> NodeView {
+pub(super) fn catalogue(me: &Catalogue, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = super::super::view::member(&me.server, look, detail);
     view.hue = 0;
     if detail > Detail::Dot {
@@ -163,7 +164,7 @@ impl Overview for Member {
             let documents = shard.documents(0, END);
             documents.iter().filter(|(place, ..)| chart.owner(*place) == Some(shard.set)).count() as u64
         };
-        let share = |(at, shard): &(usize, &Shard)| Share {
+        let share = |(at, shard): &(usize, &Shard)| ServerShare {
             node: *at as u32,
             keys: own(shard),
             requests: shard.answered,
@@ -176,7 +177,7 @@ impl Overview for Member {
             let owner = primaries.iter().find(|(_, shard)| Some(shard.set) == chart.owner(from));
             owner.map_or(1, |(_, shard)| 1 + shard.documents(from, to).len() as u32)
         };
-        view.split = Split {
+        view.split = Partitioning {
             shares: primaries.iter().map(share).collect(),
             map: ranges(&chart, plan, moving, width),
             moved: None,
@@ -188,10 +189,10 @@ impl Overview for Member {
         view
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<Whereabouts> {
+    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let chart = truth(nodes.iter().filter_map(|(_, node)| node.catalogue()))?;
         let plan = &nodes.iter().find_map(|(_, node)| node.router())?.plan;
-        let number = words::keyed(key);
+        let number = names::parse_key(key);
         let place = plan.place(number);
         let (chunk, end) = chart.at(place)?;
         let primaries = primaries(nodes, up);
@@ -210,7 +211,7 @@ impl Overview for Member {
         hash.push(("sharded-range", format!("{} to {}", name(chunk.from, plan), name(end, plan))));
         let mut way = vec![Text::new("sharded-way-router")];
         way.extend(owner.map(|owner| Text::new("sharded-way-shard").with("owner", NodeId(owner))));
-        Some(Whereabouts {
+        Some(KeyLocation {
             hash,
             at: None,
             owner,
@@ -220,7 +221,7 @@ impl Overview for Member {
         })
     }
 
-    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> Data {
+    fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         super::data::data(nodes, up)
     }
 }

@@ -2,12 +2,13 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::{self, Breach};
+use netsplit_sim::watch;
+use netsplit_sim::watch::Violation;
 
 use super::chart::{Chart, OWN, Place};
 use super::{Member, Shard, view};
-use netsplit_parts::host::Holds;
-use netsplit_parts::words;
+use netsplit_parts::host::AsServer;
+use netsplit_parts::names;
 
 /// Watches the nodes, event by event.
 #[derive(Clone, Debug, Default)]
@@ -20,7 +21,7 @@ pub struct Watch {
 }
 
 /// Of each shard the primary that counts: that of the highest term.
-fn primaries<'a, N: Holds<Member>>(nodes: &'a [N], up: &[bool]) -> Vec<(NodeId, &'a Shard)> {
+fn primaries<'a, N: AsServer<Member>>(nodes: &'a [N], up: &[bool]) -> Vec<(NodeId, &'a Shard)> {
     let mut found: Vec<(NodeId, &Shard)> = Vec::new();
     let shards =
         nodes.iter().enumerate().filter_map(|(at, node)| Some((NodeId(at as u32), node.server()?.shard()?)));
@@ -67,8 +68,8 @@ impl Watch {
     }
 }
 
-impl<N: Holds<Member>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Breach> {
+impl<N: AsServer<Member>> watch::Watch<N> for Watch {
+    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
         match nodes.get(who.index())?.server()? {
             Member::Catalogue(catalogue) => {
                 if !catalogue.server.writable {
@@ -81,8 +82,9 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
                 let lacks = self.moved_whole(&chart, &primaries(nodes, up));
                 self.chart = chart;
                 let (node, key) = lacks.filter(|_| !std::mem::replace(&mut self.told[0], true))?;
-                let text = Text::new("sharded-breach-moved").with("node", node).with("key", words::key(key));
-                Some(Breach::new("moved_whole", &[node.index()], text))
+                let text =
+                    Text::new("sharded-breach-moved").with("node", node).with("key", names::format_key(key));
+                Some(Violation::new("moved_whole", &[node.index()], text))
             }
             Member::Shard(shard) => {
                 self.turns.resize(nodes.len(), 0);
@@ -92,7 +94,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
                 {
                     let text =
                         Text::new("sharded-breach-swept").with("node", who).with("from", u64::from(from));
-                    return Some(Breach::new("own_stays", &[who.index()], text));
+                    return Some(Violation::new("own_stays", &[who.index()], text));
                 }
                 if std::mem::replace(&mut self.turns[who.index()], shard.turns) == shard.turns {
                     return None;
@@ -103,7 +105,7 @@ impl<N: Holds<Member>> watch::Watch<N> for Watch {
                 }
                 let text = Text::new("sharded-breach-owners").with("node", one).with("other", other);
                 let text = text.with("from", u64::from(place));
-                Some(Breach::new("one_owner", &[one.index(), other.index()], text))
+                Some(Violation::new("one_owner", &[one.index(), other.index()], text))
             }
             Member::Router(_) => None,
         }

@@ -25,9 +25,9 @@ fn run(setup: &Setup, faults: Vec<Fault>, until: Nanos) -> Run {
     sim.drain(&mut seen);
     for Observation { time, node, what, .. } in seen {
         match what {
-            What::Note(text, _) => notes.push((time, node.0, text.id)),
-            What::Invoke(operation, _) => open.push((node, operation, time)),
-            What::Complete(number, outcome, _) => {
+            ObservationKind::Note(text, _) => notes.push((time, node.0, text.id)),
+            ObservationKind::Invoke(operation, _) => open.push((node, operation, time)),
+            ObservationKind::Complete(number, outcome, _) => {
                 let of =
                     open.iter().find(|(client, operation, _)| (*client, operation.number) == (node, number));
                 let (_, operation, began) = of.expect("it began");

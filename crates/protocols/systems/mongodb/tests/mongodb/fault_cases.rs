@@ -76,7 +76,7 @@ fn a_read_by_hand_follows_the_read_preference() {
     document["workload"]["start"] = json!("60s");
     document["operations"] = json!([{"at": "10s", "client": "c1", "f": "read", "key": "k0"}]);
     let x = documents::run(&document);
-    let outcomes = x.history().records().iter().filter_map(|record| match record.what {
+    let outcomes = x.instance().history().records().iter().filter_map(|record| match record.what {
         Event::Complete { outcome, .. } => Some(matches!(outcome, Outcome::Ok(_))),
         Event::Invoke(_) => None,
     });
@@ -120,7 +120,13 @@ fn a_read_of_a_write_that_a_restart_loses_is_noticed() {
         {"at": "2s", "for": "20s", "kind": "partition", "groups": [["n1", "c1", "c2", "c3"], ["n2", "n3"]]},
         {"at": "3s", "for": "20s", "kind": "crash", "node": "n1", "host": true},
     ]);
-    assert!(documents::run(&document).breaches().iter().any(|breach| breach.invariant == "reads_stay"));
+    assert!(
+        documents::run(&document)
+            .checks()
+            .invariant_violations()
+            .iter()
+            .any(|breach| breach.invariant == "reads_stay")
+    );
 }
 
 #[test]
@@ -160,7 +166,7 @@ fn an_operator_brings_back_a_set_that_cannot_recover() {
         documents::advance(&mut x, 20 * SECOND);
         let remedy = x.remedy().expect("a remedy");
         assert_eq!(remedy.action, action);
-        x.act(remedy.to_action()).expect("the action is accepted");
+        x.inject_action(remedy.to_action()).expect("the action is accepted");
         documents::advance(&mut x, u64::MAX);
         assert!(matches!(results::successes_and_failures(&x, 42..50), (50.., 0)), "{action}");
         assert_eq!(x.remedy(), None);
@@ -177,12 +183,15 @@ fn conflicting_settings_get_a_warning_and_still_run() {
         (1, json!({"read_preference": "secondary"}), "only one member holds data"),
     ] {
         let x = documents::run(&replica_set(nodes, &params, &json!([])));
-        let warnings = x.setting_warnings();
+        let warnings = x.diagnostics().setting_warnings();
         assert!(warnings.len() == 1 && warnings[0].contains(words), "{warnings:?}");
         assert!(results::successes_and_failures(&x, 0..45).1 > 10, "{params}");
         results::assert_no_broken_promise(&x);
     }
     assert!(
-        documents::open(&documents::load("mongodb", "mongodb-no-secondary")).setting_warnings().is_empty()
+        documents::open(&documents::load("mongodb", "mongodb-no-secondary"))
+            .diagnostics()
+            .setting_warnings()
+            .is_empty()
     );
 }

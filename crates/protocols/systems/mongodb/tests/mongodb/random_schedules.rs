@@ -8,7 +8,7 @@ use netsplit_parts::record::Setup;
 use netsplit_parts::store::Store;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::history::{Observation, What};
+use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::watch::Watch as _;
@@ -58,7 +58,7 @@ impl Observer<Hosted<Server>> for Run {
     }
     fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
         for o in seen {
-            let What::Note(text, true) = &o.what else { continue };
+            let ObservationKind::Note(text, true) = &o.what else { continue };
             self.rollbacks += u64::from(text.id == "mongodb-rolled-back");
             self.lost += u64::from(["mongodb-undoes-acknowledged", "mongodb-undoes-both"].contains(&text.id));
         }

@@ -27,8 +27,9 @@ fn a_local_read_shows_what_never_was() {
         run_and_check(&story("mongodb-read-never-was"), 100),
         run_and_check(&alternative("mongodb-read-never-was"), 100),
     );
-    let breaches =
-        |x: &Experiment| -> Vec<&'static str> { x.breaches().iter().map(|b| b.invariant).collect() };
+    let breaches = |x: &Experiment| -> Vec<&'static str> {
+        x.checks().invariant_violations().iter().map(|b| b.invariant).collect()
+    };
     assert_eq!((breaches(&local), breaches(&majority)), (vec!["reads_stay"], vec![]));
     let (at, what) = results::first_logged(&local, "n1", "a read has shown").expect("it is rolled back");
     println!("{at:.1} s: {what}");
@@ -78,7 +79,7 @@ fn a_majority_and_proof_make_it_linearizable() {
     let mut scenario = alternative("mongodb-rollback");
     scenario.system.params.insert("read_concern".into(), "linearizable".into());
     let x = run_and_check(&scenario, 100);
-    assert_eq!(x.consistency().map(|found| found.grade), Some(Grade::Kept));
+    assert_eq!(x.checks().consistency().map(|found| found.grade), Some(Grade::Kept));
     assert_eq!(results::counter(&x, "lost_writes"), 0);
 }
 
@@ -113,5 +114,5 @@ fn a_new_primary_asks_what_became_of_a_move() {
     let (who, asks) = asks.expect("one of them is elected");
     let keeps = when(&x, who, "keeps");
     println!("{who} asks at {asks:.1} s, and knows at {keeps:.1} s");
-    assert!((5.0..7.0).contains(&keeps) && x.breaches().is_empty());
+    assert!((5.0..7.0).contains(&keeps) && x.checks().invariant_violations().is_empty());
 }

@@ -6,7 +6,7 @@ use netsplit_parts::paxos::{self, Command, Role};
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Observation, Outcome, What};
+use netsplit_sim::history::{Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, SECOND};
@@ -213,7 +213,10 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
         during += most_decided(&sim) - full;
         sim.run(at + 2_200 * MILLISECOND, u64::MAX);
         assert!(most_decided(&sim) > full + 40, "seed {seed}: {full}, then {}", most_decided(&sim));
-        assert!(sim.nodes().iter().filter_map(Hosted::server).all(|s| s.core.refused() == 0), "seed {seed}");
+        assert!(
+            sim.nodes().iter().filter_map(Hosted::server).all(|s| s.core.refused_writes() == 0),
+            "seed {seed}"
+        );
         after += most_decided(&sim) - full;
     }
     println!("paxos: {during} slots that had waited for room, {after} in two seconds after it");
@@ -262,8 +265,9 @@ fn a_write_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
         let events = sim.events();
         sim.run(start + SECOND, u64::MAX);
         let seen = engine::observations(&mut sim);
-        let end =
-            seen.iter().find(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)) && o.time > start);
+        let end = seen
+            .iter()
+            .find(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)) && o.time > start);
         assert_eq!(end.map(|o| o.time - start - 1), Some((5 + 17 + 5) * MILLISECOND));
         let arrived = |label: u8| {
             let trace = sim.core().trace.iter();
@@ -385,7 +389,7 @@ fn recovery(seed: u64) -> u64 {
     (1..=200)
         .find(|round| {
             sim.run(stop + round * 600 * MILLISECOND, u64::MAX);
-            let leads = |core: &paxos::Core| {
+            let leads = |core: &paxos::Replica| {
                 let own = core.chosen.iter().next_back().is_some_and(|value| value.origin == core.ballot);
                 core.role == Role::Leading && core.ballot >= most && own
             };

@@ -1,6 +1,7 @@
 //! Checks that the stories about Multi-Paxos turn out as their notes say.
 
-use netsplit_lab::{Experiment, Grade, judges};
+use netsplit_lab::check::promises;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_and_check, story};
 
@@ -12,7 +13,7 @@ fn the_first_is_lost_and_the_second_decided() {
         0
     );
     let judged = |x: &Experiment| {
-        let rows = judges::declared(x, judges::BUDGET);
+        let rows = promises::check_declared(x, promises::DEFAULT_STEP_BUDGET);
         let of =
             |aspect: &str| rows.iter().find(|row| row.id == "primary_order" && row.aspect == aspect).cloned();
         let row = of("consistency").expect("something is said of it");

@@ -6,7 +6,7 @@ use netsplit_parts::paxos::Command;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Observation, Outcome, What};
+use netsplit_sim::history::{Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -35,7 +35,7 @@ impl Observer<Hosted<Server>> for Run {
         self.clients.record(seen);
         self.refused += seen
             .iter()
-            .filter(|o| matches!(&o.what, What::Note(text, _) if text.id == "decree-refused"))
+            .filter(|o| matches!(&o.what, ObservationKind::Note(text, _) if text.id == "decree-refused"))
             .count() as u64;
         Ok(())
     }
@@ -183,7 +183,7 @@ fn a_server_that_was_cut_off_soon_serves_again() {
             sim.run(until, u64::MAX);
             let seen = engine::observations(&mut sim);
             let ok = |o: &&Observation| {
-                o.node == NodeId(3) && matches!(o.what, What::Complete(_, Outcome::Ok(_), _))
+                o.node == NodeId(3) && matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
             };
             seen.iter().filter(ok).count()
         };
@@ -216,7 +216,7 @@ fn recovery(seed: u64) -> u64 {
             sim.drain(&mut seen);
             let ok = |client: &NodeId| {
                 let is = |o: &Observation| {
-                    o.node == *client && matches!(o.what, What::Complete(_, Outcome::Ok(_), _))
+                    o.node == *client && matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
                 };
                 seen.iter().any(is)
             };
@@ -248,7 +248,7 @@ fn ask(sim: &mut Cluster<Hosted<Server>>, at: Nanos, client: u32, value: u64) {
 
 fn answered(sim: &mut Cluster<Hosted<Server>>) -> Vec<Nanos> {
     let seen = engine::observations(sim);
-    let ok = seen.iter().filter(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)));
+    let ok = seen.iter().filter(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     ok.map(|o| o.time).collect()
 }
 

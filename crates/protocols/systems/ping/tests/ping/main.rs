@@ -50,7 +50,7 @@ fn watch(sim: &mut Cluster<Machine>, end: Nanos) -> (u64, [u64; 3]) {
 
 /// Every link its own law of latency, both ways apart.
 fn network(seed: u64, nodes: u32) -> (Network, Nanos) {
-    let word = |what| draw::word(draw::mix(seed), what);
+    let word = |what| draw::keyed(draw::mix(seed), what);
     let least = word(1) % (3 * MILLISECOND);
     let mut network =
         Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), Transport::Datagram));
@@ -76,7 +76,7 @@ fn no_estimate_is_off_by_more_than_its_bound() {
     let seeds = seeds(48, 150);
     let mut looked = 0;
     for seed in seeds {
-        let word = |what| draw::word(draw::mix(seed ^ 0xc10c), what);
+        let word = |what| draw::keyed(draw::mix(seed ^ 0xc10c), what);
         let nodes = 2 + (seed % 3) as u32;
         let (network, least) = network(seed, nodes);
         let drift = word(0) % 2_000;

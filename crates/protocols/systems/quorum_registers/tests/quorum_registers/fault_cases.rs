@@ -9,7 +9,7 @@ fn quorum_servers_that_cannot_keep_up_get_a_warning() {
         let mut document = documents::replicated_writes("quorum_registers", &json!([]));
         document["system"]["params"] = json!({"service": service});
         let x = documents::run(&document);
-        assert_eq!(x.setting_warnings().len(), warnings);
+        assert_eq!(x.diagnostics().setting_warnings().len(), warnings);
         assert_eq!(results::successes(&x, 15..20) == 0, warnings == 1);
     }
 }

@@ -13,7 +13,7 @@ fn measured(mut scenario: Scenario, seconds: u64, params: &[(&str, u32)]) -> Rep
         scenario.system.params.insert((*id).to_owned(), (*value).into());
     }
     scenario.duration = Duration::from_secs(seconds);
-    let mut x = Experiment::open_lean(&scenario).unwrap_or_else(|problems| panic!("{problems}"));
+    let mut x = Experiment::open_lightweight(&scenario).unwrap_or_else(|problems| panic!("{problems}"));
     while !x.advance(x.duration(), u64::MAX).done {}
     x.report()
 }

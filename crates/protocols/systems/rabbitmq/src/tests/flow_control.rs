@@ -77,7 +77,7 @@ fn a_publisher_is_400_messages_ahead_of_a_classic_queue_at_most() {
     sim.drain(&mut all);
     for Observation { time, node, what, .. } in all {
         if time >= 3 * SECOND
-            && let What::Complete(_, Outcome::Ok(_), _) = what
+            && let ObservationKind::Complete(_, Outcome::Ok(_), _) = what
         {
             answers[node.index() - 3] += 1;
         }
@@ -164,12 +164,12 @@ fn publishers_to_a_classic_queue_are_served_after_any_storm() {
         sim.drain(&mut all);
         for Observation { time, node, what, .. } in all {
             match what {
-                What::Complete(number, Outcome::Ok(_), _)
-                    if number < Operation::ASIDE && time > 100 * SECOND =>
+                ObservationKind::Complete(number, Outcome::Ok(_), _)
+                    if number < Operation::FIRST_BACKGROUND && time > 100 * SECOND =>
                 {
                     answers[node.index() - 5] += 1;
                 }
-                What::Breach(breach) => assert_eq!(grave(&[breach.invariant]), [""; 0], "{seed}"),
+                ObservationKind::Breach(breach) => assert_eq!(grave(&[breach.invariant]), [""; 0], "{seed}"),
                 _ => {}
             }
         }

@@ -13,7 +13,7 @@ fn run_with_remedy(document: &Value, at: u64, action: &str) -> Experiment {
     documents::advance(&mut x, at * SECOND);
     let remedy = x.remedy().expect("a remedy");
     assert_eq!(remedy.action, action);
-    x.act(remedy.to_action()).expect("accepted");
+    x.inject_action(remedy.to_action()).expect("accepted");
     documents::advance(&mut x, u64::MAX);
     x
 }
@@ -243,7 +243,7 @@ fn the_log_names_the_dead_letter_queue_in_its_elections() {
             documents::load("rabbitmq", "rabbit-limit-zero"),
             &json!({"letters": letters}),
         ));
-        let log = x.log(0, usize::MAX);
+        let log = x.event_log().entries(0, usize::MAX);
         let elections: Vec<_> =
             log.iter().filter(|entry| entry.sentence.contains("leader of term")).collect();
         let of_dead_letters = elections.iter().filter(|entry| entry.sentence.contains("dead-letter queue"));

@@ -1,7 +1,8 @@
 //! Checks that the stories about RabbitMQ turn out as their notes say.
 
+use netsplit_lab::check::promises;
+use netsplit_lab::present::report;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::{judges, report};
 use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_until, story};
 
@@ -29,7 +30,7 @@ fn rabbitmq_loses_as_many_transient_messages_as_its_story_says() {
     let id = "rabbitmq-transient";
     let durable = |scenario: &Scenario| {
         let x = run_until(scenario, u64::MAX);
-        let verdicts = report::verdicts(&x, judges::BUDGET);
+        let verdicts = report::all_verdicts(&x, promises::DEFAULT_STEP_BUDGET);
         let durable = verdicts.into_iter().find(|verdict| verdict.promise == "durable").expect("judged");
         (results::counter(&x, "lost"), durable.number, durable.verdict)
     };

@@ -95,7 +95,7 @@ fn trials(row: &Row, count: u64, lengths: bool) -> Trials {
             sim.run(CRASH - 1, u64::MAX);
             let n1 = replicas(&sim).next().expect("n1");
             assert!(n1.role == Role::Leader, "n1 does not lead");
-            let ends: Vec<u64> = replicas(&sim).take(5).map(|r| r.log.last()).collect();
+            let ends: Vec<u64> = replicas(&sim).take(5).map(|r| r.log.last_index()).collect();
             if lengths {
                 assert!(ends[1] < ends[2] && ends[2] < ends[3] && ends[3] < ends[4], "{ends:?}");
             }

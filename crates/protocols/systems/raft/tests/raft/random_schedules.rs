@@ -142,14 +142,16 @@ fn a_leader_that_touches_its_own_log_is_told() {
         let mut sim = build_cluster(1, &VARIANTS[0], "none");
         let mut observer = Observer::default();
         let busy = |sim: &Raft| {
-            replicas(sim).find(|r| r.role == Role::Leader && r.settled() && r.log.last() > 20).map(|r| r.me())
+            replicas(sim)
+                .find(|r| r.role == Role::Leader && r.has_committed_in_term() && r.log.last_index() > 20)
+                .map(|r| r.me())
         };
         observer.run(&mut sim, 5 * SECOND, |sim| busy(sim).is_some());
         assert_eq!(observer.violation, None);
         let leader = busy(&sim).expect("a leader with entries");
         let Hosted::Server(server) = sim.node_mut(leader) else { panic!("a server") };
         let replica = &mut server.replica;
-        let last = replica.log.last();
+        let last = replica.log.last_index();
         let mut other = *replica.log.get(last).expect("it is there");
         let Payload::Command(command) = &mut other.payload else { panic!("a command") };
         command.operation.value += 1;
@@ -214,7 +216,7 @@ fn full_disks_break_nothing_and_what_they_refused_is_written_later() {
     inject(&mut sim, lasts, FaultKind::FillDisk, vec![Selector::Node(NodeId(0))], Vec::new());
     sim.run(SECOND + 49 * MILLISECOND, u64::MAX);
     let refused =
-        replicas(&sim).next().map(|replica| (replica.commit, replica.log.last())).expect("it is there");
+        replicas(&sim).next().map(|replica| (replica.commit, replica.log.last_index())).expect("it is there");
     assert!(refused.0 < refused.1, "something was asked meanwhile");
     let quiet = FaultKind::Pause;
     let clients = (1..sim.nodes().len() as u32).map(|node| Selector::Node(NodeId(node))).collect();
@@ -245,8 +247,8 @@ fn recovery(seed: u64) -> u64 {
             sim.run(stop + round * timeout, u64::MAX);
             // Whoever was removed may be ahead in its terms: it has no vote.
             let leads = |leader: &Replica| {
-                let voters = replicas(&sim).filter(|r| leader.members.has(r.me()));
-                leader.settled() && voters.map(|r| r.term).max() == Some(leader.term)
+                let voters = replicas(&sim).filter(|r| leader.members.contains(r.me()));
+                leader.has_committed_in_term() && voters.map(|r| r.term).max() == Some(leader.term)
             };
             replicas(&sim).any(leads)
         })
@@ -274,11 +276,11 @@ fn a_follower_that_lost_its_disk_is_sent_everything_again() {
         sim.run(SECOND, u64::MAX);
         let leader = replicas(&sim).find(|replica| replica.role == Role::Leader).expect("it is quiet");
         let (me, members) = (leader.me(), leader.members);
-        let follower = replicas(&sim).map(Replica::me).find(|node| *node != me && members.has(*node));
+        let follower = replicas(&sim).map(Replica::me).find(|node| *node != me && members.contains(*node));
         let Some(follower) = follower else { continue };
         let log = |sim: &_| {
             let find = |node| move |replica: &&Replica| replica.me() == node;
-            let last = |node| replicas(sim).find(find(node)).expect("it is there").log.last();
+            let last = |node| replicas(sim).find(find(node)).expect("it is there").log.last_index();
             (last(follower), last(me))
         };
         inject(&mut sim, None, FaultKind::LoseDisk, vec![Selector::Node(follower)], Vec::new());

@@ -11,7 +11,8 @@ use std::sync::Arc;
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::raft::{
-    Append, Broken, Command, Disk, Entry, Led, Members, Payload, Raft, Role, Rules, Snapshot, Timer,
+    Append, Command, Disk, Entry, LastLeader, Members, Payload, PlantedBug, Raft, RaftConfig, Role, Snapshot,
+    Timer,
 };
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::Settings;
@@ -19,7 +20,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::node::{Action, Ctx, Look, Node};
+use netsplit_sim::node::{Action, Ctx, Node, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Body, Detail, NodeView};
 use netsplit_sim::{Cluster, NodeId, Simulation};
@@ -75,7 +76,7 @@ impl Node for Actor {
     fn digest(&self) -> u64 {
         0
     }
-    fn observe(&self, _: &Look, _: Detail) -> NodeView {
+    fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         NodeView::new(Body::Ring, "role-follower")
     }
 }
@@ -146,8 +147,8 @@ impl Case {
             |name: &str, or: u64| words.value(name).map_or(or, |ms| ms.parse().expect("ms")) * MILLISECOND;
         let lease = words.has("lease");
         let broken =
-            words.value("broken").map_or(Broken::Nothing, |id| Broken::named(id).expect("a mistake"));
-        let rules = Rules {
+            words.value("broken").map_or(PlantedBug::Nothing, |id| PlantedBug::named(id).expect("a mistake"));
+        let rules = RaftConfig {
             election_min: span("election", 100),
             election_max: span("election", 100),
             heartbeat: span("heartbeat", 30),
@@ -270,7 +271,7 @@ impl Case {
                         term,
                         granted: !words.has("denied"),
                         pre: words.has("pre"),
-                        led: Led::default(),
+                        led: LastLeader::default(),
                     },
                     "timeout_now" => Raft::TimeoutNow { term },
                     "snapshot" => {
@@ -330,7 +331,7 @@ impl Case {
         let name = |node: NodeId| format!("n{}", node.0 + 1);
         let vote = r.vote.map_or("nobody".into(), name);
         let terms: Vec<String> = r.log.iter().map(|(_, entry)| entry.term.to_string()).collect();
-        let base = if r.log.base() > 0 { format!("{}… ", r.log.base()) } else { String::new() };
+        let base = if r.log.base_index() > 0 { format!("{}… ", r.log.base_index()) } else { String::new() };
         let _ = writeln!(
             self.out,
             "    {role} of term {}, voted for {vote}, log {base}[{}], committed {}, on disk {}, members {}",
@@ -349,7 +350,7 @@ fn config(members: &Members) -> String {
             (0..128).filter(|n| set >> n & 1 == 1).map(|n| format!("n{}", n + 1)).collect();
         names.join("+")
     };
-    if members.joint() { format!("{}>{}", set(members.old), set(members.new)) } else { set(members.new) }
+    if members.is_joint() { format!("{}>{}", set(members.old), set(members.new)) } else { set(members.new) }
 }
 
 /// A message of n1 in words.

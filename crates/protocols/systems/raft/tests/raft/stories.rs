@@ -69,7 +69,7 @@ fn cures_cure() {
 #[test]
 fn whoever_hands_over_is_not_missed_and_whoever_crashes_is() {
     let x = run_until(&story("transfer"), u64::MAX);
-    let bands = x.bands();
+    let bands = x.time_series().bands();
     let leads: Vec<&str> = bands.iter().map(|band| band.label.as_str()).collect();
     assert_eq!(leads, ["n1, term 1", "n5, term 2", "n1, term 3"]);
     let gap = |at: usize| bands[at + 1].from - bands[at].to;
@@ -116,7 +116,9 @@ fn time_without_a_leader_is_time_in_which_nobody_led() {
             "workload": {{"clients": 3, "timeout": "1s", "think": {{"kind": "exponential", "mean": "150ms"}}}},
             "faults": {faults}}}"#
         );
-        let scenario = netsplit_lab::scenario::read(&json, &netsplit_lab::catalogue()).expect("valid");
+        let scenario =
+            netsplit_lab::scenario::read(&json, &netsplit_lab::catalog::declarations::owned_catalog())
+                .expect("valid");
         let own = run_to_end(&scenario).report().metrics.own;
         println!("{what}: {} ms, {} terms", own["without_leader"], own["split_terms"]);
         assert!(own["without_leader"] < 1000.0, "{what}");

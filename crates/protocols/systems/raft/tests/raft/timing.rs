@@ -6,7 +6,7 @@ use netsplit_parts::record::Setup;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Outcome, What};
+use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -51,7 +51,7 @@ fn lab(syncs: &[u64], ways: &[u64], settings: &[(&str, Setting)]) -> Raft {
     }
     let mut sim = raft::cluster(&setup);
     sim.run(2 * SECOND, u64::MAX);
-    assert!(replicas(&sim).next().is_some_and(|n1| n1.settled()));
+    assert!(replicas(&sim).next().is_some_and(|n1| n1.has_committed_in_term()));
     sim
 }
 
@@ -78,7 +78,7 @@ fn ask(sim: &mut Raft, function: u64) -> (Nanos, usize) {
     let count = |sim: &dyn Simulation| sim.core().trace.iter().filter(between).count();
     let messages = count(sim) - count(quiet.as_ref());
     let seen = engine::observations(sim);
-    let done = |what: &What| matches!(what, What::Complete(_, Outcome::Ok(_), _));
+    let done = |what: &ObservationKind| matches!(what, ObservationKind::Complete(_, Outcome::Ok(_), _));
     let end = seen.iter().find(|o| done(&o.what) && o.time >= start).expect("answered");
     (end.time - start, messages)
 }

@@ -20,7 +20,7 @@ fn run_with_remedy(document: &Value, at: u64, action: &str, node: &str) -> Exper
     documents::advance(&mut x, at * SECOND);
     let remedy = x.remedy().expect("a remedy");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), (action, Some(node)));
-    x.act(remedy.to_action()).expect("accepted");
+    x.inject_action(remedy.to_action()).expect("accepted");
     documents::advance(&mut x, u64::MAX);
     assert_eq!(x.remedy(), None);
     x

@@ -26,7 +26,11 @@ fn redis_discards_as_many_writes_as_its_story_says() {
     assert!(at < 44.0 && at > 40.0, "a moment at 44 s speaks of it: {at}");
     // Whoever waits for a replica is not told that they are done.
     let waited = run_to_end(&alternative(id));
-    assert!(waited.breaches().is_empty() && !x.breaches().is_empty(), "{:?}", waited.breaches());
+    assert!(
+        waited.checks().invariant_violations().is_empty() && !x.checks().invariant_violations().is_empty(),
+        "{:?}",
+        waited.checks().invariant_violations()
+    );
 }
 
 #[test]

@@ -5,7 +5,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Observation, Outcome, What};
+use netsplit_sim::history::{Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::watch::Watch as _;
@@ -60,7 +60,9 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     let schedule = Schedule { seed, servers: nodes, duration: 30 * SECOND, settle_time: SETTLE };
     schedule.run(&mut sim, aim, &mut run)?;
     let seen = engine::observations(&mut sim);
-    run.jobs = seen.iter().filter(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _))).count() as u64;
+    run.jobs =
+        seen.iter().filter(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _))).count()
+            as u64;
     Ok(run)
 }
 
@@ -107,7 +109,7 @@ fn a_planted_mistake_is_caught() {
 fn all_agree_after_many_crashes_at_once() {
     let mut agreed = 0;
     for seed in seeds(72, 300) {
-        let word = |what: u64, k: u64| draw::word(draw::join(draw::mix(seed), what), k);
+        let word = |what: u64, k: u64| draw::keyed(draw::join(draw::mix(seed), what), k);
         let nodes = 2 + (seed % 9) as u32;
         let mut setup = crashes::baseline(&RING).seed(seed).nodes(nodes).rate(0.5).build();
         let latency = Distribution::Uniform { min: MILLISECOND, max: 97 * MILLISECOND };
@@ -131,7 +133,7 @@ fn all_agree_after_many_crashes_at_once() {
             agreed += live.len();
         }
         let seen = engine::observations(&mut sim);
-        let breach = seen.iter().find(|o| matches!(o.what, What::Breach(_)));
+        let breach = seen.iter().find(|o| matches!(o.what, ObservationKind::Breach(_)));
         assert!(breach.is_none(), "seed {seed}: {breach:?}");
     }
     println!("ring: {agreed} times a node followed the highest");
@@ -144,8 +146,9 @@ fn who_follows_another_one_is_told_once() {
     sim.watch(true);
     let told = |sim: &mut netsplit_sim::Cluster<Hosted<Server>>| -> Vec<&'static str> {
         let seen = engine::observations(sim);
-        let breach =
-            |o: Observation| if let What::Breach(breach) = o.what { Some(breach.invariant) } else { None };
+        let breach = |o: Observation| {
+            if let ObservationKind::Breach(breach) = o.what { Some(breach.invariant) } else { None }
+        };
         seen.into_iter().filter_map(breach).collect()
     };
     sim.run(20 * SECOND, u64::MAX);

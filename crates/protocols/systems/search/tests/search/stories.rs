@@ -9,12 +9,14 @@ const SECOND: u64 = 1_000_000_000;
 
 /// The share of searches that took longer than so much (ms), in per cent.
 fn late(x: &Experiment, ms: u64) -> f64 {
-    100.0 * (1.0 - x.answered_within(ms * SECOND / 1000).expect("somebody searches"))
+    100.0 * (1.0 - x.share_answered_within(ms * SECOND / 1000).expect("somebody searches"))
 }
 
 /// How many of the answers lacked one of the best documents, in per cent.
 fn lacking(x: &Experiment) -> f64 {
-    let lacks = x.breaches().iter().filter(|breach| breach.invariant == "all_hits").count() as f64;
+    let lacks =
+        x.checks().invariant_violations().iter().filter(|breach| breach.invariant == "all_hits").count()
+            as f64;
     100.0 * lacks / x.report().metrics.operations.ok as f64
 }
 

@@ -135,7 +135,7 @@ fn a_dead_primary_asks_for_the_promotion_of_the_most_advanced_standby() {
     documents::advance(&mut x, 10 * SECOND);
     let remedy = x.remedy().expect("no server leads");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), ("promote", Some("n3")));
-    x.act(remedy.to_action()).expect("a valid action");
+    x.inject_action(remedy.to_action()).expect("a valid action");
     documents::advance(&mut x, u64::MAX);
     assert!(
         x.remedy().is_none() && results::successes(&x, 5..10) == 0 && results::successes(&x, 12..15) > 40
@@ -224,7 +224,7 @@ fn the_chart_of_lost_writes_ends_at_the_number_in_the_verdict() {
     restarted["faults"].as_array_mut().expect("a list").push(restart);
     for document in [story("first-in-line"), unhealed, restarted] {
         let x = documents::run(&document);
-        let charts = x.charts();
+        let charts = x.time_series().charts();
         let chart = charts.iter().find(|chart| chart.id == "lost_writes").expect("a chart");
         let last = chart.lines[0].1.iter().flatten().last().expect("a value");
         assert!(lost_writes(&x) > 10);
@@ -242,5 +242,5 @@ fn a_write_on_the_disk_of_a_stopped_leader_is_not_lost_before_a_failover() {
     documents::advance(&mut x, 3500 * MILLISECOND);
     assert_eq!(lost_writes(&x), 0);
     documents::advance(&mut x, u64::MAX);
-    assert!(lost_writes(&x) == 0 && x.breaches().is_empty());
+    assert!(lost_writes(&x) == 0 && x.checks().invariant_violations().is_empty());
 }

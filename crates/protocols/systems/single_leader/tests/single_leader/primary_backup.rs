@@ -6,7 +6,7 @@ use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Outcome, What};
+use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, SECOND};
@@ -35,8 +35,9 @@ fn cut_off_primary(id: &str, seed: u64) -> (f64, usize) {
     sim.schedule_fault(faults::on_nodes(5 * SECOND, 10 * SECOND, FaultKind::Partition(groups), &[]));
     sim.run(25 * SECOND, u64::MAX);
     let seen = engine::observations(&mut *sim);
-    let named =
-        seen.iter().filter(|o| matches!(&o.what, What::Note(text, true) if text.id == "sl-lost-write"));
+    let named = seen
+        .iter()
+        .filter(|o| matches!(&o.what, ObservationKind::Note(text, true) if text.id == "sl-lost-write"));
     (engine::metric(&*sim, "lost_writes"), named.count())
 }
 
@@ -86,6 +87,6 @@ fn a_synchronous_write_takes_exactly_as_long_as_the_law_says() {
     sim.schedule_action(2 * SECOND + 1, operation);
     sim.run(3 * SECOND, u64::MAX);
     let seen = engine::observations(&mut *sim);
-    let end = seen.iter().find(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)));
+    let end = seen.iter().find(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     assert_eq!(end.map(|o| o.time - 2 * SECOND - 1), Some((5 + 2 * 11 + 1 + 5) * MILLISECOND));
 }

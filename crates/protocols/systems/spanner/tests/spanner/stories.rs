@@ -22,7 +22,7 @@ fn storm(seed: u64) -> Scenario {
 
 fn judged(scenario: &Scenario) -> Experiment {
     let mut x = run_until(scenario, u64::MAX);
-    while !x.judge(u64::MAX) {}
+    while !x.run_checker(u64::MAX) {}
     x
 }
 
@@ -31,9 +31,13 @@ fn transactions_are_strictly_serializable_in_storms() {
     let (mut operations, mut unknown) = (0, 0);
     for seed in 1..=30 {
         let x = judged(&storm(seed));
-        let found = x.consistency().expect("transactions are judged");
+        let found = x.checks().consistency().expect("transactions are judged");
         assert_eq!(found.grade, Grade::Kept, "seed {seed}: {found:?}");
-        assert!(x.breaches().is_empty(), "seed {seed}: {:?}", x.breaches());
+        assert!(
+            x.checks().invariant_violations().is_empty(),
+            "seed {seed}: {:?}",
+            x.checks().invariant_violations()
+        );
         (operations, unknown) = (operations + found.operations, unknown + found.unknown);
     }
     println!("{operations} transactions in 30 storms, {unknown} of unknown outcome");
@@ -46,7 +50,7 @@ fn old_reads_break_the_next_stronger_promise() {
         let mut scenario = storm(*seed);
         scenario.duration = Duration::from_secs(5);
         scenario.system.params.insert("staleness".to_owned(), "100ms".into());
-        let found = judged(&scenario).consistency().expect("judged");
+        let found = judged(&scenario).checks().consistency().expect("judged");
         assert!(!found.promised);
         found.grade == Grade::NeverPromised
     });
@@ -57,16 +61,16 @@ fn old_reads_break_the_next_stronger_promise() {
 #[test]
 fn a_lying_clock_is_told_as_a_cycle() {
     let x = judged(&story("spanner-lying-clock"));
-    let found = x.consistency().expect("judged");
+    let found = x.checks().consistency().expect("judged");
     println!("{} {}", found.title, found.sentence);
     assert_eq!((found.grade, found.violations), (Grade::AssumptionBroken, 1));
-    let why = x.finding(0).expect("it is explained");
+    let why = x.checks().finding(0).expect("it is explained");
     println!("{}. {} {}", why.title, why.sentence, why.because);
     // c1's write, c2's after it, and who saw only that one.
     let clients: Vec<&str> = why.shown.iter().map(|op| op.client.as_str()).collect();
     let reasons: Vec<&str> = why.links.iter().map(|link| link.kind).collect();
     assert_eq!((clients, reasons), (vec!["c1", "c2", "c3"], vec!["realtime", "wr", "rw"]), "{why:?}");
-    let rows = x.judged(u64::MAX);
+    let rows = x.checks().results(u64::MAX);
     let kept = |id: &str| rows.iter().find(|row| row.id == id).map(|row| row.grade == Grade::Kept);
     let models = ["strict_serializable", "strong_snapshot_isolation", "serializable", "read_uncommitted"];
     assert_eq!(models.map(kept), [Some(false), Some(false), Some(true), Some(true)]);
@@ -82,7 +86,7 @@ fn transactions_that_fight_for_locks_are_strictly_serializable() {
         scenario.network.latency = Distribution::Constant(Duration::from_millis(20));
         (scenario.workload.mode, scenario.workload.timeout) = (Mode::Open, Duration::from_secs(5));
         (scenario.workload.clients, scenario.workload.keys, scenario.workload.rate) = (8, 6, 20.0);
-        let found = judged(&scenario).consistency().expect("judged");
+        let found = judged(&scenario).checks().consistency().expect("judged");
         assert_eq!(found.grade, Grade::Kept, "seed {seed}: {found:?}");
         answered += found.operations;
     }

@@ -11,7 +11,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Function, Observation, Operation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{NodeId, Simulation};
@@ -81,8 +81,8 @@ impl Recorder {
         for observation in observations {
             match &observation.what {
                 // Lock operations are checked by the lab.
-                What::Invoke(op, _) if op.number >= Operation::ASIDE => {}
-                What::Invoke(op, _) => {
+                ObservationKind::Invoke(op, _) if op.number >= Operation::FIRST_BACKGROUND => {}
+                ObservationKind::Invoke(op, _) => {
                     let next = &mut self.next;
                     let process = *self.process.entry(observation.node.0).or_insert_with(|| {
                         *next += 1;
@@ -99,7 +99,7 @@ impl Recorder {
                     let record = self.history.invoke(process, call, observation.time, observation.event);
                     self.open.insert((observation.node.0, op.number), (record, *op));
                 }
-                What::Complete(number, outcome, _) => {
+                ObservationKind::Complete(number, outcome, _) => {
                     let Some((record, op)) = self.open.remove(&(observation.node.0, *number)) else {
                         continue;
                     };
@@ -133,7 +133,7 @@ impl Recorder {
                     };
                     self.history.complete(record, outcome, observation.time, observation.event);
                 }
-                What::Breach(breach) => self.stats.violations.push(breach.invariant),
+                ObservationKind::Breach(breach) => self.stats.violations.push(breach.invariant),
                 _ => {}
             }
         }
@@ -253,7 +253,7 @@ pub fn watched_violations(seed: u64, bug: &'static str) -> Vec<&'static str> {
 }
 
 fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, String> {
-    let bits = |purpose: u64, step: u64| draw::word(draw::join(draw::mix(seed), purpose), step);
+    let bits = |purpose: u64, step: u64| draw::keyed(draw::join(draw::mix(seed), purpose), step);
     let nodes = 3 + 2 * (seed % 2) as u32;
     let mut setup = baseline().seed(seed).nodes(nodes).build();
     setup.settings.set("broken", Value::Choice(bug)).unwrap();

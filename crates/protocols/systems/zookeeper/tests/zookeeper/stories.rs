@@ -10,22 +10,22 @@ fn seconds(ns: u64) -> f64 {
 
 /// When somebody first said something like this.
 fn said(x: &Experiment, what: &str) -> Option<f64> {
-    let lines = x.log(0, usize::MAX);
+    let lines = x.event_log().entries(0, usize::MAX);
     lines.iter().find(|line| line.sentence.contains(what)).map(|line| seconds(line.time))
 }
 
 /// What a client was answered to what somebody let it read.
 fn answers(x: &Experiment, client: &str) -> Vec<String> {
     let start = format!("{client} read ");
-    let lines = x.log(0, usize::MAX);
+    let lines = x.event_log().entries(0, usize::MAX);
     let read = lines.iter().filter(|line| line.sentence.starts_with(&start));
     read.filter_map(|line| Some(line.sentence.split_once(" = ")?.1.to_owned())).collect()
 }
 
 fn verdict(x: &Experiment) -> String {
     let mut x = x.fork();
-    while !x.judge(u64::MAX) {}
-    x.finding(0).map_or_else(|| "No violation".to_owned(), |found| found.sentence)
+    while !x.run_checker(u64::MAX) {}
+    x.checks().finding(0).map_or_else(|| "No violation".to_owned(), |found| found.sentence)
 }
 
 #[test]
@@ -39,7 +39,7 @@ fn a_herd_wakes_up_or_one_does() {
 fn a_session_expires_while_its_client_cannot_know() {
     let x = run_to_end(&story("zookeeper-session-expires"));
     let expired = said(&x, "expires session").expect("it expires");
-    let holds = x.log(0, usize::MAX);
+    let holds = x.event_log().entries(0, usize::MAX);
     let second = holds.iter().filter(|line| line.sentence.contains("holds the lock")).nth(1).expect("p2");
     let told = said(&x, "is told that its session").expect("told");
     println!("expired {expired}, next holder {}, told {told}", seconds(second.time));
@@ -50,7 +50,7 @@ fn a_session_expires_while_its_client_cannot_know() {
 fn a_lagging_server_answers_an_old_value_and_after_a_sync_it_does_not() {
     let x = run_to_end(&story("zookeeper-stale-read"));
     assert!(verdict(&x).contains("c1 read x = 1 after x = 2"), "{}", verdict(&x));
-    assert!(x.breaches().is_empty(), "nothing that was promised");
+    assert!(x.checks().invariant_violations().is_empty(), "nothing that was promised");
     assert!(verdict(&run_to_end(&alternative("zookeeper-stale-read"))).contains("No violation"));
 }
 
@@ -66,14 +66,14 @@ fn a_deposed_leader_answers_a_sync_but_commits_no_write() {
 fn a_returning_leader_gives_up_what_it_alone_had() {
     let x = run_to_end(&story("zookeeper-trunc"));
     assert!(said(&x, "sends n5 its whole state").is_some_and(|at| at > 12.0));
-    assert!(x.breaches().is_empty());
+    assert!(x.checks().invariant_violations().is_empty());
 }
 
 #[test]
 fn a_primarys_order_is_kept() {
     let x = run_to_end(&story("zookeeper-primary-order"));
     assert_eq!(answers(&x, "c2"), ["1", "2"]);
-    assert!(x.breaches().is_empty());
+    assert!(x.checks().invariant_violations().is_empty());
 }
 
 #[test]
@@ -85,9 +85,14 @@ fn mistakes_show_and_without_them_nothing_does() {
         ("broken-zookeeper-zxid", "session_order"),
     ] {
         let x = run_to_end(&story(id));
-        let breaches: Vec<_> = x.breaches().iter().map(|breach| breach.invariant).collect();
+        let breaches: Vec<_> =
+            x.checks().invariant_violations().iter().map(|breach| breach.invariant).collect();
         assert!(breaches.contains(&invariant), "{id}: {breaches:?}");
         let published = run_to_end(&alternative(id));
-        assert!(published.breaches().is_empty(), "{id}: {:?}", published.breaches());
+        assert!(
+            published.checks().invariant_violations().is_empty(),
+            "{id}: {:?}",
+            published.checks().invariant_violations()
+        );
     }
 }

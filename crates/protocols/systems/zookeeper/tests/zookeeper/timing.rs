@@ -5,7 +5,7 @@ use netsplit_parts::record::Setup;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Outcome, What};
+use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -55,7 +55,9 @@ fn write(sim: &mut Ensemble, at: Nanos, server: u32, value: u64) -> Nanos {
     sim.schedule_action(at, action);
     sim.run(at + SECOND, u64::MAX);
     let seen = engine::observations(sim);
-    let done = seen.iter().find(|o| matches!(o.what, What::Complete(_, Outcome::Ok(_), _)) && o.time > at);
+    let done = seen
+        .iter()
+        .find(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)) && o.time > at);
     done.expect("it is answered").time - at
 }
 
@@ -98,7 +100,7 @@ fn compared(broken: &'static str, all: &[(u64, u64, u32)]) -> (Vec<Option<u64>>,
     sim.run(CALM + 4 * SECOND, u64::MAX);
     let seen = engine::observations(&mut sim);
     let answers = seen.iter().filter_map(|o| match o.what {
-        What::Complete(number, Outcome::Ok(answer), _) => Some((number, answer)),
+        ObservationKind::Complete(number, Outcome::Ok(answer), _) => Some((number, answer)),
         _ => None,
     });
     let mut answers: Vec<_> = answers.collect();

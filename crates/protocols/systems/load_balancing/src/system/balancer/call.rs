@@ -189,7 +189,7 @@ impl Balancer {
 
     pub(super) fn next_serial(&mut self, ctx: &Ctx<'_, Tier>) -> u64 {
         self.serial += 1;
-        (u64::from(ctx.life()) << 28) | self.serial
+        (u64::from(ctx.incarnation()) << 28) | self.serial
     }
 
     /// Lets a request, or a part of one, in.

@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 use netsplit_sim::NodeId;
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, Look};
+use netsplit_sim::node::{Ctx, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -306,7 +306,7 @@ impl Balancer {
 impl Role<Tier> for Balancer {
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Tier>) {
         // An answer to a probe from before a restart must not match a new probe.
-        self.probes = u64::from(ctx.life()) << 32;
+        self.probes = u64::from(ctx.incarnation()) << 32;
         (0..self.config.present).for_each(|backend| self.start_checks(backend, ctx));
         let config = &self.config;
         let compares = config.set.outlier_errors > 0 || config.set.outlier_success > 0;
@@ -371,7 +371,7 @@ impl Role<Tier> for Balancer {
             + deadlines.into_iter().map(Deadlines::heap).sum::<usize>()
             + words * size_of::<u32>()
     }
-    fn observe(&self, look: &Look, detail: Detail) -> NodeView {
+    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         self.show(look, detail)
     }
 }

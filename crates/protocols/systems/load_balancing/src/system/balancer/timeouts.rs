@@ -65,14 +65,14 @@ impl Balancer {
     pub(super) fn overdue(&mut self, end: End, ctx: &mut Ctx<'_, Tier>) {
         let connects = end == End::NoConnection;
         let now = ctx.elapsed();
-        if connects { &mut self.connects } else { &mut self.responses }.fired();
+        if connects { &mut self.connects } else { &mut self.responses }.timer_fired();
         while let Some((ticket, _)) = {
             let calls = &self.calls;
             let alive = |ticket: u64, _| {
                 let live = calls.get(ticket >> TICKETS).map(|call| call.live().find(|l| l.ticket == ticket));
                 live.flatten().is_some_and(|live| live.sent != connects)
             };
-            if connects { &mut self.connects } else { &mut self.responses }.due(now, alive)
+            if connects { &mut self.connects } else { &mut self.responses }.pop_due(now, alive)
         } {
             let calls = &self.calls;
             let live = calls.get(ticket >> TICKETS).and_then(|c| c.live().find(|l| l.ticket == ticket));
@@ -91,11 +91,11 @@ impl Balancer {
 
     /// First tries that have taken so long that a second copy is due.
     pub(super) fn second_copies(&mut self, ctx: &mut Ctx<'_, Tier>) {
-        self.hedges.fired();
+        self.hedges.timer_fired();
         let now = ctx.elapsed();
         while let Some((number, _)) = {
             let calls = &self.calls;
-            self.hedges.due(now, |number, _| {
+            self.hedges.pop_due(now, |number, _| {
                 calls.get(number).is_some_and(|call| call.tries == 1 && call.live().next().is_some())
             })
         } {
@@ -116,14 +116,14 @@ impl Balancer {
 
     /// Calls that have waited too long for a backend.
     pub(super) fn waited_too_long(&mut self, ctx: &mut Ctx<'_, Tier>) {
-        self.queued.fired();
+        self.queued.timer_fired();
         let now = ctx.elapsed();
         while let Some((number, _)) = {
             let calls = &self.calls;
             let waits = |number, tries| {
                 calls.get(number).is_some_and(|call| call.phase == Phase::Waiting && call.tries == tries)
             };
-            self.queued.due(now, waits)
+            self.queued.pop_due(now, waits)
         } {
             ctx.note(|| Text::new("lb-queue-timeout"));
             self.end(number, Some(Answer::Refused(Cause::Timeout)), ctx);
@@ -133,11 +133,11 @@ impl Balancer {
 
     /// Calls that have taken too long in all.
     pub(super) fn took_too_long(&mut self, ctx: &mut Ctx<'_, Tier>) {
-        self.requests.fired();
+        self.requests.timer_fired();
         let now = ctx.elapsed();
         while let Some((number, _)) = {
             let calls = &self.calls;
-            self.requests.due(now, |number, _| calls.get(number).is_some())
+            self.requests.pop_due(now, |number, _| calls.get(number).is_some())
         } {
             if let Some(call) = self.calls.get(number).copied() {
                 let took = now.saturating_sub(call.began);

@@ -1,6 +1,6 @@
 //! How balancers want to be seen, and what all of them together know.
 
-use netsplit_sim::node::Look;
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, Text};
 
 use super::{Balancer, Ledger};
@@ -12,19 +12,19 @@ measures! {
     /// What is measured of all servers, beside numbers that only reports have.
     pub struct Measured {
         /// Requests that backends have finished.
-        finished: total().on("work"),
+        finished: total().in_chart("work"),
         /// Those of them that clients had an answer from; with a fan-out, their parts.
-        answered: total().on("work"),
+        answered: total().in_chart("work"),
         /// Tries at backends.
-        tries: total().on("attempts"),
+        tries: total().in_chart("attempts"),
         /// Requests that came to balancers.
-        requests: total().on("attempts"),
+        requests: total().in_chart("attempts"),
         /// The most open requests of a backend for its weight, over the mean.
         imbalance: gauge(),
         /// Requests open at backends.
-        open_requests: gauge().on("open"),
+        open_requests: gauge().in_chart("open"),
         /// Requests that wait in balancers.
-        waiting: gauge().on("open"),
+        waiting: gauge().in_chart("open"),
         /// Backends that a balancer has left out.
         ejected: gauge(),
     }
@@ -32,7 +32,7 @@ measures! {
 
 impl Balancer {
     /// What it shows.
-    pub(super) fn show(&self, look: &Look, detail: Detail) -> NodeView {
+    pub(super) fn show(&self, look: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Balancer, "role-balancer");
         if detail >= Detail::Card {
             view.items.push(Item::Fact("lb-open", self.calls.len().to_string()));

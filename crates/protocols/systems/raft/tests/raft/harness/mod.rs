@@ -10,7 +10,7 @@ mod targeted;
 pub use random::{inject, inject_random_fault, run_random_schedule};
 pub use targeted::run_targeted_schedule;
 
-use netsplit_checker::live::Live;
+use netsplit_checker::live::LiveChecker;
 use netsplit_checker::{self as checker, Call, History};
 use netsplit_parts::host::Hosted;
 use netsplit_parts::raft::{Replica, Role};
@@ -20,7 +20,7 @@ use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::history::{Function, Observation, Outcome, What};
+use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::node::Action;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -232,7 +232,7 @@ impl Observer {
     fn record_observations(&mut self) {
         for observation in self.observations.drain(..) {
             match observation.what {
-                What::Invoke(op, _) => {
+                ObservationKind::Invoke(op, _) => {
                     let call = match op.function {
                         Function::Read => Call::Read { key: op.key },
                         _ => Call::Write { key: op.key, value: op.value },
@@ -242,7 +242,7 @@ impl Observer {
                         self.history.invoke(self.processes, call, observation.time, observation.event);
                     self.open.insert((observation.node.0, op.number), record);
                 }
-                What::Complete(number, outcome, _) => {
+                ObservationKind::Complete(number, outcome, _) => {
                     let Some(record) = self.open.remove(&(observation.node.0, number)) else { continue };
                     let cause = checker::Cause::Timeout;
                     let outcome = match outcome {
@@ -265,7 +265,7 @@ impl Observer {
         if let Some(violation) = self.violation.take() {
             return Err(violation);
         }
-        let mut live = Live::new();
+        let mut live = LiveChecker::new();
         for _ in 0..50 {
             if live.feed(&self.history, 200_000) {
                 break;
@@ -332,7 +332,7 @@ pub struct Rng {
 impl Rng {
     pub fn next_u64(&mut self) -> u64 {
         self.count += 1;
-        draw::word(self.key, self.count)
+        draw::keyed(self.key, self.count)
     }
     pub fn below(&mut self, n: u32) -> u32 {
         draw::below(self.next_u64(), n)

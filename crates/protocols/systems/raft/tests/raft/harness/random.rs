@@ -32,10 +32,10 @@ fn triggering_node(trigger: Trigger, sim: &Raft) -> Option<NodeId> {
     let leads = |replica: &&Replica| replica.role == Role::Leader;
     match trigger {
         Trigger::Now => find(&|r| leads(r)),
-        Trigger::Appended => find(&|r| leads(r) && r.log.last() > r.commit),
+        Trigger::Appended => find(&|r| leads(r) && r.log.last_index() > r.commit),
         Trigger::Campaigning => find(&|r| r.role == Role::Candidate),
         Trigger::Voted => find(&|r| voted(r)),
-        Trigger::NewLeader => find(&|r| leads(r) && !r.settled()),
+        Trigger::NewLeader => find(&|r| leads(r) && !r.has_committed_in_term()),
     }
 }
 
@@ -189,7 +189,8 @@ impl Driver {
             request_operator_action(sim, &mut self.rng, leader);
         }
         let until = (sim.now() + 1500 * MILLISECOND).min(RUN_TIME);
-        self.observer.run(sim, until, |sim| replicas(sim).any(|r| r.settled() && r.me() != leader));
+        self.observer
+            .run(sim, until, |sim| replicas(sim).any(|r| r.has_committed_in_term() && r.me() != leader));
         let span = self.rng.duration_below_ms(250);
         self.wait(sim, span);
         sim.end_fault(cut, sim.now() + 1);
