@@ -107,7 +107,7 @@ fn trial(mut document: Value, seed: u64) -> Experiment {
 
 /// The time from the start of the fault until b2 is marked down, or infinity.
 pub fn seconds_until_down(x: &Experiment) -> f64 {
-    let rows = x.event_log().page).page(Some("notable"), 100, 0).rows;
+    let rows = x.event_log().page(Some("notable"), 100, 0).rows;
     let down = rows.iter().find(|row| row.sentence.contains("b2 is down"));
     down.map_or(f64::INFINITY, |row| (row.time - x.faults()[0].from) as f64 / SECOND as f64)
 }
