@@ -33,8 +33,8 @@
 //!    what to invalidate.
 //! 4. `App::refresh_panels` takes a new snapshot of the run, and Yew renders `app::view`.
 //!
-//! Playback bypasses the virtual DOM. On each animation frame, `app::render_loop` advances the simulation
-//! and draws the canvases, and it refreshes the panels only a few times per second.
+//! Playback bypasses the virtual DOM. On each animation frame, `app::render_loop` advances the simulation and
+//! draws the canvases, and it refreshes the panels only a few times per second.
 
 mod app;
 mod branches;

@@ -56,9 +56,9 @@ fn every_message_that_the_page_uses_exists() {
         english.messages.lines().filter_map(|line| line.split_once('\0')).collect();
     // The minimums make the test fail if a function is renamed, instead of silently checking nothing. The
     // page
-    // rarely calls `lookup`, and usually with a computed id.
+    // calls `lookup` only with computed ids.
     for (function, min_ids) in
-        [("translate", 200), ("translate_count", 10), ("raw_message", 100), ("lookup", 0)]
+        [("translate", 200), ("translate_count", 30), ("raw_message", 250), ("lookup", 0)]
     {
         let ids = message_ids(&code, function);
         assert!(ids.len() >= min_ids, "found only {} ids passed to `{function}`; was it renamed?", ids.len());

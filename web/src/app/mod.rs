@@ -51,8 +51,7 @@ use crate::{browser, out_of_line};
 /// The root component: every feature's model, plus the browser resources.
 pub struct App {
     /// Sends a message to the app. It is created once, because a new callback would rerender the setup panel
-    /// and
-    /// discard any text being typed there.
+    /// and discard any text being typed there.
     pub dispatch: Callback<Msg>,
     pub run: Run,
     pub ui: Ui,

@@ -52,8 +52,7 @@ impl App {
         browser::set_crash_context(None, self.run.last_cursor);
         let lagging = session.playback.lagging;
         // While paused, scale the budget so that seeking gets the same share of time on a device with a low
-        // frame
-        // rate.
+        // frame rate.
         let idle_frames = (wall_ms - self.work_finished_ms) / FRAME_MS;
         let budget_scale =
             if session.playback.playing { 1.0 } else { idle_frames.clamp(1.0, MAX_BUDGET_SCALE) };

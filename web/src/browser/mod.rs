@@ -1,7 +1,7 @@
 //! Thin wrappers around browser APIs.
 //!
-//! Everything except `iframe` is re-exported here, so callers write `browser::focus(…)`. Most wrappers
-//! ignore failures, because a sandboxed iframe denies storage, the clipboard and fullscreen, and the app
+//! Everything except `iframe` is re-exported here, so callers write `browser::focus(…)`. Most wrappers ignore
+//! failures, because a sandboxed iframe denies storage, the clipboard and fullscreen, and the app
 //! must still work there.
 
 mod address;

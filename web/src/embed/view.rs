@@ -1,4 +1,4 @@
-//! The bar above an embed.
+//! The header of an embed, which replaces the workbench's top bar.
 
 use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;

@@ -37,13 +37,13 @@ pub fn initial_request() -> (OpenRequest, Mode) {
 }
 
 /// Returns the scenario to run first. For a lesson, that is the scenario of its current step.
-
 pub fn initial_scenario(request: &OpenRequest, mode: Mode) -> Scenario {
     match request {
         OpenRequest::Scenario(scenario) => resume_lesson(scenario)
             .map_or_else(|| Scenario::clone(scenario), |active_lesson| active_lesson.base_scenario()),
         OpenRequest::Empty if mode == Mode::Welcome => {
-            match request::from_gallery(scenarios::first_visit().1) {
+            let (_, gallery_id) = scenarios::first_visit();
+            match request::from_gallery(gallery_id) {
                 OpenRequest::Scenario(welcome) => *welcome,
                 _ => request::fallback_scenario(),
             }

@@ -78,7 +78,7 @@ impl App {
     fn draw_playhead(&mut self, x: f64, label: &str) {
         let (width, height) = self.ui.timeline_size;
         let indicators = &mut self.surfaces.indicators;
-        let Some((context, is_blank)) = indicators.playhead.context(
+        let Some((context, is_new)) = indicators.playhead.context(
             &self.refs.playhead,
             self.ui.timeline_size,
             self.surfaces.pixel_ratio,
@@ -89,7 +89,7 @@ impl App {
         // Keep the label inside the canvas.
         let middle = x.clamp(LABEL_WIDTH / 2.0, (width - LABEL_WIDTH / 2.0).max(LABEL_WIDTH / 2.0));
         let left = middle - LABEL_WIDTH / 2.0;
-        if !is_blank {
+        if !is_new {
             context.clear_rect(indicators.label_left - 2.0, 0.0, LABEL_WIDTH + 4.0, height);
         }
         indicators.label_left = left;
@@ -100,7 +100,7 @@ impl App {
         rounded_rect_path(context, left, 0.0, LABEL_WIDTH, LABEL_HEIGHT, 4.0);
         context.set_fill_style_str(&theme.text);
         context.fill();
-        if is_blank {
+        if is_new {
             context.set_font(&format!("600 11px {}", theme.font));
             context.set_text_align("center");
         }
@@ -111,7 +111,7 @@ impl App {
     /// Redraws the digits that changed, or the whole clock when the seconds change.
     fn draw_clock(&mut self, time: String) {
         let indicators = &mut self.surfaces.indicators;
-        let Some((context, is_blank)) =
+        let Some((context, is_new)) =
             indicators.clock.context(&self.refs.clock, self.surfaces.clock_size, self.surfaces.pixel_ratio)
         else {
             return;
@@ -120,7 +120,7 @@ impl App {
         let height = self.surfaces.clock_size.1;
         let whole_seconds =
             |time: &str| time.find('.').and_then(|index| time.get(..index)).map(str::to_owned);
-        let redraw_all = is_blank
+        let redraw_all = is_new
             || indicators.clock_color != theme.text
             || whole_seconds(&indicators.clock_text) != whole_seconds(&time);
         if redraw_all {

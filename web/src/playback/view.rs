@@ -181,15 +181,12 @@ fn landmark_stepper(run: &Run, dispatch: &Callback<Msg>) -> El {
 fn speed_control(playback: &Playback, dispatch: &Callback<Msg>) -> El {
     let Playback { speed, auto_speed, .. } = *playback;
     let position = speed::to_slider(speed);
-    let oninput = {
+    let on_input = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: InputEvent| {
-            dispatch.emit(
-                PlaybackMsg::SetSpeed(speed::from_slider(
-                    parse_number(&input_value(&event)).unwrap_or(600.0),
-                ))
-                .into(),
-            );
+            // Position 600 is real time.
+            let position = parse_number(&input_value(&event)).unwrap_or(600.0);
+            dispatch.emit(PlaybackMsg::SetSpeed(speed::from_slider(position)).into());
         })
     };
     let text = format::relative_speed(speed);
@@ -202,8 +199,9 @@ fn speed_control(playback: &Playback, dispatch: &Callback<Msg>) -> El {
         .attr("data-css", format!("--v:{:.1}%", position / SLIDER_STEPS * 100.0))
         .attr("aria-label", raw_message("transport-speed"))
         .attr("aria-valuetext", &text)
-        .on_input(oninput);
+        .on_input(on_input);
     let tick = |(index, label): (usize, &'static str)| {
+        // One tick per decade, inset by 7 px on each side of the 176 px ruler.
         let x = 7.0 + 162.0 * index as f64 / 5.0;
         el("text")
             .class("ax")

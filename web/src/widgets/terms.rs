@@ -216,10 +216,11 @@ fn position_tooltip(link: &Element) {
     let rect = link.get_bounding_client_rect();
     let (_, height) = browser::viewport_size();
     let below = rect.bottom() < height * 0.6;
-    let (top, bottom) =
-        (format!("{:.0}px", rect.bottom() + 6.0), format!("{:.0}px", height - rect.top() + 6.0));
-    let auto = || "auto".to_owned();
-    let (top, bottom) = if below { (top, auto()) } else { (auto(), bottom) };
+    let (top, bottom) = if below {
+        (format!("{:.0}px", rect.bottom() + 6.0), "auto".to_owned())
+    } else {
+        ("auto".to_owned(), format!("{:.0}px", height - rect.top() + 6.0))
+    };
     for (name, value) in
         [("--word-x", format!("{:.0}px", rect.left())), ("--word-top", top), ("--word-low", bottom)]
     {
