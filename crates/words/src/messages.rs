@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement, VariantKey};
+use fluent_syntax::ast::{Entry, Expression, InlineExpression, Message, Pattern, PatternElement, VariantKey};
 
 use crate::{ENGLISH, Language, is_language_file, read};
 
@@ -92,6 +92,9 @@ fn may_be_node_label(id: &str, english: &str) -> bool {
 /// | `{ $name -> … }` | U+0003 `name` U+0002, the variants with the default last, U+0006 |
 /// | `[key] text` | U+0004 `key` U+0005 `text` |
 ///
+/// A message's value may refer to the message's own attributes, as in `{ message.attribute }`. Such a reference
+/// is replaced by the attribute's text. No other references are supported.
+///
 /// A table of parsed pieces would be three times as large, because of its pointers.
 #[must_use]
 pub fn compile(table: &BTreeMap<String, String>) -> String {
@@ -118,12 +121,13 @@ fn read_table<'a>(sources: impl Iterator<Item = &'a PathBuf>) -> Result<MessageT
         for entry in resource.body {
             let Entry::Message(message) = entry else { continue };
             let id = message.id.name;
-            let main_value = message.value.iter().map(|value| (id.to_owned(), value));
+            let main_value =
+                message.value.iter().map(|value| (id.to_owned(), compile_value(&message, value)));
             let attributes = message.attributes.iter();
-            let attributes =
-                attributes.map(|attribute| (format!("{id}.{}", attribute.id.name), &attribute.value));
-            for (id, value) in main_value.chain(attributes) {
-                let text = compile_pattern(value)?;
+            let attributes = attributes
+                .map(|attribute| (format!("{id}.{}", attribute.id.name), compile_pattern(&attribute.value)));
+            for (id, text) in main_value.chain(attributes) {
+                let text = text?;
                 if text.contains(['\n', '\0']) {
                     return Err(format!("{}: {id} is longer than a line", path.display()));
                 }
@@ -142,12 +146,31 @@ fn read_table<'a>(sources: impl Iterator<Item = &'a PathBuf>) -> Result<MessageT
     Ok(table.into_iter().map(|(id, (text, _))| (id, text)).collect())
 }
 
+/// Compiles the main value of `message`, inlining references to the message's own attributes.
+fn compile_value(message: &Message<&str>, value: &Pattern<&str>) -> Result<String, String> {
+    let referenced_attribute = |element: &PatternElement<&str>| {
+        let PatternElement::Placeable { expression: Expression::Inline(inline) } = element else {
+            return None;
+        };
+        let InlineExpression::MessageReference { id, attribute: Some(name) } = inline else { return None };
+        message.attributes.iter().find(|attribute| *id == message.id && attribute.id == *name)
+    };
+    let compile = |element| match referenced_attribute(element) {
+        Some(attribute) => compile_pattern(&attribute.value),
+        None => compile_element(element),
+    };
+    value.elements.iter().map(compile).collect()
+}
+
 fn compile_pattern(pattern: &Pattern<&str>) -> Result<String, String> {
-    let compile_element = |element: &PatternElement<&str>| match element {
+    pattern.elements.iter().map(compile_element).collect()
+}
+
+fn compile_element(element: &PatternElement<&str>) -> Result<String, String> {
+    match element {
         PatternElement::TextElement { value } => Ok((*value).to_owned()),
         PatternElement::Placeable { expression } => compile_expression(expression),
-    };
-    pattern.elements.iter().map(compile_element).collect()
+    }
 }
 
 fn compile_expression(expression: &Expression<&str>) -> Result<String, String> {

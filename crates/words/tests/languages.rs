@@ -95,6 +95,14 @@ fn node_labels_keep_their_english_text() {
 }
 
 #[test]
+fn a_message_can_refer_to_its_own_attributes() {
+    let english = load(&root(), ENGLISH).expect("English loads");
+    let text = |id: &str| english.message(id).expect(id);
+    let joined = format!("{}: {}", text("etcd-breach-back.headline"), text("etcd-breach-back.detail"));
+    assert_eq!(text("etcd-breach-back"), joined);
+}
+
+#[test]
 fn the_glossary_has_each_term_in_each_language() {
     let terms = |name: &str| -> BTreeSet<String> {
         let text = fs::read_to_string(root().join("static").join(name)).expect(name);

@@ -193,21 +193,13 @@ pub struct ViolationText {
 }
 
 impl ViolationText {
-    /// Uses the message's `.headline` and `.detail` attributes. A message without them is split at its first colon.
+    /// Uses the message's `.headline` and `.detail` attributes. A message without them has no headline.
     pub(super) fn new(experiment: &Experiment, record: &ViolationRecord) -> Self {
         let message = &record.violation.text;
         let node_name = |node| experiment.node_name(node);
         let attribute = |name| text::render_attribute(message, name, node_name);
-        if let Some(detail) = attribute("detail") {
-            return Self { headline: attribute("headline"), detail };
-        }
-        let sentence = text::render_text(message, node_name);
-        match sentence.split_once(": ") {
-            Some((headline, detail)) => {
-                Self { headline: Some(headline.to_owned()), detail: detail.to_owned() }
-            }
-            None => Self { headline: None, detail: sentence },
-        }
+        let detail = attribute("detail").unwrap_or_else(|| text::render_text(message, node_name));
+        Self { headline: attribute("headline"), detail }
     }
 }
 

@@ -105,10 +105,14 @@ invariant-acknowledged-there = Bestätigtes auf der Platte
 invariant-siblings-stay = Versionen bleiben
 invariant-hints-arrive = Hints kommen an
 dynamo-breach-items = { $key } hat { $items } verloren, und niemand hatte das gelöscht
-dynamo-breach-missed = beim Lesen von { $key } fehlt, was vorher bestätigt war: { $items }
+dynamo-breach-missed = { dynamo-breach-missed.headline }: { dynamo-breach-missed.detail }
+    .headline = beim Lesen von { $key } fehlt, was vorher bestätigt war
+    .detail = { $items }
 dynamo-breach-sibling = eine Version von { $key } ist vergessen, und keine übrige kennt sie
 dynamo-breach-hint = das Replikat von { $key } mit Hint ist gelöscht, und { $node } hat es nicht
-dynamo-breach-gone = kein Knoten hat mehr, was zu { $key } bestätigt war: { $items }
+dynamo-breach-gone = { dynamo-breach-gone.headline }: { dynamo-breach-gone.detail }
+    .headline = kein Knoten hat mehr, was zu { $key } bestätigt war
+    .detail = { $items }
 
 kind-alive = Lebt
 kind-confirm-transfer = Übertragung bestätigen

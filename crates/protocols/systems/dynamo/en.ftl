@@ -105,10 +105,14 @@ invariant-acknowledged-there = acknowledged writes on disk
 invariant-siblings-stay = versions that stay
 invariant-hints-arrive = hints that arrive
 dynamo-breach-items = { $key } has lost { $items }, and nobody had deleted that
-dynamo-breach-missed = a read of { $key } misses a write that was acknowledged before: { $items }
+dynamo-breach-missed = { dynamo-breach-missed.headline }: { dynamo-breach-missed.detail }
+    .headline = a read of { $key } misses a write that was acknowledged before
+    .detail = { $items }
 dynamo-breach-sibling = a version of { $key } is forgotten, and nothing that is kept knows it
 dynamo-breach-hint = the hinted replica of { $key } is deleted, and { $node } does not have it
-dynamo-breach-gone = no node has a write to { $key } any more that was acknowledged: { $items }
+dynamo-breach-gone = { dynamo-breach-gone.headline }: { dynamo-breach-gone.detail }
+    .headline = no node has a write to { $key } any more that was acknowledged
+    .detail = { $items }
 
 phrase-x-versions = { $a } versions
 phrase-x-carts = { $a } carts

@@ -105,10 +105,14 @@ invariant-acknowledged-there = escrituras confirmadas en disco
 invariant-siblings-stay = las versiones se quedan
 invariant-hints-arrive = los hints llegan
 dynamo-breach-items = { $key } ha perdido { $items }, y nadie lo había borrado
-dynamo-breach-missed = una lectura de { $key } se pierde una escritura confirmada antes: { $items }
+dynamo-breach-missed = { dynamo-breach-missed.headline }: { dynamo-breach-missed.detail }
+    .headline = una lectura de { $key } se pierde una escritura confirmada antes
+    .detail = { $items }
 dynamo-breach-sibling = se ha olvidado una versión de { $key }, y nada de lo que se guarda la conoce
 dynamo-breach-hint = se ha borrado la réplica con hint de { $key }, y { $node } no la tiene
-dynamo-breach-gone = ningún nodo tiene ya una escritura en { $key } que se confirmó: { $items }
+dynamo-breach-gone = { dynamo-breach-gone.headline }: { dynamo-breach-gone.detail }
+    .headline = ningún nodo tiene ya una escritura en { $key } que se confirmó
+    .detail = { $items }
 
 kind-alive = Vivo
 kind-confirm-transfer = Confirmar transferencia

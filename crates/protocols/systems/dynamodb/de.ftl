@@ -114,7 +114,9 @@ invariant-acknowledged-by-quorum = Ein Quorum hinter jeder Antwort
 invariant-copies-answer = Es antwortet, wer die Einträge hat
 dynamodb-breach-stale = { $node } beantwortet stark konsistentes Lesen von { $key } mit einer älteren Version als der bestätigten
 dynamodb-breach-leaders = { $node } bedient Partition { $partition }, die schon ein späterer Leader bedient hat
-dynamodb-breach-early = { $node } bestätigt einen Schreibvorgang auf { $key }, Replikate, die es auf der Platte haben: { $count }
+dynamodb-breach-early = { dynamodb-breach-early.headline }: { dynamodb-breach-early.detail }
+    .headline = { $node } bestätigt einen Schreibvorgang auf { $key }, Replikate, die es auf der Platte haben
+    .detail = { $count }
 dynamodb-breach-log = { $node } beantwortet eine Leseanfrage an Partition { $partition } und hat nur ihr Log
 dynamodb-breach-dropped = { $node } gibt in Partition { $partition } einen bestätigten Wert für einen späteren auf, der nichts davon wusste
 

@@ -114,7 +114,9 @@ invariant-acknowledged-by-quorum = a quorum behind each answer
 invariant-copies-answer = answers by who has the items
 dynamodb-breach-stale = { $node } answers a strong read of { $key } with an older version than the one that was acknowledged
 dynamodb-breach-leaders = { $node } serves partition { $partition }, which a later leader has served before
-dynamodb-breach-early = { $node } acknowledges a write to { $key }, and replicas that have it on disk: { $count }
+dynamodb-breach-early = { dynamodb-breach-early.headline }: { dynamodb-breach-early.detail }
+    .headline = { $node } acknowledges a write to { $key }, and replicas that have it on disk
+    .detail = { $count }
 dynamodb-breach-log = { $node } answers a read of partition { $partition }, and has only its log
 dynamodb-breach-dropped = { $node } gives up an acknowledged write to partition { $partition } for a later one that had not seen it
 

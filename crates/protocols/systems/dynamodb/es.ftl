@@ -114,7 +114,9 @@ invariant-acknowledged-by-quorum = un quórum detrás de cada respuesta
 invariant-copies-answer = responde quien tiene los ítems
 dynamodb-breach-stale = { $node } responde a una lectura fuerte de { $key } con una versión más vieja que la que se confirmó
 dynamodb-breach-leaders = { $node } atiende la partición { $partition }, que ya ha atendido un líder posterior
-dynamodb-breach-early = { $node } confirma una escritura en { $key }, y réplicas que la tienen en disco: { $count }
+dynamodb-breach-early = { dynamodb-breach-early.headline }: { dynamodb-breach-early.detail }
+    .headline = { $node } confirma una escritura en { $key }, y réplicas que la tienen en disco
+    .detail = { $count }
 dynamodb-breach-log = { $node } responde a una lectura de la partición { $partition }, y solo tiene su log
 dynamodb-breach-dropped = { $node } descarta una escritura confirmada en la partición { $partition } por otra posterior que no la había visto
 

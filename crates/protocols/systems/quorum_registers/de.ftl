@@ -55,7 +55,9 @@ quorum-overloaded = Bei { $time } Arbeit pro Nachricht kommen die Server mit die
 quorum-stands-in = hat keine Antwort von { $home } und fragt stattdessen { $other }, der keine Kopie hat
 quorum-returned = hat { $key } an { $home } übergeben
 invariant-tags-rise = Versionsnummern steigen
-breach-quorum-write = { $node } hat { $key } mit einer kleineren Versionsnummer geschrieben, als es schon gab: das wird niemand je sehen
+breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.detail }
+    .headline = { $node } hat { $key } mit einer kleineren Versionsnummer geschrieben, als es schon gab
+    .detail = das wird niemand je sehen
 breach-quorum-read = { $node } liest eine ältere Version von { $key }, als schon jemand gelesen oder geschrieben hatte
 
 phrase-x-of-x-have-it = { $a } von { $b } haben es

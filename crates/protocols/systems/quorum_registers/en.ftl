@@ -55,7 +55,9 @@ quorum-overloaded = With { $time } of work per message, the servers cannot keep 
 quorum-stands-in = has no answer from { $home } and asks { $other }, which keeps no copy, in its place
 quorum-returned = has handed { $key } over to { $home }
 invariant-tags-rise = rising tags
-breach-quorum-write = { $node } has written { $key } with a tag below one that was there before: nobody will see this write
+breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.detail }
+    .headline = { $node } has written { $key } with a tag below one that was there before
+    .detail = nobody will see this write
 breach-quorum-read = { $node } reads an older version of { $key } than somebody had read or written before
 
 phrase-x-of-x-have-it = { $a } of { $b } have it

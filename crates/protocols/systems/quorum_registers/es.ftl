@@ -55,7 +55,9 @@ quorum-overloaded = Con { $time } de trabajo por mensaje, los servidores no dan 
 quorum-stands-in = no tiene respuesta de { $home } y pregunta en su lugar a { $other }, que no guarda copia
 quorum-returned = ha entregado { $key } a { $home }
 invariant-tags-rise = etiquetas que suben
-breach-quorum-write = { $node } ha escrito { $key } con una etiqueta menor que otra que ya existía: nadie verá esta escritura
+breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.detail }
+    .headline = { $node } ha escrito { $key } con una etiqueta menor que otra que ya existía
+    .detail = nadie verá esta escritura
 breach-quorum-read = { $node } lee una versión de { $key } más vieja que la que alguien ya había leído o escrito
 
 phrase-x-of-x-have-it = { $a } de { $b } lo tienen

@@ -71,7 +71,9 @@ search-refused = beantwortet die Suche nach { $query } mit einem Fehler: Ohne Sh
 search-on-probation = gibt { $leaf } eine Bewährung: es braucht mehr als dreimal so lange wie ein anderes Leaf seines Shards
 search-off-probation = fragt { $leaf } wieder, das jetzt schnell genug ist
 search-breach-odd = beantwortet eine Suche nach { $query } mit anderen Dokumenten als den besten der genannten Shards
-search-breach-lacks = beantwortet eine Suche nach { $query } ohne { $count } der besten Treffer: Shard { $shards } fehlt
+search-breach-lacks = { search-breach-lacks.headline }: { search-breach-lacks.detail }
+    .headline = beantwortet eine Suche nach { $query } ohne { $count } der besten Treffer
+    .detail = Shard { $shards } fehlt
 invariant-best-hits = beste Treffer der genannten Shards
 invariant-all-hits = beste Treffer aller Shards
 

@@ -71,7 +71,9 @@ search-refused = responde a la búsqueda de { $query } con un error: sin el shar
 search-on-probation = pone a prueba a { $leaf }: tarda más del triple que otra hoja de su shard
 search-off-probation = vuelve a preguntar a { $leaf }, que ya es bastante rápida
 search-breach-odd = responde a una búsqueda de { $query } con otros documentos que los mejores de los shards que nombra
-search-breach-lacks = responde a una búsqueda de { $query } sin { $count } de los mejores resultados: falta el shard { $shards }
+search-breach-lacks = { search-breach-lacks.headline }: { search-breach-lacks.detail }
+    .headline = responde a una búsqueda de { $query } sin { $count } de los mejores resultados
+    .detail = falta el shard { $shards }
 invariant-best-hits = mejores resultados de los shards nombrados
 invariant-all-hits = mejores resultados de todos los shards
 
