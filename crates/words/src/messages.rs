@@ -20,6 +20,8 @@ pub const ENGLISH_SUFFIX: &str = ".en";
 /// The id prefix of message kinds. These have no English Fluent message, because systems declare their
 /// English names in code.
 pub const KIND_PREFIX: &str = "kind-";
+/// The id prefix of the captions and values that nodes display. Translated bundles keep their English text too.
+const PHRASE_PREFIX: &str = "phrase-";
 
 // The control characters that structure a compiled message; see `compile`.
 const ARGUMENT_START: char = '\u{1}';
@@ -50,7 +52,9 @@ pub(crate) fn load(files: &[PathBuf], code: &str, language: &mut Language) -> Re
                 Some(text) if argument_names(&translation).is_subset(&argument_names(text)) => {
                     let english = std::mem::replace(text, translation);
                     let is_from_protocol = id.starts_with("role-") || protocol_messages.contains_key(&id);
-                    if english != *text && is_from_protocol && may_be_node_label(&id, &english) {
+                    let is_used_in_documents =
+                        id.starts_with(PHRASE_PREFIX) || is_from_protocol && may_be_node_label(&id, &english);
+                    if english != *text && is_used_in_documents {
                         english_labels.push((id + ENGLISH_SUFFIX, english));
                     }
                 }
@@ -71,9 +75,9 @@ fn may_be_node_label(id: &str, english: &str) -> bool {
     const MAX_LABEL_BYTES: usize = 30;
     /// Id segments of other messages that are also short.
     #[rustfmt::skip]
-    const OTHER_CATEGORIES: [&str; 15] = [
+    const OTHER_CATEGORIES: [&str; 14] = [
         "param", "series", "lane", "action", "promise", "preset", "plot", "group", "chart", "invariant",
-        "pace", "message", "problem", "kind", "phrase",
+        "pace", "message", "problem", "kind",
     ];
     english.len() <= MAX_LABEL_BYTES
         && !english.contains(char::is_control)

@@ -672,16 +672,28 @@ pub mod operator {
     pub use crate::check::remedy::*;
 }
 
-#[deprecated = "use `i18n::phrase`"]
+#[deprecated = "systems name their messages with `netsplit_sim::view::localized`"]
 #[doc(hidden)]
 pub mod phrase {
-    pub use crate::i18n::phrase::*;
-
-    #[deprecated = "use `message_id`"]
+    /// Derives the id that an English caption used to have: its lowercase words, with an `x` for each run of
+    /// anything else. "n1, term 3" becomes `phrase-x-term-x`.
+    #[deprecated = "message ids are no longer derived from English text"]
     #[doc(hidden)]
     #[must_use]
-    pub fn id(said: &str) -> String {
-        crate::i18n::phrase::message_id(said)
+    pub fn id(caption: &str) -> String {
+        let mut id = "phrase".to_owned();
+        let mut in_argument = false;
+        for token in caption.split(' ') {
+            let token = token.trim_end_matches([',', ';', ':']);
+            let is_word = !token.is_empty() && token.bytes().all(|byte| byte.is_ascii_lowercase());
+            if is_word {
+                id = id + "-" + token;
+            } else if !in_argument {
+                id += "-x";
+            }
+            in_argument = !is_word;
+        }
+        id
     }
 }
 

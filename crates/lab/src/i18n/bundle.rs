@@ -4,33 +4,42 @@
 
 use std::sync::OnceLock;
 
-/// The English words, for [`install`]. Without the feature `gallery` they are part of a program only if it names them.
+/// The English bundle, to pass to [`install`]. Without the `gallery` feature, it is linked only into programs
+/// that refer to it.
 pub const ENGLISH: &str = include_str!(concat!(env!("OUT_DIR"), "/words.txt"));
 const EMBEDDED: &str = if cfg!(feature = "gallery") { ENGLISH } else { "" };
 
-/// The words that were handed in, and their [`sections`].
-static FILLED: OnceLock<(&str, (&str, &str))> = OnceLock::new();
+static INSTALLED: OnceLock<Bundle> = OnceLock::new();
 
-/// Takes the words of a language, unless some are there already: messages, an empty line, scenarios. Lines that say
-/// anything else are left out.
-pub fn install(text: &'static str) {
-    FILLED.get_or_init(|| (text, split(text)));
+struct Bundle {
+    contents: &'static str,
+    /// The cached result of [`split`].
+    sections: (&'static str, &'static str),
 }
 
-/// All of them, as they were handed in; nothing before.
+/// Makes `bundle` the active language. Only the first call has an effect.
+///
+/// A bundle consists of the compiled messages, a blank line, and the gallery's scenarios. Malformed lines are
+/// ignored.
+pub fn install(bundle: &'static str) {
+    INSTALLED.get_or_init(|| Bundle { contents: bundle, sections: split(bundle) });
+}
+
+/// Returns the active bundle. It is empty if none is installed or embedded.
 #[must_use]
 pub fn contents() -> &'static str {
-    FILLED.get().map_or(EMBEDDED, |(all, _)| all)
+    INSTALLED.get().map_or(EMBEDDED, |bundle| bundle.contents)
 }
 
-/// The messages, and the gallery.
+/// Returns the active bundle as `(messages, gallery)`.
 pub(crate) fn sections() -> (&'static str, &'static str) {
-    FILLED.get().map_or_else(|| split(EMBEDDED), |(_, parts)| *parts)
+    INSTALLED.get().map_or_else(|| split(EMBEDDED), |bundle| bundle.sections)
 }
 
-fn split(text: &str) -> (&str, &str) {
-    // Each message ends its own line. One character is looked for many bytes at a time, two are not.
-    let empty =
-        text.match_indices('\n').map(|(at, _)| at).find(|at| text.as_bytes().get(at + 1) == Some(&b'\n'));
-    empty.map_or((text, ""), |at| (&text[..=at], &text[at + 2..]))
+/// Splits a bundle at its first blank line. The messages keep their final newline.
+fn split(bundle: &str) -> (&str, &str) {
+    // Searching for one character uses `memchr`, which is much faster than searching for "\n\n".
+    let mut newlines = bundle.match_indices('\n').map(|(index, _)| index);
+    let messages_end = newlines.find(|index| bundle.as_bytes().get(index + 1) == Some(&b'\n'));
+    messages_end.map_or((bundle, ""), |index| (&bundle[..=index], &bundle[index + 2..]))
 }

@@ -1,8 +1,11 @@
-//! What a system calls its own things. Its declarations have no words: those are in the Fluent file in its folder, by the
-//! system's name, the kind of thing and its id (`raft-param-heartbeat`, with `.help` and `.unit`). What several systems have
-//! alike is in a file of the parts, without a system's name (`param-service`).
+//! The display names of systems and of everything that they declare, in the active language.
+//!
+//! A declaration usually holds only an id. Its text is in the system's Fluent files, under
+//! `SYSTEM-CATEGORY-ID`: for example `raft-param-heartbeat`, with the attributes `.help` and `.unit`. Text
+//! that several systems share has no system prefix, as in `param-service`. Unless noted otherwise, a
+//! system-specific text that is missing comes back as an empty string.
 
-use netsplit_protocols::parts::words;
+use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::{self, Algorithm, Preset};
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_sim::declare::{ActionKind, MessageKind, Param, Promise, Series};
@@ -11,171 +14,173 @@ use netsplit_sim::history::Function;
 use crate::i18n::numbers::group_digits;
 use crate::i18n::text::{self, lookup, translate};
 
-/// Elements of a list that a sentence has: the last ones say what it was.
+/// The maximum number of list elements to display. The last ones are kept, because they identify the version.
 pub(crate) const MAX_LIST_ELEMENTS: usize = 8;
 
-/// Letters and digits stay, in lower case; anything else is a hyphen.
+/// Converts an id to its form in Fluent ids: lowercase, with a hyphen for anything but letters and digits.
 fn slug(id: &str) -> String {
     id.chars().map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' }).collect()
 }
 
-/// The system's own message for a thing of its, or that for all systems; nothing where there is neither.
-fn find(algorithm: &Algorithm, what: &str) -> Option<String> {
-    let name = if algorithm.words.is_empty() { algorithm.id } else { algorithm.words };
-    let own = format!("{}-{what}", slug(name));
-    lookup(&own).or_else(|| lookup(what))
+/// Looks up the message `id` with the system's prefix, and then without it.
+fn find(algorithm: &Algorithm, id: &str) -> Option<String> {
+    let prefix = if algorithm.words.is_empty() { algorithm.id } else { algorithm.words };
+    lookup(&format!("{}-{id}", slug(prefix))).or_else(|| lookup(id))
 }
 
-/// What the declaration says itself, or else its message.
-fn said(literal: &str, algorithm: &Algorithm, what: &str) -> String {
-    if literal.is_empty() { find(algorithm, what).unwrap_or_default() } else { literal.to_owned() }
+/// Returns `literal`, a text from the declaration itself, or the message `id` if that is empty.
+fn literal_or_message(literal: &str, algorithm: &Algorithm, id: &str) -> String {
+    if literal.is_empty() { find(algorithm, id).unwrap_or_default() } else { literal.to_owned() }
 }
 
-/// A pattern's name.
+/// Returns the name of a pattern (a family of systems), or its message id if it has none.
 #[must_use]
 pub fn pattern(id: &str) -> String {
     translate(&format!("pattern-{}", slug(id)), &[])
 }
 
-/// A fault's name, by its kind.
+/// Returns the name of a fault type, or its id with spaces if it has none.
 #[must_use]
 pub fn fault(kind: &str) -> String {
     lookup(&format!("fault-{}", slug(kind))).unwrap_or_else(|| kind.replace('_', " "))
 }
 
-/// What every system has alike, with its words: an amount of a fault (`of` is its kind), a setting of the network or of the
-/// workload.
-pub(crate) fn localize_common_param(of: &str, mut decl: ParamDecl) -> ParamDecl {
-    let id = format!("{}-{}", slug(of), slug(&decl.id));
-    (decl.label, decl.help) = (translate(&id, &[]), translate(&format!("{id}.help"), &[]));
+/// Fills in the label, help and option names of a parameter that is not specific to a system. `section` is a
+/// fault type, or the id of the network or workload settings.
+pub(crate) fn localize_common_param(section: &str, mut decl: ParamDecl) -> ParamDecl {
+    let id = format!("{}-{}", slug(section), slug(&decl.id));
+    decl.label = translate(&id, &[]);
+    decl.help = translate(&format!("{id}.help"), &[]);
     if let ParamKind::Choice { options } = &mut decl.kind {
         options.iter_mut().for_each(|(option, label)| *label = translate(&format!("{id}.{option}"), &[]));
     }
     decl
 }
 
-/// The system's name.
+/// Returns a system's name, or its message id if it has none.
 #[must_use]
 pub fn system_name(algorithm: &Algorithm) -> String {
     translate(&slug(algorithm.id), &[])
 }
 
-/// What it does, in two short sentences.
+/// Returns a system's short description, or its message id if it has none.
 #[must_use]
 pub fn system_summary(algorithm: &Algorithm) -> String {
     translate(&format!("{}.summary", slug(algorithm.id)), &[])
 }
 
-/// A parameter's name.
+/// Returns a parameter's name.
 #[must_use]
 pub fn param(algorithm: &Algorithm, param: &Param) -> String {
-    said(param.label, algorithm, &format!("param-{}", slug(param.id)))
+    literal_or_message(param.label, algorithm, &format!("param-{}", slug(param.id)))
 }
 
-/// What a parameter does, in a sentence.
+/// Returns a parameter's help text.
 #[must_use]
 pub fn param_help(algorithm: &Algorithm, param: &Param) -> String {
-    said(param.help, algorithm, &format!("param-{}.help", slug(param.id)))
+    literal_or_message(param.help, algorithm, &format!("param-{}.help", slug(param.id)))
 }
 
-/// A parameter's unit; empty without one.
+/// Returns a parameter's unit.
 #[must_use]
 pub fn param_unit(algorithm: &Algorithm, param: &Param) -> String {
-    said(param.unit, algorithm, &format!("param-{}.unit", slug(param.id)))
+    literal_or_message(param.unit, algorithm, &format!("param-{}.unit", slug(param.id)))
 }
 
-/// The heading under which a parameter is shown; empty without one.
+/// Returns the heading of a parameter's group, or the group's id if it has none.
 #[must_use]
 pub fn param_group(algorithm: &Algorithm, param: &Param) -> String {
-    let named = find(algorithm, &format!("group-{}", slug(param.group)));
-    named.unwrap_or_else(|| param.group.to_owned())
+    let heading = find(algorithm, &format!("group-{}", slug(param.group)));
+    heading.unwrap_or_else(|| param.group.to_owned())
 }
 
-/// What an option of a parameter is called; a number needs no name.
+/// Returns the name of an option of a choice parameter. An unlabeled numeric option is formatted as a number.
 #[must_use]
 pub fn param_option(algorithm: &Algorithm, param: &Param, (id, label): (&str, &str)) -> String {
     if label.is_empty() && id.bytes().all(|digit| digit.is_ascii_digit()) {
         return group_digits(id);
     }
-    said(label, algorithm, &format!("param-{}.{id}", slug(param.id)))
+    literal_or_message(label, algorithm, &format!("param-{}.{id}", slug(param.id)))
 }
 
-/// What a kind of message is called: the protocol's own name, unless the locale has another.
+/// Returns the name of a message kind: its translation if there is one, and otherwise the declared name.
 #[must_use]
 pub fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
     find(algorithm, &format!("kind-{}", slug(kind.label))).unwrap_or_else(|| kind.label.to_owned())
 }
 
-/// The same, by its number.
+/// Like [`message`], but takes the kind's index. Returns "message" if that is out of range.
 #[must_use]
 pub fn message_by_index(algorithm: &Algorithm, kind: u8) -> String {
-    let known = algorithm.messages.get(usize::from(kind));
-    known.map_or_else(|| "message".to_owned(), |kind| message(algorithm, kind))
+    let declared = algorithm.messages.get(usize::from(kind));
+    declared.map_or_else(|| "message".to_owned(), |kind| message(algorithm, kind))
 }
 
-/// What a series is called.
+/// Returns the name of a time series.
 #[must_use]
 pub fn series(algorithm: &Algorithm, series: &Series) -> String {
     find(algorithm, &format!("series-{}", slug(series.id))).unwrap_or_default()
 }
 
-/// A series' unit; empty without one.
+/// Returns the unit of a time series.
 #[must_use]
 pub fn series_unit(algorithm: &Algorithm, series: &Series) -> String {
     find(algorithm, &format!("series-{}.unit", slug(series.id))).unwrap_or_default()
 }
 
-/// What a lane of the time line is called; it may have the name of its series.
+/// Returns the name of a timeline lane, falling back to the name of the series with the same id.
 #[must_use]
 pub fn lane(algorithm: &Algorithm, (id, label): (&str, &str)) -> String {
-    let own = said(label, algorithm, &format!("lane-{}", slug(id)));
-    if own.is_empty() { find(algorithm, &format!("series-{}", slug(id))).unwrap_or_default() } else { own }
+    let name = literal_or_message(label, algorithm, &format!("lane-{}", slug(id)));
+    if name.is_empty() { find(algorithm, &format!("series-{}", slug(id))).unwrap_or_default() } else { name }
 }
 
-/// What a plot shows: upwards, to the right, and what its theory is called.
+/// Returns a plot's labels: the y axis, the x axis, and the theoretical curve.
 #[must_use]
 pub fn plot(algorithm: &Algorithm, id: &str) -> [String; 3] {
     ["", ".along", ".theory"]
-        .map(|part| find(algorithm, &format!("plot-{}{part}", slug(id))).unwrap_or_default())
+        .map(|attribute| find(algorithm, &format!("plot-{}{attribute}", slug(id))).unwrap_or_default())
 }
 
-/// What an action is called.
+/// Returns the name of an operator action.
 #[must_use]
 pub fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
-    said(action.label, algorithm, &format!("action-{}", slug(action.id)))
+    literal_or_message(action.label, algorithm, &format!("action-{}", slug(action.id)))
 }
 
-/// A preset's name.
+/// Returns a preset's name.
 #[must_use]
 pub fn preset(algorithm: &Algorithm, preset: &Preset) -> String {
     find(algorithm, &format!("preset-{}", slug(preset.id))).unwrap_or_default()
 }
 
-/// What sets a preset apart, in a sentence.
+/// Returns a preset's one-sentence description.
 #[must_use]
 pub fn preset_summary(algorithm: &Algorithm, preset: &Preset) -> String {
     find(algorithm, &format!("preset-{}.summary", slug(preset.id))).unwrap_or_default()
 }
 
-/// What has become of a promise, or of a consistency model, in a sentence for people who wait for it: it holds, or it does not.
+/// Returns a plain-language sentence stating that a guarantee or consistency model holds, or that it does
+/// not. Returns `None` if there is no such message.
 #[must_use]
 pub fn promise_outcome(algorithm: &Algorithm, promise: &str, holds: bool) -> Option<String> {
     find(algorithm, &format!("outcome-{}{}", slug(promise), if holds { "" } else { ".not" }))
 }
 
-/// What is promised, in a sentence: the declaration names the message, and without a name it is the promise's own.
+/// Returns the sentence that states a guarantee. Its message is named by [`Promise::sentence`], or by the
+/// guarantee's id if that is empty.
 #[must_use]
 pub fn promise(algorithm: &Algorithm, promise: &Promise) -> String {
-    let what = if promise.sentence.is_empty() { promise.id } else { promise.sentence };
-    find(algorithm, &format!("promise-{}", slug(what))).unwrap_or_else(|| promise.sentence.to_owned())
+    let id = if promise.sentence.is_empty() { promise.id } else { promise.sentence };
+    find(algorithm, &format!("promise-{}", slug(id))).unwrap_or_else(|| promise.sentence.to_owned())
 }
 
-/// What a number of some algorithm is called: as its series is, with the chart that it shares with others; one that is no
-/// series has a name of its own.
+/// Returns the name of a metric of any system. A series that shares a chart with others is prefixed with the
+/// chart's name. A metric that is not a series uses the message `value-ID`.
 pub(crate) fn metric(id: &str) -> String {
-    let mut all =
-        registry::algorithms().flat_map(|algorithm| algorithm.series.iter().map(move |it| (algorithm, it)));
-    match all.find(|(_, series)| series.id == id) {
+    let mut all_series = registry::algorithms()
+        .flat_map(|algorithm| algorithm.series.iter().map(move |series| (algorithm, series)));
+    match all_series.find(|(_, series)| series.id == id) {
         Some((algorithm, series)) if series.chart.is_empty() => self::series(algorithm, series),
         Some((algorithm, series)) => {
             let chart = text::translate(&format!("chart-{}", series.chart), &[]);
@@ -185,26 +190,27 @@ pub(crate) fn metric(id: &str) -> String {
     }
 }
 
-/// What a function works on: a key by its name, a lock as one.
-pub(crate) fn operation_target(what: Function, key: u64) -> String {
-    let name = words::key(key);
-    match what {
+/// Returns the name of the key or lock that an operation accesses.
+pub(crate) fn operation_target(function: Function, key: u64) -> String {
+    let name = names::format_key(key);
+    match function {
         Function::Acquire | Function::Release if name == "lock" => text::translate("named-lock", &[]),
         Function::Acquire | Function::Release => text::translate("named-lock-of", &[("name", name)]),
         _ => name,
     }
 }
 
-/// What somebody asks for, in words ("read k3").
-pub(crate) fn operation(what: Function, key: u64) -> String {
-    text::translate(&format!("operation-{}", what.id()), &[("key", operation_target(what, key))])
+/// Describes a client operation, such as "read k3".
+pub(crate) fn operation(function: Function, key: u64) -> String {
+    text::translate(&format!("operation-{}", function.id()), &[("key", operation_target(function, key))])
 }
 
+/// Formats the last [`MAX_LIST_ELEMENTS`] of a list value, such as "[… 7 8 9]".
 pub(crate) fn value_list(elements: &[u64]) -> String {
     let last = &elements[elements.len().saturating_sub(MAX_LIST_ELEMENTS)..];
-    let mut all: Vec<String> = last.iter().map(|element| words::value(*element)).collect();
+    let mut parts: Vec<String> = last.iter().map(|element| names::format_value(*element)).collect();
     if last.len() < elements.len() {
-        all.insert(0, "…".to_owned());
+        parts.insert(0, "…".to_owned());
     }
-    format!("[{}]", all.join(" "))
+    format!("[{}]", parts.join(" "))
 }

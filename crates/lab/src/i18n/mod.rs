@@ -1,10 +1,9 @@
 //! Localization: message lookup, number formats, and the display names of everything that systems declare.
 //!
-//! [`bundle`] holds the active language's messages, [`text`] looks them up and fills in their arguments, [`numbers`] formats
-//! numbers and times, [`labels`] names systems, parameters and faults, and [`phrase`] translates short captions.
+//! [`bundle`] holds the active language's messages, [`text`] looks them up and fills in their arguments,
+//! [`numbers`] formats numbers and times, and [`labels`] names systems, parameters and faults.
 
 pub mod bundle;
 pub mod labels;
 pub mod numbers;
-pub mod phrase;
 pub mod text;

@@ -1,187 +1,228 @@
-//! Sentences, from the messages of the language that [`bundle`] has.
+//! Looks up messages in the active [`bundle`] and fills in their arguments.
+//!
+//! Messages are Fluent source that `netsplit_words::messages::compile` has turned into one line each: the id, a
+//! NUL, and the text, in which control characters mark arguments and select expressions.
+//!
+//! Documents refer to node states, facts and captions in English, whatever the active language is. For that
+//! purpose, a translated bundle keeps the English text of those messages under `ID.en`.
 
 use std::sync::OnceLock;
 
-use netsplit_scenario::Sentence;
-use netsplit_scenario::validate::WHAT;
+use netsplit_scenario::ProblemMessage;
+use netsplit_scenario::validate::NOUN_ARG;
 use netsplit_sim::declare::Condition;
-use netsplit_sim::view::{Arg, Text};
+use netsplit_sim::view::{Arg, Localized, Text};
 
 use crate::i18n::bundle;
-use crate::i18n::numbers::{active_format, format_duration, group_digits};
+use crate::i18n::numbers::{self, NumberFormat, active_format, format_duration};
 
-const ARG: u8 = 1;
-const NAMED: char = '\u{2}';
-const SELECT: u8 = 3;
-const VARIANT: char = '\u{4}';
-const KEYED: char = '\u{5}';
-const SELECTED: char = '\u{6}';
+// The control characters in a compiled message.
+const ARGUMENT_START: u8 = 1;
+const NAME_END: char = '\u{2}';
+const SELECT_START: u8 = 3;
+const VARIANT_START: char = '\u{4}';
+const KEY_END: char = '\u{5}';
+const SELECT_END: char = '\u{6}';
 
-/// All messages, a line each (`netsplit_words::messages` says what the control characters in them mean), and where each
-/// line begins, found once: a page that opens asks for thousands of messages.
-static LINES: OnceLock<(&str, Vec<u32>)> = OnceLock::new();
+/// The id prefix of the messages that views refer to through [`Localized`].
+pub(crate) const PHRASE_PREFIX: &str = "phrase-";
 
-/// The text of a message: the lines are in the order of their ids, each with a zero behind its id.
+/// The messages and the offset of each line, followed by the total length. The page looks up thousands of
+/// messages while it loads, so this index is built once.
+static LINE_INDEX: OnceLock<(&str, Vec<u32>)> = OnceLock::new();
+
+/// Returns the compiled text of a message, by binary search over the lines, which are sorted by id.
 fn find(id: &str) -> Option<&'static str> {
-    let (messages, lines) = match LINES.get() {
-        Some(known) => known,
-        // Nothing is kept of words that have not come yet.
+    let (messages, offsets) = match LINE_INDEX.get() {
+        Some(index) => index,
+        // Do not cache an empty index: a bundle may still be installed.
         None if bundle::contents().is_empty() => return None,
-        None => LINES.get_or_init(|| {
-            let text = bundle::sections().0;
-            let ends = text.match_indices('\n').map(|(at, _)| at as u32 + 1);
-            (text, std::iter::once(0).chain(ends).collect())
+        None => LINE_INDEX.get_or_init(|| {
+            let messages = bundle::sections().0;
+            let line_ends = messages.match_indices('\n').map(|(newline, _)| newline as u32 + 1);
+            (messages, std::iter::once(0).chain(line_ends).collect())
         }),
     };
-    let (end, starts) = lines.split_last()?;
-    let at = starts.partition_point(|start| messages.as_bytes()[*start as usize..] < *id.as_bytes());
-    let next = *starts.get(at + 1).unwrap_or(end);
-    let line = &messages[*starts.get(at)? as usize..next as usize - 1];
+    let (end, starts) = offsets.split_last()?;
+    let index = starts.partition_point(|start| messages.as_bytes()[*start as usize..] < *id.as_bytes());
+    let next_start = *starts.get(index + 1).unwrap_or(end);
+    let line = &messages[*starts.get(index)? as usize..next_start as usize - 1];
     line.strip_prefix(id)?.strip_prefix('\0')
 }
 
-/// A message without arguments; nothing where the locale has none.
+/// Renders a message that has no arguments. Returns `None` if the id is unknown.
 #[must_use]
 pub fn lookup(id: &str) -> Option<String> {
     find(id).map(|text| {
         let mut out = String::with_capacity(text.len());
-        render(text, &[], &mut out);
+        render(text, &|_| None, active_format(), &mut out);
         out
     })
 }
 
-/// Whether the locale has this message.
+/// Returns whether the active bundle has a message with this id.
 #[must_use]
 pub fn has_message(id: &str) -> bool {
     find(id).is_some()
 }
 
-/// Arguments that say how many of something there are: their digits come in groups.
-const COUNTS: [&str; 13] = [
+/// The names of arguments that are counts. Their digits are grouped, as in "1,101".
+const COUNT_ARGS: [&str; 13] = [
     "count", "all", "own", "odd", "reads", "versions", "unknown", "replicas", "asked", "lost", "events",
     "messages", "event",
 ];
 
-/// The sentence of a message with these arguments; without such a message its id and arguments.
+/// Renders a message with `(name, value)` arguments. If the id is unknown, returns the id and the arguments.
 #[must_use]
 pub fn translate(id: &str, args: &[(&str, String)]) -> String {
     let mut out = String::new();
-    match find(id) {
-        Some(text) => render(text, args, &mut out),
-        None => {
-            out.push_str(id);
-            for (at, (name, value)) in args.iter().enumerate() {
-                out.push_str(if at == 0 { " (" } else { ", " });
-                out.push_str(name);
-                out.push(' ');
-                out.push_str(value);
-            }
-            if !args.is_empty() {
-                out.push(')');
-            }
-        }
+    if let Some(text) = find(id) {
+        let arg = |name: &str| args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str());
+        render(text, &arg, active_format(), &mut out);
+        return out;
+    }
+    out.push_str(id);
+    for (index, (name, value)) in args.iter().enumerate() {
+        out.push_str(if index == 0 { " (" } else { ", " });
+        out.push_str(name);
+        out.push(' ');
+        out.push_str(value);
+    }
+    if !args.is_empty() {
+        out.push(')');
     }
     out
 }
 
-/// A message without arguments, as it stands among the words; its id where the locale has none.
+/// Renders a caption, value or label from a view in the active language. Plain text, which
+/// [`localized`](netsplit_sim::view::localized) did not build, is returned unchanged.
+#[must_use]
+pub fn render_localized(text: String) -> String {
+    let Some(message) = Localized::parse(&text) else { return text };
+    render_message(message, find(message.id()), active_format())
+}
+
+/// Like [`render_localized`], but always in English, which is how documents refer to captions and values.
+#[must_use]
+pub fn render_localized_in_english(text: String) -> String {
+    let Some(message) = Localized::parse(&text) else { return text };
+    let english = find(&format!("{}.en", message.id())).or_else(|| find(message.id()));
+    render_message(message, english, &numbers::ENGLISH)
+}
+
+/// Renders `compiled` with the arguments of `message`. If there is no compiled text, returns the message's id.
+fn render_message(message: Localized, compiled: Option<&str>, format: &NumberFormat) -> String {
+    let mut out = String::new();
+    render(compiled.unwrap_or(message.id()), &|name| message.arg(name), format, &mut out);
+    out
+}
+
+/// Returns a message that has no arguments, without allocating. If the id is unknown, returns the id.
 #[must_use]
 pub fn raw_message(id: &'static str) -> &'static str {
     find(id).unwrap_or(id)
 }
 
-/// The sentence of a message whose only argument is `count`.
+/// Renders a message whose only argument is `count`.
 #[must_use]
 pub fn translate_count(id: &str, count: u64) -> String {
     translate(id, &[("count", count.to_string())])
 }
 
-/// A label that may be a message's id; otherwise it stands for itself.
+/// Renders `label` if it is a message id, and otherwise returns it unchanged.
 #[must_use]
 pub fn translate_label(label: &str) -> String {
     lookup(label).unwrap_or_else(|| label.to_owned())
 }
 
-/// The code of the language that is spoken.
+/// Returns the active language's code, such as "de".
 #[must_use]
 pub fn language() -> String {
     translate("language", &[])
 }
 
-/// What documents call a label: its English text, whatever the page speaks.
+/// Like [`translate_label`], but always in English, which is how documents refer to states and facts.
 #[must_use]
 pub fn english_label(id: &str) -> String {
     lookup(&format!("{id}.en")).unwrap_or_else(|| translate_label(id))
 }
 
-/// What nodes show of themselves: each name in English, and in another language that is spoken.
-fn names() -> &'static [(&'static str, String)] {
-    static NAMES: OnceLock<Vec<(&str, String)>> = OnceLock::new();
-    let name = |line: &'static str| {
-        let (id, english) = line.split_once('\0')?;
+/// Returns the labels of node states and facts as `(english, translated)`. Empty if the language is English.
+fn label_translations() -> &'static [(&'static str, String)] {
+    static TRANSLATIONS: OnceLock<Vec<(&str, String)>> = OnceLock::new();
+    let parse_line = |line: &'static str| {
+        let (id, english) = line.split_once('\0').filter(|(id, _)| !id.starts_with(PHRASE_PREFIX))?;
         Some((english, lookup(id.strip_suffix(".en")?)?))
     };
-    // Nothing is kept of words that have not come yet.
+    // Do not cache an empty list: a bundle may still be installed.
     if bundle::contents().is_empty() {
         return &[];
     }
-    NAMES.get_or_init(|| bundle::sections().0.lines().filter_map(name).collect())
+    TRANSLATIONS.get_or_init(|| bundle::sections().0.lines().filter_map(parse_line).collect())
 }
 
-/// What the page calls something that a document names in English ("Leader").
+/// Translates the English label of a state or fact, such as "Leader". Other text is returned unchanged.
 #[must_use]
-pub fn from_english(named: &str) -> String {
-    names().iter().find(|(english, _)| *english == named).map_or(named, |(_, own)| own).to_owned()
+pub fn from_english(label: &str) -> String {
+    let entry = label_translations().iter().find(|(english, _)| *english == label);
+    entry.map_or(label, |(_, translated)| translated).to_owned()
 }
 
-/// What documents call something that the page names in its own language.
+/// The inverse of [`from_english`].
 #[must_use]
-pub fn to_english(named: &str) -> String {
-    names().iter().find(|(_, own)| own == named).map_or(named, |(english, _)| english).to_owned()
+pub fn to_english(label: &str) -> String {
+    let entry = label_translations().iter().find(|(_, translated)| translated == label);
+    entry.map_or(label, |(english, _)| english).to_owned()
 }
 
-/// What is wrong with a document, or with what was asked of a run.
+/// Renders the description of a problem with a document or with a request to a run.
 #[must_use]
-pub fn problem_sentence(said: &Sentence) -> String {
-    let value =
-        |name: &str, value: &String| if name == WHAT { translate_label(value) } else { value.clone() };
-    let args: Vec<(&str, String)> = said.args.iter().map(|(name, said)| (*name, value(name, said))).collect();
-    translate(said.id, &args)
+pub fn problem_sentence(sentence: &ProblemMessage) -> String {
+    // The argument `NOUN_ARG` may itself be a message id.
+    let render_arg =
+        |name: &str, value: &String| if name == NOUN_ARG { translate_label(value) } else { value.clone() };
+    let args: Vec<(&str, String)> =
+        sentence.args.iter().map(|(name, value)| (*name, render_arg(name, value))).collect();
+    translate(sentence.id, &args)
 }
 
-/// What a promise takes for granted, in a few words.
+/// Returns a short description of an assumption that a guarantee depends on.
 #[must_use]
 pub fn condition_name(condition: Condition) -> String {
     translate(&format!("condition-{}", condition.id()), &[])
 }
 
-/// What an invariant is called, by its id.
+/// Returns an invariant's display name, or its id with spaces if it has none.
 #[must_use]
 pub fn invariant_name(id: &str) -> String {
     let label = format!("invariant-{}", id.replace('_', "-"));
     lookup(&label).unwrap_or_else(|| id.replace('_', " "))
 }
 
-/// The sentence of an algorithm's text; `name` gives a node's name.
+/// Renders a [`Text`] from a system. `node_name` returns the name of a node, given its number.
 #[must_use]
-pub fn render_text(text: &Text, name: impl Fn(u32) -> String) -> String {
-    render_with_id(text.id, text, name)
+pub fn render_text(text: &Text, node_name: impl Fn(u32) -> String) -> String {
+    render_with_id(text.id, text, node_name)
 }
 
 /// Like [`render_text`], but renders an attribute of the message. Returns `None` if the message lacks that attribute.
-pub(crate) fn render_attribute(text: &Text, attribute: &str, name: impl Fn(u32) -> String) -> Option<String> {
+pub(crate) fn render_attribute(
+    text: &Text,
+    attribute: &str,
+    node_name: impl Fn(u32) -> String,
+) -> Option<String> {
     let id = format!("{}.{attribute}", text.id);
-    has_message(&id).then(|| render_with_id(&id, text, name))
+    has_message(&id).then(|| render_with_id(&id, text, node_name))
 }
 
 /// Renders the message `id` with the arguments of `text`.
-fn render_with_id(id: &str, text: &Text, name: impl Fn(u32) -> String) -> String {
+fn render_with_id(id: &str, text: &Text, node_name: impl Fn(u32) -> String) -> String {
     let args: Vec<(&str, String)> = text
         .args
         .iter()
         .map(|(key, value)| {
             let value = match value {
-                Arg::Node(node) => name(*node),
+                Arg::Node(node) => node_name(*node),
                 Arg::Number(number) => number.to_string(),
                 Arg::Time(nanos) => format_duration(*nanos),
                 Arg::Word(word) => word.clone(),
@@ -196,29 +237,25 @@ fn render_with_id(id: &str, text: &Text, name: impl Fn(u32) -> String) -> String
     }
 }
 
-fn render(text: &str, args: &[(&str, String)], out: &mut String) {
-    let value = |name: &str| args.iter().find(|(known, _)| *known == name).map(|(_, value)| value.as_str());
+/// Appends a compiled message to `out`. `arg` returns the value of an argument. A missing one appears as `$name`.
+fn render<'a>(text: &str, arg: &dyn Fn(&str) -> Option<&'a str>, format: &NumberFormat, out: &mut String) {
     let mut rest = text;
-    while let Some(at) = rest.bytes().position(|byte| matches!(byte, ARG | SELECT)) {
-        out.push_str(&rest[..at]);
-        let selects = rest.as_bytes()[at] == SELECT;
-        let Some((name, after)) = rest[at + 1..].split_once(NAMED) else { return };
-        rest = after;
-        if selects {
-            let Some((variants, after)) = rest.split_once(SELECTED) else { return };
-            rest = after;
-            let value = value(name).unwrap_or("");
-            let plural = active_format().plural_category(value);
-            let variants = || variants.split(VARIANT).filter_map(|variant| variant.split_once(KEYED));
-            let of = |wanted: &str| variants().find(|(key, _)| *key == wanted);
-            if let Some((_, text)) = of(value).or_else(|| of(&plural)).or_else(|| variants().next_back()) {
-                render(text, args, out);
+    while let Some(start) = rest.bytes().position(|byte| matches!(byte, ARGUMENT_START | SELECT_START)) {
+        out.push_str(&rest[..start]);
+        let is_select = rest.as_bytes()[start] == SELECT_START;
+        let Some((name, after_name)) = rest[start + 1..].split_once(NAME_END) else { return };
+        rest = after_name;
+        if is_select {
+            let Some((variants, after_select)) = rest.split_once(SELECT_END) else { return };
+            rest = after_select;
+            if let Some(variant) = select_variant(variants, arg(name).unwrap_or(""), format) {
+                render(variant, arg, format, out);
             }
             continue;
         }
-        match value(name) {
-            Some(value) if COUNTS.contains(&name) && value.bytes().all(|byte| byte.is_ascii_digit()) => {
-                out.push_str(&group_digits(value));
+        match arg(name) {
+            Some(value) if COUNT_ARGS.contains(&name) && value.bytes().all(|byte| byte.is_ascii_digit()) => {
+                out.push_str(&format.group_digits(value));
             }
             Some(value) => out.push_str(value),
             None => {
@@ -230,13 +267,38 @@ fn render(text: &str, args: &[(&str, String)], out: &mut String) {
     out.push_str(rest);
 }
 
+/// Returns the text of the variant whose key is `value`, or else the value's plural category. Falls back to the
+/// default variant, which is the last.
+fn select_variant<'a>(compiled: &'a str, value: &str, format: &NumberFormat) -> Option<&'a str> {
+    let variants = || compiled.split(VARIANT_START).filter_map(|variant| variant.split_once(KEY_END));
+    let with_key = |wanted: &str| variants().find(|(key, _)| *key == wanted);
+    let plural = format.plural_category(value);
+    let (_, text) = with_key(value).or_else(|| with_key(&plural)).or_else(|| variants().next_back())?;
+    Some(text)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::i18n::numbers::format_time;
+    use netsplit_sim::view::localized;
+
+    fn render_with(text: &str, args: &[(&str, String)], out: &mut String) {
+        let arg = |name: &str| args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str());
+        render(text, &arg, active_format(), out);
+    }
 
     #[test]
-    fn spans_are_short() {
+    fn only_localized_text_is_translated() {
+        assert_eq!(render_localized(localized("phrase-term", &[("term", &1234)])), "term 1234");
+        assert_eq!(render_localized(localized("no-such-message", &[("term", &3)])), "no-such-message");
+        for plain in ["", "term 3", "phrase-nobody", "role-leader"] {
+            assert_eq!(render_localized(plain.to_owned()), plain);
+        }
+    }
+
+    #[test]
+    fn durations_and_times_are_compact() {
         assert_eq!(format_duration(0), "0 ns");
         assert_eq!(format_duration(1_500_000), "1.5 ms");
         assert_eq!(format_duration(12_480_000_000), "12.48 s");
@@ -251,24 +313,24 @@ mod tests {
     }
 
     #[test]
-    fn counts_come_in_groups_and_names_do_not() {
+    fn only_counts_get_digit_grouping() {
         let args =
             [("count", "1101".to_owned()), ("unknown", "2,345".to_owned()), ("number", "1234".to_owned())];
         assert_eq!(translate("verdict-checked", &args), "1,101 operations checked, 2,345 unknown.");
         let mut out = String::new();
-        render("\u{1}number\u{2} of \u{1}count\u{2}", &args, &mut out);
+        render_with("\u{1}number\u{2} of \u{1}count\u{2}", &args, &mut out);
         assert_eq!(out, "1234 of 1,101");
     }
 
     #[test]
-    fn variants_are_chosen_by_number_and_by_word() {
+    fn variants_are_selected_by_value_or_plural_category() {
         let text = "\u{1}count\u{2}\u{3}count\u{2}\u{4}0\u{5} (no key)\u{4}one\u{5} key\u{4}other\u{5} keys of \u{1}all\u{2}\u{6}.";
-        let said = |count: &str| {
+        let rendered = |count: &str| {
             let mut out = String::new();
-            render(text, &[("count", count.to_owned()), ("all", "1000".to_owned())], &mut out);
+            render_with(text, &[("count", count.to_owned()), ("all", "1000".to_owned())], &mut out);
             out
         };
-        assert_eq!(["0", "1", "2"].map(said), ["0 (no key).", "1 key.", "2 keys of 1,000."]);
+        assert_eq!(["0", "1", "2"].map(rendered), ["0 (no key).", "1 key.", "2 keys of 1,000."]);
     }
 
     #[test]

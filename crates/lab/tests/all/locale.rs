@@ -2,9 +2,7 @@
 
 use std::path::Path;
 
-use netsplit_lab::Experiment;
-use netsplit_lab::i18n::{phrase, text};
-use netsplit_lab::scenario::read;
+use netsplit_lab::i18n::text;
 
 /// The files of this kind in a folder and in those within it, with their texts.
 fn sources(folder: &Path, kind: &str, into: &mut Vec<(String, String)>) {
@@ -52,6 +50,8 @@ fn no_message_is_missing() {
         ids.extend(labels.filter(|label| label.contains('-')));
         let roles = source.match_indices("\"role-").filter_map(|(at, _)| source[at + 1..].split('"').next());
         ids.extend(roles);
+        let phrases = source.match_indices("\"phrase-").map(|(quote, _)| &source[quote + 1..]);
+        ids.extend(phrases.filter_map(|rest| rest.split('"').next()));
         missing.extend(ids.iter().filter(|id| !text::has_message(id)).map(|id| format!("{path}: {id}")));
     }
     assert!(missing.is_empty(), "in no locale:\n{}", missing.join("\n"));
@@ -192,51 +192,4 @@ fn kinds_of_message_with_plain_names_have_one_in_each_language() {
             .collect();
         assert!(missing.is_empty(), "the system's {code}.ftl lacks {missing:?}");
     }
-}
-
-/// What people put into shopping carts, and what two products say of themselves.
-const VALUES: [&str; 13] =
-    ["eggs", "milk", "oats", "beans", "rice", "tea", "list", "price", "ok", "fail", "offsets", "x", "y"];
-
-#[test]
-fn what_nodes_show_has_messages() {
-    let mut played = std::collections::BTreeSet::new();
-    let mut missing = std::collections::BTreeSet::new();
-    let mut look = |story: &str, said: &str| {
-        let id = phrase::message_id(said);
-        let mut words = id.split('-').skip(1);
-        if words.any(|word| !FIELD.contains(&word) && !VALUES.contains(&word)) && !text::has_message(&id) {
-            missing.insert(format!("{id}: {said} ({story})"));
-        }
-    };
-    for entry in netsplit_lab::gallery() {
-        // Its nodes show letters that somebody has typed.
-        let known = netsplit_lab::catalog::declarations::catalog()
-            .algorithm(entry.pattern, entry.algorithm)
-            .is_some();
-        if entry.algorithm == "crdt_text" || !known || !played.insert(entry.algorithm) {
-            continue;
-        }
-        let scenario = read(entry.json, netsplit_lab::catalog::declarations::catalog()).expect("it is valid");
-        let mut x = Experiment::open(&scenario).expect("it runs");
-        for second in [2, 6, 12, 20] {
-            x.advance(second * 1_000_000_000, 100_000);
-            for node in x.frame().nodes.iter().take(24).map(|node| x.inspect(node.id)) {
-                look(entry.id, &node.caption);
-                node.facts
-                    .iter()
-                    .filter(|(label, _)| !label.is_empty())
-                    .for_each(|(_, fact)| look(entry.id, fact));
-                node.tables.iter().flat_map(|(_, rows)| rows).for_each(|(_, state, _)| look(entry.id, state));
-                node.strips.iter().flat_map(|(_, ranges)| ranges).for_each(|(name, ..)| look(entry.id, name));
-                for (_, name, value, _) in node.trees.iter().flat_map(|(_, rows)| rows) {
-                    look(entry.id, name);
-                    look(entry.id, value);
-                }
-            }
-        }
-        x.time_series().bands().iter().for_each(|band| look(entry.id, &band.label));
-    }
-    let missing: Vec<String> = missing.into_iter().collect();
-    assert!(missing.is_empty(), "the system's en.ftl lacks these phrases:\n{}", missing.join("\n"));
 }

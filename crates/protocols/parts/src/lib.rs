@@ -197,13 +197,20 @@
 //! | Any id that the code names | Notes, violations and roles |
 //! | `invariant-…` | An invariant |
 //! | `members-…` | Why the user cannot add or remove servers, if that is the case |
-//! | `phrase-…` | A caption or a fact's value |
+//! | `phrase-…` | A caption, value or label that contains words |
 //! | `kind-…` | The name of a message |
 //!
-//! The last two are written in English in the code, and their ids derive from that text. "3 of 5 voted" needs
-//! `phrase-x-of-x-voted = { $a } of { $b } voted` in all three files. A message named "Ask again" needs
-//! `kind-ask-again` in `de.ftl` and `es.ftl`. Names that a protocol defines (AppendEntries, `osd_map`) and
-//! standard terms (Heartbeat, Commit) are not translated.
+//! Build a caption, a fact's value or a band's label with [`localized`](netsplit_sim::view::localized) if it
+//! contains words. `localized("phrase-votes", &[("received", &3), ("needed", &5)])` needs
+//! `phrase-votes = { $received } of { $needed } voted` in all three files. Names and numbers are plain strings.
+//! `static/locales/en/phrases.ftl` has the phrases that several systems share, such as `phrase-term`.
+//!
+//! A violation such as "Leases are broken: …" can define `.headline` and `.detail`, which the page displays
+//! separately. Its value is then `{ the-id.headline }: { the-id.detail }`.
+//!
+//! Message kinds have their English names in the code, and their ids derive from those. A message named "Ask
+//! again" needs `kind-ask-again` in `de.ftl` and `es.ftl`. Names that a protocol defines (AppendEntries,
+//! `osd_map`) and standard terms (Heartbeat, Commit) are not translated.
 //!
 //! All systems share one namespace, so put the system's name in your ids, including those of roles:
 //! `role-my-store-arbiter`. Two files may define the same id only with the same text. Define a `kind-…` even

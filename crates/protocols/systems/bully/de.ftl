@@ -34,5 +34,8 @@ members-bully = Jeder Knoten kennt alle anderen von Anfang an, also kommt späte
 kind-coordinator = Koordinator
 kind-follows = Folgt
 
+phrase-follows = folgt { $leader }
 phrase-asks = fragt
 phrase-was-answered = hat Antwort
+# Noch nicht übersetzt.
+phrase-follows-nobody = follows nobody

@@ -31,5 +31,7 @@ breach-bully-apart = { $node } does not follow { $highest }, the highest node, l
 breach-bully-highest = { $node } coordinates though { $higher } is higher and was up all the while
 members-bully = Every node knows all others from the start, so none joins later.
 
+phrase-follows-nobody = follows nobody
+phrase-follows = follows { $leader }
 phrase-asks = asks
 phrase-was-answered = was answered

@@ -34,5 +34,8 @@ members-bully = Cada nodo conoce a todos los demás desde el principio, así que
 kind-coordinator = Coordinador
 kind-follows = Sigue
 
+phrase-follows = sigue a { $leader }
 phrase-asks = pregunta
 phrase-was-answered = tiene respuesta
+# Aún sin traducir.
+phrase-follows-nobody = follows nobody

@@ -64,4 +64,4 @@ kind-deleted = Gelöscht
 kind-server-list = Serverliste
 kind-updated = Geändert
 
-phrase-x-writes = { $a } geschrieben
+phrase-writes = { $number } geschrieben

@@ -63,4 +63,4 @@ cache-hash = hash
 cache-way-computes = A client computes this itself, from the key and its list of servers.
 cache-way-asks = It asks { $server }, and the database if that has no value.
 
-phrase-x-writes = { $a } writes
+phrase-writes = { $number } writes

@@ -67,4 +67,4 @@ kind-deleted = Borrado
 kind-server-list = Lista de servidores
 kind-updated = Actualizado
 
-phrase-x-writes = { $a } escrituras
+phrase-writes = { $number } escrituras

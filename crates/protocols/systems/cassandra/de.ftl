@@ -183,5 +183,7 @@ kind-sync-request = Abgleich anfordern
 kind-sync-response = Antwort auf den Abgleich
 kind-validation-request = Prüfung anfordern
 
-phrase-x-nodes = { $a } Knoten
-phrase-transaction-ballot-x = Transaktion, Ballot { $a }
+phrase-transaction-ballot = Transaktion, Ballot { $ballot }
+phrase-nodes = { $number } Knoten
+# Noch nicht übersetzt.
+phrase-deleted-at-time = deleted at { $time } s

@@ -166,5 +166,6 @@ invariant-reads-go-on = reads that never go back
 cassandra-breach-missed = { $node } reads { $seen } from { $key }, though { $known } was acknowledged before and is newer
 cassandra-breach-back = { $node } reads { $seen } from { $key }, though { $known } was read before and is newer
 
-phrase-x-nodes = { $a } nodes
-phrase-transaction-ballot-x = transaction, ballot { $a }
+phrase-deleted-at-time = deleted at { $time } s
+phrase-transaction-ballot = transaction, ballot { $ballot }
+phrase-nodes = { $number } nodes

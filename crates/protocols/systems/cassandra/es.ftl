@@ -183,5 +183,7 @@ kind-sync-request = Petición de sincronización
 kind-sync-response = Respuesta de sincronización
 kind-validation-request = Petición de validación
 
-phrase-x-nodes = { $a } nodos
-phrase-transaction-ballot-x = transacción, ballot { $a }
+phrase-transaction-ballot = transacción, ballot { $ballot }
+phrase-nodes = { $number } nodos
+# Aún sin traducir.
+phrase-deleted-at-time = deleted at { $time } s

@@ -51,4 +51,4 @@ kind-new-map = Neue Karte
 kind-range-copy = Kopie eines Bereichs
 kind-who-leaves = Wer geht
 
-phrase-x-shards = { $a } Shards
+phrase-shards = { $number } Shards

@@ -44,4 +44,4 @@ ring-way-owner = Whoever is asked sends the request on to { $owner }, whose poin
 ring-requests = requests
 ring-orphans = orphans
 
-phrase-x-shards = { $a } shards
+phrase-shards = { $number } shards

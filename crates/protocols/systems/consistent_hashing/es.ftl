@@ -51,4 +51,4 @@ kind-new-map = Mapa nuevo
 kind-range-copy = Copia de un rango
 kind-who-leaves = Quién se va
 
-phrase-x-shards = { $a } shards
+phrase-shards = { $number } shards

@@ -97,7 +97,8 @@ kind-operation = Operation
 kind-operation-ack = Ack der Operation
 kind-state = Zustand
 
+phrase-erased-letter = { $site }, Änderung { $update }, gelöscht
+phrase-letter = { $site }, Änderung { $update }
+phrase-either-value = { $first } oder { $second }
 phrase-empty = leer
-phrase-x-things = { $a } Dinge
-phrase-x-update-x = { $a }, Änderung { $b }
-phrase-x-update-x-erased = { $a }, Änderung { $b }, gelöscht
+phrase-elements = { $number } Dinge

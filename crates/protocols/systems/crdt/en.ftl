@@ -92,7 +92,8 @@ members-crdt-counter = Each update is named after its site, and all sites know e
 members-crdt-set = Each update is named after its site, and all sites know each other from the start.
 members-crdt-register = Each update is named after its site, and all sites know each other from the start.
 
+phrase-erased-letter = { $site }, update { $update }, erased
+phrase-letter = { $site }, update { $update }
+phrase-either-value = { $first } or { $second }
 phrase-empty = empty
-phrase-x-things = { $a } things
-phrase-x-update-x = { $a }, update { $b }
-phrase-x-update-x-erased = { $a }, update { $b }, erased
+phrase-elements = { $number } things

@@ -97,7 +97,8 @@ kind-operation = Operación
 kind-operation-ack = Ack de la operación
 kind-state = Estado
 
+phrase-erased-letter = { $site }, cambio { $update }, borrado
+phrase-letter = { $site }, cambio { $update }
+phrase-either-value = { $first } o { $second }
 phrase-empty = vacío
-phrase-x-things = { $a } cosas
-phrase-x-update-x = { $a }, cambio { $b }
-phrase-x-update-x-erased = { $a }, cambio { $b }, borrado
+phrase-elements = { $number } cosas

@@ -131,6 +131,8 @@ kind-synchronize = Abgleichen
 kind-transfer-partition = Partition übertragen
 kind-write-replica = Replikat schreiben
 
-phrase-x-versions = { $a } Versionen
-phrase-x-carts = { $a } Warenkörbe
+phrase-versions = { $number } Versionen
+phrase-carts = { $number } Warenkörbe
 phrase-does-not-answer = antwortet nicht
+# Noch nicht übersetzt.
+phrase-empty-cart-version = nothing [{ $clock }] at { $time } s

@@ -114,6 +114,7 @@ dynamo-breach-gone = { dynamo-breach-gone.headline }: { dynamo-breach-gone.detai
     .headline = no node has a write to { $key } any more that was acknowledged
     .detail = { $items }
 
-phrase-x-versions = { $a } versions
-phrase-x-carts = { $a } carts
+phrase-versions = { $number } versions
+phrase-carts = { $number } carts
 phrase-does-not-answer = does not answer
+phrase-empty-cart-version = nothing [{ $clock }] at { $time } s

@@ -131,6 +131,8 @@ kind-synchronize = Sincronizar
 kind-transfer-partition = Transferir partición
 kind-write-replica = Escribir réplica
 
-phrase-x-versions = { $a } versiones
-phrase-x-carts = { $a } carritos
+phrase-versions = { $number } versiones
+phrase-carts = { $number } carritos
 phrase-does-not-answer = no responde
+# Aún sin traducir.
+phrase-empty-cart-version = nothing [{ $clock }] at { $time } s

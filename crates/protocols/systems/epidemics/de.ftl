@@ -93,7 +93,8 @@ kind-mail = Direkte Post
 kind-rumors = Gerüchte
 kind-versions = Versionen
 
-phrase-deleted-at-x-ms-by-x-sleeps = gelöscht bei { $a } ms von { $b }, schläft
-phrase-deleted-at-x-ms-by-x-spreads-it-x-in-vain = gelöscht bei { $a } ms von { $b }, verbreitet es, { $c } vergeblich
-phrase-x-at-x-ms-by-x-sleeps = { $a } bei { $b } ms von { $c }, schläft
-phrase-x-at-x-ms-by-x-spreads-it-x-in-vain = { $a } bei { $b } ms von { $c }, verbreitet es, { $d } vergeblich
+phrase-version-dormant = { $value } bei { $time } ms von { $node }, schläft
+phrase-deleted-version-dormant = gelöscht bei { $time } ms von { $node }, schläft
+phrase-version-hot = { $value } bei { $time } ms von { $node }, verbreitet es, { $misses } vergeblich
+phrase-deleted-version-hot = gelöscht bei { $time } ms von { $node }, verbreitet es, { $misses } vergeblich
+phrase-deleted-version = gelöscht bei { $time } ms von { $node }

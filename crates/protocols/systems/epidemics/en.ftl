@@ -86,7 +86,8 @@ invariant-deleted-stays = deleted stays deleted
 breach-epidemics-deleted = { $node } has { $key } again, though it knew that it was deleted
 members-epidemics = Each site has the list of all others from the start, so none joins later.
 
-phrase-deleted-at-x-ms-by-x-sleeps = deleted at { $a } ms by { $b }, sleeps
-phrase-deleted-at-x-ms-by-x-spreads-it-x-in-vain = deleted at { $a } ms by { $b }, spreads it, { $c } in vain
-phrase-x-at-x-ms-by-x-sleeps = { $a } at { $b } ms by { $c }, sleeps
-phrase-x-at-x-ms-by-x-spreads-it-x-in-vain = { $a } at { $b } ms by { $c }, spreads it, { $d } in vain
+phrase-version-dormant = { $value } at { $time } ms by { $node }, sleeps
+phrase-deleted-version-dormant = deleted at { $time } ms by { $node }, sleeps
+phrase-version-hot = { $value } at { $time } ms by { $node }, spreads it, { $misses } in vain
+phrase-deleted-version-hot = deleted at { $time } ms by { $node }, spreads it, { $misses } in vain
+phrase-deleted-version = deleted at { $time } ms by { $node }

@@ -93,7 +93,8 @@ kind-mail = Correo directo
 kind-rumors = Rumores
 kind-versions = Versiones
 
-phrase-deleted-at-x-ms-by-x-sleeps = borrado a los { $a } ms por { $b }, duerme
-phrase-deleted-at-x-ms-by-x-spreads-it-x-in-vain = borrado a los { $a } ms por { $b }, lo difunde, { $c } en vano
-phrase-x-at-x-ms-by-x-sleeps = { $a } a los { $b } ms por { $c }, duerme
-phrase-x-at-x-ms-by-x-spreads-it-x-in-vain = { $a } a los { $b } ms por { $c }, lo difunde, { $d } en vano
+phrase-version-dormant = { $value } a los { $time } ms por { $node }, duerme
+phrase-deleted-version-dormant = borrado a los { $time } ms por { $node }, duerme
+phrase-version-hot = { $value } a los { $time } ms por { $node }, lo difunde, { $misses } en vano
+phrase-deleted-version-hot = borrado a los { $time } ms por { $node }, lo difunde, { $misses } en vano
+phrase-deleted-version = borrado a los { $time } ms por { $node }

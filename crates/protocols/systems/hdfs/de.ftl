@@ -93,7 +93,8 @@ kind-replica = Replikat
 kind-return = Rückgabe
 kind-transfer-ack = Ack der Übertragung
 
-phrase-x-edits = { $a } Edits
-phrase-x-blocks = { $a } Blöcke
+phrase-blocks = { $number } Blöcke
+phrase-edits = { $number } Edits
 phrase-stale = veraltet
-phrase-block-x = Block { $a }
+phrase-live = aktiv
+phrase-block-locations = Block { $block }, { $nodes }

@@ -74,7 +74,8 @@ invariant-last-replica = last replicas stay
 breach-hdfs-pipeline = { $node } has not got all of block { $block }, whose last packet is acknowledged
 breach-hdfs-last = { $node } has deleted the only replica of block { $block }
 
-phrase-x-edits = { $a } edits
-phrase-x-blocks = { $a } blocks
+phrase-blocks = { $number } blocks
+phrase-edits = { $number } edits
 phrase-stale = stale
-phrase-block-x = block { $a }
+phrase-live = live
+phrase-block-locations = block { $block }, { $nodes }

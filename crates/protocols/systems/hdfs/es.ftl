@@ -93,7 +93,8 @@ kind-replica = Réplica
 kind-return = Retorno
 kind-transfer-ack = Ack de transferencia
 
-phrase-x-edits = { $a } ediciones
-phrase-x-blocks = { $a } bloques
+phrase-blocks = { $number } bloques
+phrase-edits = { $number } ediciones
 phrase-stale = obsoleto
-phrase-block-x = bloque { $a }
+phrase-live = activo
+phrase-block-locations = bloque { $block }, { $nodes }

@@ -74,6 +74,6 @@ kind-renew = Verlängern
 kind-stored = Gespeichert
 kind-value = Wert
 
-phrase-token-x = Token { $a }
-phrase-x-token-x = { $a }, Token { $b }
+phrase-token = Token { $token }
+phrase-node-token = { $node }, Token { $token }
 lease-warning-poll = Die Worker melden sich alle { $poll } beim Lock-Dienst, aber eine Lease gilt nur { $ttl }. Sie läuft deshalb immer ab, bevor sie verlängert wird.

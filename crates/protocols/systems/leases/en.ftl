@@ -65,6 +65,6 @@ breach-lease-token = token { $token } for { $holder }, which { $other } had or w
 breach-lease-holders = { $count } workers believe at once that they hold the lease
 members-leases = Lock service and workers are the same throughout.
 
-phrase-token-x = token { $a }
-phrase-x-token-x = { $a }, token { $b }
+phrase-token = token { $token }
+phrase-node-token = { $node }, token { $token }
 lease-warning-poll = Workers contact the lock service every { $poll }, but a lease lasts only { $ttl }, so it always expires before it is renewed.

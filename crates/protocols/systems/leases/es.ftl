@@ -74,6 +74,6 @@ kind-renew = Renovar
 kind-stored = Guardado
 kind-value = Valor
 
-phrase-token-x = token { $a }
-phrase-x-token-x = { $a }, token { $b }
+phrase-token = token { $token }
+phrase-node-token = { $node }, token { $token }
 lease-warning-poll = Los workers contactan con el servicio de locks cada { $poll }, pero un lease solo dura { $ttl }, así que siempre caduca antes de renovarse.

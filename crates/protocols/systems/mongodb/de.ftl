@@ -262,10 +262,12 @@ kind-ranges = Bereiche
 kind-request-with-a-shard-version = Anfrage mit Shard-Version
 kind-vote-refused = Stimme verweigert
 
-phrase-map-x = Karte { $a }
-phrase-not-reachable = nicht erreichbar
-phrase-new-primary = neuer Primary
-phrase-about-the-cluster = über den Cluster
-phrase-x-applied-x-on-disk = { $a } angewandt, { $b } auf der Platte
+phrase-map-version = Karte { $version }
 phrase-initiating-set = Set beginnt
+phrase-new-primary = neuer Primary
 phrase-linearizable-read = linearisierbares Lesen
+phrase-about-the-cluster = über den Cluster
+phrase-not-reachable = nicht erreichbar
+phrase-oplog-progress = { $applied } angewandt, { $durable } auf der Platte
+# Noch nicht übersetzt.
+phrase-key-deleted = { $key } deleted

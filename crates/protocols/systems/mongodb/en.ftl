@@ -248,10 +248,11 @@ sharded-breach-moved = { $node } has got a range without the latest { $key }
 sharded-breach-swept = { $node } deleted documents from { $from } on, which are its own
 sharded-breach-owners = { $node } and { $other } both answer for keys from { $from } on
 
-phrase-map-x = map { $a }
-phrase-not-reachable = not reachable
-phrase-new-primary = new primary
-phrase-about-the-cluster = about the cluster
-phrase-x-applied-x-on-disk = { $a } applied, { $b } on disk
+phrase-map-version = map { $version }
 phrase-initiating-set = initiating set
+phrase-new-primary = new primary
 phrase-linearizable-read = linearizable read
+phrase-about-the-cluster = about the cluster
+phrase-key-deleted = { $key } deleted
+phrase-not-reachable = not reachable
+phrase-oplog-progress = { $applied } applied, { $durable } on disk

@@ -265,10 +265,12 @@ kind-ranges = Rangos
 kind-request-with-a-shard-version = Petición con versión de shard
 kind-vote-refused = Voto denegado
 
-phrase-map-x = mapa { $a }
-phrase-not-reachable = inalcanzable
-phrase-new-primary = nuevo primario
-phrase-about-the-cluster = sobre el clúster
-phrase-x-applied-x-on-disk = { $a } aplicadas, { $b } en disco
+phrase-map-version = mapa { $version }
 phrase-initiating-set = inicia el conjunto
+phrase-new-primary = nuevo primario
 phrase-linearizable-read = lectura linealizable
+phrase-about-the-cluster = sobre el clúster
+phrase-not-reachable = inalcanzable
+phrase-oplog-progress = { $applied } aplicadas, { $durable } en disco
+# Aún sin traducir.
+phrase-key-deleted = { $key } deleted

@@ -49,5 +49,5 @@ breach-replaced-stays-away = { $node } gibt eine Version für eine auf, die sie 
 breach-taken-once = { $node } übernimmt eine Änderung, die er schon hatte
 members-multi-leader = Alle Standorte kennen einander von Anfang an, also kommt später keiner dazu.
 
+phrase-site-version = { $value } von { $site } bei { $time } ms
 phrase-sites-differ = Standorte weichen ab
-phrase-x-of-x-at-x-ms = { $a } von { $b } bei { $c } ms

@@ -49,5 +49,5 @@ breach-replaced-stays-away = { $node } gives up a version for one that it had re
 breach-taken-once = { $node } takes over a change that it has had before
 members-multi-leader = All sites know each other from the start, so none joins later.
 
+phrase-site-version = { $value } of { $site } at { $time } ms
 phrase-sites-differ = sites differ
-phrase-x-of-x-at-x-ms = { $a } of { $b } at { $c } ms

@@ -49,5 +49,5 @@ breach-replaced-stays-away = { $node } deja una versión por otra que ella habí
 breach-taken-once = { $node } toma un cambio que ya había tenido
 members-multi-leader = Todos los sitios se conocen desde el principio, así que no entra ninguno después.
 
+phrase-site-version = { $value } de { $site } a los { $time } ms
 phrase-sites-differ = los sitios difieren
-phrase-x-of-x-at-x-ms = { $a } de { $b } a los { $c } ms

@@ -19,4 +19,4 @@ multi-paxos-promise-primary-order = Ein Befehl eines Leaders wird nur entschiede
 multi-paxos-promise-live = Ein Leader setzt sich durch, und Anfragen werden beantwortet.
 members-multi-paxos = Ein Beschluss kann die Server ändern. Dieses Modell behält die ersten.
 
-phrase-x-round-x = { $a }, Runde { $b }
+phrase-node-round = { $node }, Runde { $round }

@@ -19,4 +19,4 @@ multi-paxos-promise-primary-order = Of one leader's commands none is decided unl
 multi-paxos-promise-live = Some leader stands and requests are answered.
 members-multi-paxos = Its servers can be changed by a decree; this model keeps the first ones.
 
-phrase-x-round-x = { $a }, round { $b }
+phrase-node-round = { $node }, round { $round }

@@ -19,4 +19,4 @@ multi-paxos-promise-primary-order = De los comandos de un líder no se decide ni
 multi-paxos-promise-live = Algún líder se mantiene y las peticiones reciben respuesta.
 members-multi-paxos = Sus servidores se pueden cambiar por decreto; este modelo conserva los primeros.
 
-phrase-x-round-x = { $a }, ronda { $b }
+phrase-node-round = { $node }, ronda { $round }

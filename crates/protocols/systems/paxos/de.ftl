@@ -32,5 +32,5 @@ members-paxos = Bei einem einzelnen Beschluss bleiben die Server die ganze Zeit 
 
 kind-decided = Entschieden
 
-phrase-decree-x = Beschluss { $a }
-phrase-x-decree-x-round-x = { $a }, Beschluss { $b }, Runde { $c }
+phrase-decree = Beschluss { $decree }
+phrase-node-decree-round = { $node }, Beschluss { $decree }, Runde { $round }

@@ -30,5 +30,5 @@ decree-preempted = ballots refused
 decree-waiting = commands waiting
 members-paxos = A single decree has the same servers throughout.
 
-phrase-decree-x = decree { $a }
-phrase-x-decree-x-round-x = { $a }, decree { $b }, round { $c }
+phrase-decree = decree { $decree }
+phrase-node-decree-round = { $node }, decree { $decree }, round { $round }

@@ -32,5 +32,5 @@ members-paxos = Un solo decreto tiene los mismos servidores todo el tiempo.
 
 kind-decided = Decidido
 
-phrase-decree-x = decreto { $a }
-phrase-x-decree-x-round-x = { $a }, decreto { $b }, ronda { $c }
+phrase-decree = decreto { $decree }
+phrase-node-decree-round = { $node }, decreto { $decree }, ronda { $round }

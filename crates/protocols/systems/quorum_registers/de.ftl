@@ -60,5 +60,5 @@ breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.de
     .detail = das wird niemand je sehen
 breach-quorum-read = { $node } liest eine ältere Version von { $key }, als schon jemand gelesen oder geschrieben hatte
 
-phrase-x-of-x-have-it = { $a } von { $b } haben es
-phrase-x-tag-x-by-x = { $a }, Tag { $b } von { $c }
+phrase-write-acks = { $received } von { $needed } haben es
+phrase-tagged-value = { $value }, Tag { $tag } von { $client }

@@ -60,5 +60,5 @@ breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.de
     .detail = nobody will see this write
 breach-quorum-read = { $node } reads an older version of { $key } than somebody had read or written before
 
-phrase-x-of-x-have-it = { $a } of { $b } have it
-phrase-x-tag-x-by-x = { $a }, tag { $b } by { $c }
+phrase-write-acks = { $received } of { $needed } have it
+phrase-tagged-value = { $value }, tag { $tag } by { $client }

@@ -60,5 +60,5 @@ breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.de
     .detail = nadie verá esta escritura
 breach-quorum-read = { $node } lee una versión de { $key } más vieja que la que alguien ya había leído o escrito
 
-phrase-x-of-x-have-it = { $a } de { $b } lo tienen
-phrase-x-tag-x-by-x = { $a }, etiqueta { $b } de { $c }
+phrase-write-acks = { $received } de { $needed } lo tienen
+phrase-tagged-value = { $value }, etiqueta { $tag } de { $client }

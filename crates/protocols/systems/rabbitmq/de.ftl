@@ -160,7 +160,9 @@ kind-queue-command = Befehl der Queue
 kind-queue-commands-done = Befehle der Queue erledigt
 kind-resource-alarm = Ressourcenalarm
 
-phrase-silent = stumm
+phrase-ready = { $number } bereit
+phrase-consumer-prefetch = { $unacked } von { $limit } bei { $broker }
 phrase-not-connected = nicht verbunden
-phrase-x-of-x-at-x = { $a } von { $b } bei { $c }
-phrase-x-ready = { $a } bereit
+phrase-silent = stumm
+# Noch nicht übersetzt.
+phrase-unreachable-consumer = { $unacked } of { $limit } at { $broker }, cannot be reached

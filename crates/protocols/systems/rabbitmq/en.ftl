@@ -154,7 +154,8 @@ breach-rabbitmq-letter = dead letter { $place } has left its queue, and is in no
 breach-rabbitmq-prefetch = a consumer gets message { $place } beyond its prefetch
 breach-rabbitmq-two = { $node } gets message { $place }, which { $other } has
 
-phrase-silent = silent
+phrase-ready = { $number } ready
+phrase-unreachable-consumer = { $unacked } of { $limit } at { $broker }, cannot be reached
+phrase-consumer-prefetch = { $unacked } of { $limit } at { $broker }
 phrase-not-connected = not connected
-phrase-x-of-x-at-x = { $a } of { $b } at { $c }
-phrase-x-ready = { $a } ready
+phrase-silent = silent

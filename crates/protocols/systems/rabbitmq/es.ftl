@@ -160,7 +160,9 @@ kind-queue-command = Comando de la cola
 kind-queue-commands-done = Comandos de la cola hechos
 kind-resource-alarm = Alarma de recursos
 
-phrase-silent = callado
+phrase-ready = { $number } listos
+phrase-consumer-prefetch = { $unacked } de { $limit } en { $broker }
 phrase-not-connected = sin conexión
-phrase-x-of-x-at-x = { $a } de { $b } en { $c }
-phrase-x-ready = { $a } listos
+phrase-silent = callado
+# Aún sin traducir.
+phrase-unreachable-consumer = { $unacked } of { $limit } at { $broker }, cannot be reached

@@ -109,6 +109,6 @@ kind-replicated-command = Replizierter Befehl
 kind-replication-ping = PING der Replikation
 kind-restore-answer = RESTORE-Antwort
 
-phrase-copies-x = kopiert { $a }
 phrase-no-slots = keine Slots
-phrase-x-slot-x = { $a }, Slot { $b }
+phrase-copies-master = kopiert { $master }
+phrase-value-in-slot = { $value }, Slot { $slot }

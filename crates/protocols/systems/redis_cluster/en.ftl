@@ -102,6 +102,6 @@ redis-warning-wait = WAIT asks for more replicas than some masters have, so ever
 redis-breach-owners = { $one } and { $other } both own slot { $slot } under epoch { $epoch }
 redis-breach-places = { $key } is at { $source } and at { $target }
 
-phrase-copies-x = copies { $a }
 phrase-no-slots = no slots
-phrase-x-slot-x = { $a }, slot { $b }
+phrase-copies-master = copies { $master }
+phrase-value-in-slot = { $value }, slot { $slot }

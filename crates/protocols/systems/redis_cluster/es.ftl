@@ -109,6 +109,6 @@ kind-replicated-command = Comando replicado
 kind-replication-ping = PING de replicación
 kind-restore-answer = Respuesta a RESTORE
 
-phrase-copies-x = copia { $a }
 phrase-no-slots = sin slots
-phrase-x-slot-x = { $a }, slot { $b }
+phrase-copies-master = copia { $master }
+phrase-value-in-slot = { $value }, slot { $slot }

@@ -42,6 +42,6 @@ members-ring = Die Reihenfolge im Ring steht von Anfang an fest, also kommt spä
 kind-elected = Gewählt
 kind-here = Hier
 
-phrase-number-x = Nummer { $a }
-phrase-x-number-x = { $a }, Nummer { $b }
+phrase-number = Nummer { $number }
+phrase-node-number = { $node }, Nummer { $number }
 ring-warning-retry = Ein Knoten beginnt seine Wahl nach { $retry } neu, aber eine Nachricht braucht etwa { $lap } um den Ring. Wahlen kommen deshalb kaum zu Ende.

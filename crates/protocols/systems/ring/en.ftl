@@ -39,6 +39,6 @@ breach-ring-highest = { $node } coordinates though { $higher } has a higher numb
 breach-ring-passed = { $node } passed on { $other }, and its own number { $number } is higher
 members-ring = The order of the ring is set from the start, so none joins later.
 
-phrase-number-x = number { $a }
-phrase-x-number-x = { $a }, number { $b }
+phrase-number = number { $number }
+phrase-node-number = { $node }, number { $number }
 ring-warning-retry = A node restarts its election after { $retry }, but a message needs about { $lap } to go around the ring, so elections rarely finish.

@@ -42,6 +42,6 @@ members-ring = El orden del anillo está fijado desde el principio, así que no 
 kind-elected = Elegido
 kind-here = Aquí
 
-phrase-number-x = número { $a }
-phrase-x-number-x = { $a }, número { $b }
+phrase-number = número { $number }
+phrase-node-number = { $node }, número { $number }
 ring-warning-retry = Un nodo reinicia su elección tras { $retry }, pero un mensaje tarda unos { $lap } en recorrer el anillo, así que las elecciones casi nunca terminan.

@@ -182,4 +182,4 @@ kind-position = Position
 kind-replicate = Replikation
 kind-who-leads- = Wer führt?
 
-phrase-none-any-more = keine mehr
+phrase-no-longer-waits = keine mehr

@@ -178,4 +178,4 @@ members-single-leader = All servers know each other from the start, so none join
 members-async-primary-backup = Who takes over from whom is set from the start, so none joins later.
 members-sync-primary-backup = Who takes over from whom is set from the start, so none joins later.
 
-phrase-none-any-more = none any more
+phrase-no-longer-waits = none any more

@@ -182,4 +182,4 @@ kind-position = Posición
 kind-replicate = Replicación
 kind-who-leads- = ¿Quién lidera?
 
-phrase-none-any-more = ya ninguna
+phrase-no-longer-waits = ya ninguna

@@ -43,6 +43,7 @@ kind-release = Freigabe
 kind-vote-no = Stimme: nein
 kind-vote-yes = Stimme: ja
 
-phrase-x-accounts = { $a } Konten
-phrase-x-committed = { $a } committet
 phrase-no-open-commit = kein offener Commit
+phrase-committed = { $number } committet
+phrase-accounts = { $number } Konten
+phrase-prepared = { $transactions } vorbereitet

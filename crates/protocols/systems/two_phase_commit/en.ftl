@@ -38,6 +38,7 @@ invariant-commit-kept = commits are kept
 breach-one-outcome = { $node } is told to commit { $txn }, which it has aborted
 breach-commit-kept = { $node } is told to commit { $txn }, and knows nothing of it
 
-phrase-x-accounts = { $a } accounts
-phrase-x-committed = { $a } committed
 phrase-no-open-commit = no open commit
+phrase-committed = { $number } committed
+phrase-accounts = { $number } accounts
+phrase-prepared = { $transactions } prepared

@@ -43,6 +43,7 @@ kind-release = Liberación
 kind-vote-no = Voto: no
 kind-vote-yes = Voto: sí
 
-phrase-x-accounts = { $a } cuentas
-phrase-x-committed = { $a } confirmadas
 phrase-no-open-commit = ningún commit abierto
+phrase-committed = { $number } confirmadas
+phrase-accounts = { $number } cuentas
+phrase-prepared = { $transactions } preparadas

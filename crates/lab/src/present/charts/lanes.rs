@@ -1,8 +1,8 @@
-//! The lanes below the timeline: bands, such as who leads, and amounts, such as failures per bucket.
+//! Builds the lanes below the timeline. A lane shows either *bands*, which are periods with a label such as
+//! the current leader, or *amounts*, which are one number per time bucket.
 
 use netsplit_sim::declare::Layout;
 
-use crate::i18n::phrase::phrase;
 use crate::i18n::{labels, text};
 use crate::present::charts::{AmountLane, Band};
 use crate::run::experiment::Experiment;
@@ -14,68 +14,72 @@ use crate::run::recording::records::Sample;
 /// The id of the lane that counts failed operations.
 const FAILURES_LANE: &str = "failures";
 
-pub(crate) fn bands(x: &Experiment) -> Vec<Band> {
+/// Merges the recorded changes into bands. A band lasts for as long as its lane, label and hue are reported.
+pub(crate) fn bands(experiment: &Experiment) -> Vec<Band> {
+    let changes = &experiment.recorder.band_changes;
     let mut bands: Vec<Band> = Vec::new();
-    // A band is seen at a sample: it began since the sample before.
-    let tick = x.recorder.sample_interval;
-    let changes = &x.recorder.band_changes;
-    let mut open: Vec<usize> = Vec::new();
-    for (at, (time, now)) in changes.iter().enumerate() {
-        let from = if at == 0 { time.saturating_sub(tick) } else { *time };
-        let mut still = Vec::new();
-        for (lane, label, hue) in now {
-            let same = |index: &&usize| {
-                let band = &bands[**index];
+    // The indices of the bands that were active after the previous change.
+    let mut previous: Vec<usize> = Vec::new();
+    for (position, (time, reported)) in changes.iter().enumerate() {
+        // The first sample is taken one interval into the run, so its bands are extended back to the start.
+        let from =
+            if position == 0 { time.saturating_sub(experiment.recorder.sample_interval) } else { *time };
+        let to = changes.get(position + 1).map_or(experiment.time_travel.frontier.now, |(next, _)| *next);
+        let mut active = Vec::new();
+        for (lane, label, hue) in reported {
+            let continued = previous.iter().copied().find(|index| {
+                let band = &bands[*index];
                 band.lane == *lane && band.label == *label && band.hue == *hue
-            };
-            match open.iter().find(same) {
-                Some(index) => still.push(*index),
-                None => {
-                    let (lane, label) = ((*lane).to_owned(), label.clone());
-                    bands.push(Band { lane, label, hue: *hue, from, to: from });
-                    still.push(bands.len() - 1);
-                }
-            }
+            });
+            let index = continued.unwrap_or_else(|| {
+                bands.push(Band { lane: (*lane).to_owned(), label: label.clone(), hue: *hue, from, to });
+                bands.len() - 1
+            });
+            bands[index].to = to;
+            active.push(index);
         }
-        let to = changes.get(at + 1).map_or(x.time_travel.frontier.now, |(next, _)| *next);
-        for index in &still {
-            bands[*index].to = to;
-        }
-        open = still;
+        previous = active;
     }
-    bands.iter_mut().for_each(|band| band.label = phrase(&band.label));
+    for band in &mut bands {
+        band.label = text::render_localized(std::mem::take(&mut band.label));
+    }
     bands
 }
 
-/// What the lanes of every algorithm show: how much work waits, where backends have queues, and how many operations
-/// failed.
-pub(crate) fn amounts(x: &Experiment) -> Vec<AmountLane> {
-    let bucket = x.recorder.metrics().bucket_width;
-    let lane = |lane: &str, values| {
-        let label = text::translate(&format!("lane-{lane}"), &[]);
-        AmountLane { lane: lane.to_owned(), label, bucket, values, gauge: false }
-    };
-    let series = |id: &&str| {
-        let at = x.instance().algorithm().series.iter().position(|series| series.id == *id)?;
-        let value = |sample: &Sample| sample.values.get(at).copied().flatten();
-        // A little is more than nothing.
-        let most = |samples: &[Sample]| samples.iter().filter_map(value).fold(0.0, f64::max).ceil() as u64;
-        let values = x.recorder.samples.chunks(SAMPLES_PER_BUCKET as usize).map(most).collect();
-        let label = labels::lane(x.instance().algorithm(), (*id, ""));
+/// Builds the lanes that show amounts: the system's own series, the queued requests if the system has a tiered
+/// layout, and the failed operations.
+pub(crate) fn amounts(experiment: &Experiment) -> Vec<AmountLane> {
+    let algorithm = experiment.instance().algorithm();
+    let metrics = experiment.recorder.metrics();
+    let bucket = metrics.bucket_width;
+    let samples_by_bucket = || experiment.recorder.samples.chunks(SAMPLES_PER_BUCKET as usize);
+
+    let series_lane = |id: &&str| {
+        let index = algorithm.series.iter().position(|series| series.id == *id)?;
+        let value = |sample: &Sample| sample.values.get(index).copied().flatten();
+        // Round up, so that a small value remains visible.
+        let peak = |samples: &[Sample]| samples.iter().filter_map(value).fold(0.0, f64::max).ceil() as u64;
+        let values = samples_by_bucket().map(peak).collect();
+        let label = labels::lane(algorithm, (*id, ""));
         Some(AmountLane { lane: (*id).to_owned(), label, bucket, values, gauge: true })
     };
-    let waiting = |sample: &Sample| -> u64 {
-        let servers = x.simulation.core().meta.iter().zip(&sample.load).filter(|(meta, _)| meta.workers > 0);
+    let common_lane = |id: &str, values| {
+        let label = text::translate(&format!("lane-{id}"), &[]);
+        AmountLane { lane: id.to_owned(), label, bucket, values, gauge: false }
+    };
+
+    let queued = |sample: &Sample| -> u64 {
+        let nodes = experiment.simulation.core().meta.iter().zip(&sample.load);
+        let servers = nodes.filter(|(meta, _)| meta.workers > 0);
         servers.map(|(meta, load)| u64::from(load.saturating_sub(meta.workers))).sum()
     };
-    let most = |samples: &[Sample]| samples.iter().map(waiting).max().unwrap_or(0);
-    let tiers = x.instance().algorithm().layout == Layout::Tiers;
-    let queues = tiers
-        .then(|| lane("queues", x.recorder.samples.chunks(SAMPLES_PER_BUCKET as usize).map(most).collect()));
+    let peak_queued = |samples: &[Sample]| samples.iter().map(queued).max().unwrap_or(0);
+    let has_tiers = algorithm.layout == Layout::Tiers;
+    let queues = has_tiers.then(|| common_lane("queues", samples_by_bucket().map(peak_queued).collect()));
+
     let failed = |bucket: &Bucket| bucket.failed + bucket.timed_out;
-    let failures =
-        lane(FAILURES_LANE, x.recorder.metrics().buckets.iter().map(|bucket| failed(bucket)).collect());
-    x.instance().algorithm().amounts.iter().filter_map(series).chain(queues).chain([failures]).collect()
+    let failures = common_lane(FAILURES_LANE, metrics.buckets.iter().map(|bucket| failed(bucket)).collect());
+    algorithm.amounts.iter().filter_map(series_lane).chain(queues).chain([failures]).collect()
 }
 
 impl Instance {

@@ -1,4 +1,4 @@
-//! The picture at the cursor.
+//! Builds a [`Frame`] from the simulation's state at the cursor.
 
 use netsplit_scenario::MessageName;
 use netsplit_sim::NodeId;
@@ -6,14 +6,13 @@ use netsplit_sim::core::{Core, InFlight};
 use netsplit_sim::fault::{Entry, Fault, FaultKind};
 use netsplit_sim::small::{self, Set};
 use netsplit_sim::trace::Kind;
-use netsplit_sim::view::{Arc, Detail, Group};
+use netsplit_sim::view::{Detail, Group, RingArc};
 
 use crate::catalog::ids::{FaultType, StringId};
-use crate::i18n::phrase::phrase;
 use crate::i18n::{labels, text};
 use crate::present::frame::node::{add_held_badges, fault_badges, inspect_node, node_frame};
 use crate::present::frame::node_cache::try_reuse;
-use crate::present::frame::sharding::{key_frame, sharding_frame};
+use crate::present::frame::sharding::{key_frame, ring_fraction, sharding_frame};
 use crate::present::frame::{
     ArcFrame, Frame, GroupFrame, KeyFrame, LegendEntry, LinkFrame, MessageFrame, NodeFrame, PartitionFrame,
 };
@@ -21,14 +20,12 @@ use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::run::timeline::entry::Origin;
 
-/// How long a lost message stays in the picture (ns).
-const LOST_FOR: u64 = 300_000_000;
-/// Most lost messages that are listed.
-const LOST: usize = 400;
-/// Most links that are listed as unhealthy.
-const LINKS: usize = 4096;
-/// With more nodes than this, nodes show no more than a dot.
-const CARDS: usize = 64;
+/// How long a lost message remains in frames.
+const LOST_MESSAGE_VISIBLE_NS: u64 = 300_000_000;
+const MAX_LOST_MESSAGES: usize = 400;
+const MAX_LINKS: usize = 4096;
+/// In a larger cluster, nodes are drawn as dots.
+const MAX_NODES_WITH_CARDS: usize = 64;
 
 impl Instance {
     /// The system's message kinds, indexed by [`MessageFrame::kind`].
@@ -53,90 +50,97 @@ pub struct FrameUpdate {
     pub message_ids: bool,
 }
 
-pub(crate) fn build_frame(x: &Experiment) -> Frame {
-    let mut frame = Frame::default();
-    refresh(x, &mut frame, FrameUpdate { messages_only: false, message_ids: true });
-    frame
-}
-
-pub(crate) fn refresh(x: &Experiment, frame: &mut Frame, update: FrameUpdate) {
-    let core = x.simulation.core();
+fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpdate) {
+    let core = experiment.simulation.core();
     (frame.time, frame.events) = (core.now, core.events);
-    messages(x, &mut frame.messages, update.message_ids);
+    update_messages(experiment, &mut frame.messages, update.message_ids);
     if update.messages_only {
         return;
     }
-    let overview = x.simulation.overview();
-    let detail = if core.nodes.len() > CARDS { Detail::Dot } else { Detail::Card };
-    let mut badges = fault_badges(x);
+    let overview = experiment.simulation.overview();
+    let detail = if core.nodes.len() > MAX_NODES_WITH_CARDS { Detail::Dot } else { Detail::Card };
+    let mut badges = fault_badges(experiment);
     add_held_badges(&mut badges, &overview);
-    let none = Vec::new();
+    let no_badges = Vec::new();
     frame.layout.clear();
-    frame.layout.push_str(x.instance().algorithm().layout.id());
+    frame.layout.push_str(experiment.instance().algorithm().layout.id());
     frame.nodes.truncate(core.nodes.len());
-    let mut states = Vec::new();
+    let mut role_names = Vec::new();
     for id in 0..core.nodes.len() as u32 {
-        let badges = badges.get(&id).unwrap_or(&none);
-        let known = frame.nodes.get_mut(id as usize).filter(|_| detail == Detail::Dot);
-        if known.is_some_and(|known| try_reuse(x, id, known, badges, &mut states)) {
+        let badges = badges.get(&id).unwrap_or(&no_badges);
+        let previous = frame.nodes.get_mut(id as usize).filter(|_| detail == Detail::Dot);
+        if previous.is_some_and(|previous| try_reuse(experiment, id, previous, badges, &mut role_names)) {
             continue;
         }
-        let made = node_frame(x, id, detail, badges.clone());
+        let rebuilt = node_frame(experiment, id, detail, badges.clone());
         match frame.nodes.get_mut(id as usize) {
-            Some(known) => *known = made,
-            None => frame.nodes.push(made),
+            Some(previous) => *previous = rebuilt,
+            None => frame.nodes.push(rebuilt),
         }
     }
-    frame.links = links(core);
-    frame.partitions = partitions(x);
-    frame.ring = overview.ring.iter().map(arc).collect();
-    frame.split = sharding_frame(x, &overview.split, &frame.nodes);
-    let group = |it: Group| GroupFrame {
-        label: phrase(&it.label),
-        hue: it.hue,
-        nodes: it.nodes,
-        awaited: it.awaited,
+    frame.links = faulty_links(core);
+    frame.partitions = partitions(experiment);
+    frame.ring = overview.ring.iter().map(arc_frame).collect();
+    frame.split = sharding_frame(experiment, &overview.split, &frame.nodes);
+    let group = |group: Group| GroupFrame {
+        label: text::render_localized(group.label),
+        hue: group.hue,
+        nodes: group.nodes,
+        awaited: group.awaited,
     };
     frame.groups = overview.groups.into_iter().map(group).collect();
-    frame.line = overview.line.map(|line| text::render_text(&line, |n| x.node_name(n)));
+    frame.line = overview.line.map(|line| text::render_text(&line, |node| experiment.node_name(node)));
 }
 
-fn arc(arc: &Arc) -> ArcFrame {
-    let share = |at: u32| f64::from(at) / 4_294_967_296.0;
-    ArcFrame { from: share(arc.from), to: share(arc.to), owner: arc.owner, moving_from: arc.moving_from }
+fn arc_frame(arc: &RingArc) -> ArcFrame {
+    ArcFrame {
+        from: ring_fraction(arc.from),
+        to: ring_fraction(arc.to),
+        owner: arc.owner,
+        moving_from: arc.moving_from,
+    }
 }
 
-fn messages(x: &Experiment, messages: &mut Vec<MessageFrame>, ids: bool) {
-    let core = x.simulation.core();
-    let id = |m: &InFlight| {
-        let (from, to) = (x.node_name(m.from.0), x.node_name(m.to.0));
-        MessageName { from, to, at: m.sent, nth: m.count, copy: u32::from(m.copy) }.to_string()
+fn update_messages(experiment: &Experiment, messages: &mut Vec<MessageFrame>, with_ids: bool) {
+    let core = experiment.simulation.core();
+    let message_id = |message: &InFlight| {
+        let (from, to) = (experiment.node_name(message.from.0), experiment.node_name(message.to.0));
+        MessageName { from, to, at: message.sent, nth: message.count, copy: u32::from(message.copy) }
+            .to_string()
     };
     messages.clear();
-    messages.extend(core.in_flight().filter(|m| m.from != m.to).map(|m| MessageFrame {
-        from: m.from.0,
-        to: m.to.0,
-        sent: m.sent,
-        due: m.at,
-        kind: m.kind,
-        lost: false,
-        held: m.held,
-        left: m.left,
-        id: if ids { id(&m) } else { String::new() },
+    messages.extend(core.in_flight().filter(|message| message.from != message.to).map(|message| {
+        MessageFrame {
+            from: message.from.0,
+            to: message.to.0,
+            sent: message.sent,
+            due: message.at,
+            kind: message.kind,
+            lost: false,
+            held: message.held,
+            left: message.left,
+            id: if with_ids { message_id(&message) } else { String::new() },
+        }
     }));
-    // A stream hands over in order: what is due waits where the one before it is held up.
-    let held: Set<(u32, u32)> = messages.iter().filter(|m| m.held).map(|m| ((m.from, m.to), ())).collect();
-    if !held.is_empty() {
-        let due = messages.iter_mut().filter(|m| m.due <= core.now && held.contains(&(m.from, m.to)));
-        due.for_each(|m| m.held = true);
+    // Streams deliver in order, so a message that is due waits if an earlier one on its stream is held up.
+    let blocked_streams: Set<(u32, u32)> = messages
+        .iter()
+        .filter(|message| message.held)
+        .map(|message| ((message.from, message.to), ()))
+        .collect();
+    if !blocked_streams.is_empty() {
+        let due = messages.iter_mut().filter(|message| {
+            message.due <= core.now && blocked_streams.contains(&(message.from, message.to))
+        });
+        due.for_each(|message| message.held = true);
     }
-    if ids {
+    if with_ids {
         small::sort_by_key(messages, |message| message.sent);
     }
-    // Lost ones come from the trace.
-    let since = core.now.saturating_sub(LOST_FOR);
+    // Lost messages are no longer in flight, so they come from the trace.
+    let since = core.now.saturating_sub(LOST_MESSAGE_VISIBLE_NS);
     let recent = core.trace.iter().rev().take_while(|record| record.time >= since);
-    let lost = recent.filter(|record| record.kind == Kind::Lost).take(LOST);
+    let lost = recent.filter(|record| record.kind == Kind::Lost).take(MAX_LOST_MESSAGES);
     messages.extend(lost.map(|record| MessageFrame {
         from: record.peer,
         to: record.node,
@@ -150,7 +154,7 @@ fn messages(x: &Experiment, messages: &mut Vec<MessageFrame>, ids: bool) {
     }));
 }
 
-/// Faults in force with their engine's index.
+/// Returns the active faults, each with its index in the engine's schedule.
 pub(super) fn active_faults(core: &Core) -> impl Iterator<Item = (u32, &Fault)> {
     core.active.iter().filter_map(|index| match core.entries.get(*index as usize) {
         Some(Entry::Fault(fault)) => Some((*index, fault)),
@@ -158,7 +162,7 @@ pub(super) fn active_faults(core: &Core) -> impl Iterator<Item = (u32, &Fault)> 
     })
 }
 
-fn links(core: &Core) -> Vec<LinkFrame> {
+fn faulty_links(core: &Core) -> Vec<LinkFrame> {
     let mut links: Vec<LinkFrame> = Vec::new();
     for (_, fault) in active_faults(core) {
         let fault_type = match &fault.kind {
@@ -178,14 +182,14 @@ fn links(core: &Core) -> Vec<LinkFrame> {
         } else {
             core.selected(&fault.to)
         };
-        for a in &from {
-            for b in to.iter().filter(|b| *b != a) {
-                if links.len() + 2 > LINKS {
+        for source in &from {
+            for target in to.iter().filter(|target| *target != source) {
+                if links.len() + 2 > MAX_LINKS {
                     return links;
                 }
-                links.push(LinkFrame { from: a.0, to: b.0, state: fault_type.id().to_owned() });
+                links.push(LinkFrame { from: source.0, to: target.0, state: fault_type.id().to_owned() });
                 if !directed {
-                    links.push(LinkFrame { from: b.0, to: a.0, state: fault_type.id().to_owned() });
+                    links.push(LinkFrame { from: target.0, to: source.0, state: fault_type.id().to_owned() });
                 }
             }
         }
@@ -193,22 +197,23 @@ fn links(core: &Core) -> Vec<LinkFrame> {
     links
 }
 
-fn partitions(x: &Experiment) -> Vec<PartitionFrame> {
-    let core = x.simulation.core();
+fn partitions(experiment: &Experiment) -> Vec<PartitionFrame> {
+    let core = experiment.simulation.core();
     let mut partitions = Vec::new();
     for (index, fault) in active_faults(core) {
         let FaultKind::Partition(groups) = &fault.kind else { continue };
         let mut sides: Vec<Vec<u32>> =
-            groups.iter().map(|group| core.selected(group).iter().map(|n| n.0).collect()).collect();
-        let named = |id: &u32| !sides.iter().any(|side: &Vec<u32>| side.contains(id));
-        let rest: Vec<u32> = (0..core.nodes.len() as u32).filter(named).collect();
+            groups.iter().map(|group| core.selected(group).iter().map(|node| node.0).collect()).collect();
+        let is_unlisted = |id: &u32| !sides.iter().any(|side: &Vec<u32>| side.contains(id));
+        let rest: Vec<u32> = (0..core.nodes.len() as u32).filter(is_unlisted).collect();
         sides.push(rest);
-        // Who is not there yet is on no side.
+        // Absent nodes belong to no side.
         sides.iter_mut().for_each(|side| side.retain(|id| !core.nodes[*id as usize].absent));
         sides.retain(|side| !side.is_empty());
-        let fault = match x.timeline.origin(index) {
-            Some(Origin::Fault(at)) => at,
-            Some(Origin::Chaos(at)) => x.scenario.faults.len() + at,
+        // Faults that chaos generated are numbered after the scenario's own.
+        let fault = match experiment.timeline.origin(index) {
+            Some(Origin::Fault(position)) => position,
+            Some(Origin::Chaos(position)) => experiment.scenario.faults.len() + position,
             _ => usize::MAX,
         };
         partitions.push(PartitionFrame { fault, sides });
@@ -217,24 +222,28 @@ fn partitions(x: &Experiment) -> Vec<PartitionFrame> {
 }
 
 impl Experiment {
-    /// The picture at the cursor.
+    /// Returns the frame at the cursor.
     #[must_use]
     pub fn frame(&self) -> Frame {
-        build_frame(self)
+        let mut frame = Frame::default();
+        update_frame(self, &mut frame, FrameUpdate { messages_only: false, message_ids: true });
+        frame
     }
 
-    /// Updates an earlier frame to the cursor. This is cheaper than [`Self::frame`], for frontends that draw 60 times a second.
+    /// Updates an earlier frame to the cursor. This is cheaper than [`Self::frame`], for frontends that draw
+    /// 60 times a second.
     pub fn update_frame(&self, frame: &mut Frame, update: FrameUpdate) {
-        refresh(self, frame, update);
+        update_frame(self, frame, update);
     }
 
-    /// Everything about one node at the cursor; nothing much where there is no such node.
+    /// Returns a node's state at the cursor in full detail, or a default frame if there is no such node.
     #[must_use]
     pub fn inspect(&self, node: u32) -> NodeFrame {
         inspect_node(self, node)
     }
 
-    /// Where the key of this name is, in a system that splits its keys.
+    /// Looks up where the key named `key` is stored. Returns `None` if the name is blank or the system does
+    /// not partition its keys.
     #[must_use]
     pub fn locate_key(&self, key: &str) -> Option<KeyFrame> {
         key_frame(self, key)

@@ -1,4 +1,9 @@
-//! What a face draws: plain data in the user's words. A recorded frame can drive a screenshot or a test.
+//! Frames: snapshots of a run that a frontend can draw.
+//!
+//! A [`Frame`] is plain, serializable data with all text already translated, so a recorded one can also drive
+//! a screenshot or a test. Nodes are referred to by number, times are in nanoseconds, and a *hue* is an index
+//! into the frontend's color palette, where 0 is neutral. Fields that hold one of a fixed set of strings have
+//! typed accessors, such as [`NodeFrame::status()`].
 
 mod build;
 pub(crate) mod kinds;
@@ -11,273 +16,281 @@ use serde::{Deserialize, Serialize};
 pub use build::FrameUpdate;
 pub use kinds::NodeStatus;
 
-/// One picture of the run at one instant.
+/// A snapshot of the run at one point in time.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Frame {
-    /// Instant shown (ns).
+    /// The simulated time.
     pub time: u64,
-    /// Events processed so far.
+    /// The number of events processed so far.
     pub events: u64,
-    /// "tiers", "ring", "circle" or "graph".
+    /// How to arrange the nodes: "tiers", "ring", "circle" or "graph".
     pub layout: String,
-    /// Nodes, clients included, in a stable order.
+    /// All nodes, including clients, indexed by node number.
     pub nodes: Vec<NodeFrame>,
-    /// Messages in flight, and lost ones for a short while.
+    /// The messages in flight, followed by those that were lost recently.
     pub messages: Vec<MessageFrame>,
-    /// Links that differ from healthy: cut, lossy, slow.
+    /// The links that a fault affects.
     pub links: Vec<LinkFrame>,
-    /// Partitions in force.
+    /// The active network partitions.
     pub partitions: Vec<PartitionFrame>,
-    /// The true ring, where there is one.
+    /// The actual hash ring, as opposed to any node's view of it. Empty if the system has none.
     pub ring: Vec<ArcFrame>,
-    /// How keys are split over servers, where they are.
+    /// How keys are partitioned across servers, if they are.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub split: Option<Box<ShardingFrame>>,
-    /// Nodes that belong together.
+    /// Groups of related nodes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub groups: Vec<GroupFrame>,
-    /// Place on the ring of a key that is looked up, 0 to 1; for the stage.
+    /// The ring position, from 0 to 1, of a key that the user is looking up. The frontend sets this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sought: Option<f64>,
-    /// The choice just made and why, or another line of the algorithm's own.
+    /// A line of text from the system, typically explaining its latest decision.
     pub line: Option<String>,
 }
 
-/// Nodes that belong together, such as the replicas of a shard.
+/// A group of related nodes, such as the replicas of a shard.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct GroupFrame {
-    /// Its name, in a few words.
+    /// A short name, such as "shard 2".
     pub label: String,
-    /// Hue class.
+    /// The group's color.
     pub hue: u32,
-    /// Its nodes' numbers.
+    /// The members.
     pub nodes: Vec<u32>,
-    /// Somebody still waits for one of them.
+    /// Whether a request is still waiting for a reply from this group.
     pub awaited: bool,
 }
 
-/// How keys are split over servers.
+/// How keys are partitioned across servers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ShardingFrame {
-    /// Who has how much.
+    /// Each server's share of the keys and the load.
     pub shares: Vec<ShareFrame>,
-    /// Ranges or slots in the order of the keys: (label, width beside the others, hue, settled). Empty where there is a ring.
+    /// The ranges or slots in key order, as `(label, relative width, hue, is stable)`. Empty if the system
+    /// uses a hash ring.
     pub map: Vec<(String, u32, u32, bool)>,
-    /// Shares of the keys that had to move so far, that theory expects, and that hash modulo N would have moved.
+    /// The fraction of keys that has moved so far, as `(actual, expected in theory, with hash modulo N)`.
     pub moved: Option<(f64, f64, f64)>,
-    /// Requests that came to the wrong server, so far.
+    /// The number of requests so far that reached the wrong server.
     pub misrouted: Option<u64>,
 }
 
-/// What one server has of all keys and requests.
+/// One server's share of the keys and requests.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ShareFrame {
-    /// Number.
+    /// The server's node number.
     pub id: u32,
-    /// Name.
+    /// The server's name.
     pub name: String,
-    /// Hue class.
+    /// The server's color.
     pub hue: u32,
-    /// Keys that are its own.
+    /// The number of keys that it owns.
     pub keys: u64,
-    /// Share of the requests that were answered lately, 0 to 1.
+    /// Its fraction of the recently answered requests, from 0 to 1.
     pub load: f64,
 }
 
-/// Where a key is, in words.
+/// Where a key is stored, and how requests reach it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct KeyFrame {
-    /// What is computed of it, step by step: (label, value).
+    /// The steps that map the key to its partition, each as `(label, value)`.
     pub hash: Vec<(String, String)>,
-    /// Its place on the ring, 0 to 1.
+    /// The key's position on the hash ring, from 0 to 1.
     pub at: Option<f64>,
-    /// Who answers for it now, if anybody does.
+    /// The node that currently serves the key, if any.
     pub owner: Option<String>,
-    /// Who has further copies.
+    /// The other nodes that store a copy.
     pub replicas: Vec<String>,
-    /// Who is to have it, while it moves.
+    /// The future owner, while the key is being moved.
     pub heir: Option<String>,
-    /// How a request gets there, in sentences.
+    /// Sentences that describe how a request reaches the owner.
     pub way: Vec<String>,
 }
 
-/// One node.
+/// The displayed state of one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct NodeFrame {
-    /// Number.
+    /// The node's number.
     pub id: u32,
-    /// "n1".
+    /// The node's name, such as "n1".
     pub name: String,
-    /// Role id ("server", "client", "balancer", "backend").
+    /// The id of the node's fixed role, such as "server", "client", "balancer" or "backend".
     pub role: String,
-    /// Column in a tiered layout.
+    /// The node's column in a tiered layout.
     pub tier: u8,
-    /// Whether it issues operations.
+    /// Whether the node is a client, which issues operations.
     pub client: bool,
-    /// "ring", "client", "balancer", "backend".
+    /// The node's shape: "ring", "client", "balancer" or "backend".
     pub body: String,
-    /// What it is now, in words ("Leader", "Follower").
+    /// The node's current protocol state, such as "Leader" or "Follower".
     pub state: String,
-    /// "none", "leader", "leader_in_doubt", "candidate", "joining".
+    /// The status marker: "none", "leader", "leader_in_doubt", "candidate" or "joining".
     pub mark: String,
-    /// Share done of what `mark` says, 0 to 1 (joining).
+    /// The progress of a joining node, from 0 to 1. It is 1 for a leader, and otherwise 0.
     pub progress: f32,
-    /// Hue class, 0 neutral.
+    /// The node's color.
     pub hue: u32,
-    /// How it looks in a crowd: "" for full in its hue, "faint", "fresh", "ring".
+    /// The style to use if the node is drawn as a dot: "" (filled), "faint", "fresh" or "ring".
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub dot: String,
-    /// Second line inside ("term 3").
+    /// A second line of text inside the node, such as "term 3".
     pub caption: String,
-    /// "up", "crashed", "paused", "absent".
+    /// Whether the process is running: "up", "crashed", "paused" or "absent".
     pub status: String,
-    /// Badges of active faults: (fault kind, amount in words), e.g. ("slow", "×8").
+    /// Badges as `(kind, amount)`, such as `("slow", "×8")`. The kind is a fault type or a system's own badge
+    /// id.
     pub badges: Vec<(String, String)>,
-    /// In service, waiting, limit (0 none): drawn as dots.
+    /// The work queue, as `(in service, waiting, limit)`. A limit of 0 means unbounded.
     pub queue: Option<(u32, u32, u32)>,
-    /// A gauge 0 to 1 drawn as an arc around the node (election timer).
+    /// The remaining fraction of a timer, such as the election timeout. It is drawn as an arc around the
+    /// node.
     pub gauge: Option<f32>,
-    /// Cells of its log: (label, hue class, committed).
+    /// The last log entries, as `(label, hue, is committed)`.
     pub cells: Vec<(String, u32, bool)>,
-    /// What the cells are where they are no log ("copies"); only in what [`Experiment::inspect`](crate::run::experiment::Experiment::inspect) gives.
+    /// The title of `cells` if they are not a log, such as "copies". Only
+    /// [`Experiment::inspect`](crate::run::experiment::Experiment::inspect) sets it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub cells_are: String,
-    /// Writes that clients were told are saved, and that are not safe; nothing where there are none.
+    /// Acknowledged writes that are unreplicated or lost, if there are any worth reporting.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub told: Option<Box<UnsafeWritesFrame>>,
-    /// Labelled facts for card and inspector.
+    /// Facts for the node's card and the inspector, as `(label, value)`. A line of text has an empty label.
     pub facts: Vec<(String, String)>,
-    /// Tables for the inspector: (title, rows of (label, value, hue)).
+    /// Tables for the inspector, as `(title, rows)`. A row is `(label, value, hue)`.
     pub tables: Vec<(String, Vec<(String, String, u32)>)>,
-    /// Strips of ranges for the inspector: (title, ranges of (label, width beside the others, hue, settled)).
+    /// Key ranges for the inspector, as `(title, ranges)`. A range is `(label, relative width, hue, is
+    /// stable)`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub strips: Vec<(String, Vec<(String, u32, u32, bool)>)>,
-    /// Trees for the inspector: (title, rows of (level, label, value, hue), each before its children).
+    /// Trees for the inspector, as `(title, rows)`. A row is `(depth, label, value, hue)`, and rows are in
+    /// preorder.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub trees: Vec<(String, Vec<(u8, String, String, u32)>)>,
-    /// Accessible name: "n1, leader of term 3, cut off".
+    /// A description for screen readers, such as "n1, Leader, term 3, slow ×8".
     pub name_in_words: String,
-    /// What only the inspector asks for.
+    /// Details that only the inspector requests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub inside: Option<Box<NodeInternals>>,
 }
 
-/// Writes that clients were told are saved, and that are not safe.
+/// Writes that a node acknowledged to clients but that are unreplicated or lost.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct UnsafeWritesFrame {
-    /// So many are on this node alone.
+    /// The number of acknowledged writes that exist only on this node.
     pub alone: u64,
-    /// So many entries follow them in its log.
+    /// The number of log entries that follow those writes.
     pub after: u64,
-    /// So many this node has given up.
+    /// The number of acknowledged writes that this node has discarded.
     pub lost: u64,
-    /// The last of those, as long as that is news: (label, hue class).
+    /// The most recently discarded writes, as `(label, hue)`. Empty unless the loss is recent.
     pub gone: Vec<(String, u32)>,
 }
 
-/// What a node has inside: its timers, disk, clock and lives.
+/// A node's timers, disk, clock and restart history.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct NodeInternals {
-    /// Running timers: (label, left, of how long), in ns by its own clock.
+    /// The running timers, as `(label, remaining, total)`, measured on the node's own clock.
     pub timers: Vec<(String, u64, u64)>,
-    /// Writes to its disk in all, and those that are not durable yet.
+    /// The number of disk writes, as `(total, not yet durable)`.
     pub writes: (u64, u64),
-    /// When the next sync will be done (ns).
+    /// When the next disk sync will complete.
     pub next_sync: Option<u64>,
-    /// What its own clock shows (ns).
+    /// The reading of the node's own clock.
     pub clock: u64,
-    /// Its lives so far.
+    /// The node's incarnations so far, oldest first.
     pub lives: Vec<Incarnation>,
 }
 
-/// A life of a node.
+/// One period during which a node ran, from a start to a crash.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Incarnation {
-    /// From (ns).
+    /// The start time.
     pub from: u64,
-    /// To (ns); nothing for the one that lasts.
+    /// The time of the crash, or `None` if the node is still running.
     pub to: Option<u64>,
-    /// Writes that were lost with it.
+    /// The number of unsynced writes that the crash destroyed.
     pub lost: u64,
 }
 
-/// One message in flight or just lost.
+/// A message that is in flight or was lost recently.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct MessageFrame {
-    /// Sender's number.
+    /// The sender.
     pub from: u32,
-    /// Receiver's number.
+    /// The receiver.
     pub to: u32,
-    /// Left at (ns).
+    /// When the message was first sent.
     pub sent: u64,
-    /// Arrives at (ns); for a lost one, when it was lost.
+    /// When the message will arrive, or when it was lost.
     pub due: u64,
-    /// Index in [`LegendEntry`].
+    /// The message kind, as an index into the list of [`LegendEntry`] values.
     pub kind: u8,
-    /// Lost on the way.
+    /// Whether the message was lost.
     pub lost: bool,
-    /// Held up at a cut, or at a machine that is dead: its stream will send it again.
+    /// Whether the message is blocked by a cut link or a dead machine. Its stream will retransmit it.
     #[serde(default)]
     pub held: bool,
-    /// Left at (ns): when it was sent, or last sent again.
+    /// When the message was last transmitted. This is later than `sent` after a retransmission.
     #[serde(default)]
     pub left: u64,
-    /// "n1>n2@12.480123456", the name for faults on this message.
+    /// The name by which a fault can target this message, such as "n1>n2@12.480123456". Empty for lost
+    /// messages, and unless [`FrameUpdate::message_ids`] is set.
     pub id: String,
 }
 
 impl MessageFrame {
-    /// Whether both show the same message, maybe at different moments.
+    /// Returns whether both describe the same message, possibly in different frames.
     #[must_use]
     pub fn is_same_message(&self, other: &Self) -> bool {
-        let name = |m: &Self| (m.from, m.to, m.sent, m.kind);
-        // What is sent again is due later.
-        let moved = |m: &Self| m.lost || m.held || m.left > m.sent;
-        name(self) == name(other) && (self.due == other.due || moved(self) || moved(other))
+        let identity = |message: &Self| (message.from, message.to, message.sent, message.kind);
+        // A loss or a retransmission changes the due time.
+        let rescheduled = |message: &Self| message.lost || message.held || message.left > message.sent;
+        identity(self) == identity(other)
+            && (self.due == other.due || rescheduled(self) || rescheduled(other))
     }
 }
 
-/// A link that is not healthy.
+/// One direction of a link that a fault affects.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LinkFrame {
-    /// From.
+    /// The sending node.
     pub from: u32,
-    /// To.
+    /// The receiving node.
     pub to: u32,
-    /// "cut", "loss", "latency", "bandwidth" …
+    /// The fault type, such as "cut", "loss", "latency" or "bandwidth".
     pub state: String,
 }
 
-/// A partition in force.
+/// An active network partition.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct PartitionFrame {
-    /// Index of the fault in the scenario's list.
+    /// The fault's index in the scenario. Faults that chaos generated are numbered after the scenario's own.
     pub fault: usize,
-    /// Node numbers of each side.
+    /// The nodes on each side.
     pub sides: Vec<Vec<u32>>,
 }
 
-/// An arc of a ring; positions are fractions of the circle, 0 to 1.
+/// A section of the hash ring. Positions are fractions of the circle, from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct ArcFrame {
-    /// Start.
+    /// The start position.
     pub from: f64,
-    /// End (may be less than start: wraps).
+    /// The end position. It is less than `from` if the arc wraps around.
     pub to: f64,
-    /// Owner's number.
+    /// The node that owns the arc.
     pub owner: u32,
-    /// Previous owner while handed over.
+    /// The previous owner, while the arc's keys are being transferred.
     pub moving_from: Option<u32>,
 }
 
-/// A row of the legend, by message kind.
+/// The name and the appearance of one message kind.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LegendEntry {
-    /// "AppendEntries".
+    /// The name, such as "AppendEntries".
     pub label: String,
-    /// "append", "vote_request", "vote", "client", "data", "gossip".
+    /// The purpose: "append", "vote_request", "vote", "client", "data" or "gossip".
     pub role: String,
-    /// "square", "hollow_square", "tick_square", "diamond", "triangle", "hollow_triangle", "circle",
-    /// "hollow_circle", "pill", "hexagon".
+    /// The symbol: "square", "hollow_square", "tick_square", "diamond", "triangle", "hollow_triangle",
+    /// "circle", "hollow_circle", "pill" or "hexagon".
     pub shape: String,
 }

@@ -1,55 +1,62 @@
 //! Builds the frame of a single node.
 
-use netsplit_protocols::parts::words;
+use netsplit_protocols::parts::names;
 use netsplit_sim::NodeId;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::small::Map;
-use netsplit_sim::view::{Arc, ClusterView, Detail, Item, Mark, Told};
+use netsplit_sim::view::{ClusterView, Detail, Item, Mark, RingArc, UnsafeWrites};
 
 use crate::catalog::ids::StringId;
+use crate::i18n::labels;
 use crate::i18n::numbers::{format_duration, format_time};
-use crate::i18n::phrase::phrase;
-use crate::i18n::{labels, text};
+use crate::i18n::text::{self, render_localized};
 use crate::present::frame::build::active_faults;
 use crate::present::frame::kinds::NodeStatus;
 use crate::present::frame::{Incarnation, NodeFrame, UnsafeWritesFrame};
 use crate::run::experiment::Experiment;
 
-/// So many writes are on their way to other servers at any time: that is no news.
-const PASSING: u64 = 3;
+/// Up to this many unreplicated writes are normal while replication is under way, and are not reported.
+const NORMAL_REPLICATION_LAG: u64 = 3;
 
-pub(crate) fn inspect_node(x: &Experiment, id: u32) -> NodeFrame {
-    let core = x.simulation.core();
+/// Builds a node's frame in full detail, including its internals.
+pub(super) fn inspect_node(experiment: &Experiment, id: u32) -> NodeFrame {
+    let core = experiment.simulation.core();
     if id as usize >= core.nodes.len() {
         return NodeFrame::default();
     }
-    let mut badges = fault_badges(x);
-    add_held_badges(&mut badges, &x.simulation.overview());
-    let mut frame = node_frame(x, id, Detail::Full, badges.remove(&id).unwrap_or_default());
-    let (of, inside) = (NodeId(id), frame.inside.get_or_insert_default());
-    inside.writes = core.writes(of);
-    inside.next_sync = core.next_sync(of);
-    inside.clock = core.clock(of);
-    inside.lives = lives(x, id);
+    let mut badges = fault_badges(experiment);
+    add_held_badges(&mut badges, &experiment.simulation.overview());
+    let mut frame = node_frame(experiment, id, Detail::Full, badges.remove(&id).unwrap_or_default());
+    let node = NodeId(id);
+    let internals = frame.inside.get_or_insert_default();
+    internals.writes = core.write_counts(node);
+    internals.next_sync = core.next_sync(node);
+    internals.clock = core.clock(node);
+    internals.lives = incarnations(experiment, id);
     frame
 }
 
-/// A node's lives up to the cursor.
-fn lives(x: &Experiment, id: u32) -> Vec<Incarnation> {
-    let mut lives: Vec<Incarnation> = Vec::new();
-    let known = x.recorder.lifecycle.iter().filter(|turn| turn.node == id && turn.event <= x.events());
-    for turn in known {
-        match (turn.crash_lost_writes, lives.last_mut()) {
-            (None, _) => lives.push(Incarnation { from: turn.time, to: None, lost: 0 }),
-            (Some(lost), Some(life)) => (life.to, life.lost) = (Some(turn.time), lost),
+/// Returns a node's incarnations up to the cursor.
+fn incarnations(experiment: &Experiment, id: u32) -> Vec<Incarnation> {
+    let mut incarnations: Vec<Incarnation> = Vec::new();
+    let changes = experiment
+        .recorder
+        .lifecycle
+        .iter()
+        .filter(|change| change.node == id && change.event <= experiment.events());
+    for change in changes {
+        match (change.crash_lost_writes, incarnations.last_mut()) {
+            (None, _) => incarnations.push(Incarnation { from: change.time, to: None, lost: 0 }),
+            (Some(lost), Some(incarnation)) => (incarnation.to, incarnation.lost) = (Some(change.time), lost),
             (Some(_), None) => {}
         }
     }
-    lives
+    incarnations
 }
 
-pub(super) fn fault_badges(x: &Experiment) -> Map<u32, Vec<(String, String)>> {
-    let core = x.simulation.core();
+/// Returns the badges for active faults, as `(kind, amount)` per node.
+pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, String)>> {
+    let core = experiment.simulation.core();
     let mut badges: Map<u32, Vec<(String, String)>> = Map::new();
     for (_, fault) in active_faults(core) {
         let (kind, amount) = match &fault.kind {
@@ -58,47 +65,48 @@ pub(super) fn fault_badges(x: &Experiment) -> Map<u32, Vec<(String, String)>> {
             FaultKind::Slow(factor) => ("slow", format!("×{factor}")),
             FaultKind::StallDisk => ("disk_stalled", String::new()),
             FaultKind::FillDisk => ("disk_full", String::new()),
-            FaultKind::ClockOffset(by) => ("clock_offset", signed(*by)),
+            FaultKind::ClockOffset(offset) => ("clock_offset", format_offset(*offset)),
             FaultKind::ClockDrift(ppm) => ("clock_drift", format!("{ppm:+} ppm")),
             FaultKind::HotKey(key, share) => {
-                // A fault of the traffic shows at whom it hits.
-                if let Some(node) = x.simulation.keeper(*key) {
-                    let amount = format!("{} {} %", words::key(*key), (share * 100.0) as u32);
-                    badges.slot(node, Vec::new).push(("hot_key".to_owned(), amount));
+                // A hot key affects the workload, so its badge goes on the node that owns the key.
+                if let Some(node) = experiment.simulation.keeper(*key) {
+                    let amount = format!("{} {} %", names::format_key(*key), (share * 100.0) as u32);
+                    badges.get_or_insert_with(node, Vec::new).push(("hot_key".to_owned(), amount));
                 }
                 continue;
             }
             _ => continue,
         };
         for node in core.selected(&fault.from) {
-            badges.slot(node.0, Vec::new).push((kind.to_owned(), amount.clone()));
+            badges.get_or_insert_with(node.0, Vec::new).push((kind.to_owned(), amount.clone()));
         }
     }
     badges
 }
 
-/// What others hold of a node stands beside its faults.
+/// Adds the badges that show how other nodes regard a node, such as a backend that a balancer has excluded.
 pub(super) fn add_held_badges(badges: &mut Map<u32, Vec<(String, String)>>, overview: &ClusterView) {
-    for (node, what) in &overview.held {
-        badges.slot(*node, Vec::new).push(((*what).to_owned(), String::new()));
+    for (node, badge) in &overview.held {
+        badges.get_or_insert_with(*node, Vec::new).push(((*badge).to_owned(), String::new()));
     }
 }
 
-fn signed(span: i64) -> String {
-    let sign = if span < 0 { "−" } else { "+" };
-    format!("{sign}{}", format_duration(span.unsigned_abs()))
+fn format_offset(offset: i64) -> String {
+    let sign = if offset < 0 { "−" } else { "+" };
+    format!("{sign}{}", format_duration(offset.unsigned_abs()))
 }
 
+/// Builds the frame of node `id` from its view at the given level of detail.
 pub(super) fn node_frame(
-    x: &Experiment,
+    experiment: &Experiment,
     id: u32,
     detail: Detail,
     badges: Vec<(String, String)>,
 ) -> NodeFrame {
-    let core = x.simulation.core();
+    let core = experiment.simulation.core();
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
-    let role = x.instance().algorithm().roles.get(usize::from(meta.role));
-    let view = x.simulation.observe(NodeId(id), detail);
+    let role = experiment.instance().algorithm().roles.get(usize::from(meta.role));
+    let view = experiment.simulation.observe(NodeId(id), detail);
     let status = match (state.absent, state.up, state.paused()) {
         (true, ..) => NodeStatus::Absent,
         (_, false, _) => NodeStatus::Crashed,
@@ -122,7 +130,7 @@ pub(super) fn node_frame(
         progress,
         hue: view.hue,
         dot: view.dot.id().to_owned(),
-        caption: phrase(&text::translate_label(&view.caption)),
+        caption: render_localized(view.caption),
         status: status.id().to_owned(),
         badges,
         ..NodeFrame::default()
@@ -131,20 +139,21 @@ pub(super) fn node_frame(
         frame.queue = Some((state.busy, state.queued, meta.queue_limit));
     }
     for item in view.items {
-        show(x, &mut frame, item, detail);
+        add_item(experiment, &mut frame, item, detail);
     }
-    frame.name_in_words = in_words(&frame);
+    frame.name_in_words = accessible_name(&frame);
     frame
 }
 
-fn show(x: &Experiment, frame: &mut NodeFrame, item: Item, detail: Detail) {
+/// Translates one item of a node's view and adds it to the node's frame.
+fn add_item(experiment: &Experiment, frame: &mut NodeFrame, item: Item, detail: Detail) {
     match item {
-        Item::Fact(label, value) => frame.facts.push((text::translate_label(label), phrase(&value))),
-        Item::Timer(label, left, of) => {
-            frame.gauge = Some(left as f32 / of.max(1) as f32);
+        Item::Fact(label, value) => frame.facts.push((text::translate_label(label), render_localized(value))),
+        Item::Timer(label, remaining, total) => {
+            frame.gauge = Some(remaining as f32 / total.max(1) as f32);
             if detail == Detail::Full {
                 let timers = &mut frame.inside.get_or_insert_default().timers;
-                timers.push((text::translate_label(label), left, of));
+                timers.push((text::translate_label(label), remaining, total));
             }
         }
         Item::Queue(busy, waiting, limit) => frame.queue = Some((busy, waiting, limit)),
@@ -159,54 +168,60 @@ fn show(x: &Experiment, frame: &mut NodeFrame, item: Item, detail: Detail) {
             }
             frame.cells = cells.into_iter().map(|cell| (cell.label, cell.hue, cell.solid)).collect();
         }
-        Item::Told(Told { alone, after, lost, gone }) => {
-            let alone = if alone > PASSING { alone } else { 0 };
+        Item::Told(UnsafeWrites { alone, after, lost, gone }) => {
+            let alone = if alone > NORMAL_REPLICATION_LAG { alone } else { 0 };
             let gone: Vec<_> = gone.into_iter().map(|cell| (cell.label, cell.hue)).collect();
-            let news = alone > 0 || !gone.is_empty();
-            frame.told = news.then(|| Box::new(UnsafeWritesFrame { alone, after, lost, gone }));
+            let is_noteworthy = alone > 0 || !gone.is_empty();
+            frame.told = is_noteworthy.then(|| Box::new(UnsafeWritesFrame { alone, after, lost, gone }));
         }
         Item::Strip(title, ranges) => {
-            let ranges = ranges.into_iter().map(|it| (phrase(&it.label), it.width, it.hue, it.solid));
+            let ranges = ranges
+                .into_iter()
+                .map(|range| (render_localized(range.label), range.width, range.hue, range.solid));
             frame.strips.push((text::translate_label(title), ranges.collect()));
         }
         Item::Tree(title, rows) => {
-            let rows = rows.into_iter().map(|it| (it.depth, phrase(&it.label), phrase(&it.value), it.hue));
+            let rows = rows
+                .into_iter()
+                .map(|row| (row.depth, render_localized(row.label), render_localized(row.value), row.hue));
             frame.trees.push((text::translate_label(title), rows.collect()));
         }
         Item::Ring(arcs) => {
-            // The same, unrolled: who owns how much is seen at a glance.
-            let part = |arc: &Arc| {
+            // The ring appears twice: unrolled into a strip, which shows each owner's share, and as a table.
+            let segment = |arc: &RingArc| {
                 (
-                    x.node_name(arc.owner),
+                    experiment.node_name(arc.owner),
                     arc.to.wrapping_sub(arc.from),
                     arc.owner + 1,
                     arc.moving_from.is_none(),
                 )
             };
-            frame.strips.push((text::translate("ring-title", &[]), arcs.iter().map(part).collect()));
+            frame.strips.push((text::translate("ring-title", &[]), arcs.iter().map(segment).collect()));
             let rows = arcs.iter().map(|arc| {
                 let range = format!("{:08x}–{:08x}", arc.from, arc.to);
-                (range, x.node_name(arc.owner), arc.owner)
+                (range, experiment.node_name(arc.owner), arc.owner)
             });
             frame.tables.push((text::translate("ring-title", &[]), rows.collect()));
         }
         Item::Table(title, rows) => {
-            let rows = rows.into_iter().map(|(name, state, hue)| (name, phrase(&state), hue));
+            let rows = rows.into_iter().map(|(name, state, hue)| (name, render_localized(state), hue));
             frame.tables.push((text::translate_label(title), rows.collect()));
         }
         Item::Matrix(title, rows) => {
-            let rows = rows.into_iter().map(|(node, state, hue)| (x.node_name(node), phrase(&state), hue));
+            let rows = rows
+                .into_iter()
+                .map(|(node, state, hue)| (experiment.node_name(node), render_localized(state), hue));
             frame.tables.push((text::translate_label(title), rows.collect()));
         }
         Item::Line(line) => {
-            frame.facts.push((String::new(), text::render_text(&line, |n| x.node_name(n))));
+            frame.facts.push((String::new(), text::render_text(&line, |node| experiment.node_name(node))));
         }
     }
 }
 
-/// "n1, Leader, term 3, slow ×8".
-fn in_words(frame: &NodeFrame) -> String {
-    // Most of thousands have nothing else to say.
+/// Describes a node for screen readers, such as "n1, Leader, term 3, slow ×8".
+fn accessible_name(frame: &NodeFrame) -> String {
+    // Fast path for large clusters, where most nodes have only a name and a state.
     if frame.status() == NodeStatus::Up
         && frame.caption.is_empty()
         && frame.badges.is_empty()
@@ -214,24 +229,25 @@ fn in_words(frame: &NodeFrame) -> String {
     {
         return [&*frame.name, &*frame.state].join(", ");
     }
-    let mut words = vec![frame.name.clone()];
+    let mut parts = vec![frame.name.clone()];
     if frame.status() == NodeStatus::Up {
-        words.push(frame.state.clone());
-        words.push(frame.caption.clone());
+        parts.push(frame.state.clone());
+        parts.push(frame.caption.clone());
     } else {
-        words.push(text::translate(&format!("status-{}", frame.status), &[]));
+        parts.push(text::translate(&format!("status-{}", frame.status), &[]));
         if frame.status() == NodeStatus::Crashed && !frame.caption.is_empty() {
-            words.push(text::translate("status-kept", &[("what", frame.caption.clone())]));
+            parts.push(text::translate("status-kept", &[("what", frame.caption.clone())]));
         }
     }
     let badges = frame.badges.iter().filter(|(kind, _)| *kind != frame.status && kind != "crash");
     for (kind, amount) in badges {
-        words.push(format!("{} {amount}", labels::fault(kind)).trim_end().to_owned());
+        parts.push(format!("{} {amount}", labels::fault(kind)).trim_end().to_owned());
     }
-    if let Some(told) = &frame.told {
-        let (id, count) = if told.alone > 0 { ("told-alone", told.alone) } else { ("told-lost", told.lost) };
-        words.push(text::translate_count(id, count));
+    if let Some(writes) = &frame.told {
+        let (id, count) =
+            if writes.alone > 0 { ("told-alone", writes.alone) } else { ("told-lost", writes.lost) };
+        parts.push(text::translate_count(id, count));
     }
-    words.retain(|word| !word.is_empty());
-    words.join(", ")
+    parts.retain(|part| !part.is_empty());
+    parts.join(", ")
 }

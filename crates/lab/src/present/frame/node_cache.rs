@@ -1,4 +1,7 @@
-//! Thousands of nodes, many times a second.
+//! Reuses node frames between updates.
+//!
+//! In a cluster of thousands of nodes, few change from one frame to the next, and rebuilding their strings
+//! would dominate the cost of a frame.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Detail, Mark};
@@ -9,37 +12,43 @@ use crate::present::frame::NodeFrame;
 use crate::present::frame::kinds::NodeStatus;
 use crate::run::experiment::Experiment;
 
-/// Whether a node of a crowd looks as it did in the picture before, but for its queue, which is made new: of thousands hardly any
-/// changes, and words take long. `states` has those that were said so far.
+/// Returns whether `previous` still describes node `id`, which is drawn as a dot. If so, updates its queue.
+///
+/// Only a running node without badges, a caption or a mark qualifies. `role_names` caches `(message id,
+/// translation)` across the nodes of one frame.
 pub(super) fn try_reuse(
-    x: &Experiment,
+    experiment: &Experiment,
     id: u32,
-    known: &mut NodeFrame,
+    previous: &mut NodeFrame,
     badges: &[(String, String)],
-    states: &mut Vec<(&'static str, String)>,
+    role_names: &mut Vec<(&'static str, String)>,
 ) -> bool {
-    let core = x.simulation.core();
+    let core = experiment.simulation.core();
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
-    if state.absent || !state.up || state.paused() || !badges.is_empty() || !known.badges.is_empty() {
+    if state.absent || !state.up || state.paused() || !badges.is_empty() || !previous.badges.is_empty() {
         return false;
     }
-    let view = x.simulation.observe(NodeId(id), Detail::Dot);
-    let at = states.iter().position(|(role, _)| *role == view.role).unwrap_or_else(|| {
-        states.push((view.role, text::translate(view.role, &[])));
-        states.len() - 1
+    let view = experiment.simulation.observe(NodeId(id), Detail::Dot);
+    let role_index = role_names.iter().position(|(role, _)| *role == view.role).unwrap_or_else(|| {
+        role_names.push((view.role, text::translate(view.role, &[])));
+        role_names.len() - 1
     });
-    let role = x.instance().algorithm().roles.get(usize::from(meta.role)).map_or("", |role| role.id);
-    let plain = view.items.is_empty() && view.caption.is_empty() && view.mark == Mark::None;
-    let was_plain =
-        known.caption.is_empty() && known.mark() == Mark::None && known.status() == NodeStatus::Up;
-    let was_plain = was_plain && known.gauge.is_none() && known.cells.is_empty() && known.facts.is_empty();
-    let same = (known.id, known.hue, &*known.dot) == (id, view.hue, view.dot.id())
-        && known.state == states[at].1
-        && known.role == role
-        && known.name == meta.name
-        && known.body == view.body.id();
-    if plain && was_plain && same && meta.workers > 0 {
-        known.queue = Some((state.busy, state.queued, meta.queue_limit));
+    let role = experiment.instance().algorithm().roles.get(usize::from(meta.role)).map_or("", |role| role.id);
+    let is_plain = view.items.is_empty() && view.caption.is_empty() && view.mark == Mark::None;
+    let was_plain = previous.caption.is_empty()
+        && previous.mark() == Mark::None
+        && previous.status() == NodeStatus::Up
+        && previous.gauge.is_none()
+        && previous.cells.is_empty()
+        && previous.facts.is_empty();
+    let looks_the_same = (previous.id, previous.hue, &*previous.dot) == (id, view.hue, view.dot.id())
+        && previous.state == role_names[role_index].1
+        && previous.role == role
+        && previous.name == meta.name
+        && previous.body == view.body.id();
+    let is_reusable = is_plain && was_plain && looks_the_same;
+    if is_reusable && meta.workers > 0 {
+        previous.queue = Some((state.busy, state.queued, meta.queue_limit));
     }
-    plain && was_plain && same
+    is_reusable
 }

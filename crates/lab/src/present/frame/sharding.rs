@@ -1,33 +1,36 @@
-//! How keys are split over servers, and where one of them is: in a face's words.
+//! Builds the frames that show how keys are partitioned across servers, and where a single key is stored.
 
-use netsplit_sim::view::{Share, Split, Whereabouts};
+use netsplit_sim::view::{KeyLocation, Partitioning, ServerShare};
 
 use crate::i18n::text;
 use crate::present::frame::{KeyFrame, NodeFrame, ShardingFrame, ShareFrame};
 use crate::run::experiment::Experiment;
 
-/// Loads are those of the last seconds (ns).
-const LATELY: u64 = 3_000_000_000;
+/// The period over which a server's load is measured.
+const LOAD_WINDOW_NS: u64 = 3_000_000_000;
 
-/// What is beside the stage, where the system splits its keys.
-pub(crate) fn sharding_frame(
-    x: &Experiment,
-    split: &Split,
+/// Builds the partitioning summary. Returns `None` if the system does not partition its keys.
+pub(super) fn sharding_frame(
+    experiment: &Experiment,
+    split: &Partitioning,
     nodes: &[NodeFrame],
 ) -> Option<Box<ShardingFrame>> {
     if split.shares.is_empty() && split.map.is_empty() {
         return None;
     }
-    let recent = recent(x, &split.shares);
-    let all = recent.iter().sum::<u64>().max(1) as f64;
-    let share = |(share, served): (&Share, &u64)| ShareFrame {
+    let recent = recent_requests(experiment, &split.shares);
+    let total = recent.iter().sum::<u64>().max(1) as f64;
+    let share = |(share, served): (&ServerShare, &u64)| ShareFrame {
         id: share.node,
-        name: x.node_name(share.node),
+        name: experiment.node_name(share.node),
         hue: nodes.get(share.node as usize).map_or(0, |node| node.hue),
         keys: share.keys,
-        load: *served as f64 / all,
+        load: *served as f64 / total,
     };
-    let map = split.map.iter().map(|range| (range.label.clone(), range.width, range.hue, range.solid));
+    let map = split
+        .map
+        .iter()
+        .map(|range| (text::render_localized(range.label.clone()), range.width, range.hue, range.solid));
     Some(Box::new(ShardingFrame {
         shares: split.shares.iter().zip(&recent).map(share).collect(),
         map: map.collect(),
@@ -36,29 +39,36 @@ pub(crate) fn sharding_frame(
     }))
 }
 
-/// Requests that each of them answered lately. One that began a new life meanwhile counts from there.
-fn recent(x: &Experiment, shares: &[Share]) -> Vec<u64> {
-    let now = x.simulation.core().now;
-    let before = x.recorder.samples_between(0, now.saturating_sub(LATELY)).last();
-    let known = |node: u32| {
-        let served = before.map_or(&[][..], |sample| &sample.requests_served);
-        served.iter().find(|(of, _)| *of == node).map_or(0, |(_, served)| *served)
+/// Returns how many requests each server answered within the load window. A restart resets a server's
+/// counter, so if the counter has decreased, its current value is used.
+fn recent_requests(experiment: &Experiment, shares: &[ServerShare]) -> Vec<u64> {
+    let now = experiment.simulation.core().now;
+    let window_start = experiment.recorder.samples_between(0, now.saturating_sub(LOAD_WINDOW_NS)).last();
+    let served_before = |node: u32| {
+        let served = window_start.map_or(&[][..], |sample| &sample.requests_served);
+        served.iter().find(|(server, _)| *server == node).map_or(0, |(_, served)| *served)
     };
-    let since = |share: &Share| share.requests.checked_sub(known(share.node)).unwrap_or(share.requests);
-    shares.iter().map(since).collect()
+    let served_since =
+        |share: &ServerShare| share.requests.checked_sub(served_before(share.node)).unwrap_or(share.requests);
+    shares.iter().map(served_since).collect()
 }
 
-/// Where the key of this name is.
-pub(crate) fn key_frame(x: &Experiment, key: &str) -> Option<KeyFrame> {
+/// Looks up where the key named `key` is stored.
+pub(super) fn key_frame(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
     let key = key.trim();
-    let found = (!key.is_empty()).then(|| x.simulation.find(key)).flatten()?;
-    let Whereabouts { hash, at, owner, replicas, heir, way } = found;
+    let location = (!key.is_empty()).then(|| experiment.simulation.find(key)).flatten()?;
+    let KeyLocation { hash, at, owner, replicas, heir, way } = location;
     Some(KeyFrame {
         hash: hash.into_iter().map(|(label, value)| (text::translate_label(label), value)).collect(),
-        at: at.map(|at| f64::from(at) / 4_294_967_296.0),
-        owner: owner.map(|node| x.node_name(node)),
-        replicas: replicas.into_iter().map(|node| x.node_name(node)).collect(),
-        heir: heir.map(|node| x.node_name(node)),
-        way: way.iter().map(|step| text::render_text(step, |node| x.node_name(node))).collect(),
+        at: at.map(ring_fraction),
+        owner: owner.map(|node| experiment.node_name(node)),
+        replicas: replicas.into_iter().map(|node| experiment.node_name(node)).collect(),
+        heir: heir.map(|node| experiment.node_name(node)),
+        way: way.iter().map(|step| text::render_text(step, |node| experiment.node_name(node))).collect(),
     })
+}
+
+/// Converts a position on the hash ring, out of 2^32, to a fraction of the circle.
+pub(super) fn ring_fraction(position: u32) -> f64 {
+    f64::from(position) / 4_294_967_296.0
 }

@@ -30,9 +30,11 @@ pub(crate) fn fact_value(x: &Experiment, node: u32, label: &str) -> Option<Strin
     let view = |detail| x.simulation.observe(NodeId(node), detail);
     match label {
         "state" => Some(text::english_label(view(Detail::Dot).role)),
-        "caption" => Some(text::translate_label(&view(Detail::Full).caption)),
+        "caption" => Some(text::render_localized_in_english(view(Detail::Full).caption)),
         _ => view(Detail::Full).items.into_iter().find_map(|item| match item {
-            Item::Fact(known, value) if text::english_label(known) == label => Some(value),
+            Item::Fact(known, value) if text::english_label(known) == label => {
+                Some(text::render_localized_in_english(value))
+            }
             _ => None,
         }),
     }

@@ -11,7 +11,7 @@ const LITERALS: &str = include_str!(concat!(env!("OUT_DIR"), "/literals.txt"));
 pub(super) struct Vocabulary {
     /// The values of the fact `state`.
     pub states: Vec<String>,
-    /// The labels of facts. Many reach their fact through a variable, so every message that is not a state counts.
+    /// The labels of facts. Many reach their fact through a variable, so every message but states and phrases counts.
     pub facts: Vec<String>,
     /// Every text in the system's code, in English.
     texts: Vec<String>,
@@ -29,7 +29,9 @@ impl Vocabulary {
             all.dedup();
             all
         };
-        let is_message = |id: &&str| !id.starts_with("role-") && text::has_message(id);
+        let is_message = |id: &&str| {
+            !id.starts_with("role-") && !id.starts_with(text::PHRASE_PREFIX) && text::has_message(id)
+        };
         let mut labels =
             literals().filter_map(|id| id.strip_prefix('!')).chain(literals().filter(is_message));
         Self {

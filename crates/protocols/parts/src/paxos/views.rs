@@ -2,9 +2,9 @@
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, Cell, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{Body, Cell, Detail, Item, Mark, NodeView, StoredData, localized};
 
-use super::message::{CHOSEN, Command, Value, ballot_name, round_of};
+use super::message::{Ballot, CHOSEN, Command, Value, ballot_name, round_of};
 use super::replica::{Replica, Role};
 use crate::names;
 use crate::store::{Applied, Store};
@@ -15,6 +15,12 @@ const VISIBLE_SLOTS: u64 = 8;
 #[must_use]
 pub fn refused_writes_fact(count: usize) -> Option<Item> {
     (count > 0).then(|| Item::Fact("paxos-refused-writes", count.to_string()))
+}
+
+/// Formats a ballot as the value of a fact. Unlike [`ballot_name`], it localizes the "none" of ballot 0.
+#[must_use]
+pub fn ballot_label(ballot: Ballot) -> String {
+    if ballot == 0 { localized("phrase-none", &[]) } else { ballot_name(ballot) }
 }
 
 /// Describes a replica's role, election timer and most recent slots.
@@ -31,7 +37,10 @@ pub fn log_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVie
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("ballot {}", ballot_name(replica.promised));
+    view.caption = match replica.promised {
+        0 => localized("phrase-no-ballot", &[]),
+        ballot => localized("phrase-ballot", &[("ballot", &ballot_name(ballot))]),
+    };
     let (timer_started, timeout) = replica.armed;
     if look.up && replica.role != Role::Leading && timeout > 0 {
         let remaining = timeout.saturating_sub(look.elapsed.saturating_sub(timer_started));
@@ -48,27 +57,32 @@ pub fn log_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVie
         Cell { label, hue: round as u32, solid: ballot == CHOSEN }
     });
     view.items.push(Item::Cells("paxos-log", cells.collect()));
-    view.items.push(Item::Fact("paxos-decided", format!("{} of {last}", replica.decided())));
+    view.items.push(Item::Fact(
+        "paxos-decided",
+        localized("phrase-part-of-total", &[("part", &replica.decided()), ("total", &last)]),
+    ));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("paxos-promised", ballot_name(replica.promised)));
+        view.items.push(Item::Fact("paxos-promised", ballot_label(replica.promised)));
         if look.up {
             view.items.push(Item::Fact("paxos-order-lost", replica.order_lost.to_string()));
             view.items.extend(refused_writes_fact(replica.refused_writes()));
         }
         let rows = visible_slots.filter_map(|slot| {
             let (ballot, value) = slot_value(replica, slot)?;
+            let state = if ballot == CHOSEN { "chosen".to_owned() } else { ballot_name(ballot) };
+            let with_state = |text: &str| format!("{text} ({state})");
             let description = match value.command {
-                Command::Noop => "no-op".to_owned(),
-                Command::Members(_) => "other members".to_owned(),
+                Command::Noop => with_state("no-op"),
+                Command::Members(_) => with_state("other members"),
                 Command::Client(_, operation) if operation.function == Function::Read => {
-                    format!("read {}", names::format_key(operation.key))
+                    localized("phrase-read-key", &[("key", &with_state(&names::format_key(operation.key)))])
                 }
                 Command::Client(_, operation) => {
-                    format!("{} = {}", names::format_key(operation.key), names::format_value(operation.value))
+                    let key = names::format_key(operation.key);
+                    with_state(&format!("{key} = {}", names::format_value(operation.value)))
                 }
             };
-            let state = if ballot == CHOSEN { "chosen".to_owned() } else { ballot_name(ballot) };
-            Some((slot.to_string(), format!("{description} ({state})"), round_of(value.origin) as u32))
+            Some((slot.to_string(), description, round_of(value.origin) as u32))
         });
         view.items.push(Item::Table("paxos-log", rows.collect()));
     }

@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
-    Body, Cell, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval,
+    Body, Cell, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
 };
 
 use super::message::Entry;
@@ -31,6 +31,17 @@ pub fn format_members(members: &Members) -> String {
     if members.is_joint() { format!("{} and {new}", format_node_set(members.old)) } else { new }
 }
 
+/// Like [`format_members`], but localized, for use in a view.
+#[must_use]
+pub fn members_label(members: &Members) -> String {
+    let new = format_node_set(members.new);
+    if members.is_joint() {
+        localized("phrase-joint-configuration", &[("old", &format_node_set(members.old)), ("new", &new)])
+    } else {
+        new
+    }
+}
+
 /// Returns the last few entries, which the view's log strip displays, with their indices.
 pub fn visible_entries(replica: &Replica) -> impl Iterator<Item = (u64, &Entry)> {
     let last_hidden = replica.log.last_index().saturating_sub(VISIBLE_ENTRIES).max(replica.log.base_index());
@@ -55,7 +66,7 @@ pub fn node_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("term {}", replica.term);
+    view.caption = localized("phrase-term", &[("term", &replica.term)]);
     if look.up && replica.role != Role::Leader && replica.election_span > 0 && is_member {
         let waited = look.elapsed.saturating_sub(replica.election_started);
         let remaining = replica.election_span.saturating_sub(waited);
@@ -81,18 +92,23 @@ pub fn node_view(replica: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
     view.items.push(Item::Cells("log", cells.collect()));
     // The commit index is volatile, so a replica that is down does not have one.
     if look.up {
-        view.items
-            .push(Item::Fact("committed", format!("{} of {}", replica.commit, replica.log.last_index())));
+        view.items.push(Item::Fact(
+            "committed",
+            localized(
+                "phrase-part-of-total",
+                &[("part", &replica.commit), ("total", &replica.log.last_index())],
+            ),
+        ));
     } else {
         view.items.push(Item::Fact("entries", replica.log.last_index().to_string()));
     }
     if detail == Detail::Full {
-        let name_or = |node: Option<NodeId>, none: &str| node.map_or_else(|| none.to_owned(), node_name);
-        view.items.push(Item::Fact("voted-for", name_or(replica.vote, "nobody")));
+        let name_or = |node: Option<NodeId>, none_id| node.map_or_else(|| localized(none_id, &[]), node_name);
+        view.items.push(Item::Fact("voted-for", name_or(replica.vote, "phrase-nobody")));
         if look.up {
-            view.items.push(Item::Fact("leader", name_or(replica.leader, "unknown")));
+            view.items.push(Item::Fact("leader", name_or(replica.leader, "phrase-unknown")));
         }
-        view.items.push(Item::Fact("configuration", format_members(&replica.members)));
+        view.items.push(Item::Fact("configuration", members_label(&replica.members)));
         if matches!(replica.role, Role::Candidate | Role::PreCandidate) {
             view.items.push(Item::Fact("votes", format_nodes(replica.votes_received())));
         }
@@ -112,7 +128,7 @@ pub fn add_follower_table(replica: &Replica, view: &mut NodeView) {
         let rows = replica
             .progress
             .iter()
-            .map(|(peer, progress)| (*peer, format!("{} stored", progress.matched), 0));
+            .map(|(peer, progress)| (*peer, localized("phrase-stored", &[("number", &progress.matched)]), 0));
         view.items.push(Item::Matrix("followers", rows.collect()));
     }
 }
@@ -139,7 +155,11 @@ pub fn cluster_view(replicas: &[(usize, &Replica)], up: &[bool]) -> (ClusterView
         replicas.iter().filter(|(index, replica)| up[*index] && replica.role == Role::Leader)
     {
         let term = replica.term;
-        view.bands.push(("leaders", format!("n{}, term {term}", index + 1), term as u32));
+        view.bands.push((
+            "leaders",
+            localized("phrase-node-term", &[("node", &format_args!("n{}", index + 1)), ("term", &term)]),
+            term as u32,
+        ));
     }
     let max_of = |value: fn(&Replica) -> u64| {
         replicas.iter().map(|(_, replica)| value(replica)).max().unwrap_or(0) as f64

@@ -3,7 +3,7 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::protocol::{Replica, Version};
 use netsplit_parts::declare::gauge;
@@ -33,7 +33,7 @@ pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
         return view;
     }
     let keys = me.items.len();
-    view.caption = format!("{keys} key{}", if keys == 1 { "" } else { "s" });
+    view.caption = localized(if keys == 1 { "phrase-one-key" } else { "phrase-keys" }, &[("number", &keys)]);
     if detail == Detail::Card && keys > 0 {
         // The last ones are drawn, and a value while there is only one.
         let label = |key, value| match keys {
@@ -58,7 +58,14 @@ pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
             let value = names::format_value(item.value);
             (
                 names::format_key(*key),
-                format!("{value} at {ms} ms by n{}", item.version.node + 1),
+                localized(
+                    "phrase-version",
+                    &[
+                        ("value", &value),
+                        ("time", &ms),
+                        ("node", &format_args!("n{}", item.version.node + 1)),
+                    ],
+                ),
                 item.version.node + 1,
             )
         });
@@ -79,7 +86,11 @@ impl Overview for Replica {
         }
         let differ = keys.values().filter(|(_, same, count)| !same || *count < servers.len()).count();
         let discarded: u64 = servers.iter().map(|(_, server)| server.discarded).sum();
-        let label = if differ == 0 { "all agree".to_owned() } else { "replicas differ".to_owned() };
+        let label = if differ == 0 {
+            localized("phrase-all-agree", &[])
+        } else {
+            localized("phrase-replicas-differ", &[])
+        };
         ClusterView {
             bands: vec![("agreement", label, if differ == 0 { 3 } else { 2 })],
             values: Measured { divergent_keys: differ as f64, discarded: discarded as f64 }.values(),

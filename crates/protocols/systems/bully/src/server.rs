@@ -6,7 +6,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus, TimerId};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, Text};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, Text, localized};
 
 use super::message::Bully;
 use super::watch::names;
@@ -260,13 +260,14 @@ impl Node for Server {
         if detail == Detail::Dot {
             return view;
         }
-        let follows = self.coordinator.map_or_else(|| "nobody".to_owned(), names);
+        let follows = self.coordinator.map_or_else(|| localized("phrase-nobody", &[]), names);
         view.caption = match self.phase {
             // Nobody follows itself: the crown says it.
             Phase::Normal if self.coordinates() => String::new(),
-            Phase::Normal => format!("follows {follows}"),
-            Phase::Asking => "asks".to_owned(),
-            Phase::Awaiting => "was answered".to_owned(),
+            Phase::Normal if self.coordinator.is_none() => localized("phrase-follows-nobody", &[]),
+            Phase::Normal => localized("phrase-follows", &[("leader", &follows)]),
+            Phase::Asking => localized("phrase-asks", &[]),
+            Phase::Awaiting => localized("phrase-was-answered", &[]),
         };
         if !self.coordinates() && self.armed.1 > 0 {
             let left = self.armed.1.saturating_sub(look.elapsed.saturating_sub(self.armed.0));

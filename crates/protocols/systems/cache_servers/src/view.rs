@@ -3,7 +3,7 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
     Body, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, RingArc, ServerShare, StoredData,
-    Text,
+    Text, localized,
 };
 
 use super::{Cache, Database, Library, Member, hash};
@@ -35,7 +35,7 @@ pub(super) fn cache(me: &Cache, look: &NodeStatus, detail: Detail) -> NodeView {
     if detail == Detail::Dot || !look.up {
         return view;
     }
-    view.caption = format!("{} keys", me.items.len());
+    view.caption = localized("phrase-keys", &[("number", &me.items.len())]);
     if me.left {
         view.items.push(Item::Line(Text::new("cache-has-left")));
     }
@@ -52,7 +52,7 @@ pub(super) fn cache(me: &Cache, look: &NodeStatus, detail: Detail) -> NodeView {
 pub(super) fn database(me: &Database, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-cache-source");
     if detail > Detail::Dot {
-        view.caption = format!("{} writes", me.log.len());
+        view.caption = localized("phrase-writes", &[("number", &me.log.len())]);
         view.items.push(Item::Fact("cache-queries", me.asked.to_string()));
         view.items.push(Item::Fact("cache-writes", me.log.len().to_string()));
     }

@@ -4,7 +4,7 @@ use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::view::{
     Body, Cell as Shown, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView, Partitioning,
-    RingArc, ServerShare, StoredData, Text,
+    RingArc, ServerShare, StoredData, Text, localized,
 };
 
 use super::cells::Cell;
@@ -50,21 +50,31 @@ fn hue(cell: &Cell) -> u32 {
 
 /// A row with a timestamp, as people write it.
 fn dated(cell: &Cell) -> String {
-    format!("{} at {}.{:06} s", value(cell), cell.time / 1_000_000, cell.time % 1_000_000)
+    let time = format!("{}.{:06}", cell.time / 1_000_000, cell.time % 1_000_000);
+    if cell.seen().is_some() {
+        localized("phrase-value-at-time", &[("value", &value(cell)), ("time", &time)])
+    } else {
+        localized("phrase-deleted-at-time", &[("time", &time)])
+    }
 }
 
 fn under_way(open: &Open) -> (String, String, u32) {
     let key = names::format_key(open.request.operation.key);
     match &open.work {
         Work::Write(writing) => {
-            let acks = format!("{} of {} answers", writing.acks, writing.needs);
+            let acks =
+                localized("phrase-answers", &[("received", &writing.acks), ("needed", &writing.needs)]);
             (format!("{key} = {}", value(&writing.cell)), acks, hue(&writing.cell))
         }
         Work::Paxos => {
             let ballot = open.round.as_ref().map_or(0, |round| round.ballot.time);
-            (key, format!("transaction, ballot {ballot}"), 0)
+            (key, localized("phrase-transaction-ballot", &[("ballot", &ballot)]), 0)
         }
-        Work::Read(reading) => (key, format!("{} of {} answers", reading.rows.len(), reading.needs), 0),
+        Work::Read(reading) => (
+            key,
+            localized("phrase-answers", &[("received", &reading.rows.len()), ("needed", &reading.needs)]),
+            0,
+        ),
     }
 }
 
@@ -83,9 +93,10 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     }
     let cells = &me.store.cells;
     view.caption = match (cells.len(), cells.values().next()) {
+        (1, Some(cell)) if cell.seen().is_none() => localized("phrase-deleted", &[]),
         (1, Some(cell)) => value(cell),
         (0, _) if look.up => String::new(),
-        (rows, _) => format!("{rows} keys"),
+        (rows, _) => localized("phrase-keys", &[("number", &rows)]),
     };
     let line = match me.own.status {
         _ if !look.up => "",
@@ -120,8 +131,8 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     }
     if detail == Detail::Full && look.up {
         let peer = |(node, peer): (&u32, &super::gossip::Peer)| {
-            let (state, hue) = if peer.alive { ("up", 0) } else { ("down", 1) };
-            (*node, state.to_owned(), hue)
+            let (state, hue) = if peer.alive { ("phrase-up", 0) } else { ("phrase-down", 1) };
+            (*node, localized(state, &[]), hue)
         };
         view.items.push(Item::Matrix("cassandra-peers", me.peers.iter().map(peer).collect()));
         view.items.push(Item::Fact("cassandra-mismatches", me.mismatches.to_string()));
@@ -254,7 +265,7 @@ impl Overview for Server {
             tombstones: sum(|node| node.store.cells.values().filter(|cell| cell.deleted).count() as u64),
         };
         ClusterView {
-            bands: vec![("members", format!("{members} nodes"), 0)],
+            bands: vec![("members", localized("phrase-nodes", &[("number", &members)]), 0)],
             values: measured.values(),
             ring: arcs(ring),
             split: split(nodes, ring),

@@ -4,7 +4,7 @@ use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Item, KeyLocation, KeyMovement, KeyRange, Mark, NodeView, Partitioning,
-    ServerShare, StoredData, Text, TreeRow,
+    ServerShare, StoredData, Text, TreeRow, localized,
 };
 
 use super::crush::{Level, ONE};
@@ -86,9 +86,12 @@ pub(super) fn osd(me: &Osd, look: &NodeStatus, detail: Detail) -> NodeView {
         return view;
     }
     let objects: usize = me.groups.values().map(|pg| pg.held.objects.len()).sum();
-    view.caption = format!("{objects} objects");
+    view.caption = localized("phrase-objects", &[("number", &objects)]);
     let led = me.groups.values().filter(|pg| pg.lead().is_some()).count();
-    view.items.push(Item::Fact("ceph-groups", format!("{}, leads {led}", me.groups.len())));
+    view.items.push(Item::Fact(
+        "ceph-groups",
+        localized("phrase-groups-and-led", &[("groups", &me.groups.len()), ("led", &led)]),
+    ));
     view.items.push(Item::Fact("ceph-epoch", me.maps.epoch().to_string()));
     let cell = |(id, pg): (&u32, &Pg)| Cell {
         label: format!("{id:x}"),
@@ -103,18 +106,22 @@ pub(super) fn osd(me: &Osd, look: &NodeStatus, detail: Detail) -> NodeView {
     view.items.push(Item::Fact("ceph-disk", format!("{} %", objects as u64 * 100 / disk.max(1))));
     let size = me.plan.config.size as usize;
     let row = |(id, pg): (&u32, &Pg)| {
-        let part = match pg.lead() {
-            Some(lead) => state(pg, lead, size),
-            None if pg.follows() => "replica".to_owned(),
-            None => "stray".to_owned(),
+        let state = pg.lead().map(|lead| state(pg, lead, size));
+        let message_id = match state.as_deref() {
+            Some("peering") => "phrase-pg-peering",
+            Some(_) => "phrase-pg-primary",
+            None if pg.follows() => "phrase-pg-replica",
+            None => "phrase-pg-stray",
         };
         let last = pg.held.last();
-        let what = format!(
-            "{part}, {}, {} objects, {}'{}",
-            names(&pg.acting),
-            pg.held.objects.len(),
-            last.epoch,
-            last.number
+        let what = localized(
+            message_id,
+            &[
+                ("state", &state.unwrap_or_default()),
+                ("osds", &names(&pg.acting)),
+                ("objects", &pg.held.objects.len()),
+                ("version", &format_args!("{}'{}", last.epoch, last.number)),
+            ],
         );
         (named(*id), what, pg.acting.first().map_or(0, |osd| osd + 1))
     };
@@ -133,9 +140,12 @@ pub(super) fn monitor(me: &Monitor, _: &NodeStatus, detail: Detail) -> NodeView 
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("epoch {}", map.epoch);
+    view.caption = localized("phrase-epoch", &[("epoch", &map.epoch)]);
     let count = |there: fn(&super::State) -> bool| {
-        format!("{} of {}", map.osds.iter().filter(|osd| there(osd)).count(), map.osds.len())
+        localized(
+            "phrase-part-of-total",
+            &[("part", &map.osds.iter().filter(|osd| there(osd)).count()), ("total", &map.osds.len())],
+        )
     };
     view.items.push(Item::Fact("ceph-osds-up", count(|osd| osd.up)));
     view.items.push(Item::Fact("ceph-osds-in", count(|osd| osd.taken > 0)));
@@ -149,24 +159,33 @@ pub(super) fn monitor(me: &Monitor, _: &NodeStatus, detail: Detail) -> NodeView 
 fn branch(me: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<TreeRow>) {
     let Some(bucket) = usize::try_from(-1 - id).ok().and_then(|at| me.plan.crush.buckets.get(at)) else {
         let state = map.osds[id as usize];
-        let parts = [if state.up { "up" } else { "down" }, if state.taken > 0 { "in" } else { "out" }];
-        let full = if state.full == Fullness::Full { ", full" } else { "" };
+        let status = match (state.up, state.taken > 0, state.full == Fullness::Full) {
+            (true, true, false) => "phrase-up-in",
+            (true, true, true) => "phrase-up-in-full",
+            (true, false, false) => "phrase-up-out",
+            (true, false, true) => "phrase-up-out-full",
+            (false, true, false) => "phrase-down-in",
+            (false, true, true) => "phrase-down-in-full",
+            (false, false, false) => "phrase-down-out",
+            (false, false, true) => "phrase-down-out-full",
+        };
         let hue = if state.up && state.taken > 0 { 0 } else { 1 };
         return tree.push(TreeRow {
             depth,
             label: format!("n{}", id + 1),
-            value: format!("{}{full}", parts.join(", ")),
+            value: localized(status, &[]),
             hue,
         });
     };
     let hosts = me.plan.hosts.iter().max().map_or(0, |last| *last as i32 + 1);
     let label = match bucket.level {
-        Level::Rack => format!("rack {}", -id - hosts),
-        Level::Host => format!("host {}", -id),
-        _ => "root".to_owned(),
+        Level::Rack => localized("phrase-rack", &[("number", &(-id - hosts))]),
+        Level::Host => localized("phrase-host", &[("number", &(-id))]),
+        _ => localized("phrase-root", &[]),
     };
     let weight: u32 = bucket.items.iter().map(|(_, weight)| weight).sum();
-    let value = format!("weight {:.1}", f64::from(weight) / f64::from(ONE));
+    let value =
+        localized("phrase-weight", &[("weight", &format_args!("{:.1}", f64::from(weight) / f64::from(ONE)))]);
     tree.push(TreeRow { depth, label, value, hue: 0 });
     bucket.items.iter().for_each(|(item, _)| branch(me, map, *item, depth + 1, tree));
 }

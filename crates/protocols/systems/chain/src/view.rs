@@ -1,7 +1,7 @@
 //! What nodes show of themselves, and what is measured of all of them.
 
 use netsplit_sim::node::NodeId;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::{Master, Member, Server};
 use netsplit_parts::declare::{gauge, total};
@@ -43,7 +43,7 @@ pub(super) fn server(server: &Server, detail: Detail) -> NodeView {
         _ => Mark::None,
     };
     let Some(state) = server.state.as_ref().filter(|_| detail > Detail::Dot) else { return view };
-    view.caption = format!("{} of {}", server.clean, state.last);
+    view.caption = localized("phrase-part-of-total", &[("part", &server.clean), ("total", &state.last)]);
     view.items.push(Item::Fact("chain-last", state.last.to_string()));
     view.items.push(Item::Fact("chain-clean", server.clean.to_string()));
     let cell = |key| Cell { label: names::format_key(key), hue: 0, solid: false };

@@ -4,7 +4,7 @@ use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{
     Body, ClusterView, Detail, Item, KeyLocation, KeyMovement, Mark, NodeView, Partitioning, RingArc,
-    ServerShare, Text,
+    ServerShare, Text, localized,
 };
 
 use super::chart::{Rings, STOCK, Title};
@@ -39,7 +39,7 @@ pub(super) fn shard(me: &Shard, look: &NodeStatus, detail: Detail) -> NodeView {
     }
     // Keys that were handed over stay on the old owner's disk as orphans; they are not its own any more.
     let own = me.items.len() - me.gone;
-    view.caption = format!("{own} keys");
+    view.caption = localized("phrase-keys", &[("number", &own)]);
     if me.chart.leaves() {
         view.items.push(Item::Line(Text::new(if me.left() { "ring-is-out" } else { "ring-is-leaving" })));
     }
@@ -106,7 +106,11 @@ impl Overview for Shard {
         }
         let gone: Vec<u32> = servers.iter().filter(|(_, s)| s.left()).map(|(_, s)| s.chart.me).collect();
         let members = rings.members + u32::from(joined);
-        view.bands.push(("members", format!("{} shards", members - gone.len() as u32), 0));
+        view.bands.push((
+            "members",
+            localized("phrase-shards", &[("number", &(members - gone.len() as u32))]),
+            0,
+        ));
         let received: u64 = servers.iter().map(|(_, s)| s.received).sum();
         // Of n places hash modulo n - 1 leaves one in n where it is.
         let (mut moved, mut modulo) =

@@ -2,7 +2,9 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData as Held, TreeRow};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, NodeView, StoredData as Held, TreeRow, localized,
+};
 
 use super::clock::{Dot, SITES};
 use super::plain::Plain;
@@ -68,21 +70,69 @@ fn tree(letters: &[Letter]) -> Vec<TreeRow> {
         let above = letter.behind.and_then(|dot| depths.get(&dot).copied());
         let depth = above.map_or(0, |above| above.saturating_add(1));
         depths.insert(letter.dot, depth);
-        let erased = if letter.gone { ", erased" } else { "" };
-        let value = format!("n{}, update {}{erased}", letter.dot.site + 1, letter.dot.number);
+        let id = if letter.gone { "phrase-erased-letter" } else { "phrase-letter" };
+        let value = localized(
+            id,
+            &[("site", &format_args!("n{}", letter.dot.site + 1)), ("update", &letter.dot.number)],
+        );
         TreeRow { depth, label: letter.letter.to_string(), value, hue: letter.dot.site + 1 }
     };
     letters.iter().map(row).collect()
 }
 
-/// What fits into a node of a value.
+/// Formats a value for a view. Three or more concurrent versions have no message and appear in English.
+fn value_label(value: &Value) -> String {
+    match value {
+        Value::Versions(values) => match values[..] {
+            [] => localized("phrase-nothing", &[]),
+            [first, second] => localized(
+                "phrase-either-value",
+                &[("first", &names::format_value(first)), ("second", &names::format_value(second))],
+            ),
+            _ => value.words(),
+        },
+        Value::Things(things) if things.is_empty() => localized("phrase-empty", &[]),
+        Value::Text(text) if text.is_empty() => localized("phrase-empty", &[]),
+        _ => value.words(),
+    }
+}
+
+/// Formats a value that is a replica's only object, for the caption.
+fn caption(value: &Value) -> String {
+    let fits = value.words().chars().count() <= ROOM;
+    match value {
+        Value::Things(things) if !fits => localized("phrase-elements", &[("number", &things.len())]),
+        Value::Text(_) if !fits => short(value),
+        _ => value_label(value),
+    }
+}
+
+/// Formats one of several objects as its key and its value, for the caption.
+fn keyed_caption(key: u64, value: &Value) -> String {
+    let with_key = |text: String| format!("{} {text}", names::format_key(key));
+    match value {
+        Value::Things(things) if value.words().chars().count() > ROOM => {
+            localized("phrase-elements", &[("number", &with_key(things.len().to_string()))])
+        }
+        Value::Versions(values) if values.len() == 2 => localized(
+            "phrase-either-value",
+            &[
+                ("first", &with_key(names::format_value(values[0]))),
+                ("second", &names::format_value(values[1])),
+            ],
+        ),
+        _ => with_key(short(value)),
+    }
+}
+
+/// Formats a value, keeping only the end of a text that is too long for a node.
 fn short(value: &Value) -> String {
     let words = value.words();
     let count = words.chars().count();
     match value {
-        _ if count <= ROOM => words,
-        Value::Things(things) => format!("{} things", things.len()),
-        Value::Text(_) => format!("…{}", words.chars().skip(count - ROOM + 1).collect::<String>()),
+        Value::Text(_) if count > ROOM => {
+            format!("…{}", words.chars().skip(count - ROOM + 1).collect::<String>())
+        }
         _ => words,
     }
 }
@@ -104,8 +154,7 @@ pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
     }
     if let Some((key, object, value)) = &first {
         let alone = objects.len() == 1;
-        view.caption =
-            if alone { short(value) } else { format!("{} {}", names::format_key(*key), short(value)) };
+        view.caption = if alone { caption(value) } else { keyed_caption(*key, value) };
         let parts = parts(object, me.sites);
         if !parts.is_empty() {
             view.items.push(Item::Cells("crdt-parts", parts));
@@ -136,13 +185,19 @@ fn full(me: &Replica, look: &NodeStatus, view: &mut NodeView) {
         _ => (me.cast.has(site), vector[me.me as usize]),
     };
     if look.up && me.config.by != By::State {
-        let row = |site: u32| (site, format!("{} of {}", has(site).0, has(site).1), site + 1);
+        let row = |site: u32| {
+            (
+                site,
+                localized("phrase-part-of-total", &[("part", &has(site).0), ("total", &has(site).1)]),
+                site + 1,
+            )
+        };
         view.items.push(Item::Matrix("crdt-acks", me.others().map(row).collect()));
     }
     let objects = &me.kept.state.objects;
     let rows = objects.keys().map(|key| {
         let value = me.value(*key);
-        (names::format_key(*key), value.words(), value.hue())
+        (names::format_key(*key), value_label(&value), value.hue())
     });
     view.items.push(Item::Table("values", rows.collect()));
     if let Some(Object::Text(text)) = objects.values().next()
@@ -169,14 +224,14 @@ impl Overview for Replica {
         let all: u64 = union.iter().sum();
         let missing = replicas.iter().map(|(_, it)| all - it.kept.state.seen.vector().iter().sum::<u64>());
         let sent: u64 = replicas.iter().map(|(_, replica)| replica.sent).sum();
-        let label = if differ == 0 { "all agree" } else { "replicas differ" };
+        let label = if differ == 0 { "phrase-all-agree" } else { "phrase-replicas-differ" };
         let measured = Measured {
             divergent_keys: differ as f64,
             missing: missing.sum::<u64>() as f64,
             sent: sent as f64 / 1000.0,
         };
         ClusterView {
-            bands: vec![("agreement", label.to_owned(), if differ == 0 { 3 } else { 2 })],
+            bands: vec![("agreement", localized(label, &[]), if differ == 0 { 3 } else { 2 })],
             values: measured.values(),
             ..ClusterView::default()
         }

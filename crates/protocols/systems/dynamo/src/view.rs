@@ -3,7 +3,8 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{
-    Body, Cell, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, ServerShare, StoredData, Text,
+    Body, Cell, ClusterView, Detail, Item, KeyLocation, NodeView, Partitioning, ServerShare, StoredData,
+    Text, localized,
 };
 
 use super::ring::{Ring, place};
@@ -67,9 +68,12 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     let objects = &me.store.objects;
     view.caption = match (objects.len(), objects.values().next()) {
         (0, _) => String::new(),
-        (1, Some(held)) if held.versions.len() == 1 => items(&union(&held.versions)),
-        (1, Some(held)) => format!("{} versions", held.versions.len()),
-        (carts, _) => format!("{carts} carts"),
+        (1, Some(held)) if held.versions.len() == 1 => {
+            let cart = union(&held.versions);
+            if shown(&cart).is_empty() { localized("phrase-nothing", &[]) } else { items(&cart) }
+        }
+        (1, Some(held)) => localized("phrase-versions", &[("number", &held.versions.len())]),
+        (carts, _) => localized("phrase-carts", &[("number", &carts)]),
     };
     if look.up && !me.ring.members.contains(&me.me.0) {
         view.items.push(Item::Line(Text::new("dynamo-is-out")));
@@ -96,8 +100,9 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
     if look.up {
         let peers = me.ring.members.iter().filter(|node| **node != me.me.0);
         let peer = |node: &u32| {
-            let (state, hue) = if me.is_well(*node) { ("up", 0) } else { ("does not answer", 1) };
-            (*node, state.to_owned(), hue)
+            let (state, hue) =
+                if me.is_well(*node) { ("phrase-up", 0) } else { ("phrase-does-not-answer", 1) };
+            (*node, localized(state, &[]), hue)
         };
         view.items.push(Item::Matrix("dynamo-peers", peers.map(peer).collect()));
         view.items.push(Item::Fact("dynamo-tokens", me.ring.tokens(me.me.0).to_string()));
@@ -109,7 +114,15 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
         held.versions.iter().map(|version| {
             let at = version.own.time / 1_000_000;
             let clock = told(version);
-            let text = format!("{} [{clock}] at {}.{:03} s", items(&version.items), at / 1_000, at % 1_000);
+            let time = format!("{}.{:03}", at / 1_000, at % 1_000);
+            let text = if shown(&version.items).is_empty() {
+                localized("phrase-empty-cart-version", &[("clock", &clock), ("time", &time)])
+            } else {
+                localized(
+                    "phrase-value-at-time",
+                    &[("value", &format_args!("{} [{clock}]", items(&version.items))), ("time", &time)],
+                )
+            };
             (names::format_key(*key), text, hue(&held.versions))
         })
     });
@@ -160,7 +173,7 @@ impl Overview for Server {
             repaired: nodes.iter().map(|(_, node)| node.repaired).sum::<u64>() as f64,
             synced: sum(|node| node.synced),
         };
-        let (label, hue) = if differ == 0 { ("all agree", 3) } else { ("replicas differ", 2) };
+        let (label, hue) = if differ == 0 { ("phrase-all-agree", 3) } else { ("phrase-replicas-differ", 2) };
         let share = |(at, node): &(usize, &Self)| ServerShare {
             node: *at as u32,
             keys: node.store.objects.len() as u64,
@@ -169,7 +182,7 @@ impl Overview for Server {
         let there = own().filter(|(at, _)| ring.members.contains(&(*at as u32)));
         let owners: Vec<_> = ring.owners.iter().map(|owner| Some((*owner, None))).collect();
         ClusterView {
-            bands: vec![("agreement", label.to_owned(), hue)],
+            bands: vec![("agreement", localized(label, &[]), hue)],
             values: measured.values(),
             ring: shard_map::arcs(&owners),
             split: Partitioning { shares: there.map(share).collect(), ..Partitioning::default() },

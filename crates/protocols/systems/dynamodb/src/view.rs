@@ -4,7 +4,7 @@ use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, ServerShare,
-    Text,
+    Text, localized,
 };
 
 use super::directory::Directory;
@@ -82,11 +82,16 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
         return view;
     }
     view.caption = if led().any(|it| serves(&it)) {
-        format!("leads {}", names(led().filter(serves), plan))
+        localized("phrase-leads", &[("partitions", &names(led().filter(serves), plan))])
     } else if first.is_some() {
-        "may not serve".to_owned()
+        localized("phrase-may-not-serve", &[])
     } else if me.log_only && copies().next().is_some() {
-        format!("log of {}", names(copies(), plan))
+        localized("phrase-log-of", &[("partitions", &names(copies(), plan))])
+    } else if !look.up
+        && me.replicas.len() == 1
+        && me.replicas.iter().all(|it| Some(it.group) == plan.index())
+    {
+        localized("phrase-index", &[])
     } else if !look.up {
         names(me.replicas.iter(), plan)
     } else {
@@ -122,7 +127,10 @@ fn timers(me: &Server, first: Option<&Replica>, now: Nanos, view: &mut NodeView)
             ));
         }
         let used = first.meter.last(now) / 2;
-        view.items.push(Item::Fact("dynamodb-used", format!("{used} of {}", PARTITION[1])));
+        view.items.push(Item::Fact(
+            "dynamodb-used",
+            localized("phrase-part-of-total", &[("part", &used), ("total", &PARTITION[1])]),
+        ));
     }
     if let Some((left, takes)) = me.replicas.iter().find_map(|replica| replica.copies(plan, now)) {
         view.items.push(Item::Timer("dynamodb-copies", left, takes));
@@ -144,24 +152,23 @@ fn cells(replica: &Replica) -> Vec<Cell> {
 
 fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
     let (plan, now) = (&*me.plan, look.elapsed);
-    let does = |replica: &Replica| match replica.standing {
-        _ if !look.up => "on disk",
-        _ if replica.leads(plan, now) => "leads",
-        _ if replica.reign.is_some() => "elected, may not serve",
-        Standing::Votes => "copy",
-        Standing::Ready => "copy without a vote",
-        Standing::Copies if replica.copies(plan, now).is_some() => "is being copied",
-        Standing::Copies => "none",
+    let progress_id = |replica: &Replica| match replica.standing {
+        _ if !look.up => "phrase-progress-on-disk",
+        _ if replica.leads(plan, now) => "phrase-progress-leader",
+        _ if replica.reign.is_some() => "phrase-progress-elected",
+        Standing::Votes => "phrase-progress-voter",
+        Standing::Ready => "phrase-progress-non-voter",
+        Standing::Copies if replica.copies(plan, now).is_some() => "phrase-progress-copying",
+        Standing::Copies => "phrase-progress-no-copy",
     };
     let row = |replica: &Replica| {
         let last = replica.core.accepted.keys().next_back().copied().unwrap_or(0);
         let (decided, all) = (replica.core.decided(), last.max(replica.core.decided()));
-        let used = if replica.leads(plan, now) && look.up {
-            format!(", {} of {} write units in the last second", replica.meter.last(now) / 2, PARTITION[1])
-        } else {
-            String::new()
-        };
-        let state = format!("{}, {decided} of {all} records decided{used}", does(replica));
+        let used = replica.meter.last(now) / 2;
+        let state = localized(
+            progress_id(replica),
+            &[("decided", &decided), ("total", &all), ("used", &used), ("limit", &PARTITION[1])],
+        );
         (plan.name(replica.group), state, replica.group + 1)
     };
     view.items.push(Item::Table("dynamodb-partitions", me.replicas.iter().map(row).collect()));
@@ -172,7 +179,14 @@ fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
     let rows = peers.flat_map(|(replica, reign)| {
         reign.peers.iter().map(move |(node, peer)| {
             let behind = replica.core.decided().saturating_sub(peer.said.decided);
-            (node.0, format!("{}: {behind} behind", plan.name(replica.group)), replica.group + 1)
+            (
+                node.0,
+                localized(
+                    "phrase-replica-lag",
+                    &[("partition", &plan.name(replica.group)), ("lag", &behind)],
+                ),
+                replica.group + 1,
+            )
         })
     });
     view.items.push(Item::Matrix("dynamodb-peers", rows.collect()));
@@ -185,17 +199,25 @@ fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
             } else {
                 format!("region {}", region + 1)
             };
-            let state = format!("{} sent, {} there", link.after, link.has);
+            let state =
+                localized("phrase-stream-progress", &[("sent", &link.after), ("received", &link.has)]);
             (format!("{} to {to}", plan.name(replica.group)), state, replica.group + 1)
         })
     });
     view.items.push(Item::Table("dynamodb-links", rows.collect()));
     let items = me.replicas.iter().flat_map(|replica| {
         replica.table.items.iter().map(move |(key, item)| {
-            let value = item.value.map_or_else(|| "deleted".to_owned(), names::format_value);
             let (region, at) = (table::region(item.stamp) + 1, table::time(item.stamp) / MILLISECOND);
-            let value =
-                if plan.regions.len() > 1 { format!("{value} of region {region} at {at} ms") } else { value };
+            let value = match item.value.map(names::format_value) {
+                Some(value) if plan.regions.len() > 1 => localized(
+                    "phrase-regional-version",
+                    &[("value", &value), ("region", &region), ("time", &at)],
+                ),
+                None if plan.regions.len() > 1 => {
+                    localized("phrase-deleted-regional-version", &[("region", &region), ("time", &at)])
+                }
+                value => value.unwrap_or_else(|| localized("phrase-deleted", &[])),
+            };
             let index = if Some(replica.group) == plan.index() { " (index)" } else { "" };
             (format!("{}{index}", names::format_key(*key)), value, replica.group + 1)
         })
@@ -211,7 +233,10 @@ fn entries<'a>(map: impl Iterator<Item = (&'a u32, &'a Entry)>, plan: &Plan) -> 
     map.map(|(group, entry)| {
         let copies: Vec<String> =
             nodes_in(entry.copies).filter(|node| *node != entry.leader).map(name).collect();
-        let state = format!("{} leads, copies at {}", name(entry.leader), copies.join(", "));
+        let state = localized(
+            "phrase-leader-and-copies",
+            &[("leader", &name(entry.leader)), ("copies", &copies.join(", "))],
+        );
         (plan.name(*group), state, group + 1)
     })
     .collect()
@@ -222,7 +247,10 @@ pub(super) fn router(me: &Router, detail: Detail) -> NodeView {
     if detail > Detail::Dot {
         view.items.push(Item::Fact(
             "dynamodb-tokens",
-            format!("{} write, {} read", me.tokens[1] / 2, me.tokens[0] / 2),
+            localized(
+                "phrase-capacity-units",
+                &[("write", &(me.tokens[1] / 2)), ("read", &(me.tokens[0] / 2))],
+            ),
         ));
         view.items.push(Item::Fact("dynamodb-refused", me.throttled.to_string()));
     }
@@ -235,7 +263,10 @@ pub(super) fn router(me: &Router, detail: Detail) -> NodeView {
 pub(super) fn directory(me: &Directory, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-memds");
     if detail > Detail::Dot {
-        let left = format!("{} write, {} read", me.level[1] / 2, me.level[0] / 2);
+        let left = localized(
+            "phrase-capacity-units",
+            &[("write", &(me.level[1] / 2)), ("read", &(me.level[0] / 2))],
+        );
         view.items.push(Item::Fact("dynamodb-capacity", left));
         view.items.push(Item::Table("dynamodb-map", entries(me.map.iter(), &me.plan)));
     }

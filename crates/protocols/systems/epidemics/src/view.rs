@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, ClusterView, Detail, Dot, Item as Shown, NodeView, StoredData};
+use netsplit_sim::view::{Body, ClusterView, Detail, Dot, Item as Shown, NodeView, StoredData, localized};
 
 use super::items::Item;
 use super::message::Held;
@@ -28,7 +28,7 @@ measures! {
 const KNOWS: u32 = 5;
 
 fn value(held: &Held) -> String {
-    held.value.map_or_else(|| "deleted".to_owned(), names::format_value)
+    held.value.map_or_else(|| localized("phrase-deleted", &[]), names::format_value)
 }
 
 /// What a site shows.
@@ -51,7 +51,7 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
     view.caption = match me.items.iter().next() {
         None => String::new(),
         Some((_, item)) if me.items.len() == 1 => value(&item.held),
-        Some(_) => format!("{} keys", me.items.len()),
+        Some(_) => localized("phrase-keys", &[("number", &me.items.len())]),
     };
     if look.up {
         view.items.push(Shown::Fact("epidemics-spreads", hot.to_string()));
@@ -60,13 +60,20 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
     if detail == Detail::Full {
         let row = |(key, item): (&u64, &Item)| {
             let version = item.held.version;
-            let state = match (item.dormant, item.hot) {
-                (true, _) => ", sleeps".to_owned(),
-                (_, Some(hot)) => format!(", spreads it, {} in vain", hot.count),
-                _ => String::new(),
+            let [present_id, deleted_id] = match (item.dormant, item.hot) {
+                (true, _) => ["phrase-version-dormant", "phrase-deleted-version-dormant"],
+                (_, Some(_)) => ["phrase-version-hot", "phrase-deleted-version-hot"],
+                _ => ["phrase-version", "phrase-deleted-version"],
             };
-            let at = version.time / MILLISECOND;
-            let told = format!("{} at {at} ms by n{}{state}", value(&item.held), version.node + 1);
+            let told = localized(
+                if item.held.value.is_some() { present_id } else { deleted_id },
+                &[
+                    ("value", &item.held.value.map(names::format_value).unwrap_or_default()),
+                    ("time", &(version.time / MILLISECOND)),
+                    ("node", &format_args!("n{}", version.node + 1)),
+                    ("misses", &item.hot.map_or(0, |hot| hot.count)),
+                ],
+            );
             (names::format_key(*key), told, if item.hot.is_some() { KNOWS } else { 0 })
         };
         view.items.push(Shown::Table("values", me.items.iter().map(row).collect()));

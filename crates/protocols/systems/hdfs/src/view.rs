@@ -1,7 +1,7 @@
 //! What nodes show of themselves, and what is measured of all of them.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::{Block, DataNode, JournalNode, Member, NameNode, State, operator};
 use netsplit_parts::declare::gauge;
@@ -30,7 +30,7 @@ pub(super) fn datanode(me: &DataNode, _: &NodeStatus, detail: Detail) -> NodeVie
         return view;
     }
     let replicas = &me.held.replicas;
-    view.caption = format!("{} blocks", replicas.len());
+    view.caption = localized("phrase-blocks", &[("number", &replicas.len())]);
     let last = replicas.iter().skip(replicas.len().saturating_sub(CELLS));
     let cell = |(id, replica): (&u64, &super::Replica)| Cell {
         label: id.to_string(),
@@ -57,26 +57,30 @@ pub(super) fn namenode(me: &NameNode, look: &NodeStatus, detail: Detail) -> Node
         return view;
     }
     if !look.up {
-        view.caption = format!("{} edits", me.recalled_edits);
+        view.caption = localized("phrase-edits", &[("number", &me.recalled_edits)]);
         view.items.push(Item::Fact("hdfs-edits", me.recalled_edits.to_string()));
         return view;
     }
-    view.caption = format!("epoch {}", me.epoch);
+    view.caption = localized("phrase-epoch", &[("epoch", &me.epoch)]);
     view.items.push(Item::Fact("hdfs-files", me.space.files.len().to_string()));
     let states = me.nodes.iter().map(|(node, heard)| {
         let state = match heard {
-            heard if me.is_stale(heard, look.elapsed) => "stale",
-            heard if heard.known => "live",
-            _ => "dead",
+            heard if me.is_stale(heard, look.elapsed) => "phrase-stale",
+            heard if heard.known => "phrase-live",
+            _ => "phrase-dead",
         };
-        (node.0, state.to_owned(), u32::from(state != "live"))
+        (node.0, localized(state, &[]), u32::from(state != "phrase-live"))
     });
     view.items.push(Item::Matrix("hdfs-datanodes", states.collect()));
     if detail == Detail::Full {
         let rows = me.space.files.iter().filter_map(|(file, id)| {
             let block = me.space.block(*id)?;
             let nodes: Vec<String> = me.replicas(block).map(|node| format!("n{}", node.0 + 1)).collect();
-            Some((names::format_key(*file), format!("block {id}, {}", nodes.join(" ")), *id as u32))
+            Some((
+                names::format_key(*file),
+                localized("phrase-block-locations", &[("block", &id), ("nodes", &nodes.join(" "))]),
+                *id as u32,
+            ))
         });
         view.items.push(Item::Table("hdfs-where", rows.collect()));
     }
@@ -88,7 +92,7 @@ pub(super) fn journal(me: &JournalNode, detail: Detail) -> NodeView {
     let journal = &me.held.journal;
     view.hue = journal.promised as u32;
     if detail > Detail::Dot {
-        view.caption = format!("epoch {}", journal.promised);
+        view.caption = localized("phrase-epoch", &[("epoch", &journal.promised)]);
         view.items.push(Item::Fact("hdfs-promised", journal.promised.to_string()));
         view.items.push(Item::Fact("hdfs-edits", journal.edits.len().to_string()));
     }

@@ -4,7 +4,7 @@ use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::small;
 use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, IntervalStyle, Item, KeyLocation, KeyRange, Mark, NodeView, ServerShare,
-    StoredData, Text, TimelineInterval,
+    StoredData, Text, TimelineInterval, localized,
 };
 
 use super::group::Stage;
@@ -78,7 +78,7 @@ pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("leads {leads}");
+    view.caption = localized("phrase-leads", &[("partitions", &leads)]);
     // The stage has room for one log: the first.
     if let Some((_, replica)) = me.replicas.iter().next().filter(|(first, _)| **first < me.plan.offsets()) {
         view.items.push(Item::Cells("kafka-log", cells(&replica.log)));
@@ -92,13 +92,24 @@ pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView
         }
         let rows = me.replicas.iter().map(|(partition, replica)| {
             let (log, name) = (&replica.log, me.plan.name(*partition));
-            let said = match &replica.lead {
-                Some(lead) => format!("leads, in sync {}", names(&lead.isr)),
-                None => {
-                    replica.leader.map_or("no leader".to_owned(), |leader| format!("follows b{}", leader + 1))
+            let state = match (&replica.lead, replica.leader) {
+                (Some(lead), _) => localized(
+                    "phrase-leader-log",
+                    &[("isr", &names(&lead.isr)), ("committed", &log.high), ("end", &log.end())],
+                ),
+                (None, Some(leader)) => localized(
+                    "phrase-follower-log",
+                    &[
+                        ("leader", &format_args!("b{}", leader + 1)),
+                        ("committed", &log.high),
+                        ("end", &log.end()),
+                    ],
+                ),
+                (None, None) => {
+                    localized("phrase-leaderless-log", &[("committed", &log.high), ("end", &log.end())])
                 }
             };
-            (name, format!("{said}, {} committed of {}", log.high, log.end()), replica.epoch)
+            (name, state, replica.epoch)
         });
         view.items.push(Item::Table("kafka-replicas", rows.collect()));
         let noted =
@@ -127,19 +138,27 @@ pub(super) fn controller(me: &Controller, look: &NodeStatus, detail: Detail) -> 
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("epoch {}", me.epoch);
-    view.items.push(Item::Fact("kafka-metadata", format!("{} of {}", me.high, me.log.len())));
+    view.caption = localized("phrase-epoch", &[("epoch", &me.epoch)]);
+    view.items.push(Item::Fact(
+        "kafka-metadata",
+        localized("phrase-part-of-total", &[("part", &me.high), ("total", &me.log.len())]),
+    ));
     if detail == Detail::Full && look.up {
         let rows = (0..).zip(&me.image.partitions).map(|(number, partition)| {
-            let leader =
-                partition.leader.map_or("no leader".to_owned(), |leader| format!("b{} leads", leader + 1));
             let isr = names(&partition.isr);
-            (me.plan.name(number), format!("{leader}, in sync {isr}"), partition.leader_epoch)
+            let state = match partition.leader {
+                Some(leader) => localized(
+                    "phrase-leader-and-isr",
+                    &[("leader", &format_args!("b{}", leader + 1)), ("isr", &isr)],
+                ),
+                None => localized("phrase-leaderless-isr", &[("isr", &isr)]),
+            };
+            (me.plan.name(number), state, partition.leader_epoch)
         });
         view.items.push(Item::Table("kafka-partitions", rows.collect()));
         let brokers = (0..).zip(&me.image.brokers).map(|(node, broker)| {
-            let state = if broker.fenced { "fenced" } else { "works" };
-            (node, state.to_owned(), u32::from(broker.fenced))
+            let state = if broker.fenced { "phrase-fenced" } else { "phrase-works" };
+            (node, localized(state, &[]), u32::from(broker.fenced))
         });
         view.items.push(Item::Matrix("kafka-brokers", brokers.collect()));
     }
@@ -154,16 +173,18 @@ pub(super) fn consumer(me: &Consumer, look: &NodeStatus, detail: Detail) -> Node
     if !look.up {
         let spans = me.done.iter().flat_map(|(_, spans)| spans);
         let done: u64 = spans.map(|(from, to)| to - from).sum();
-        view.caption = format!("{done} processed");
+        view.caption = localized("phrase-processed", &[("number", &done)]);
         view.items.push(Item::Fact("kafka-processed", done.to_string()));
         return view;
     }
     let count: u64 = me.batch.iter().map(|(_, from, to)| to - from).sum();
     view.caption = match me.phase {
-        Phase::Works => format!("works on {count}"),
-        Phase::Commits => "commits".to_owned(),
-        Phase::Idle if me.seat.as_ref().is_some_and(|seat| seat.place == Place::Joins) => "joins".to_owned(),
-        Phase::Idle => "waits".to_owned(),
+        Phase::Works => localized("phrase-works-on", &[("work", &count)]),
+        Phase::Commits => localized("phrase-commits", &[]),
+        Phase::Idle if me.seat.as_ref().is_some_and(|seat| seat.place == Place::Joins) => {
+            localized("phrase-joins", &[])
+        }
+        Phase::Idle => localized("phrase-waits", &[]),
     };
     if let Some(writer) = me.writer.as_ref().filter(|writer| writer.open && me.plan.config.transactional()) {
         let (text, hue) = (Text::new("kafka-open"), writer.epoch);
@@ -179,9 +200,10 @@ pub(super) fn consumer(me: &Consumer, look: &NodeStatus, detail: Detail) -> Node
         view.items.push(Item::Fact("kafka-generation", seat.generation.to_string()));
     }
     let rows = me.lines.iter().map(|(partition, line)| {
-        let at = line
-            .next
-            .map_or("not known yet".to_owned(), |next| format!("at {next}, has up to {}", line.until));
+        let at = line.next.map_or_else(
+            || localized("phrase-not-known-yet", &[]),
+            |next| localized("phrase-consumer-position", &[("next", &next), ("fetched", &line.until)]),
+        );
         (format!("p{partition}"), at, partition + 1)
     });
     if detail == Detail::Full {
@@ -267,10 +289,21 @@ impl<'a> Seen<'a> {
         let reads = |(at, member): &(usize, &Member)| {
             let consumer = member.consumer().filter(|it| self.up[*at] && !it.lines.is_empty())?;
             let lines: Vec<String> = consumer.lines.keys().map(|partition| format!("p{partition}")).collect();
-            Some(format!("{} reads {}", name(*at as u32), lines.join(" ")))
+            Some((name(*at as u32), lines.join(" ")))
         };
-        let reads: Vec<String> = self.nodes.iter().filter_map(reads).collect();
-        let label = if reads.is_empty() { "nobody reads".to_owned() } else { reads.join("; ") };
+        let readers: Vec<(String, String)> = self.nodes.iter().filter_map(reads).collect();
+        let label = match &readers[..] {
+            [] => localized("phrase-nobody-reads", &[]),
+            [(consumer, partitions)] => {
+                localized("phrase-consumer-reads", &[("consumer", &consumer), ("partitions", &partitions)])
+            }
+            // A list has no message, so it appears in English.
+            _ => readers
+                .iter()
+                .map(|(consumer, partitions)| format!("{consumer} reads {partitions}"))
+                .collect::<Vec<_>>()
+                .join("; "),
+        };
         view.bands.push(("group", label, group.generation));
         if group.stage == Stage::Prepares {
             let names = |waits: bool| {
@@ -334,9 +367,21 @@ impl Overview for Member {
             measured.processed += all as f64;
             measured.again += again as f64;
             measured.skipped += skipped as f64;
-            let leader = said.leader.map_or("no leader".to_owned(), |leader| format!("b{}", leader + 1));
             if (number as usize) < BANDS {
-                let label = format!("p{number}: {leader}, epoch {}", said.leader_epoch);
+                let label = match said.leader {
+                    Some(leader) => localized(
+                        "phrase-partition-epoch",
+                        &[
+                            ("partition", &format_args!("p{}", number)),
+                            ("leader", &format_args!("b{}", leader + 1)),
+                            ("epoch", &said.leader_epoch),
+                        ],
+                    ),
+                    None => localized(
+                        "phrase-leaderless-partition-epoch",
+                        &[("partition", &format_args!("p{}", number)), ("epoch", &said.leader_epoch)],
+                    ),
+                };
                 view.bands.push(("partitions", label, said.leader_epoch));
             }
             view.split.map.push(KeyRange {

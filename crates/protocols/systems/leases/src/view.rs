@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
-    Body, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval,
+    Body, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
 };
 
 use super::Clock;
@@ -29,8 +29,8 @@ measures! {
     }
 }
 
-fn name(node: Option<NodeId>, nobody: &str) -> String {
-    node.map_or_else(|| nobody.to_owned(), |node| format!("n{}", node.0 + 1))
+fn name(node: Option<NodeId>, none_id: &'static str) -> String {
+    node.map_or_else(|| localized(none_id, &[]), |node| format!("n{}", node.0 + 1))
 }
 
 pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> NodeView {
@@ -38,7 +38,7 @@ pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> Node
     let mut view = NodeView::new(Body::Ring, role);
     let Some(token) = worker.token else {
         if detail == Detail::Full {
-            view.items.push(Item::Fact("lease-holder", name(worker.holder, "unknown")));
+            view.items.push(Item::Fact("lease-holder", name(worker.holder, "phrase-unknown")));
             view.items.push(Item::Fact("lease-rejected", worker.rejected.to_string()));
         }
         return view;
@@ -48,7 +48,7 @@ pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> Node
     view.mark = if now < worker.until { Mark::Leader } else { Mark::LeaderInDoubt };
     view.hue = token as u32;
     if detail >= Detail::Card {
-        view.caption = format!("token {token}");
+        view.caption = localized("phrase-token", &[("token", &token)]);
         view.items.push(Item::Timer("lease-left", worker.until.saturating_sub(now), worker.config.ttl));
         view.items.push(Item::Fact("lease-token", token.to_string()));
         view.items.push(Item::Fact("lease-jobs", worker.jobs.len().to_string()));
@@ -71,7 +71,7 @@ pub(super) fn lock(lock: &Lock, look: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = log_view(&lock.core, look, detail);
     // Who holds the lease follows from the log, once that is known to be decided.
     if detail >= Detail::Card && look.up {
-        let holder = name(lock.holder.map(|(node, _)| node), "nobody");
+        let holder = name(lock.holder.map(|(node, _)| node), "phrase-nobody");
         view.items.insert(0, Item::Fact("lease-holder", holder));
         view.items.insert(1, Item::Fact("lease-token", lock.token.to_string()));
     }
@@ -84,7 +84,7 @@ pub(super) fn store(store: &Store, look: &NodeStatus, detail: Detail) -> NodeVie
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("token {}", store.kept.token);
+    view.caption = localized("phrase-token", &[("token", &store.kept.token)]);
     if look.up {
         view.items.push(Item::Fact("lease-fenced-count", store.fenced.to_string()));
         view.items.push(Item::Fact("lease-stale-count", store.stale.to_string()));
@@ -108,7 +108,14 @@ pub(super) fn cluster(nodes: &[(usize, &Node)], up: &[bool]) -> ClusterView {
         match node {
             Node::Worker(worker) => {
                 if let Some(token) = worker.token.filter(|_| up[*at]) {
-                    view.bands.push(("holders", format!("n{}, token {token}", at + 1), token as u32));
+                    view.bands.push((
+                        "holders",
+                        localized(
+                            "phrase-node-token",
+                            &[("node", &format_args!("n{}", at + 1)), ("token", &token)],
+                        ),
+                        token as u32,
+                    ));
                 }
             }
             Node::Lock(lock) => last = last.max(lock.token),

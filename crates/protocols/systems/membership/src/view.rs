@@ -1,7 +1,7 @@
 //! What a member shows of itself, and how its opinions compare with the truth.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, localized};
 
 use super::member::{Member, Opinion};
 use super::message::State;
@@ -31,12 +31,30 @@ fn hue(state: State) -> u32 {
     }
 }
 
-fn word(state: State) -> &'static str {
-    match state {
-        State::Alive => "alive",
-        State::Suspect => "suspect",
-        State::Dead => "dead",
-    }
+/// Describes what a node believes about a peer: its state, its incarnation unless that is 0, and its phi, if any.
+fn opinion_label(opinion: &Opinion, phi: Option<f64>) -> String {
+    let [plain, with_incarnation, with_phi, with_both] = match opinion.state {
+        State::Alive => {
+            ["phrase-alive", "phrase-alive-incarnation", "phrase-alive-phi", "phrase-alive-incarnation-phi"]
+        }
+        State::Suspect => [
+            "phrase-suspect",
+            "phrase-suspect-incarnation",
+            "phrase-suspect-phi",
+            "phrase-suspect-incarnation-phi",
+        ],
+        State::Dead => {
+            ["phrase-dead", "phrase-dead-incarnation", "phrase-dead-phi", "phrase-dead-incarnation-phi"]
+        }
+    };
+    let id = match (opinion.incarnation, phi) {
+        (0, None) => plain,
+        (_, None) => with_incarnation,
+        (0, Some(_)) => with_phi,
+        (_, Some(_)) => with_both,
+    };
+    let phi = phi.map(|phi| format!("{phi:.1}")).unwrap_or_default();
+    localized(id, &[("incarnation", &opinion.incarnation), ("phi", &phi)])
 }
 
 /// What a member shows.
@@ -50,9 +68,9 @@ pub(super) fn member(of: &Member, me: u32, look: &NodeStatus, detail: Detail) ->
     }
     let count = |state| others().filter(|(_, known)| known.state == state).count();
     view.caption = match (count(State::Suspect), count(State::Dead)) {
-        (0, 0) => "all alive".to_owned(),
-        (0, dead) => format!("{dead} dead"),
-        (suspect, _) => format!("{suspect} suspect"),
+        (0, 0) => localized("phrase-all-alive", &[]),
+        (0, dead) => localized("phrase-dead-members", &[("number", &dead)]),
+        (suspect, _) => localized("phrase-suspects", &[("number", &suspect)]),
     };
     let (next, period) = of.next;
     view.items.push(Item::Timer("membership-next", next.saturating_sub(look.elapsed), period));
@@ -61,13 +79,7 @@ pub(super) fn member(of: &Member, me: u32, look: &NodeStatus, detail: Detail) ->
     if detail == Detail::Full {
         view.items.push(Item::Fact("membership-patience", format!("{}×", of.health.factor())));
         let row = |(at, known): (u32, &Opinion)| {
-            let phi = of.phi(at, look.elapsed).map(|phi| format!(", phi {phi:.1}")).unwrap_or_default();
-            let incarnation = if known.incarnation > 0 {
-                format!(", incarnation {}", known.incarnation)
-            } else {
-                String::new()
-            };
-            (at, format!("{}{incarnation}{phi}", word(known.state)), hue(known.state))
+            (at, opinion_label(known, of.phi(at, look.elapsed)), hue(known.state))
         };
         view.items.push(Item::Matrix("membership-opinions", others().map(row).collect()));
     }
@@ -93,12 +105,12 @@ pub(super) fn overview(nodes: &[Member], up: &[bool]) -> ClusterView {
         messages: nodes.iter().map(|node| node.sent as f64).sum::<f64>() / nodes.len() as f64,
     };
     let (label, hue) = match measured {
-        Measured { wrongly_dead, .. } if wrongly_dead > 0.0 => ("a living one is taken for dead", 1),
-        Measured { not_noticed, .. } if not_noticed > 0.0 => ("a failure is not noticed", 2),
-        _ => ("as it is", 3),
+        Measured { wrongly_dead, .. } if wrongly_dead > 0.0 => ("phrase-false-positive", 1),
+        Measured { not_noticed, .. } if not_noticed > 0.0 => ("phrase-undetected-failure", 2),
+        _ => ("phrase-accurate-views", 3),
     };
     ClusterView {
-        bands: vec![("opinions", label.to_owned(), hue)],
+        bands: vec![("opinions", localized(label, &[]), hue)],
         values: measured.values(),
         held: (0..)
             .zip(&worst)

@@ -2,7 +2,7 @@
 
 use netsplit_sim::history::Function;
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::message::State;
 use super::operator;
@@ -41,13 +41,13 @@ fn name(node: NodeId) -> String {
 
 fn content(entry: &Entry) -> String {
     match entry.op {
-        Op::Noop(Noop::Initiated) => "initiating set".to_owned(),
-        Op::Noop(Noop::NewPrimary) => "new primary".to_owned(),
-        Op::Noop(Noop::Read) => "linearizable read".to_owned(),
+        Op::Noop(Noop::Initiated) => localized("phrase-initiating-set", &[]),
+        Op::Noop(Noop::NewPrimary) => localized("phrase-new-primary", &[]),
+        Op::Noop(Noop::Read) => localized("phrase-linearizable-read", &[]),
         Op::Noop(Noop::Periodic) => "periodic noop".to_owned(),
-        Op::Write(_, operation) if operation.key >= CLUSTER => "about the cluster".to_owned(),
+        Op::Write(_, operation) if operation.key >= CLUSTER => localized("phrase-about-the-cluster", &[]),
         Op::Write(_, operation) if operation.function == Function::Delete => {
-            format!("{} deleted", names::format_key(operation.key))
+            localized("phrase-key-deleted", &[("key", &names::format_key(operation.key))])
         }
         Op::Write(_, operation) if operation.function == Function::Cas => {
             format!(
@@ -83,7 +83,7 @@ pub(super) fn member(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("term {}", me.term);
+    view.caption = localized("phrase-term", &[("term", &me.term)]);
     if let (true, Some(due)) = (look.up && me.state == State::Secondary, me.election.due()) {
         view.items.push(Item::Timer("election", due.saturating_sub(look.elapsed), me.config.election));
     }
@@ -101,8 +101,14 @@ pub(super) fn member(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     view.items.push(Item::Cells("mongodb-oplog", cells.collect()));
     // What a majority has is not kept on disk.
     if look.up {
-        view.items.push(Item::Fact("mongodb-committed", format!("{committed} of {last}")));
-        view.items.push(Item::Fact("mongodb-durable", format!("{} of {last}", me.durable.at)));
+        view.items.push(Item::Fact(
+            "mongodb-committed",
+            localized("phrase-part-of-total", &[("part", &committed), ("total", &last)]),
+        ));
+        view.items.push(Item::Fact(
+            "mongodb-durable",
+            localized("phrase-part-of-total", &[("part", &me.durable.at), ("total", &last)]),
+        ));
     } else {
         view.items.push(Item::Fact("mongodb-durable", last.to_string()));
     }
@@ -116,15 +122,18 @@ pub(super) fn member(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
 
 fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
     if look.up {
-        let source = me.fetcher.source.map_or_else(|| "nobody".to_owned(), name);
+        let source = me.fetcher.source.map_or_else(|| localized("phrase-nobody", &[]), name);
         view.items.push(Item::Fact("mongodb-source", source));
         view.items.push(Item::Fact("mongodb-waiting", me.waiting.len().to_string()));
         view.items.push(Item::Fact("mongodb-lost", me.lost.to_string()));
         let rows = me.peers.iter().map(|peer| {
             let said = match peer.state {
-                _ if !peer.up => "not reachable".to_owned(),
+                _ if !peer.up => localized("phrase-not-reachable", &[]),
                 State::Arbiter => "arbiter".to_owned(),
-                _ => format!("{} applied, {} on disk", peer.applied.at, peer.durable.at),
+                _ => localized(
+                    "phrase-oplog-progress",
+                    &[("applied", &peer.applied.at), ("durable", &peer.durable.at)],
+                ),
             };
             (peer.node.0, said, 0)
         });
@@ -135,7 +144,7 @@ fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
     let rows = all().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
     view.items.push(Item::Table("values", rows.collect()));
     let differ = all().filter(|(key, value)| look.up && me.stable.get(*key) != Some(*value));
-    let old = |key| me.stable.get(key).map_or_else(|| "nothing".to_owned(), names::format_value);
+    let old = |key| me.stable.get(key).map_or_else(|| localized("phrase-nothing", &[]), names::format_value);
     let rows: Vec<_> = differ.map(|(key, _)| (names::format_key(key), old(key), 0)).collect();
     if !rows.is_empty() {
         view.items.push(Item::Table("mongodb-majority", rows));
@@ -154,7 +163,10 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
         }
         measured.term = measured.term.max(server.term as f64);
         if server.state == State::Primary {
-            let label = format!("n{}, term {}", at + 1, server.term);
+            let label = localized(
+                "phrase-node-term",
+                &[("node", &format_args!("n{}", at + 1)), ("term", &server.term)],
+            );
             view.bands.push(("primaries", label, server.term as u32));
             measured.uncommitted = (server.oplog.last().at - server.stable_at) as f64;
         }

@@ -3,7 +3,7 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, StoredData};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::site::Site;
 use super::state::Change;
@@ -31,7 +31,7 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
         return view;
     }
     let keys = me.state.items.len();
-    view.caption = format!("{keys} key{}", if keys == 1 { "" } else { "s" });
+    view.caption = localized(if keys == 1 { "phrase-one-key" } else { "phrase-keys" }, &[("number", &keys)]);
     let open = me.state.items.values().filter(|held| held.len() > 1).count();
     view.items.push(Item::Fact("ml-open", open.to_string()));
     if look.up {
@@ -46,8 +46,19 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
             format!("{value} of n{} at {time} ms", held.site + 1)
         };
         let rows = me.state.items.iter().map(|(key, held)| {
-            let versions: Vec<String> = held.iter().map(told).collect();
-            (names::format_key(*key), versions.join(", and "), held[0].site + 1)
+            let versions = match &held[..] {
+                [only] => localized(
+                    "phrase-site-version",
+                    &[
+                        ("value", &names::format_value(only.value)),
+                        ("site", &format_args!("n{}", only.site + 1)),
+                        ("time", &(only.time / MILLISECOND)),
+                    ],
+                ),
+                // A list has no message, so it appears in English.
+                _ => held.iter().map(told).collect::<Vec<_>>().join(", and "),
+            };
+            (names::format_key(*key), versions, held[0].site + 1)
         });
         view.items.push(Item::Table("values", rows.collect()));
     }
@@ -68,10 +79,10 @@ impl Overview for Site {
         let differ = keys.values().filter(|(_, same, count, _)| !same || *count < servers.len()).count();
         let open = keys.values().filter(|key| key.3).count();
         let dropped: u64 = servers.iter().map(|(_, site)| site.dropped).sum();
-        let label = if differ == 0 { "all agree" } else { "sites differ" };
+        let label = if differ == 0 { "phrase-all-agree" } else { "phrase-sites-differ" };
         let (divergent_keys, conflicts) = (differ as f64, open as f64);
         ClusterView {
-            bands: vec![("agreement", label.to_owned(), if differ == 0 { 3 } else { 2 })],
+            bands: vec![("agreement", localized(label, &[]), if differ == 0 { 3 } else { 2 })],
             values: Measured { divergent_keys, conflicts, dropped: dropped as f64 }.values(),
             ..ClusterView::default()
         }

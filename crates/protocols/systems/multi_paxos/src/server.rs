@@ -5,7 +5,7 @@ use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData};
+use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::gauge;
@@ -149,7 +149,10 @@ impl Overview for Server {
             lost = lost.max(core.order_lost);
             round = round.max(core.promised >> 8);
             if core.role == Role::Leading && up[*at] {
-                let label = format!("n{}, round {}", at + 1, core.ballot >> 8);
+                let label = localized(
+                    "phrase-node-round",
+                    &[("node", &format_args!("n{}", at + 1)), ("round", &(core.ballot >> 8))],
+                );
                 view.bands.push(("leaders", label, (core.ballot >> 8) as u32));
             }
         }

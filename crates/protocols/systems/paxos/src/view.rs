@@ -1,14 +1,13 @@
 //! How a server wants to be seen.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;
 use netsplit_parts::measures;
 use netsplit_parts::names;
-use netsplit_parts::paxos::ballot_name;
-use netsplit_parts::paxos::views::{refused_writes_fact, written_data};
+use netsplit_parts::paxos::views::{ballot_label, refused_writes_fact, written_data};
 
 measures! {
     /// What is measured of all servers.
@@ -31,7 +30,7 @@ pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeVi
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("decree {}", server.next());
+    view.caption = localized("phrase-decree", &[("decree", &server.next())]);
     let cells = (server.decided.len().saturating_sub(6)..server.decided.len()).filter_map(|at| {
         let round = (server.decided.get(at)?.origin >> 8) as u32;
         Some(Cell { label: round.to_string(), hue: round, solid: true })
@@ -42,9 +41,9 @@ pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeVi
         solid: false,
     });
     view.items.push(Item::Cells("decree-log", cells.chain(open).collect()));
-    view.items.push(Item::Fact("decree-promised", ballot_name(acceptor.promised)));
+    view.items.push(Item::Fact("decree-promised", ballot_label(acceptor.promised)));
     let accepted = acceptor.accepted.map_or(0, |(ballot, _)| ballot);
-    view.items.push(Item::Fact("decree-accepted", ballot_name(accepted)));
+    view.items.push(Item::Fact("decree-accepted", ballot_label(accepted)));
     if detail == Detail::Full {
         if look.up {
             view.items.push(Item::Fact("decree-preempted", server.preempted.to_string()));
@@ -66,7 +65,14 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
         preempted += server.preempted;
         round = server.open.values().map(|acceptor| acceptor.promised >> 8).max().unwrap_or(0).max(round);
         if let Some(attempt) = server.attempt.filter(|_| up[*at]) {
-            let label = format!("n{}, decree {}, round {}", at + 1, attempt.decree, attempt.ballot >> 8);
+            let label = localized(
+                "phrase-node-decree-round",
+                &[
+                    ("node", &format_args!("n{}", at + 1)),
+                    ("decree", &attempt.decree),
+                    ("round", &(attempt.ballot >> 8)),
+                ],
+            );
             view.bands.push(("proposers", label, *at as u32 + 1));
         }
     }

@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::{self, Map};
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::coordinator::Open;
 use super::message::{Held, Tag};
@@ -34,10 +34,10 @@ fn under_way(open: &Open, (r, w): (u32, u32)) -> (String, String, u32) {
     match open.tells {
         Some(held) => (
             format!("{key} = {}", names::format_value(held.value)),
-            format!("{} of {w} have it", open.heard.len()),
+            localized("phrase-write-acks", &[("received", &open.heard.len()), ("needed", &w)]),
             hue(&held),
         ),
-        None => (key, format!("{} of {r} answers", open.heard.len()), 0),
+        None => (key, localized("phrase-answers", &[("received", &open.heard.len()), ("needed", &r)]), 0),
     }
 }
 
@@ -53,7 +53,7 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     view.caption = match (held.len(), newest) {
         (1, Some(newest)) => names::format_value(newest.value),
         (0, _) => String::new(),
-        (keys, _) => format!("{keys} keys"),
+        (keys, _) => localized("phrase-keys", &[("number", &keys)]),
     };
     let cells =
         held.iter().map(|(key, held)| Cell { label: names::format_key(*key), hue: hue(held), solid: true });
@@ -72,11 +72,13 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     }
     if detail == Detail::Full && !held.is_empty() {
         let rows = held.iter().map(|(key, held)| {
-            let version = format!(
-                "{}, tag {} by c{}",
-                names::format_value(held.value),
-                held.tag.time,
-                client(me, held.tag)
+            let version = localized(
+                "phrase-tagged-value",
+                &[
+                    ("value", &names::format_value(held.value)),
+                    ("tag", &held.tag.time),
+                    ("client", &format_args!("c{}", client(me, held.tag))),
+                ],
             );
             (names::format_key(*key), version, hue(held))
         });

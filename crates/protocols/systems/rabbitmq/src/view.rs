@@ -1,7 +1,7 @@
 //! What nodes show of themselves, and what is measured of all of them.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData};
+use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::broker::node_of;
 use super::fifo::{Counts, Fifo, Message};
@@ -110,15 +110,15 @@ pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView
     }
     if !look.up {
         view.caption = if me.is_classic() {
-            format!("{} stored", stored_messages(own).count())
+            localized("phrase-stored", &[("number", &stored_messages(own).count())])
         } else {
-            format!("term {}", replica.term)
+            localized("phrase-term", &[("term", &replica.term)])
         };
         fact(&mut view, "entries", replica.log.last_index() as usize);
         return view;
     }
     if me.plan.has(me.me, MAIN) {
-        view.caption = format!("{} ready", fifo.waiting());
+        view.caption = localized("phrase-ready", &[("number", &fifo.waiting())]);
     }
     let full = |which: fn(&Full) -> bool| {
         me.gate.full.iter().filter(move |(_, full)| which(full)).map(|(broker, _)| *broker)
@@ -146,20 +146,28 @@ pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView
     }
     fact(&mut view, "rabbitmq-pending", me.lines.iter().map(super::Line::waiting).sum());
     let rows = fifo.consumers.iter().map(|(session, consumer)| {
-        let away = if consumer.away.is_some() { ", cannot be reached" } else { "" };
+        let id =
+            if consumer.away.is_some() { "phrase-unreachable-consumer" } else { "phrase-consumer-prefetch" };
         let limit =
             if consumer.prefetch == u32::MAX { "∞".to_owned() } else { consumer.prefetch.to_string() };
-        let said = format!("{} of {limit} at n{}{away}", consumer.held.len(), consumer.broker.0 + 1);
+        let said = localized(
+            id,
+            &[
+                ("unacked", &consumer.held.len()),
+                ("limit", &limit),
+                ("broker", &format_args!("n{}", consumer.broker.0 + 1)),
+            ],
+        );
         (name(me, node_of(*session).0), said, 0)
     });
     view.items.push(Item::Table("rabbitmq-consumers", rows.collect()));
     let peers = (0..me.plan.brokers).filter(|peer| *peer != me.me).map(|peer| {
         let state = match (me.peers.connected(peer), me.peers.alive(peer)) {
-            (false, _) => "not connected",
-            (true, false) => "silent",
-            (true, true) => "alive",
+            (false, _) => "phrase-not-connected",
+            (true, false) => "phrase-silent",
+            (true, true) => "phrase-alive",
         };
-        (peer, state.to_owned(), u32::from(!me.peers.alive(peer)))
+        (peer, localized(state, &[]), u32::from(!me.peers.alive(peer)))
     });
     view.items.push(Item::Matrix("rabbitmq-peers", peers.collect()));
     views::add_follower_table(replica, &mut view);
@@ -172,9 +180,9 @@ pub(super) fn consumer(me: &Consumer, detail: Detail) -> NodeView {
         return view;
     }
     view.caption = match (&me.work, me.session) {
-        (Some((_, message)), _) => format!("works on {}", message.place),
-        (None, Some(_)) => "waits".to_owned(),
-        (None, None) => "not connected".to_owned(),
+        (Some((_, message)), _) => localized("phrase-works-on", &[("work", &message.place)]),
+        (None, Some(_)) => localized("phrase-waits", &[]),
+        (None, None) => localized("phrase-not-connected", &[]),
     };
     view.items.push(Item::Queue(
         u32::from(me.work.is_some()),
@@ -195,7 +203,11 @@ impl Overview for Member {
         for (at, broker) in brokers().filter(|(at, broker)| up[*at] && broker.leads(MAIN)) {
             let term = broker.queues[MAIN as usize].replica.term;
             let name = views::node_name(NodeId(at as u32));
-            let label = if broker.is_classic() { name } else { format!("{name}, term {term}") };
+            let label = if broker.is_classic() {
+                name
+            } else {
+                localized("phrase-node-term", &[("node", &name), ("term", &term)])
+            };
             view.bands.push(("leaders", label, term.max(1) as u32));
         }
         let running: Vec<&Broker> = brokers().filter(|(at, _)| up[*at]).map(|(_, broker)| broker).collect();

@@ -3,7 +3,7 @@
 use netsplit_sim::history::Function;
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData};
+use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, localized};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;
@@ -32,11 +32,11 @@ measures! {
 fn content(entry: &Entry) -> String {
     match entry.payload {
         Payload::Noop => "no-op".to_owned(),
-        Payload::Members(of) => views::format_members(&of),
+        Payload::Members(of) => views::members_label(&of),
         Payload::Command(command) => {
             let op = command.operation;
             match op.function {
-                Function::Read => format!("read {}", names::format_key(op.key)),
+                Function::Read => localized("phrase-read-key", &[("key", &names::format_key(op.key))]),
                 _ => format!("{} = {}", names::format_key(op.key), names::format_value(op.value)),
             }
         }

@@ -3,7 +3,7 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
     Body, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, RingArc,
-    ServerShare, StoredData, Text,
+    ServerShare, StoredData, Text, localized,
 };
 
 use super::replicate::Link;
@@ -32,7 +32,7 @@ fn spans(spans: &[Span]) -> String {
         if span.from == span.to { span.from.to_string() } else { format!("{}–{}", span.from, span.to) }
     };
     match spans {
-        [] => "no slots".to_owned(),
+        [] => localized("phrase-no-slots", &[]),
         [first] => one(first),
         [first, rest @ ..] => format!("{} +{}", one(first), rest.len()),
     }
@@ -51,13 +51,16 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
         return view;
     }
     view.caption = match me.own.master {
-        Some(master) => format!("copies n{}", master + 1),
+        Some(master) => localized("phrase-copies-master", &[("master", &format_args!("n{}", master + 1))]),
         None => spans(&me.slots.of(me.me)),
     };
     let state = if me.fine { "ok" } else { "fail" };
     view.items.push(Item::Fact("redis-state", state.to_owned()));
     if let Some((moved, left)) = me.cli.progress() {
-        view.items.push(Item::Fact("redis-cli-moved", format!("{moved} of {}", moved + left)));
+        view.items.push(Item::Fact(
+            "redis-cli-moved",
+            localized("phrase-part-of-total", &[("part", &moved), ("total", &(moved + left))]),
+        ));
     }
     view.items.push(Item::Fact("redis-epoch", me.config_epoch(me.leader()).to_string()));
     if detail < Detail::Full {
@@ -66,11 +69,11 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     view.items.push(Item::Fact("redis-current-epoch", me.epoch.to_string()));
     view.items.push(Item::Fact("redis-offset", me.data.offset.to_string()));
     if !me.leads() {
-        let link = if me.data.link == Link::Up { "up" } else { "down" };
-        view.items.push(Item::Fact("redis-link", link.to_owned()));
+        let link = if me.data.link == Link::Up { "phrase-up" } else { "phrase-down" };
+        view.items.push(Item::Fact("redis-link", localized(link, &[])));
     }
     let range = |(span, owner): (Span, Option<u32>)| KeyRange {
-        label: owner.map_or_else(|| "nobody".to_owned(), |owner| format!("n{}", owner + 1)),
+        label: owner.map_or_else(|| localized("phrase-nobody", &[]), |owner| format!("n{}", owner + 1)),
         width: span.width(),
         hue: owner.and_then(|owner| me.about(owner)).map_or(0, |peer| peer.shard + 1),
         solid: owner.is_some() && me.migrating.parts(span).iter().all(|(_, target)| target.is_none()),
@@ -90,7 +93,11 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     let last = me.data.items.iter().filter_map(|(key, values)| Some((key, values.last()?)));
     let rows = last.map(|(key, value)| {
         let slot = me.plan.slot(*key);
-        (name(*key, me.plan.config.tags), format!("{}, slot {slot}", names::format_value(*value)), 0)
+        (
+            name(*key, me.plan.config.tags),
+            localized("phrase-value-in-slot", &[("value", &names::format_value(*value)), ("slot", &slot)]),
+            0,
+        )
     });
     view.items.push(Item::Table("values", rows.collect()));
     view

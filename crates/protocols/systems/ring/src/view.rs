@@ -1,7 +1,7 @@
 //! How a node of the ring wants to be seen, and what is measured of all of them.
 
 use netsplit_sim::node::{NodeId, NodeStatus};
-use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView};
+use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, localized};
 
 use super::server::Server;
 use netsplit_parts::declare::gauge;
@@ -34,14 +34,14 @@ pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeVi
         return view;
     }
     let name = |node: NodeId| format!("n{}", node.0 + 1);
-    view.caption = format!("number {}", server.number());
+    view.caption = localized("phrase-number", &[("number", &server.number())]);
     if server.participant {
         let retry = server.config.retry;
         let left = retry.saturating_sub(look.elapsed.saturating_sub(server.armed));
         view.items.push(Item::Timer("ring-timer", left, retry));
     }
     view.items.push(Item::Fact("ring-number", server.number().to_string()));
-    let follows = server.coordinator.map_or_else(|| "nobody".to_owned(), name);
+    let follows = server.coordinator.map_or_else(|| localized("phrase-nobody", &[]), name);
     view.items.push(Item::Fact("ring-follows", follows));
     if detail == Detail::Full {
         view.items.push(Item::Fact("ring-next", name(server.along(server.ahead))));
@@ -56,7 +56,10 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
     let mut view = ClusterView::default();
     for (at, server) in servers {
         if up[*at] && server.coordinates() {
-            let label = format!("n{}, number {}", at + 1, server.number());
+            let label = localized(
+                "phrase-node-number",
+                &[("node", &format_args!("n{}", at + 1)), ("number", &server.number())],
+            );
             view.bands.push(("coordinators", label, server.number()));
         }
     }

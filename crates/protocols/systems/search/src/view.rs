@@ -3,7 +3,7 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Group, Item, KeyLocation, KeyRange, NodeView, Partitioning, ServerShare,
-    Text,
+    Text, localized,
 };
 
 use super::index::place;
@@ -94,7 +94,7 @@ pub(super) fn leaf(me: &Leaf, look: &NodeStatus, detail: Detail) -> NodeView {
     if detail == Detail::Dot || !look.up {
         return view;
     }
-    view.caption = format!("shard {}", me.shard + 1);
+    view.caption = localized("phrase-shard", &[("shard", &(me.shard + 1))]);
     view.items.push(Item::Queue(look.busy, look.waiting, 0));
     view.items.push(Item::Fact("search-documents", me.index().documents.to_string()));
     view.items.push(Item::Fact("search-served", me.served.to_string()));
@@ -130,7 +130,7 @@ impl Overview for Member {
         };
         let missing = waits(root).map(|(_, missing)| missing).unwrap_or_default();
         let group = |shard: u32| Group {
-            label: format!("shard {}", shard + 1),
+            label: localized("phrase-shard", &[("shard", &(shard + 1))]),
             hue: shard + 1,
             nodes: root.plan.replicas(shard).map(|leaf| Plan::node(leaf).0).collect(),
             awaited: missing.contains(&shard),

@@ -6,7 +6,7 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::{
-    Body, Cell, ClusterView, Detail, Item, Mark, NodeView, Remedy, StoredData, Text, UnsafeWrites,
+    Body, Cell, ClusterView, Detail, Item, Mark, NodeView, Remedy, StoredData, Text, UnsafeWrites, localized,
 };
 
 use super::Successor;
@@ -49,7 +49,7 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("epoch {}", me.epoch);
+    view.caption = localized("phrase-epoch", &[("epoch", &me.epoch)]);
     let length = me.log.len();
     // At the leader what is acknowledged, elsewhere what is on disk.
     let safe = match me.waiting.keys().next() {
@@ -72,8 +72,11 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
         view.items.push(Item::Fact("sl-applied", me.applied.to_string()));
         if leads && me.needed() > 0 {
             let needed = me.needed();
-            let waits =
-                if me.waits { format!("{needed} of {}", me.peers.len()) } else { "none any more".to_owned() };
+            let waits = if me.waits {
+                localized("phrase-part-of-total", &[("part", &needed), ("total", &me.peers.len())])
+            } else {
+                localized("phrase-no-longer-waits", &[])
+            };
             view.items.push(Item::Fact("sl-awaited", waits));
         }
         if !leads && me.rules.by_itself {
@@ -86,7 +89,10 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
         view.items.push(Item::Fact("sl-lost", me.lost.to_string()));
     }
     if detail == Detail::Full {
-        let rows = me.followers.iter().map(|(peer, of)| (*peer, format!("{} stored", of.stored), 0));
+        let rows = me
+            .followers
+            .iter()
+            .map(|(peer, of)| (*peer, localized("phrase-stored", &[("number", &of.stored)]), 0));
         view.items.push(Item::Matrix("sl-followers", rows.collect()));
         let rows =
             me.values.iter().map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
@@ -116,7 +122,10 @@ impl Overview for Server {
             if server.leads() && up[*at] {
                 view.bands.push((
                     "primaries",
-                    format!("n{}, epoch {}", at + 1, server.epoch),
+                    localized(
+                        "phrase-node-epoch",
+                        &[("node", &format_args!("n{}", at + 1)), ("epoch", &server.epoch)],
+                    ),
                     server.epoch as u32,
                 ));
             }

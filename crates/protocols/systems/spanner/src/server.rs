@@ -6,7 +6,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
-use netsplit_sim::view::{ClusterView, Detail, NodeView};
+use netsplit_sim::view::{ClusterView, Detail, NodeView, localized};
 
 use super::Config;
 use super::lease::Vote;
@@ -280,7 +280,10 @@ impl Overview for Member {
                     for lock in reign.locks.0.iter().filter(|lock| !lock.held) {
                         view.bands.push((
                             "commit_wait",
-                            format!("{} for {}", lock.txn.name(), names::format_key(lock.key)),
+                            localized(
+                                "phrase-waits-for-lock",
+                                &[("transaction", &lock.txn.name()), ("key", &names::format_key(lock.key))],
+                            ),
                             hue,
                         ));
                         view.held.push((lock.txn.node(replica.nodes).0, "waits_for_a_lock"));
@@ -291,7 +294,11 @@ impl Overview for Member {
                 }
                 if let Some(waits) = replica.commit_wait() {
                     measured.commit_wait += 1.0;
-                    view.bands.push(("commit_wait", format!("{} for its time", waits.txn.name()), hue));
+                    view.bands.push((
+                        "commit_wait",
+                        localized("phrase-in-commit-wait", &[("transaction", &waits.txn.name())]),
+                        hue,
+                    ));
                 }
             }
         }

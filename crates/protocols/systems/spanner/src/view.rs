@@ -1,7 +1,9 @@
 //! What nodes show of themselves.
 
 use netsplit_sim::node::NodeStatus;
-use netsplit_sim::view::{Body, Cell, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval};
+use netsplit_sim::view::{
+    Body, Cell, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
+};
 
 use super::library::{Library, Stage};
 use super::locks::Lock;
@@ -17,9 +19,9 @@ const CELLS: usize = 8;
 /// Elements of a list shown.
 const ELEMENTS: usize = 4;
 
-/// An instant or a span, in seconds to the tenth of a millisecond.
+/// Formats a time or a duration in seconds, with four decimals and without the unit.
 fn seconds(time: u64) -> String {
-    format!("{}.{:04} s", time / 1_000_000_000, time % 1_000_000_000 / 100_000)
+    format!("{}.{:04}", time / 1_000_000_000, time % 1_000_000_000 / 100_000)
 }
 
 fn names<'a>(replicas: impl Iterator<Item = &'a Replica>) -> String {
@@ -38,13 +40,13 @@ pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> Node
         return view;
     }
     if first.is_some() {
-        view.caption = format!("leads {}", names(led()));
+        view.caption = localized("phrase-leads", &[("partitions", &names(led()))]);
     }
     if look.up {
         now(server, look, &mut view);
     } else {
         let records = server.replicas.iter().map(|replica| replica.core.decided()).sum::<u64>();
-        view.caption = format!("{records} records");
+        view.caption = localized("phrase-records", &[("number", &records)]);
     }
     if let Some(shown) = first.or(server.replicas.first()) {
         let log = &shown.core.chosen;
@@ -73,8 +75,13 @@ fn now(server: &Server, look: &NodeStatus, view: &mut NodeView) {
     for (_, record) in waits {
         let left = record.at.saturating_sub(earliest);
         view.items.push(Item::Timer("spanner-commit-wait", left, latest - earliest));
-        view.items
-            .push(Item::Fact("spanner-commit-wait", format!("{} for {}", record.txn.name(), seconds(left))));
+        view.items.push(Item::Fact(
+            "spanner-commit-wait",
+            localized(
+                "phrase-commit-wait-left",
+                &[("transaction", &record.txn.name()), ("seconds", &seconds(left))],
+            ),
+        ));
     }
     view.items.push(Item::Clock("spanner-now", earliest, latest));
     leads().for_each(|replica| lasting(replica, view));
@@ -113,8 +120,8 @@ fn full(server: &Server, look: &NodeStatus, view: &mut NodeView) {
             }
         }
         let safe = |replica: &Replica| {
-            let place = if replica.reign.is_some() { "leads, safe" } else { "safe" };
-            let safe = format!("{place} up to {}", seconds(replica.store.safe()));
+            let id = if replica.reign.is_some() { "phrase-leader-safe-time" } else { "phrase-safe-time" };
+            let safe = localized(id, &[("seconds", &seconds(replica.store.safe()))]);
             (group_name(replica.group), safe, replica.group + 1)
         };
         view.items.push(Item::Table("spanner-groups", server.replicas.iter().map(safe).collect()));
@@ -122,11 +129,15 @@ fn full(server: &Server, look: &NodeStatus, view: &mut NodeView) {
         let rows = locks.flat_map(|(replica, reign)| {
             reign.locks.0.iter().map(|lock| {
                 let does = match (lock.held, lock.exclusive) {
-                    (true, true) => "writes",
-                    (true, false) => "reads",
-                    (false, _) => "waits",
+                    (true, true) => "phrase-transaction-writes",
+                    (true, false) => "phrase-transaction-reads",
+                    (false, _) => "phrase-transaction-waits",
                 };
-                (names::format_key(lock.key), format!("{} {does}", lock.txn.name()), replica.group + 1)
+                (
+                    names::format_key(lock.key),
+                    localized(does, &[("transaction", &lock.txn.name())]),
+                    replica.group + 1,
+                )
             })
         });
         view.items.push(Item::Table("spanner-locks", rows.collect()));
@@ -140,7 +151,7 @@ fn full(server: &Server, look: &NodeStatus, view: &mut NodeView) {
         view.items.push(Item::Table("values", lists.collect()));
     } else {
         let slots = |replica: &Replica| {
-            let slots = format!("{} records", replica.core.decided());
+            let slots = localized("phrase-records", &[("number", &replica.core.decided())]);
             (group_name(replica.group), slots, replica.group + 1)
         };
         view.items.push(Item::Table("spanner-log", server.replicas.iter().map(slots).collect()));
@@ -161,10 +172,10 @@ pub(super) fn library(library: &Library, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Client, "role-client");
     let works = library.works.values().map(|work| {
         let does = match work.stage {
-            Stage::Snapshot(Some(at)) => format!("reads as of {}", seconds(at)),
-            Stage::Snapshot(None) | Stage::Reading => "reads".to_owned(),
-            Stage::Committing => "commits".to_owned(),
-            Stage::Asking => "asks what became of it".to_owned(),
+            Stage::Snapshot(Some(at)) => localized("phrase-snapshot-read", &[("seconds", &seconds(at))]),
+            Stage::Snapshot(None) | Stage::Reading => localized("phrase-reads", &[]),
+            Stage::Committing => localized("phrase-commits", &[]),
+            Stage::Asking => localized("phrase-asks-for-outcome", &[]),
         };
         (work.txn.name(), does, 0)
     });

@@ -9,7 +9,7 @@ use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{NodeId, NodeStatus, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text};
+use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text, localized};
 
 use super::Config;
 use super::books::{Books, Record};
@@ -299,8 +299,11 @@ impl Role<Server> for Coordinator {
             if !look.up {
                 let committed = names(self.books.committed.keys().copied());
                 let none = committed.is_empty();
-                view.caption =
-                    if none { "no open commit".to_owned() } else { format!("{committed} committed") };
+                view.caption = if none {
+                    localized("phrase-no-open-commit", &[])
+                } else {
+                    localized("phrase-committed", &[("number", &committed)])
+                };
             }
             view.items.push(Item::Fact("two-phase-open", names(self.open.values().map(|open| open.txn))));
             view.items.push(Item::Fact("two-phase-decided", names(self.books.committed.keys().copied())));

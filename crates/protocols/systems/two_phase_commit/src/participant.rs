@@ -10,7 +10,7 @@ use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::{NodeId, NodeStatus, Storage};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text};
+use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text, localized};
 
 use super::books::{Books, Prepared, Record};
 use super::message::{COORDINATOR, Refusal, Task, TwoPhase, Txn, owner};
@@ -292,8 +292,12 @@ impl Role<Server> for Participant {
         view.items.push(Item::Fact("two-phase-locks", view.caption.clone()));
         if !look.up {
             let prepared = !self.books.prepared.is_empty();
-            let accounts = || format!("{} accounts", self.all().len());
-            view.caption = if prepared { format!("{} prepared", view.caption) } else { accounts() };
+            let accounts = || localized("phrase-accounts", &[("number", &self.all().len())]);
+            view.caption = if prepared {
+                localized("phrase-prepared", &[("transactions", &view.caption)])
+            } else {
+                accounts()
+            };
         }
         view.items.push(Item::Fact("two-phase-waiting", names(self.waiting.keys().copied())));
         if detail == Detail::Full {

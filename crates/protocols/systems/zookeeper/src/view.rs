@@ -2,7 +2,9 @@
 
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::small;
-use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, TreeRow};
+use netsplit_sim::view::{
+    Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, TreeRow, localized,
+};
 
 use super::Member;
 use super::contender::{Contender, LOCK, Step};
@@ -71,7 +73,7 @@ pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> Node
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("epoch {}", server.current);
+    view.caption = localized("phrase-epoch", &[("epoch", &server.current)]);
     let first = server.log.len().saturating_sub(CELLS);
     let recent = server.log.slice(first, server.log.len());
     let cells = recent.iter().map(|txn| Cell {
@@ -227,7 +229,14 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
                 if server.established() {
                     leaders += 1;
                     let epoch = server.epoch();
-                    view.bands.push(("leaders", format!("n{}, epoch {epoch}", at + 1), epoch as u32));
+                    view.bands.push((
+                        "leaders",
+                        localized(
+                            "phrase-node-epoch",
+                            &[("node", &format_args!("n{}", at + 1)), ("epoch", &epoch)],
+                        ),
+                        epoch as u32,
+                    ));
                 }
             }
             Member::Contender(client) => {

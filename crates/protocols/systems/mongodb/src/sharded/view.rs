@@ -3,7 +3,7 @@
 use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::view::{
     Body, ClusterView, Detail, Item, KeyLocation, KeyRange, Mark, NodeView, Partitioning, Remedy,
-    ServerShare, StoredData, Text,
+    ServerShare, StoredData, Text, localized,
 };
 
 use super::chart::{Chart, END, Place};
@@ -68,7 +68,7 @@ pub(super) fn shard(me: &Shard, look: &NodeStatus, detail: Detail) -> NodeView {
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = format!("shard {}", me.set + 1);
+    view.caption = localized("phrase-shard", &[("shard", &(me.set + 1))]);
     if let Some(chart) = &me.chart {
         let own = chart.of(me.set);
         view.items.push(Item::Fact("sharded-version", format!("{}|{}", own.major, own.minor)));
@@ -101,7 +101,7 @@ pub(super) fn router(me: &Router, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-router");
     view.mark = Mark::None;
     if let (true, Some(chart)) = (detail > Detail::Dot, &me.chart) {
-        view.caption = format!("map {}", version(chart));
+        view.caption = localized("phrase-map-version", &[("version", &version(chart))]);
         view.items.push(Item::Fact("sharded-version", version(chart)));
         view.items.push(Item::Strip("sharded-map", ranges(chart, &me.plan, |_| false, even)));
     }
