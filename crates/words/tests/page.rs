@@ -54,9 +54,8 @@ fn every_message_that_the_page_uses_exists() {
     let english = load(&root(), ENGLISH).expect("English loads");
     let messages: BTreeMap<&str, &str> =
         english.messages.lines().filter_map(|line| line.split_once('\0')).collect();
-    // The minimums make the test fail if a function is renamed, instead of silently checking nothing. The
-    // page
-    // calls `lookup` only with computed ids.
+    // The minimums make the test fail if a function is renamed, instead of silently checking nothing.
+    // The page calls `lookup` only with computed ids.
     for (function, min_ids) in
         [("translate", 200), ("translate_count", 30), ("raw_message", 250), ("lookup", 0)]
     {
