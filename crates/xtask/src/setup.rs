@@ -50,7 +50,7 @@ pub fn ensure_npm_packages(folder: &str, description: &str) -> Result {
     log(&format!("setup: installing {description} (npm ci)"));
     let npm = if cfg!(windows) { "npm.cmd" } else { "npm" };
     run(command(npm).current_dir(&folder).args(["ci", "--no-audit", "--no-fund", "--loglevel=error"]))
-        .map_err(|error| format!("{error}\nNode.js 20 or newer is required, with npm"))?;
+        .map_err(|error| format!("{error}\nNode.js 20.19 or later is required, with npm"))?;
     fs::write(installed_lock_path, lock).map_err(|error| error.to_string())
 }
 

@@ -18,6 +18,10 @@ pub fn run(args: &[String]) -> Result {
     log(&format!("soak: random fault schedules for {seconds} s per algorithm"));
     let mut chaos = release_tests(&["--test", "soak"]);
     shell::run(chaos.arg("--nocapture").args(test_args).env("NETSPLIT_SOAK_SECONDS", seconds))?;
+    let mut consensus = release_tests(&["--test", "raft", "--test", "etcd", "--test", "zookeeper"]);
+    shell::run(
+        consensus.args(["stays_safe_in_a_soak", "--nocapture"]).env("NETSPLIT_SOAK_SECONDS", seconds),
+    )?;
     if seconds == "0" {
         return Ok(());
     }
@@ -40,7 +44,8 @@ pub fn run(args: &[String]) -> Result {
 /// Runs `cargo xtask theory`, which compares the load balancers with queueing theory.
 pub fn theory() -> Result {
     log("theory: ten million jobs for each row");
-    shell::run(release_tests(&["--test", "load_balancing"]).args(["queueing::", "--ignored", "--nocapture"]))
+    let mut tests = release_tests(&["--test", "load_balancing"]);
+    shell::run(tests.args(["queueing::", "--include-ignored", "--nocapture"]).env("NETSPLIT_SOAK", "1"))
 }
 
 /// A `cargo test --release` command for these targets. Arguments added to it go to the test programs.

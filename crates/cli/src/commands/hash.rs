@@ -3,7 +3,7 @@
 use clap::{Args, ValueEnum};
 use netsplit_lab::hashing::{cassandra_murmur3_token, ring_position};
 use netsplit_lab::keyhash::{Bson, crc16, jump, kafka_murmur2, kafka_partition, mongodb_hashed, redis_slot};
-use netsplit_lab::placing::{Placement, Strategy};
+use netsplit_lab::placement::{Placement, Strategy};
 
 use crate::{Failure, output};
 

@@ -101,7 +101,8 @@ impl Core {
         self.in_flight().find(has_name).map(|message| message.slot)
     }
 
-    /// Returns the median one-way latency of a link, ignoring faults.
+    /// Returns the median one-way latency of a link, ignoring faults. For a mixture or an Erlang distribution, the
+    /// result is just a fixed sample.
     #[must_use]
     pub fn median_latency(&self, from: NodeId, to: NodeId) -> Nanos {
         // Sampling inverts the distribution function, so the middle draw gives the median.
