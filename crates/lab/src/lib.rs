@@ -33,7 +33,7 @@ pub mod present;
 pub mod run;
 pub mod teach;
 
-pub use netsplit_protocols::parts::{hashing, keyhash, placing};
+pub use netsplit_protocols::parts::{hashing, keyhash, placement};
 pub use netsplit_scenario as scenario;
 pub use netsplit_sim::small;
 

@@ -83,3 +83,10 @@ pub type Link = crate::run::checker::Dependency;
 #[deprecated = "use `WitnessOperation`"]
 #[doc(hidden)]
 pub type Shown = crate::run::checker::WitnessOperation;
+
+#[deprecated = "use `placement`"]
+#[doc(hidden)]
+pub mod placing {
+    #[allow(deprecated)]
+    pub use netsplit_protocols::parts::placing::*;
+}
