@@ -1,7 +1,6 @@
 //! Warnings about documents that are valid but probably mistaken.
 
 use netsplit_lab::catalog::declarations;
-use netsplit_lab::run::breakpoints;
 use netsplit_lab::scenario::{BreakpointSpec, Duration, read};
 use netsplit_lab::{Experiment, gallery};
 use netsplit_testkit::{documents, stories};
@@ -91,7 +90,7 @@ fn what_a_system_can_show_gets_no_warning() {
                 wrong.extend(
                     Experiment::open_lightweight(&scenario)
                         .iter()
-                        .flat_map(Experiment::diagnostics().condition_warnings),
+                        .flat_map(|experiment| experiment.diagnostics().condition_warnings()),
                 );
             }
         }
