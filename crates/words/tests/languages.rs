@@ -121,7 +121,7 @@ fn the_glossary_has_each_term_in_each_language() {
 }
 
 /// Messages whose count is always greater than one, so that they need no singular form.
-const ALWAYS_PLURAL: [&str; 12] = [
+const ALWAYS_PLURAL: [&str; 13] = [
     "breach-lease-holders",
     "dynamo-diverged",
     "dynamo-merges",
@@ -134,6 +134,7 @@ const ALWAYS_PLURAL: [&str; 12] = [
     "share-short",
     "share-too-long",
     "unreached",
+    "unreached.detail",
 ];
 
 /// Removes the select expressions (U+0003 to U+0006) from a compiled text. Those already distinguish singular
