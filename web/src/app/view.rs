@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::App;
 use super::surfaces::SHORT_VIEWPORT_QUERY;
-use crate::compare::results::{self, comparison_results};
+use crate::compare::results::{self, ResultsLocation, comparison_results};
 use crate::compare::view::{
     RESULTS_BELOW_STAGES_QUERY, first_run_header, second_run_pane, shows_results_in_panel, shows_two_runs,
 };
@@ -26,7 +26,7 @@ use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, Selection, ShellMsg, Tab};
 use crate::shell::side_panel::{self, side_panel};
 use crate::shell::top_bar::{self, top_bar};
-use crate::shell::view::{phone_nav, scenario_notes, toast_view};
+use crate::shell::view::{NotesLocation, phone_nav, scenario_notes, toast_view};
 use crate::spacetime::causes::causes_panel;
 use crate::spacetime::view::diagram_view;
 use crate::stage::view::{stage_toolbar, stage_view};
@@ -164,7 +164,7 @@ impl App {
         el("main")
             .class("main")
             .child(ui.presenting.then(|| el("h1").class("sr").child(&run.scenario.title)))
-            .child(scenario_notes(run, ui, dispatch, false))
+            .child(scenario_notes(run, ui, dispatch, NotesLocation::AboveStage))
             .child(
                 (!welcome && !story_mode && ui.sheet.is_none()).then(|| operator_notices(run, ui, dispatch)),
             )
@@ -172,7 +172,13 @@ impl App {
             .child(story_mode.then(|| out_of_line(|| ending_card(run, dispatch))).flatten())
             .child((!welcome).then(|| out_of_line(|| stage_toolbar(run, ui, stage_state, dispatch))))
             .child(el("div").class("stages").child(first_pane).child(second_pane))
-            .child(results_below.then(|| out_of_line(|| comparison_results(run, comparison, true))).flatten())
+            .child(
+                results_below
+                    .then(|| {
+                        out_of_line(|| comparison_results(run, comparison, ResultsLocation::BelowStages))
+                    })
+                    .flatten(),
+            )
             .child(ui.sheet.map(sheet))
             .child(ui.shows_diagram().then(|| out_of_line(|| diagram_view(&self.diagram, refs, dispatch))))
             .child(match &ui.lesson {
@@ -193,7 +199,7 @@ impl App {
         }
         let body = match ui.tab {
             Tab::Metrics if shows_results_in_panel(run, ui) => {
-                fragment().child(comparison_results(run, comparison, false))
+                fragment().child(comparison_results(run, comparison, ResultsLocation::MetricsPanel))
             }
             Tab::Metrics => side_panel::metrics_tab(run, &self.charts, dispatch),
             Tab::Inspector => inspector_panel(run, ui, dispatch),

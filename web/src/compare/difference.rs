@@ -1,4 +1,4 @@
-//! What a second run beside the one that is shown differs in, as a person chooses it.
+//! The one setting in which run B differs from run A, and how to build a comparison from it.
 
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
 use netsplit_lab::scenario::{Compare, Scenario};
@@ -7,21 +7,21 @@ use serde_json::Value;
 use crate::setup::params::{self, Section};
 use crate::setup::slider;
 
-/// In which one thing.
+/// The setting that differs between the two compared runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Difference {
-    /// Another algorithm of the same pattern.
+    /// Run B uses another algorithm of the same pattern.
     Algorithm,
-    /// Another number of nodes.
+    /// Run B has a different number of nodes.
     Nodes,
-    /// Another value of a parameter, by its id.
+    /// Run B has a different value for the parameter with this id.
     Param(String),
-    /// Another course of events, by its name.
+    /// Run B is the branch with this name.
     Branch(String),
 }
 
 impl Difference {
-    /// As an entry of a list.
+    /// Returns the value of this difference's `<option>` in the dropdown.
     pub fn id(&self) -> String {
         match self {
             Self::Algorithm => "algorithm".to_owned(),
@@ -31,7 +31,7 @@ impl Difference {
         }
     }
 
-    /// The entry of this id.
+    /// Parses an id produced by [`Self::id`].
     pub fn from_id(id: &str) -> Option<Self> {
         let (kind, rest) = id.split_once(' ').unwrap_or((id, ""));
         Some(match kind {
@@ -43,21 +43,23 @@ impl Difference {
         })
     }
 
-    /// What a document says. Where both runs have the same values, so that it could be any parameter which the second run
-    /// names, it is the one that was chosen last, if that is known.
-    pub fn infer(scenario: &Scenario, compare: &Compare, chosen: Option<&Self>) -> Self {
+    /// Works out which setting a scenario's `compare` section changes.
+    ///
+    /// The section is ambiguous if all of its parameters have the same values as in run A. In that case,
+    /// `last_chosen`, the user's most recent choice in the dropdown, breaks the tie.
+    pub fn infer(scenario: &Scenario, compare: &Compare, last_chosen: Option<&Self>) -> Self {
         if let Some(name) = &compare.branch {
             return Self::Branch(name.clone());
         }
         if compare.algorithm.is_some() {
             return Self::Algorithm;
         }
-        let own = |id: &String| scenario.system.params.get(id);
-        let mut named = compare.params.iter();
-        if let Some((id, _)) = named.clone().find(|(id, value)| own(id) != Some(value)) {
+        let value_in_a = |id: &String| scenario.system.params.get(id);
+        let mut params_in_b = compare.params.iter();
+        if let Some((id, _)) = params_in_b.clone().find(|(id, value)| value_in_a(id) != Some(value)) {
             return Self::Param(id.clone());
         }
-        match (named.next(), chosen) {
+        match (params_in_b.next(), last_chosen) {
             _ if compare.nodes.is_some() => Self::Nodes,
             (Some(_), Some(Self::Param(id))) if compare.params.contains_key(id) => Self::Param(id.clone()),
             (Some((id, _)), _) => Self::Param(id.clone()),
@@ -66,69 +68,76 @@ impl Difference {
     }
 }
 
-/// The parameters in which two runs may differ.
+/// Returns the parameters that a comparison can vary: booleans, choices and numbers.
 pub fn comparable_params(algorithm: &AlgorithmDecl) -> impl Iterator<Item = &ParamDecl> {
-    let simple = |decl: &&ParamDecl| {
+    let is_comparable = |decl: &&ParamDecl| {
         matches!(decl.kind, ParamKind::Bool | ParamKind::Choice { .. })
             || params::to_number(decl, &decl.default).is_some()
     };
-    algorithm.params.iter().filter(simple)
+    algorithm.params.iter().filter(is_comparable)
 }
 
-/// The second run that differs in this, with a value that is another one.
-pub fn default_comparison(catalog: &Catalogue, scenario: &Scenario, differs: &Difference) -> Option<Compare> {
+/// Builds a comparison for `difference`, picking a value for run B that differs from run A's.
+pub fn default_comparison(
+    catalog: &Catalogue,
+    scenario: &Scenario,
+    difference: &Difference,
+) -> Option<Compare> {
     let system = &scenario.system;
     let algorithm = params::algorithm_of(catalog, scenario)?;
-    match differs {
+    match difference {
         Difference::Branch(name) => Some(Compare { branch: Some(name.clone()), ..Compare::default() }),
         Difference::Algorithm => {
             let pattern = catalog.pattern(&system.pattern)?;
-            let known: Vec<&AlgorithmDecl> = pattern.offered().collect();
-            let here = pattern.standing_for(&system.algorithm);
-            let at = known.iter().position(|a| a.id == here)?;
-            // The rule that most comparisons of balancers are about.
-            let famous = known.iter().find(|a| a.id == "two_choices" && a.id != system.algorithm);
-            if known.len() == 1 {
-                // There is no other one.
+            let offered: Vec<&AlgorithmDecl> = pattern.offered().collect();
+            let current_id = pattern.offered_id(&system.algorithm);
+            let current_index = offered.iter().position(|candidate| candidate.id == current_id)?;
+            // Power of two choices is the usual alternative when comparing load balancers.
+            let two_choices = offered
+                .iter()
+                .find(|candidate| candidate.id == "two_choices" && candidate.id != system.algorithm);
+            if offered.len() == 1 {
+                // There is no other algorithm, so vary the cluster size instead.
                 return default_comparison(catalog, scenario, &Difference::Nodes);
             }
-            let other = famous.copied().unwrap_or(known[(at + 1) % known.len()]);
-            Some(with_value(scenario, differs, &Value::from(other.id.as_str())))
+            let other = two_choices.copied().unwrap_or(offered[(current_index + 1) % offered.len()]);
+            Some(with_value(scenario, difference, &Value::from(other.id.as_str())))
         }
         Difference::Nodes => {
-            let now = algorithm.node_count(scenario);
-            let other = if now + 2 <= algorithm.nodes.max { now + 2 } else { algorithm.nodes.min };
-            Some(with_value(scenario, differs, &Value::from(other)))
+            let current = algorithm.node_count(scenario);
+            let other = if current + 2 <= algorithm.nodes.max { current + 2 } else { algorithm.nodes.min };
+            Some(with_value(scenario, difference, &Value::from(other)))
         }
         Difference::Param(id) => {
             let decl = algorithm.params.iter().find(|decl| decl.id == *id)?;
-            let now = params::get(scenario, Section::System, decl);
-            Some(with_value(scenario, differs, &other_value(decl, &now)))
+            let current = params::get(scenario, Section::System, decl);
+            Some(with_value(scenario, difference, &other_value(decl, &current)))
         }
     }
 }
 
-/// Another value than this one.
-fn other_value(decl: &ParamDecl, now: &Value) -> Value {
+/// Picks a value that contrasts with `current`: the opposite boolean, the next option, or a number from the
+/// other half of the slider.
+fn other_value(decl: &ParamDecl, current: &Value) -> Value {
     match &decl.kind {
-        ParamKind::Bool => Value::from(!now.as_bool().unwrap_or_default()),
+        ParamKind::Bool => Value::from(!current.as_bool().unwrap_or_default()),
         ParamKind::Choice { options } => {
-            let at = options.iter().position(|(id, _)| now.as_str() == Some(id)).unwrap_or(0);
-            Value::from(options[(at + 1) % options.len()].0.as_str())
+            let index = options.iter().position(|(id, _)| current.as_str() == Some(id)).unwrap_or(0);
+            Value::from(options[(index + 1) % options.len()].0.as_str())
         }
         _ => {
-            let start = params::to_number(decl, now).unwrap_or_default();
-            let place = slider::position_in(slider::range(decl, start), start);
+            let number = params::to_number(decl, current).unwrap_or_default();
+            let position = slider::position_in(slider::range(decl, number), number);
             let steps = slider::STEP_COUNT;
-            slider::value_at(decl, start, if place < steps / 2.0 { steps * 0.8 } else { steps * 0.2 })
+            slider::value_at(decl, number, if position < steps / 2.0 { steps * 0.8 } else { steps * 0.2 })
         }
     }
 }
 
-/// The second run with this value of what it differs in.
-pub fn with_value(scenario: &Scenario, differs: &Difference, value: &Value) -> Compare {
+/// Builds a comparison in which run B uses `value` for the setting that differs.
+pub fn with_value(scenario: &Scenario, difference: &Difference, value: &Value) -> Compare {
     let mut compare = Compare::default();
-    match differs {
+    match difference {
         Difference::Algorithm => compare.algorithm = value.as_str().map(str::to_owned),
         Difference::Nodes => compare.nodes = value.as_u64().and_then(|count| u32::try_from(count).ok()),
         Difference::Param(id) => {
@@ -140,7 +149,7 @@ pub fn with_value(scenario: &Scenario, differs: &Difference, value: &Value) -> C
     compare
 }
 
-/// Another set-up of the first run is one of the second as well, but for what they differ in.
+/// Applies a change in run A's parameters to run B too, except for the parameter being compared.
 pub fn carry_over_setup(before: &Scenario, after: &mut Scenario) {
     let Some(compare) = after.compare.as_mut().filter(|compare| !compare.params.is_empty()) else { return };
     let mut params = after.system.params.clone();
@@ -154,74 +163,78 @@ pub fn carry_over_setup(before: &Scenario, after: &mut Scenario) {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_lab::declared::shared;
+    use netsplit_lab::catalog::declarations::catalog;
     use netsplit_lab::default_scenario;
 
     use super::*;
 
     #[test]
-    fn a_second_run_differs_in_what_was_chosen() {
+    fn default_comparison_differs_in_the_chosen_setting() {
         let scenario = default_scenario("leader_election", "raft");
-        let algorithm = params::algorithm_of(shared(), &scenario).expect("known");
+        let algorithm = params::algorithm_of(catalog(), &scenario).expect("Raft is in the catalog");
         let choices = comparable_params(algorithm).map(|decl| Difference::Param(decl.id.clone()));
-        for differs in choices.chain([Difference::Algorithm, Difference::Nodes]) {
-            assert_eq!(Difference::from_id(&differs.id()), Some(differs.clone()));
-            let compare = default_comparison(shared(), &scenario, &differs).expect("possible");
-            assert_eq!(Difference::infer(&scenario, &compare, None), differs);
-            let both = Scenario { compare: Some(compare), ..scenario.clone() };
-            let other = netsplit_lab::compare::other(&both).expect("it compares something");
-            assert_ne!(other.system, scenario.system, "{differs:?}");
+        for difference in choices.chain([Difference::Algorithm, Difference::Nodes]) {
+            assert_eq!(Difference::from_id(&difference.id()), Some(difference.clone()));
+            let compare = default_comparison(catalog(), &scenario, &difference).expect("possible");
+            assert_eq!(Difference::infer(&scenario, &compare, None), difference);
+            let with_comparison = Scenario { compare: Some(compare), ..scenario.clone() };
+            let other = netsplit_lab::run::branches::compared_scenario(&with_comparison)
+                .expect("it compares something");
+            assert_ne!(other.system, scenario.system, "{difference:?}");
         }
     }
 
     #[test]
-    fn the_only_algorithm_is_compared_with_itself_on_other_nodes() {
-        for pattern in shared().patterns.iter().filter(|pattern| pattern.algorithms.len() == 1) {
+    fn pattern_with_one_algorithm_compares_cluster_sizes() {
+        for pattern in catalog().patterns.iter().filter(|pattern| pattern.algorithms.len() == 1) {
             let scenario = default_scenario(&pattern.id, &pattern.algorithms[0].id);
-            let compare = default_comparison(shared(), &scenario, &Difference::Algorithm).expect("possible");
+            let compare = default_comparison(catalog(), &scenario, &Difference::Algorithm).expect("possible");
             assert_eq!(Difference::infer(&scenario, &compare, None), Difference::Nodes, "{}", pattern.id);
-            let both = Scenario { compare: Some(compare), ..scenario.clone() };
-            let other = netsplit_lab::compare::other(&both).expect("it compares something");
+            let with_comparison = Scenario { compare: Some(compare), ..scenario.clone() };
+            let other = netsplit_lab::run::branches::compared_scenario(&with_comparison)
+                .expect("it compares something");
             assert_ne!(other.system.nodes, scenario.system.nodes, "{}", pattern.id);
         }
     }
 
     #[test]
-    fn the_first_run_s_set_up_is_carried_over() {
+    fn setup_changes_carry_over_to_run_b() {
         let mut before = default_scenario("leader_election", "raft");
-        let differs = Difference::Param("heartbeat".to_owned());
-        before.compare = default_comparison(shared(), &before, &differs);
+        let difference = Difference::Param("heartbeat".to_owned());
+        before.compare = default_comparison(catalog(), &before, &difference);
         let mut after = before.clone();
         after.system.params.insert("pre_vote".to_owned(), Value::from(true));
         carry_over_setup(&before, &mut after);
-        let compare = after.compare.as_ref().expect("still");
+        let compare = after.compare.as_ref().expect("the comparison is kept");
         assert_eq!(compare.params.get("pre_vote"), Some(&Value::from(true)));
-        assert_eq!(Difference::infer(&after, compare, None), differs);
+        assert_eq!(Difference::infer(&after, compare, None), difference);
     }
 
     #[test]
-    fn a_parameter_with_the_same_value_in_both_is_still_what_they_differ_in() {
+    fn infers_the_parameter_even_if_both_runs_have_the_same_value() {
         let mut scenario = default_scenario("leader_election", "raft");
-        let algorithm = params::algorithm_of(shared(), &scenario).expect("known");
+        let algorithm = params::algorithm_of(catalog(), &scenario).expect("Raft is in the catalog");
         let id = "heartbeat".to_owned();
         let decl = algorithm.params.iter().find(|decl| decl.id == id).expect("declared");
-        let differs = Difference::Param(id.clone());
-        // The default, said by the second run and by neither or both.
-        for own in [None, Some(decl.default.clone())] {
-            own.into_iter().for_each(|value| drop(scenario.system.params.insert(id.clone(), value)));
-            let compare = with_value(&scenario, &differs, &decl.default);
-            assert_eq!(Difference::infer(&scenario, &compare, None), differs);
+        let difference = Difference::Param(id.clone());
+        // Run B sets the default explicitly. Run A first leaves it unset, then sets it too.
+        for value_in_a in [None, Some(decl.default.clone())] {
+            if let Some(value) = value_in_a {
+                scenario.system.params.insert(id.clone(), value);
+            }
+            let compare = with_value(&scenario, &difference, &decl.default);
+            assert_eq!(Difference::infer(&scenario, &compare, None), difference);
         }
-        // One of several that are the same in both: what the hand holds, whatever the order of their names is.
+        // If several parameters are equal in both runs, the last choice wins over alphabetical order.
         for (other, value) in [("batch", "2ms"), ("election", "1s")] {
             scenario.system.params.insert(other.to_owned(), Value::from(value));
         }
-        let compare = with_value(&scenario, &differs, &decl.default);
-        assert_eq!(Difference::infer(&scenario, &compare, Some(&differs)), differs);
+        let compare = with_value(&scenario, &difference, &decl.default);
+        assert_eq!(Difference::infer(&scenario, &compare, Some(&difference)), difference);
         assert!(matches!(Difference::infer(&scenario, &compare, None), Difference::Param(_)));
-        // What does differ says more than what was chosen.
+        // A parameter that really differs wins over the last choice.
         let chosen = Difference::Param("batch".to_owned());
-        let compare = with_value(&scenario, &differs, &Value::from("70ms"));
-        assert_eq!(Difference::infer(&scenario, &compare, Some(&chosen)), differs);
+        let compare = with_value(&scenario, &difference, &Value::from("70ms"));
+        assert_eq!(Difference::infer(&scenario, &compare, Some(&chosen)), difference);
     }
 }

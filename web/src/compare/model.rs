@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use netsplit_lab::Frame;
-use netsplit_lab::text::say;
+use netsplit_lab::batch::compare::describe_divergence;
+use netsplit_lab::i18n::text::translate;
 use serde_json::Value;
 
 use super::difference::{self, Difference};
@@ -15,94 +16,102 @@ use crate::shell::model::Selection;
 use crate::stage::render::Renderer;
 use crate::stage::theme::Theme;
 
-/// How the compared runs differ is worked out anew so often while they play (wall ms).
+/// The minimum time between recomputing the results during playback (wall-clock ms).
 const RESULTS_INTERVAL_MS: f64 = 700.0;
 
-/// What a hand does to a comparison.
+/// How long the description of a divergence or a violation stays on screen (wall-clock ms).
+const NOTICE_DURATION_MS: f64 = 12_000.0;
+
+/// A user action on the comparison.
 #[derive(Clone, Debug, PartialEq)]
 pub enum CompareMsg {
-    /// Begins one, or ends it.
+    /// Starts or ends the comparison.
     Toggle,
-    /// What the runs differ in, by the entry's id.
+    /// Selects the setting that differs, by its [`Difference::id`].
     SetDifference(String),
-    /// The second run's value of that.
+    /// Sets run B's value for that setting.
     SetValue(Value),
-    /// To the first event that is another.
+    /// Seeks to the first event at which the runs differ.
     GoToDivergence,
-    /// To a violation of the second run, or to the breach of an invariant, by its place among them: when (ns).
+    /// Seeks to one of run B's violations, which occurs at `time` (ns). `index` refers to its invariant
+    /// violations if `is_breach` is set, and to its consistency violations otherwise.
     GoToFinding { index: usize, is_breach: bool, time: u64 },
-    /// A click on the second run's stage (px).
+    /// A click on run B's stage, relative to its top left corner (px).
     ClickStage { x: f64, y: f64 },
 }
 
-/// The compared run's picture and stage, and how both runs differ.
+/// The display state of a comparison: run B's stage and the results for both runs.
 #[derive(Default)]
 pub struct Comparison {
-    /// Its picture at the cursor.
+    /// Run B's frame at the cursor.
     pub frame: Frame,
-    /// Where its nodes stand.
+    /// The layout and renderer of run B's stage.
     pub renderer: Renderer,
-    /// How the runs differ so far.
+    /// The metrics and verdicts of both runs so far.
     pub results: Option<Rc<ComparisonResults>>,
-    /// When that was made (wall ms).
+    /// When `results` was last computed (wall-clock ms).
     results_updated_ms: f64,
 }
 
 impl Comparison {
-    /// One begins, in these colours.
+    /// Clears the state for a new comparison, which is drawn in `theme`.
     pub fn reset(&mut self, theme: &Theme) {
         *self = Self::default();
         self.renderer.set_theme(theme.clone());
     }
 
-    /// Works out how the runs differ, not too often while they play.
-    pub fn refresh_results(&mut self, session: &Session, wall: f64) {
-        let busy = session.playback.playing || session.seek_target.is_some() || session.is_catching_up();
-        if self.results.is_none() || !busy || wall - self.results_updated_ms > RESULTS_INTERVAL_MS {
+    /// Recomputes the results. While the runs advance, this happens at most every [`RESULTS_INTERVAL_MS`].
+    pub fn refresh_results(&mut self, session: &Session, wall_ms: f64) {
+        let is_advancing =
+            session.playback.playing || session.seek_target.is_some() || session.is_catching_up();
+        if self.results.is_none() || !is_advancing || wall_ms - self.results_updated_ms > RESULTS_INTERVAL_MS
+        {
             self.results = session.comparison_results().map(Rc::new);
-            self.results_updated_ms = wall;
+            self.results_updated_ms = wall_ms;
         }
     }
 }
 
 impl Run {
-    /// Does something to the comparison.
+    /// Applies a comparison message to the session.
     pub fn update_comparison(&mut self, msg: &CompareMsg) -> Effects {
         let Some(session) = self.session.as_mut() else { return Effects::default() };
         let catalog = *self.catalog;
-        let own = session.experiment().document();
-        let next = match msg {
+        let scenario = session.experiment().document();
+        let spec = match msg {
             CompareMsg::Toggle if session.second_run().is_some() => {
                 session.stop_comparison();
                 return Effects::run_changed();
             }
             CompareMsg::Toggle => {
-                let said = session.compare_spec().cloned();
-                said.or_else(|| difference::default_comparison(catalog, own, &Difference::Algorithm))
+                let saved_spec = session.compare_spec().cloned();
+                saved_spec
+                    .or_else(|| difference::default_comparison(catalog, scenario, &Difference::Algorithm))
             }
             CompareMsg::SetDifference(id) => {
-                let next = Difference::from_id(id)
-                    .and_then(|differs| difference::default_comparison(catalog, own, &differs));
+                let spec = Difference::from_id(id)
+                    .and_then(|difference| difference::default_comparison(catalog, scenario, &difference));
                 session.chosen_difference = Difference::from_id(id);
-                next
+                spec
             }
             CompareMsg::SetValue(value) => {
-                let Some(differs) = session.difference() else { return Effects::default() };
-                Some(difference::with_value(own, &differs, value))
+                let Some(difference) = session.difference() else { return Effects::default() };
+                Some(difference::with_value(scenario, &difference, value))
             }
             CompareMsg::GoToDivergence => return seek_to_divergence(session),
-            CompareMsg::GoToFinding { index, is_breach: breach, time } => {
-                let words = session.describe_second_run_finding(*index, *breach);
+            CompareMsg::GoToFinding { index, is_breach, time } => {
+                let description = session.describe_second_run_finding(*index, *is_breach);
                 self.pause_at(*time);
-                let said = words.map(|words| Effects::notice(words, 12_000.0)).unwrap_or_default();
-                return Effects { select: Some(Selection::None), ..said };
+                let effects =
+                    description.map(|text| Effects::notice(text, NOTICE_DURATION_MS)).unwrap_or_default();
+                return Effects { select: Some(Selection::None), ..effects };
             }
             CompareMsg::ClickStage { .. } => return Effects::default(),
         };
-        let Some(next) = next else { return Effects::run_changed() };
-        match session.start_comparison(next) {
+        let Some(spec) = spec else { return Effects::run_changed() };
+        match session.start_comparison(spec) {
             Ok(()) => Effects { comparison_started: true, ..Effects::run_changed() },
-            // What stands beside it is another choice, and yet the same run as before.
+            // The previous run B stays. Reset its pane so that the controls drop the rejected choice.
             Err(problems) => Effects {
                 comparison_started: !matches!(msg, CompareMsg::Toggle),
                 toast: Some(error_toast(&problems)),
@@ -112,17 +121,17 @@ impl Run {
     }
 }
 
-/// To the first event that differs.
+/// Pauses at the first event that differs between the runs and describes it in a toast.
 fn seek_to_divergence(session: &mut Session) -> Effects {
     session.playback.set_playing(false);
-    let words = match session.both_runs().and_then(|both| both.diverges()) {
-        Some(found) => {
-            session.go_to_event(found.event, found.time);
-            netsplit_lab::compare::sentence(&found)
+    let text = match session.both_runs().and_then(|runs| runs.divergence()) {
+        Some(divergence) => {
+            session.go_to_event(divergence.event, divergence.time);
+            describe_divergence(&divergence)
         }
-        None => say("beside-same", &[]),
+        None => translate("beside-same", &[]),
     };
-    Effects::notice(words, 12_000.0)
+    Effects::notice(text, NOTICE_DURATION_MS)
 }
 
 #[cfg(test)]
@@ -132,15 +141,15 @@ mod tests {
     use super::*;
     use crate::branches::model::BranchMsg;
 
-    fn raft() -> Run {
+    fn raft_run() -> Run {
         let mut session = Session::open(default_scenario("leader_election", "raft")).expect("valid");
         session.seek_eagerly(1_000_000_000, f64::MAX, || 0.0);
         Run::with_session(session)
     }
 
     #[test]
-    fn a_branch_is_made_named_shown_and_gone() {
-        let mut run = raft();
+    fn branch_can_be_forked_renamed_switched_and_deleted() {
+        let mut run = raft_run();
         let Some(Selection::Branch(id)) = run.update_branches(&BranchMsg::Fork).select else {
             panic!("no branch")
         };
@@ -150,16 +159,16 @@ mod tests {
         );
         let main =
             run.session.as_ref().and_then(|session| session.branch_info(id)?.parent).expect("a parent");
-        let taken = run.update_branches(&BranchMsg::Rename { id: main, name: "what if".to_owned() });
-        assert!(taken.toast.is_some_and(|said| said.text.starts_with("Another branch")));
+        let duplicate_name = run.update_branches(&BranchMsg::Rename { id: main, name: "what if".to_owned() });
+        assert!(duplicate_name.toast.is_some_and(|toast| toast.text.starts_with("Another branch")));
         assert!(run.update_branches(&BranchMsg::Switch(main)).branch_switched);
         assert!(run.update_branches(&BranchMsg::Delete(id)).branch_switched);
         assert!(run.session.as_ref().is_some_and(|session| session.branch_info(id).is_none()));
     }
 
     #[test]
-    fn two_runs_are_laid_beside_each_other_and_parted() {
-        let mut run = raft();
+    fn comparison_can_be_started_changed_and_ended() {
+        let mut run = raft_run();
         assert!(run.update_comparison(&CompareMsg::Toggle).comparison_started && run.is_comparing());
         let mut comparison = Comparison::default();
         comparison.refresh_results(run.session.as_ref().expect("open"), 0.0);
@@ -167,8 +176,8 @@ mod tests {
         assert!(run.update_comparison(&CompareMsg::SetDifference("nodes".to_owned())).comparison_started);
         assert!(run.update_comparison(&CompareMsg::SetValue(7.into())).comparison_started);
         assert!(run.update_comparison(&CompareMsg::GoToDivergence).toast.is_some());
-        let done = run.update_comparison(&CompareMsg::Toggle);
-        assert!(!done.comparison_started && done.run_changed && !run.is_comparing());
+        let effects = run.update_comparison(&CompareMsg::Toggle);
+        assert!(!effects.comparison_started && effects.run_changed && !run.is_comparing());
         assert_eq!(Run::default().update_comparison(&CompareMsg::Toggle), Effects::default());
     }
 }

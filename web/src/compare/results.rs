@@ -1,8 +1,9 @@
 //! The charts, table and verdict that compare two runs.
 
-use netsplit_lab::compare::{Curve, Row};
-use netsplit_lab::text::{counted, plain, say};
-use netsplit_lab::{Chart, Consistency, Grade, sweep};
+use netsplit_lab::batch::compare::{LatencyCurve, MetricComparison, VerdictComparison};
+use netsplit_lab::batch::sweep::check_title;
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::{Chart, Consistency, Grade, StringId};
 use yew::prelude::*;
 
 use super::model::{CompareMsg, Comparison};
@@ -18,186 +19,213 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::{path, px, run_marker, run_marker_icon, svg_text};
 
-/// What came of it: under the stages, or in the panel of metrics.
-pub fn comparison_results(run: &Run, comparison: &Comparison, wide_layout: bool) -> Option<El> {
-    let results = comparison.results.as_deref()?;
-    // Under the stages all that has time to the right stands over one axis.
-    let tall = |chart: &Chart| match (wide_layout, chart.id.as_str()) {
-        (false, _) => PLOT_HEIGHT,
-        (true, "p99") => 44.0,
-        (true, _) => 22.0,
-    };
-    let last = results.charts.len().saturating_sub(1);
-    let each = results.charts.iter().enumerate();
-    let over = each.map(|(at, chart)| comparison_chart(run, chart, tall(chart), !wide_layout || at == last));
-    let region = el("div").class("numbers").attr("role", "region").attr("tabindex", "0");
-    let taken = say("compare-reached", &[("time", format::time(results.compared_until))]);
-    let region = region
-        .attr("aria-label", plain("compare-numbers"))
-        .child(table(run, results))
-        .child(el("p").class("hint").child(taken))
-        .child(el("p").class("hint").child(plain("label-same")).child("."));
-    let over = el("div").class("over").children(over);
-    Some(el("div").class("res").child(curve(results)).child(over).child(region))
+/// The names of the two runs, by run index.
+const RUN_LETTERS: [&str; 2] = ["A", "B"];
+
+/// The y coordinates of the top and bottom of the latency chart's plot area (px).
+const CURVE_TOP: f64 = 24.0;
+const CURVE_BOTTOM: f64 = 172.0;
+
+/// The place on the page where the results appear.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum ResultsLocation {
+    BelowStages,
+    MetricsPanel,
 }
 
-/// A number with its unit.
-fn number(value: Option<f64>, unit: &str) -> String {
+/// Renders the results: the latency distributions, the time series and the table.
+pub fn comparison_results(run: &Run, comparison: &Comparison, location: ResultsLocation) -> Option<El> {
+    let results = comparison.results.as_deref()?;
+    // Below the stages, the charts are flatter and share the time axis of the last one.
+    let plot_height = |chart: &Chart| match (location, chart.id.as_str()) {
+        (ResultsLocation::MetricsPanel, _) => PLOT_HEIGHT,
+        (ResultsLocation::BelowStages, "p99") => 44.0,
+        (ResultsLocation::BelowStages, _) => 22.0,
+    };
+    let last_index = results.charts.len().saturating_sub(1);
+    let charts = results.charts.iter().enumerate().map(|(index, chart)| {
+        let show_axis = location == ResultsLocation::MetricsPanel || index == last_index;
+        comparison_chart(run, chart, plot_height(chart), show_axis)
+    });
+    let compared_until = translate("compare-reached", &[("time", format::time(results.compared_until))]);
+    let numbers = el("div")
+        .class("numbers")
+        .attr("role", "region")
+        .attr("tabindex", "0")
+        .attr("aria-label", raw_message("compare-numbers"))
+        .child(results_table(run, results))
+        .child(el("p").class("hint").child(compared_until))
+        .child(el("p").class("hint").child(raw_message("label-same")).child("."));
+    let time_series = el("div").class("over").children(charts);
+    Some(el("div").class("res").child(latency_chart(results)).child(time_series).child(numbers))
+}
+
+/// Formats a metric with its unit, or as a dash if it has no value.
+fn format_value(value: Option<f64>, unit: &str) -> String {
     match (value, unit) {
         (None, _) => "–".to_owned(),
-        (Some(ms), "ms") => format::duration(round(ms)),
+        (Some(ms), "ms") => format::duration(to_rounded_ns(ms)),
         (Some(value), unit) => format!("{}{unit}", format::number(value)),
     }
 }
 
-/// Three digits of a number of milliseconds, in nanoseconds.
-fn round(ms: f64) -> u64 {
+/// Converts milliseconds to nanoseconds, truncated to three significant digits.
+fn to_rounded_ns(ms: f64) -> u64 {
     let ns = (ms * 1e6).max(0.0) as u64;
     let unit = 10u64.pow(ns.max(1).ilog10().saturating_sub(2));
     ns / unit * unit
 }
 
-fn table(run: &Run, results: &ComparisonResults) -> El {
+/// Renders one row per metric and one per promise, with a column for each run.
+fn results_table(run: &Run, results: &ComparisonResults) -> El {
     let promise_title = |id: &str| {
-        let title = run.session.as_ref().map_or_else(String::new, |s| sweep::title(s.experiment(), id));
+        let title =
+            run.session.as_ref().map_or_else(String::new, |session| check_title(session.experiment(), id));
         format::sentence_case(&title)
     };
-    let column = |at: usize, title: &String| {
-        let key = el("span").class("keyed").child(run_marker_icon(at)).child(["A", "B"][at]);
-        el("th").attr("scope", "col").attr("title", title).child(key)
+    let run_heading = |run_index: usize, title: &String| {
+        let label = el("span").class("keyed").child(run_marker_icon(run_index)).child(RUN_LETTERS[run_index]);
+        el("th").attr("scope", "col").attr("title", title).child(label)
     };
     let head = el("tr")
         .child(el("td"))
-        .child(column(0, &results.titles.a))
-        .child(column(1, &results.titles.b))
-        .child(el("th").attr("scope", "col").child(plain("compare-against")));
-    let row = |row: &Row| {
+        .child(run_heading(0, &results.titles.a))
+        .child(run_heading(1, &results.titles.b))
+        .child(el("th").attr("scope", "col").child(raw_message("compare-against")));
+    let metric_row = |row: &MetricComparison| {
         el("tr")
             .child(el("th").attr("scope", "row").child(&row.label))
-            .child(el("td").child(number(row.a, row.unit)))
-            .child(el("td").child(number(row.b, row.unit)))
+            .child(el("td").child(format_value(row.a, row.unit)))
+            .child(el("td").child(format_value(row.b, row.unit)))
             .child(el("td").class("d").child(&row.words))
     };
-    let promise = |verdict: &netsplit_lab::compare::Verdicts| {
-        let cell = |grade: &Option<String>| {
-            let (words, id, class) = match grade.as_deref() {
-                Some("kept") => ("grade-kept", "i-ok", "i16 c-ok"),
-                Some("broken") => ("grade-broken", "i-bad", "i16 c-bad"),
-                Some("undecided") => ("grade-undecided", "i-unsure", "i16 c-ink"),
-                Some("never_promised") => ("grade-never", "i-never", "i16 c-warn"),
-                Some(_) => ("grade-assumption", "i-warn", "i16 c-warn"),
-                None => return el("td").child(el("small").child(plain("compare-no-promise"))),
-            };
-            el("td").child(icon(id, class)).child(el("small").child(plain(words)))
-        };
-        let same = if verdict.a == verdict.b { plain("compare-same") } else { "" };
+    let promise_row = |verdict: &VerdictComparison| {
+        let same = if verdict.a == verdict.b { raw_message("compare-same") } else { "" };
         el("tr")
             .child(el("th").attr("scope", "row").child(promise_title(&verdict.promise)))
-            .child(cell(&verdict.a))
-            .child(cell(&verdict.b))
+            .child(grade_cell(&verdict.a))
+            .child(grade_cell(&verdict.b))
             .child(el("td").class("d").child(same))
     };
-    let body =
-        el("tbody").children(results.rows.iter().map(row)).children(results.verdicts.iter().map(promise));
+    let body = el("tbody")
+        .children(results.rows.iter().map(metric_row))
+        .children(results.verdicts.iter().map(promise_row));
     el("table").class("cmp").child(el("thead").child(head)).child(body)
 }
 
-/// The time within which a share of the operations was answered (ms).
-fn within(curve: &Curve, share: f64) -> Option<f64> {
-    curve.iter().find(|(_, done)| *done >= share).map(|(ms, _)| *ms)
+/// Renders one run's grade for a promise. `grade_id` is `None` if that run does not make the promise.
+fn grade_cell(grade_id: &Option<String>) -> El {
+    let Some(grade_id) = grade_id else {
+        return el("td").child(el("small").child(raw_message("compare-no-promise")));
+    };
+    let (label_id, icon_id, icon_class) = match Grade::from_id(grade_id) {
+        Some(Grade::Kept) => ("grade-kept", "i-ok", "i16 c-ok"),
+        Some(Grade::Broken) => ("grade-broken", "i-bad", "i16 c-bad"),
+        Some(Grade::Undecided) => ("grade-undecided", "i-unsure", "i16 c-ink"),
+        Some(Grade::NeverPromised) => ("grade-never", "i-never", "i16 c-warn"),
+        Some(Grade::AssumptionBroken) | None => ("grade-assumption", "i-warn", "i16 c-warn"),
+    };
+    el("td").child(icon(icon_id, icon_class)).child(el("small").child(raw_message(label_id)))
 }
 
-/// How latency is distributed in both.
-fn curve(results: &ComparisonResults) -> El {
-    let (top, foot) = (24.0, 172.0);
-    let both = [&results.latency_curves.a, &results.latency_curves.b];
-    let ends = |f: fn(&(f64, f64)) -> f64| both.into_iter().flatten().map(f).collect::<Vec<f64>>();
-    let times = ends(|point| point.0);
-    let least = times.iter().copied().filter(|ms| *ms > 0.0).fold(f64::MAX, f64::min);
-    let most = times.iter().copied().fold(0.0, f64::max);
-    let drawn = el("svg").attr("viewBox", "0 0 344 190").attr("role", "img");
-    let name = svg_text("tt", "16".to_owned(), "13".to_owned()).child(plain("compare-curve"));
-    if times.is_empty() {
-        let none = svg_text("ax", px((PLOT_X_RANGE.0 + PLOT_X_RANGE.1) / 2.0), "100".to_owned())
-            .attr("text-anchor", "middle");
-        let drawn = drawn
-            .attr("aria-label", plain("compare-no-curve"))
-            .child(name)
-            .child(none.child(plain("label-no-values-yet")));
-        return el("div").class("chart").child(drawn);
+/// Returns the latency (ms) within which `share` of the operations were answered, if that many ever were.
+fn latency_percentile(curve: &LatencyCurve, share: f64) -> Option<f64> {
+    curve.iter().find(|(_, answered)| *answered >= share).map(|(ms, _)| *ms)
+}
+
+/// Plots the cumulative latency distribution of both runs on a logarithmic axis and marks their p99.
+fn latency_chart(results: &ComparisonResults) -> El {
+    let curves = [&results.latency_curves.a, &results.latency_curves.b];
+    let latencies: Vec<f64> = curves.into_iter().flatten().map(|(ms, _)| *ms).collect();
+    let min_ms = latencies.iter().copied().filter(|ms| *ms > 0.0).fold(f64::MAX, f64::min);
+    let max_ms = latencies.iter().copied().fold(0.0, f64::max);
+    let (plot_left, plot_right) = PLOT_X_RANGE;
+    let svg = el("svg").attr("viewBox", "0 0 344 190").attr("role", "img");
+    let title = svg_text("tt", "16".to_owned(), "13".to_owned()).child(raw_message("compare-curve"));
+    if latencies.is_empty() {
+        let placeholder = svg_text("ax", px((plot_left + plot_right) / 2.0), "100".to_owned())
+            .attr("text-anchor", "middle")
+            .child(raw_message("label-no-values-yet"));
+        let svg = svg.attr("aria-label", raw_message("compare-no-curve")).child(title).child(placeholder);
+        return el("div").class("chart").child(svg);
     }
-    let decades = scale::log_ticks(least, most.max(least * 1.01));
-    let (low, high) = (decades[0], decades[decades.len() - 1]);
+
+    let ticks = scale::log_ticks(min_ms, max_ms.max(min_ms * 1.01));
+    let (axis_min, axis_max) = (ticks[0], ticks[ticks.len() - 1]);
     let x = |ms: f64| {
-        let share = math::log10(ms.max(low) / low) / math::log10(high / low);
-        PLOT_X_RANGE.0 + (PLOT_X_RANGE.1 - PLOT_X_RANGE.0) * share.clamp(0.0, 1.0)
+        let share = math::log10(ms.max(axis_min) / axis_min) / math::log10(axis_max / axis_min);
+        plot_left + (plot_right - plot_left) * share.clamp(0.0, 1.0)
     };
-    let y = |share: f64| foot - share.clamp(0.0, 1.0) * (foot - top - 6.0);
-    let line = |(at, curve): (usize, &Curve)| {
-        let mut d = String::new();
-        for (step, (ms, share)) in curve.iter().enumerate() {
-            d.push_str(&format!("{}{:.1} {:.1}", if step == 0 { "M" } else { "L" }, x(*ms), y(*share)));
+    let y = |share: f64| CURVE_BOTTOM - share.clamp(0.0, 1.0) * (CURVE_BOTTOM - CURVE_TOP - 6.0);
+
+    let curve_line = |(run_index, curve): (usize, &LatencyCurve)| {
+        let mut path_data = String::new();
+        for (index, (ms, share)) in curve.iter().enumerate() {
+            let command = if index == 0 { "M" } else { "L" };
+            path_data.push_str(&format!("{command}{:.1} {:.1}", x(*ms), y(*share)));
         }
-        // The rest never is.
+        // If some operations were never answered, the curve levels off below 100%.
         if curve.last().is_some_and(|(_, share)| *share < 1.0) {
-            d.push_str(&format!("H{}", PLOT_X_RANGE.1));
+            path_data.push_str(&format!("H{plot_right}"));
         }
-        path(["ln ra", "ln rb"][at], d)
+        path(["ln ra", "ln rb"][run_index], path_data)
     };
-    let slowest = both.map(|curve| within(curve, 0.99));
-    let mark = |(at, ms): (usize, &Option<f64>)| ms.map(|ms| run_marker(at, x(ms).round(), y(0.99).round()));
-    let between = match slowest {
+    let p99s = curves.map(|curve| latency_percentile(curve, 0.99));
+    let p99_marker = |(run_index, p99): (usize, &Option<f64>)| {
+        p99.map(|ms| run_marker(run_index, x(ms).round(), y(0.99).round()))
+    };
+    let arrow = match p99s {
         [Some(a), Some(b)] if (x(a) - x(b)).abs() > 40.0 => {
-            let (from, to) = (x(a).min(x(b)), x(a).max(x(b)));
-            let at = y(0.99) + 16.0;
-            let words =
-                results.rows.iter().find(|row| row.id == "latency_ms.p99").map(|row| row.words.clone());
-            let arrow = format!(
-                "M{:.1} {at:.1}H{:.1}m-5 -4l5 4l-5 4M{:.1} {:.1}l-5 4l5 4",
-                from + 2.0,
-                to - 2.0,
-                from + 7.0,
-                at - 4.0
-            );
-            let name = svg_text("rname", px((from + to) / 2.0), px(at + 15.0)).attr("text-anchor", "middle");
-            fragment()
-                .child(path("span", arrow))
-                .child(name.child(format!("p99 {}", words.unwrap_or_default())))
+            p99_arrow(results, x(a).min(x(b)), x(a).max(x(b)), y(0.99) + 16.0)
         }
         _ => fragment(),
     };
-    let tick = |ms: &f64| {
-        let at = x(*ms).round() + 0.5;
-        let label = svg_text("ax", px(at), "185".to_owned()).attr("text-anchor", "middle");
+    let latency_gridline = |ms: &f64| {
+        let line_x = x(*ms).round() + 0.5;
+        let label = svg_text("ax", px(line_x), "185".to_owned()).attr("text-anchor", "middle");
         fragment()
-            .child(path("gridl", format!("M{at} {top}V{foot}")))
+            .child(path("gridl", format!("M{line_x} {CURVE_TOP}V{CURVE_BOTTOM}")))
             .child(label.child(format::duration((ms * 1e6) as u64)))
     };
-    let level = |share: f64| {
-        let at = y(share).round() + 0.5;
-        let label = svg_text("ax", "42".to_owned(), px(at + 3.5)).attr("text-anchor", "end");
-        let grid = path("gridl", format!("M{} {at}H{}", PLOT_X_RANGE.0, PLOT_X_RANGE.1));
-        fragment().child(grid).child(label.child(format::percent(share)))
+    let share_gridline = |share: f64| {
+        let line_y = y(share).round() + 0.5;
+        let label = svg_text("ax", "42".to_owned(), px(line_y + 3.5)).attr("text-anchor", "end");
+        let line = path("gridl", format!("M{plot_left} {line_y}H{plot_right}"));
+        fragment().child(line).child(label.child(format::percent(share)))
     };
-    let said = |at: usize| match (slowest[at], both[at].last()) {
-        (Some(ms), _) => say("compare-within", &[("time", format::duration(round(ms)))]),
-        (None, Some((_, share))) => say("compare-ever", &[("share", format::percent(*share))]),
-        (None, None) => plain("compare-no-values").to_owned(),
+    let describe_run = |run_index: usize| match (p99s[run_index], curves[run_index].last()) {
+        (Some(ms), _) => translate("compare-within", &[("time", format::duration(to_rounded_ns(ms)))]),
+        (None, Some((_, share))) => translate("compare-ever", &[("share", format::percent(*share))]),
+        (None, None) => raw_message("compare-no-values").to_owned(),
     };
-    let words = say("compare-curves", &[("a", said(0)), ("b", said(1))]);
-    let every = decades.len().div_ceil(5);
-    let drawn = drawn
-        .attr("aria-label", words)
-        .child(name)
-        .children([0.0, 0.5, 0.99].map(level))
-        .children(decades.iter().step_by(every).map(tick))
-        .children(both.into_iter().enumerate().map(line))
-        .children(slowest.iter().enumerate().filter_map(mark))
-        .child(between);
-    el("div").class("chart").child(drawn)
+
+    let tick_step = ticks.len().div_ceil(5);
+    let svg = svg
+        .attr("aria-label", translate("compare-curves", &[("a", describe_run(0)), ("b", describe_run(1))]))
+        .child(title)
+        .children([0.0, 0.5, 0.99].map(share_gridline))
+        .children(ticks.iter().step_by(tick_step).map(latency_gridline))
+        .children(curves.into_iter().enumerate().map(curve_line))
+        .children(p99s.iter().enumerate().filter_map(p99_marker))
+        .child(arrow);
+    el("div").class("chart").child(svg)
 }
 
-/// What each run came to, and where they part.
+/// Draws a double-headed arrow between the p99 markers at `left` and `right`, labeled with their ratio.
+fn p99_arrow(results: &ComparisonResults, left: f64, right: f64, y: f64) -> El {
+    let ratio = results.rows.iter().find(|row| row.id == "latency_ms.p99").map(|row| row.words.clone());
+    let arrow = format!(
+        "M{:.1} {y:.1}H{:.1}m-5 -4l5 4l-5 4M{:.1} {:.1}l-5 4l5 4",
+        left + 2.0,
+        right - 2.0,
+        left + 7.0,
+        y - 4.0
+    );
+    let label = svg_text("rname", px((left + right) / 2.0), px(y + 15.0)).attr("text-anchor", "middle");
+    fragment().child(path("span", arrow)).child(label.child(format!("p99 {}", ratio.unwrap_or_default())))
+}
+
+/// Renders the verdict bar of a comparison: a summary of each run, and a link to where they diverge.
 pub fn comparison_verdict(
     run: &Run,
     ui: &Ui,
@@ -205,50 +233,60 @@ pub fn comparison_verdict(
     dispatch: &Callback<Msg>,
 ) -> Option<El> {
     let results = comparison.results.as_deref().filter(|_| shows_two_runs(run, ui))?;
-    let p99 = results.rows.iter().find(|row| row.id == "latency_ms.p99");
-    // Who waits for longer than usual is not answered either.
-    let lost = results.rows.iter().find(|row| row.id == "operations.unanswered");
-    let lost = |pick: fn(&Row) -> Option<f64>| lost.and_then(pick).unwrap_or(0.0);
-    // What a run breaks of its own has no excuse in what clients happened to see.
-    let broken = [&run.panels.breaches, &results.breaches]
-        .map(|all| all.iter().filter(|mark| mark.time <= run.panels.now).count() as u64);
-    let cell = |run: usize, said: &Option<Consistency>, lost: f64, p99: Option<f64>| {
-        let name = ["A", "B"][run];
-        let ((tone, id), title) = match said {
-            _ if broken[run] > 0 => {
-                let title = counted("compare-breaches", broken[run]);
-                (grade_style(results.worst_breaches[run].unwrap_or(Grade::Undecided), true), title)
+    let p99_row = results.rows.iter().find(|row| row.id == "latency_ms.p99");
+    // This metric includes operations that are still pending after an unusually long wait.
+    let unanswered_row = results.rows.iter().find(|row| row.id == "operations.unanswered");
+    let violation_counts = [&run.panels.breaches, &results.breaches]
+        .map(|marks| marks.iter().filter(|mark| mark.time <= run.panels.now).count() as u64);
+    let run_summary = |run_index: usize, consistency: &Option<Consistency>| {
+        let value_for_run = |row: &MetricComparison| [row.a, row.b][run_index];
+        let p99 = p99_row.and_then(value_for_run);
+        let unanswered = unanswered_row.and_then(value_for_run).unwrap_or(0.0);
+        let name = RUN_LETTERS[run_index];
+        let ((tone, icon_id), title) = match consistency {
+            // Invariant violations come first, even if no client happened to observe them.
+            _ if violation_counts[run_index] > 0 => {
+                let title = translate_count("compare-breaches", violation_counts[run_index]);
+                (grade_style(results.worst_breaches[run_index].unwrap_or(Grade::Undecided), true), title)
             }
-            Some(said) => (grade_style(said.grade, said.promised), said.title.clone()),
-            None if lost > 0.0 => ((Tone::Warn, "i-warn"), counted("compare-unanswered", lost as u64)),
-            None => ((Tone::Ok, "i-ok"), plain("compare-answered").to_owned()),
+            Some(consistency) => {
+                (grade_style(consistency.grade, consistency.promised), consistency.title.clone())
+            }
+            None if unanswered > 0.0 => {
+                ((Tone::Warn, "i-warn"), translate_count("compare-unanswered", unanswered as u64))
+            }
+            None => ((Tone::Ok, "i-ok"), raw_message("compare-answered").to_owned()),
         };
-        let text = match (said, p99) {
-            (Some(said), _) => said.sentence.clone(),
-            (None, Some(ms)) => say("compare-slowest", &[("time", format::duration(round(ms)))]),
-            (None, None) => plain("compare-no-answer").to_owned(),
+        let text = match (consistency, p99) {
+            (Some(consistency), _) => consistency.sentence.clone(),
+            (None, Some(ms)) => {
+                translate("compare-slowest", &[("time", format::duration(to_rounded_ns(ms)))])
+            }
+            (None, None) => raw_message("compare-no-answer").to_owned(),
         };
         el("div")
             .class(if tone == Tone::Bad { "alarm" } else { "" })
-            .child(icon(id, tone.css_class()))
+            .child(icon(icon_id, tone.css_class()))
             .child(el("b").attr("title", &title).child(format!("{name}: {title}")))
             .child(el("p").attr("title", &text).child(el("span").child(&text)))
     };
-    let go = el("button")
+    let divergence_link = el("button")
         .class("link")
         .emit_on_click(dispatch, CompareMsg::GoToDivergence)
-        .child(plain("compare-go"));
-    let third = el("div")
-        .child(icon("i-fork", "c-ink"))
-        .child(el("b").child(plain("compare-part")))
-        .child(el("p").child(el("span").child(plain("compare-part-about"))).child(" ").child(go));
-    let p99 = |pick: fn(&Row) -> Option<f64>| p99.and_then(pick);
+        .child(raw_message("compare-go"));
+    let divergence =
+        el("div").child(icon("i-fork", "c-ink")).child(el("b").child(raw_message("compare-part"))).child(
+            el("p")
+                .child(el("span").child(raw_message("compare-part-about")))
+                .child(" ")
+                .child(divergence_link),
+        );
     Some(
         el("section")
             .class("verdict")
-            .attr("aria-label", plain("label-verdict"))
-            .child(cell(0, &results.consistency.a, lost(|row| row.a), p99(|row| row.a)))
-            .child(cell(1, &results.consistency.b, lost(|row| row.b), p99(|row| row.b)))
-            .child(third),
+            .attr("aria-label", raw_message("label-verdict"))
+            .child(run_summary(0, &results.consistency.a))
+            .child(run_summary(1, &results.consistency.b))
+            .child(divergence),
     )
 }

@@ -1,5 +1,7 @@
 //! Handles comparison messages and draws run B's stage.
 
+use netsplit_lab::present::frame::FrameUpdate;
+
 use super::model::CompareMsg;
 use crate::app::App;
 use crate::browser;
@@ -11,18 +13,20 @@ use crate::stage::keyboard::SECOND_PANE_SELECTOR;
 use crate::stage::render::{CROWD_THRESHOLD, Layers, Overlay};
 
 impl App {
+    /// Handles a comparison message.
     pub fn update_comparison(&mut self, msg: &CompareMsg) {
         if let CompareMsg::ClickStage { x, y } = *msg {
-            // It means the node of that name in both.
-            let at = hit::node_at(&self.comparison.renderer.layout, x, y);
-            let name = at.and_then(|at| self.comparison.frame.nodes.get(at)).map(|node| node.name.clone());
+            // Nodes are matched by name, so a click in run B selects the same node in both runs.
+            let index = hit::node_at(&self.comparison.renderer.layout, x, y);
+            let name =
+                index.and_then(|index| self.comparison.frame.nodes.get(index)).map(|node| node.name.clone());
             return self.click_target(name.map(Hit::Node));
         }
-        let done = self.run.update_comparison(msg);
-        self.apply_effects(done);
+        let effects = self.run.update_comparison(msg);
+        self.apply_effects(effects);
     }
 
-    /// A comparison has begun, or is no more: two stages take the place of one, or one that of two.
+    /// Resets the display after a comparison starts or ends, which changes the number of stages.
     pub fn reset_comparison(&mut self) {
         self.comparison.reset(self.stage.renderer.theme());
         self.stage.overlay.dragged_line = None;
@@ -33,52 +37,56 @@ impl App {
         self.needs_redraw = true;
     }
 
-    /// Draws the compared run's stage.
-    pub fn draw_second_stage(&mut self, wall: f64) {
-        let Some(beside) = self.run.session.as_ref().and_then(Session::second_run) else { return };
-        let ((width, height), ratio) =
+    /// Draws run B's stage with the same selection and tool highlights as run A's.
+    pub fn draw_second_stage(&mut self, wall_ms: f64) {
+        let Some(second_run) = self.run.session.as_ref().and_then(Session::second_run) else { return };
+        let ((width, height), pixel_ratio) =
             self.stage_layout_size(self.surfaces.second_stage_size, self.comparison.frame.nodes.len());
         let canvases = (&self.refs.second_stage_lower, &self.refs.second_stage_upper);
-        let Some((below, above)) = self.surfaces.second_stage.contexts(canvases, (width, height), ratio)
+        let Some((lower, upper)) =
+            self.surfaces.second_stage.contexts(canvases, (width, height), pixel_ratio)
         else {
             return;
         };
-        let over = &self.stage.overlay;
-        // Nodes are the same by their names.
-        let name = over.selected_node.and_then(|id| self.run.frame.nodes.iter().find(|node| node.id == id));
-        let node =
-            name.and_then(|name| self.comparison.frame.nodes.iter().find(|node| node.name == name.name));
+        let first_overlay = &self.stage.overlay;
+        // Node ids can differ between the runs, so find the selected node by name.
+        let selected_in_a =
+            first_overlay.selected_node.and_then(|id| self.run.frame.nodes.iter().find(|node| node.id == id));
+        let selected_in_b = selected_in_a
+            .and_then(|selected| self.comparison.frame.nodes.iter().find(|node| node.name == selected.name));
         let overlay = Overlay {
-            picked_nodes: over.picked_nodes.clone(),
-            tool_targets_nodes: over.tool_targets_nodes,
-            reduced_motion: over.reduced_motion,
-            hues_are_shards: over.hues_are_shards,
-            playing: over.playing,
-            presenting: over.presenting,
-            selected_node: node.map(|node| node.id),
-            drawn_lines: over.drawn_lines.clone(),
-            wall_ms: wall,
+            picked_nodes: first_overlay.picked_nodes.clone(),
+            tool_targets_nodes: first_overlay.tool_targets_nodes,
+            reduced_motion: first_overlay.reduced_motion,
+            hues_are_shards: first_overlay.hues_are_shards,
+            playing: first_overlay.playing,
+            presenting: first_overlay.presenting,
+            selected_node: selected_in_b.map(|node| node.id),
+            drawn_lines: first_overlay.drawn_lines.clone(),
+            wall_ms,
             ..Overlay::default()
         };
         let comparison = &mut self.comparison;
-        comparison.renderer.scale = ratio / self.surfaces.pixel_ratio;
-        let moved = comparison.renderer.update_layout(&comparison.frame, width, height);
-        let layers = Layers { lower: below, upper: above, width, height, pixel_ratio: ratio };
-        comparison.renderer.draw(&layers, &comparison.frame, &beside.legend, &overlay);
-        if moved || self.needs_redraw || !self.surfaces.second_stage.buttons_placed {
+        comparison.renderer.scale = pixel_ratio / self.surfaces.pixel_ratio;
+        let layout_changed = comparison.renderer.update_layout(&comparison.frame, width, height);
+        let layers = Layers { lower, upper, width, height, pixel_ratio };
+        comparison.renderer.draw(&layers, &comparison.frame, &second_run.legend, &overlay);
+        if layout_changed || self.needs_redraw || !self.surfaces.second_stage.buttons_placed {
             self.position_node_buttons(SECOND_PANE_SELECTOR, &self.comparison.renderer);
             self.surfaces.second_stage.buttons_placed = true;
         }
     }
 
-    /// Brings the compared run's picture up to now.
-    pub fn update_second_frame(&mut self, all: bool) {
-        let Some(beside) = self.run.session.as_ref().and_then(Session::second_run) else { return };
-        let all = all || self.comparison.frame.nodes.len() <= CROWD_THRESHOLD;
-        beside.experiment().glance(&mut self.comparison.frame, all, false);
+    /// Updates run B's frame to the cursor. In a large cluster, only the messages are updated unless
+    /// `include_nodes` is set.
+    pub fn update_second_frame(&mut self, include_nodes: bool) {
+        let Some(second_run) = self.run.session.as_ref().and_then(Session::second_run) else { return };
+        let messages_only = !include_nodes && self.comparison.frame.nodes.len() > CROWD_THRESHOLD;
+        let update = FrameUpdate { messages_only, message_ids: false };
+        second_run.experiment().update_frame(&mut self.comparison.frame, update);
     }
 
-    /// Works out how the compared runs differ.
+    /// Recomputes the results, or clears them if there is no comparison.
     pub fn refresh_comparison(&mut self) {
         match self.run.session.as_ref() {
             Some(session) if session.second_run().is_some() => {

@@ -1,88 +1,97 @@
-//! The lesson that is played: which step it is at, what was answered, and what of the step is done. Plain Rust.
+//! The state of the lesson in progress: the current step, the learner's answer and the goal.
 //!
-//! A step is done once its goal is reached and its question answered rightly. The question comes first, and until it is answered
-//! time stands still; whether the answer is right is said when there was something to see.
+//! A step may have a question, a goal, or both, and it is complete once the answer is correct and the goal is
+//! reached. If it has both, the question is a prediction: playback is blocked until the learner answers, and
+//! the answer is graded only after the goal is reached, so that the learner sees the outcome first.
 
-use netsplit_lab::lesson::deeds::deeds;
-use netsplit_lab::lesson::{Answer, Goal, Lesson, Step};
 use netsplit_lab::scenario::{BreakpointSpec, Scenario};
-use netsplit_lab::{Experiment, Frame, lesson};
+use netsplit_lab::teach::lesson::{self, Answer, Goal, Lesson, Step, learner_edits};
+use netsplit_lab::{Experiment, Frame};
 
-/// What a hand does in a lesson.
+/// A user action in a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonMsg {
-    /// Chooses an answer.
+    /// Selects the answer with this index.
     SelectAnswer(usize),
-    /// Keeps it, and lets the run go on.
+    /// Submits the selected answer, which unblocks playback.
     SubmitAnswer,
-    /// Asks for a hint.
+    /// Reveals the next hint.
     ShowHint,
-    /// Has it shown how the goal is reached.
+    /// Plays the step's solution.
     ShowSolution,
-    /// Sees what the run looks like once the goal is reached, or puts that away.
+    /// Shows or hides the preview of the stage with the goal reached.
     TogglePreview,
-    /// Goes to a step, by its place; to the same one for another try.
+    /// Goes to the step with this index. Going to the current step restarts it.
     GoToStep(usize),
     /// Copies a link to the run that reached the goal.
     CopyLink,
 }
 
-/// What of a system's set-up a goal asks for.
+/// A setting that the learner has to change to reach a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Setting {
-    /// Which algorithm it is.
+    /// The algorithm.
     Algorithm,
-    /// How many nodes there are.
+    /// The number of nodes.
     Nodes,
-    /// A parameter, by its id.
+    /// The parameter with this id.
     Param(String),
 }
 
-/// A lesson that is played.
+/// A lesson in progress. The fields from `step_index` on describe the current step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActiveLesson {
-    /// The document that it came with.
+    /// The scenario that contains the lesson.
     pub document: Scenario,
-    /// What it says.
     pub lesson: Lesson,
-    /// The step, by its place.
+    /// The zero-based index of the current step.
     pub step_index: usize,
-    /// The answer that is chosen.
+    /// The index of the answer whose radio button is checked.
     pub selected_answer: Option<usize>,
-    /// It is kept.
+    /// Whether the selected answer is locked in. A wrong answer is unlocked again when it is graded.
     pub answer_submitted: bool,
-    /// The answer of which it is said why it is right or not.
+    /// The index of the answer that was graded last, whose explanation is visible.
     pub explained_answer: Option<usize>,
-    /// How many hints are shown.
     pub hints_shown: usize,
-    /// When the goal was reached (ns).
+    /// The simulated time at which the goal was reached (ns).
     pub goal_reached_at: Option<u64>,
-    /// What the run looks like once the goal is reached, where somebody wants to see it.
+    /// The stage with the goal reached, while the preview is open.
     pub goal_preview: Option<Box<Frame>>,
-    /// Why what was done does not count.
+    /// Why the attempt does not count although it met the goal's conditions, such as too many faults.
     pub rejection_reason: Option<String>,
-    /// Which conditions of the goal hold.
+    /// Whether each of the goal's conditions currently holds.
     pub conditions_met: Vec<bool>,
-    /// How many faults hands have made.
+    /// The number of faults that the learner has injected in this step.
     pub fault_count: usize,
-    /// The run as the step found it; nothing while none is open.
+    /// The run at the start of the step, or `None` until a run is open.
     pub step_start: Option<Scenario>,
 }
 
 impl ActiveLesson {
-    /// The lesson of a document, where it has one: at the step that it says, or at this one, if there is one.
-    pub fn new(file: &Scenario, step: usize) -> Option<Self> {
-        let lesson = lesson::of(file).filter(|lesson| !lesson.steps.is_empty())?;
-        let last = lesson.steps.len() - 1;
-        let step = match file.view.step {
-            Some(step) => (step as usize).saturating_sub(1).min(last),
-            None if step <= last => step,
+    /// Starts the lesson in `document`, or returns `None` if it has none.
+    ///
+    /// A step number in the document (from a link) takes precedence over `resume_at`. If `resume_at` is past
+    /// the last step, the lesson starts over.
+    pub fn new(document: &Scenario, resume_at: usize) -> Option<Self> {
+        let lesson = netsplit_lab::scenario::lesson::from_scenario(document)
+            .filter(|lesson| !lesson.steps.is_empty())?;
+        let last_index = lesson.steps.len() - 1;
+        let step_index = match document.view.step {
+            Some(number) => (number as usize).saturating_sub(1).min(last_index),
+            None if resume_at <= last_index => resume_at,
             None => 0,
         };
-        let mut active_lesson = Self {
-            document: file.clone(),
+        let mut document = document.clone();
+        document.view.step = None;
+        Some(Self::at_step(document, lesson, step_index))
+    }
+
+    /// Creates the state for a step that has not been attempted yet.
+    fn at_step(document: Scenario, lesson: Lesson, step_index: usize) -> Self {
+        Self {
+            document,
             lesson,
-            step_index: step,
+            step_index,
             selected_answer: None,
             answer_submitted: false,
             explained_answer: None,
@@ -93,186 +102,171 @@ impl ActiveLesson {
             conditions_met: Vec::new(),
             fault_count: 0,
             step_start: None,
-        };
-        active_lesson.document.view.step = None;
-        Some(active_lesson)
+        }
     }
 
-    /// The step.
+    /// Returns the current step.
     pub fn step(&self) -> &Step {
         &self.lesson.steps[self.step_index]
     }
 
-    /// What is to happen in it.
+    /// Returns the current step's goal, if it has one.
     pub fn goal(&self) -> Option<&Goal> {
         self.step().goal.as_ref()
     }
 
-    /// What the goal wants to have set up otherwise than the step finds it; nothing where hands do something else.
+    /// Returns the settings that the goal's solution changes. The lesson panel offers controls for these.
     pub fn required_settings(&self) -> Vec<Setting> {
-        let system = self.goal().and_then(|goal| goal.solution.system.as_ref());
-        let Some((from, to)) = self.step_start.as_ref().map(|begun| &begun.system).zip(system) else {
+        let solved_system = self.goal().and_then(|goal| goal.solution.system.as_ref());
+        let Some((initial, solved)) = self.step_start.as_ref().map(|start| &start.system).zip(solved_system)
+        else {
             return Vec::new();
         };
-        let algorithm = (from.algorithm != to.algorithm).then_some(Setting::Algorithm);
-        let nodes = (from.nodes != to.nodes).then_some(Setting::Nodes);
-        let other = to.params.iter().filter(|(id, value)| from.params.get(*id) != Some(*value));
-        let params = other.map(|(id, _)| Setting::Param(id.clone()));
+        let algorithm = (initial.algorithm != solved.algorithm).then_some(Setting::Algorithm);
+        let nodes = (initial.nodes != solved.nodes).then_some(Setting::Nodes);
+        let changed = solved.params.iter().filter(|(id, value)| initial.params.get(*id) != Some(*value));
+        let params = changed.map(|(id, _)| Setting::Param(id.clone()));
         algorithm.into_iter().chain(nodes).chain(params).collect()
     }
 
-    /// The run that the step opens, and nothing where it goes on with the one that is there.
+    /// Returns the scenario that the step opens, or `None` if it continues the previous step's run.
     pub fn step_scenario(&self) -> Option<Scenario> {
-        lesson::opens(&self.document, &self.lesson, self.step_index)
+        lesson::opening_scenario(&self.document, &self.lesson, self.step_index)
     }
 
-    /// The run that the step opens, or goes on with, as it was opened.
+    /// Returns the scenario opened by this step or, if it continues a run, by the step that started the run.
     pub fn base_scenario(&self) -> Scenario {
-        let begins = lesson::begins(&self.lesson, self.step_index);
-        lesson::opens(&self.document, &self.lesson, begins).unwrap_or_else(|| self.document.clone())
+        let opening_step = lesson::opening_step(&self.lesson, self.step_index);
+        lesson::opening_scenario(&self.document, &self.lesson, opening_step)
+            .unwrap_or_else(|| self.document.clone())
     }
 
-    /// The run of the step for somebody who comes from elsewhere.
+    /// Returns the scenario for jumping straight to this step, with the earlier steps' solutions applied.
     pub fn entry_scenario(&self) -> Scenario {
-        lesson::arrives(&self.document, &self.lesson, self.step_index).unwrap_or_else(|| self.base_scenario())
+        lesson::scenario_at_step(&self.document, &self.lesson, self.step_index)
+            .unwrap_or_else(|| self.base_scenario())
     }
 
-    /// Another step, or the same one once more.
-    pub fn go_to_step(&mut self, step: usize) {
-        let (file, lesson) = (std::mem::take(&mut self.document), std::mem::take(&mut self.lesson));
-        let step = step.min(lesson.steps.len() - 1);
-        let begun = self.step_start.take().filter(|_| step == self.step_index);
-        *self = Self {
-            document: file,
-            lesson,
-            step_index: step,
-            selected_answer: None,
-            answer_submitted: false,
-            explained_answer: None,
-            hints_shown: 0,
-            goal_reached_at: None,
-            goal_preview: None,
-            rejection_reason: None,
-            conditions_met: Vec::new(),
-            fault_count: 0,
-            step_start: begun,
-        };
+    /// Goes to a step and clears the attempt. Restarting the current step keeps its starting point.
+    pub fn go_to_step(&mut self, step_index: usize) {
+        let step_index = step_index.min(self.lesson.steps.len() - 1);
+        let step_start = self.step_start.take().filter(|_| step_index == self.step_index);
+        *self =
+            Self::at_step(std::mem::take(&mut self.document), std::mem::take(&mut self.lesson), step_index);
+        self.step_start = step_start;
     }
 
-    /// The conditions that the run is watched for.
+    /// Returns the goal's conditions, or nothing once the goal has been reached.
     pub fn pending_conditions(&self) -> &[BreakpointSpec] {
         self.goal().filter(|_| self.goal_reached_at.is_none()).map_or(&[], |goal| &goal.when)
     }
 
-    /// The answer that is kept.
     fn submitted_answer(&self) -> Option<&Answer> {
         let answers = &self.step().question.as_ref()?.answers;
-        self.selected_answer.filter(|_| self.answer_submitted).and_then(|chosen| answers.get(chosen))
+        self.selected_answer.filter(|_| self.answer_submitted).and_then(|index| answers.get(index))
     }
 
-    /// There was something to see, where there is to be something.
+    /// Returns whether the goal has been reached or the step has no goal.
     pub fn goal_satisfied(&self) -> bool {
         self.goal().is_none() || self.goal_reached_at.is_some()
     }
 
-    /// Its question waits for an answer.
+    /// Returns whether the step has a question that still needs an answer.
     pub fn awaits_answer(&self) -> bool {
         self.step().question.is_some() && !self.answer_submitted
     }
 
-    /// Time stands still until there is an answer.
+    /// Returns whether the learner has to make a prediction before the run may play.
     pub fn blocks_playback(&self) -> bool {
         self.awaits_answer() && !self.goal_satisfied()
     }
 
-    /// Everything is done here.
+    /// Returns whether the goal is satisfied and the question, if any, is answered correctly.
     pub fn is_step_complete(&self) -> bool {
         self.goal_satisfied()
             && (self.step().question.is_none() || self.submitted_answer().is_some_and(|answer| answer.right))
     }
 
-    /// It is the last step.
     pub fn is_last_step(&self) -> bool {
         self.step_index + 1 == self.lesson.steps.len()
     }
 
-    /// Chooses an answer, as long as none is kept.
+    /// Selects an answer, unless one is already locked in.
     pub fn select_answer(&mut self, answer: usize) {
         if !self.answer_submitted {
             self.selected_answer = Some(answer);
         }
     }
 
-    /// Keeps the answer that is chosen. Gives it, and whether it is right.
+    /// Locks in the selected answer. Returns its index and whether it is correct.
     pub fn submit_answer(&mut self) -> Option<(usize, bool)> {
-        let chosen = self.selected_answer.filter(|_| self.awaits_answer())?;
+        let index = self.selected_answer.filter(|_| self.awaits_answer())?;
         self.answer_submitted = true;
-        let right = self.submitted_answer().is_some_and(|answer| answer.right);
+        let is_correct = self.submitted_answer().is_some_and(|answer| answer.right);
         self.grade_answer();
-        Some((chosen, right))
+        Some((index, is_correct))
     }
 
-    /// Once there was something to see, the answer is judged: a wrong one is asked for again.
+    /// Grades the submitted answer once the goal is satisfied. After a wrong answer, the learner may retry.
     fn grade_answer(&mut self) {
         if !self.goal_satisfied() {
             return;
         }
-        if let (Some(right), chosen) =
-            (self.submitted_answer().map(|answer| answer.right), self.selected_answer)
-        {
-            (self.explained_answer, self.answer_submitted) = (chosen, right);
+        if let Some(is_correct) = self.submitted_answer().map(|answer| answer.right) {
+            self.explained_answer = self.selected_answer;
+            self.answer_submitted = is_correct;
         }
     }
 
-    /// Looks at the run. True where the goal has just been reached.
-    pub fn check_goal(&mut self, x: &Experiment) -> bool {
-        let Some(begun) = &self.step_start else { return false };
-        self.conditions_met = x.waits();
+    /// Updates the progress toward the goal. Returns `true` if the goal has just been reached.
+    pub fn check_goal(&mut self, experiment: &Experiment) -> bool {
+        let Some(start) = &self.step_start else { return false };
+        self.conditions_met = experiment.stop_conditions().goal_progress();
         if self.goal_reached_at.is_some() {
             return false;
         }
         let Some(goal) = self.step().goal.as_ref() else { return false };
-        let done = deeds(begun, x.document());
-        let faults = done.faults();
-        let objection = done.objection(&lesson::tools(&self.lesson, self.step_index).0, goal);
-        let came = x.came();
-        self.fault_count = faults;
-        self.rejection_reason = objection.filter(|_| came.is_some());
-        if self.rejection_reason.is_none() && came.is_some() {
-            self.goal_reached_at = came;
+        let edits = learner_edits(start, experiment.document());
+        let (allowed_tools, _) = lesson::tools(&self.lesson, self.step_index);
+        let rule_violation = edits.rule_violation(&allowed_tools, goal);
+        let met_at = experiment.stop_conditions().goal_met_at();
+        self.fault_count = edits.fault_count();
+        self.rejection_reason = rule_violation.filter(|_| met_at.is_some());
+        if self.rejection_reason.is_none() && met_at.is_some() {
+            self.goal_reached_at = met_at;
             self.grade_answer();
             return true;
         }
         false
     }
 
-    /// The document that leads back here: the lesson, and its step.
+    /// Returns the document for a link that opens this lesson at the current step.
     pub fn link_document(&self) -> Scenario {
-        let mut file = self.document.clone();
-        file.view.step = Some(self.step_index as u32 + 1);
-        file
+        let mut document = self.document.clone();
+        document.view.step = Some(self.step_index as u32 + 1);
+        document
     }
 
-    /// The run that reaches the goal as its solution says, from where the step began.
+    /// Returns the run with the goal's solution applied, positioned at the start of the step.
     pub fn solution_scenario(&self) -> Option<Scenario> {
         let mut solved = self.solve()?.document().clone();
         solved.view = self.step_start.as_ref()?.view.clone();
         Some(solved)
     }
 
-    /// The same, where it reaches the goal.
+    /// Applies the solution and simulates until the goal is reached.
     fn solve(&self) -> Option<Experiment> {
-        let (begun, goal) = (self.step_start.as_ref()?, self.goal()?);
-        let mut x = Experiment::open(begun).ok()?;
-        x.begin();
-        lesson::solve(x, goal, &goal.solution).ok().map(|(x, _)| x)
+        let (start, goal) = (self.step_start.as_ref()?, self.goal()?);
+        let mut experiment = Experiment::open(start).ok()?;
+        experiment.seek_to_opening();
+        lesson::solve(experiment, goal, &goal.solution).ok().map(|(experiment, _)| experiment)
     }
 
-    /// Shows what the run looks like once the goal is reached, or puts that away.
+    /// Opens or closes the goal preview.
     pub fn toggle_preview(&mut self) {
         self.goal_preview = match self.goal_preview {
             Some(_) => None,
-            None => self.solve().map(|x| Box::new(x.frame())),
+            None => self.solve().map(|experiment| Box::new(experiment.frame())),
         };
     }
 }
@@ -282,105 +276,96 @@ mod tests {
     use super::*;
     use crate::navigation::request::{OpenRequest, from_gallery};
 
-    fn active_lesson(id: &str) -> ActiveLesson {
-        let OpenRequest::Scenario(file) = from_gallery(id) else { panic!("{id}") };
-        ActiveLesson::new(&file, 0).expect("a lesson")
+    fn open_lesson(id: &str) -> ActiveLesson {
+        let OpenRequest::Scenario(document) = from_gallery(id) else { panic!("{id} is not in the gallery") };
+        ActiveLesson::new(&document, 0).expect("the scenario has a lesson")
     }
 
-    /// The step's run, where it begins.
-    fn begin(active_lesson: &mut ActiveLesson) -> Experiment {
-        let mut x = Experiment::open(&active_lesson.entry_scenario()).expect("it runs");
-        x.begin();
-        active_lesson.step_start = Some(x.scenario());
-        x.wait_for(active_lesson.pending_conditions());
-        x
+    /// Opens the current step's run, as the page does.
+    fn start_step(active: &mut ActiveLesson) -> Experiment {
+        let mut experiment = Experiment::open(&active.entry_scenario()).expect("valid scenario");
+        experiment.seek_to_opening();
+        active.step_start = Some(experiment.scenario());
+        experiment.set_goal(active.pending_conditions());
+        experiment
     }
 
     #[test]
-    fn a_wrong_guess_costs_nothing_and_is_asked_again() {
-        let mut active_lesson = active_lesson("lesson-leader-crashes");
-        let x = begin(&mut active_lesson);
-        assert!(
-            active_lesson.blocks_playback() && active_lesson.submit_answer().is_none(),
-            "nothing is chosen yet"
-        );
-        let answers = &active_lesson.step().question.as_ref().expect("a question").answers;
+    fn wrong_prediction_is_graded_after_the_goal_and_can_be_retried() {
+        let mut active = open_lesson("lesson-leader-crashes");
+        let experiment = start_step(&mut active);
+        assert!(active.blocks_playback() && active.submit_answer().is_none(), "nothing is chosen yet");
+        let answers = &active.step().question.as_ref().expect("a question").answers;
         let wrong = answers.iter().position(|answer| !answer.right).expect("one is wrong");
-        active_lesson.select_answer(wrong);
-        assert_eq!(active_lesson.submit_answer(), Some((wrong, false)));
+        active.select_answer(wrong);
+        assert_eq!(active.submit_answer(), Some((wrong, false)));
         assert!(
-            !active_lesson.blocks_playback() && active_lesson.explained_answer.is_none(),
-            "nobody says so before there was something to see"
+            !active.blocks_playback() && active.explained_answer.is_none(),
+            "the answer is not graded before the goal is reached"
         );
-        let goal = active_lesson.goal().expect("a goal").clone();
-        let (x, _) = lesson::solve(x, &goal, &goal.solution).expect("it can be done");
-        assert!(
-            active_lesson.check_goal(&x)
-                && !active_lesson.is_step_complete()
-                && active_lesson.awaits_answer()
-        );
-        assert_eq!(active_lesson.explained_answer, Some(wrong));
-        let answers = &active_lesson.step().question.as_ref().expect("a question").answers;
+        let goal = active.goal().expect("a goal").clone();
+        let (experiment, _) = lesson::solve(experiment, &goal, &goal.solution).expect("the solution works");
+        assert!(active.check_goal(&experiment) && !active.is_step_complete() && active.awaits_answer());
+        assert_eq!(active.explained_answer, Some(wrong));
+        let answers = &active.step().question.as_ref().expect("a question").answers;
         let right = answers.iter().position(|answer| answer.right).expect("one is right");
-        active_lesson.select_answer(right);
-        assert_eq!(active_lesson.submit_answer(), Some((right, true)));
-        assert!(active_lesson.is_step_complete() && !active_lesson.is_last_step());
-        active_lesson.go_to_step(1);
+        active.select_answer(right);
+        assert_eq!(active.submit_answer(), Some((right, true)));
+        assert!(active.is_step_complete() && !active.is_last_step());
+        active.go_to_step(1);
         assert!(
-            active_lesson.goal_reached_at.is_none()
-                && active_lesson.explained_answer.is_none()
-                && !active_lesson.answer_submitted
+            active.goal_reached_at.is_none() && active.explained_answer.is_none() && !active.answer_submitted
         );
     }
 
     #[test]
-    fn success_can_be_seen_before_it_is_there() {
-        let mut active_lesson = active_lesson("challenge-two-leaders");
-        begin(&mut active_lesson);
-        active_lesson.toggle_preview();
-        let leads = |active_lesson: &ActiveLesson| {
-            let frame = active_lesson.goal_preview.as_deref().expect("a picture");
+    fn preview_shows_the_goal_without_reaching_it() {
+        let mut active = open_lesson("challenge-two-leaders");
+        start_step(&mut active);
+        active.toggle_preview();
+        let leader_count = |active: &ActiveLesson| {
+            let frame = active.goal_preview.as_deref().expect("the preview is open");
             frame.nodes.iter().filter(|node| node.state == "Leader").count()
         };
-        assert_eq!(leads(&active_lesson), 2);
-        assert!(!active_lesson.goal_satisfied());
-        active_lesson.toggle_preview();
-        assert_eq!(active_lesson.goal_preview, None);
+        assert_eq!(leader_count(&active), 2);
+        assert!(!active.goal_satisfied());
+        active.toggle_preview();
+        assert_eq!(active.goal_preview, None);
     }
 
     #[test]
-    fn a_step_shows_the_settings_that_its_goal_asks_for() {
-        let asked = |id: &str, step: usize| {
-            let mut active_lesson = active_lesson(id);
-            active_lesson.go_to_step(step - 1);
-            begin(&mut active_lesson);
-            active_lesson.required_settings()
+    fn required_settings_are_those_that_the_solution_changes() {
+        let required = |id: &str, step: usize| {
+            let mut active = open_lesson(id);
+            active.go_to_step(step - 1);
+            start_step(&mut active);
+            active.required_settings()
         };
         let param = |id: &str| [Setting::Param(id.to_owned())];
-        assert_eq!(asked("lesson-write-vanishes", 5), param("replication"));
-        assert_eq!(asked("lesson-last-writer", 5), param("conflicts"));
-        assert_eq!(asked("lesson-load-balancing", 3), [Setting::Algorithm]);
-        assert_eq!(asked("challenge-one-slow-server", 1), [Setting::Algorithm]);
-        assert_eq!(asked("lesson-write-vanishes", 4), []);
+        assert_eq!(required("lesson-write-vanishes", 5), param("replication"));
+        assert_eq!(required("lesson-last-writer", 5), param("conflicts"));
+        assert_eq!(required("lesson-load-balancing", 3), [Setting::Algorithm]);
+        assert_eq!(required("challenge-one-slow-server", 1), [Setting::Algorithm]);
+        assert_eq!(required("lesson-write-vanishes", 4), []);
     }
 
     #[test]
     fn too_many_faults_do_not_count() {
-        let mut active_lesson = active_lesson("challenge-two-leaders");
-        let x = begin(&mut active_lesson);
-        let goal = active_lesson.goal().expect("a goal").clone();
+        let mut active = open_lesson("challenge-two-leaders");
+        let experiment = start_step(&mut active);
+        let goal = active.goal().expect("a goal").clone();
         let mut solution = goal.solution.clone();
-        let mut more = solution.faults[0].clone();
-        (more.kind, more.target) =
-            ("crash".to_owned(), netsplit_lab::scenario::Target::Node("n2".to_owned()));
-        solution.faults.insert(0, more);
-        let (x, _) = lesson::solve(x, &goal, &solution).expect("it can be done");
-        assert!(!active_lesson.check_goal(&x) && !active_lesson.is_step_complete());
+        let mut extra_fault = solution.faults[0].clone();
+        extra_fault.kind = "crash".to_owned();
+        extra_fault.target = netsplit_lab::scenario::Target::Node("n2".to_owned());
+        solution.faults.insert(0, extra_fault);
+        let (experiment, _) = lesson::solve(experiment, &goal, &solution).expect("the solution works");
+        assert!(!active.check_goal(&experiment) && !active.is_step_complete());
         assert!(
-            active_lesson.rejection_reason.as_ref().is_some_and(|said| said.contains("2 faults")),
+            active.rejection_reason.as_ref().is_some_and(|reason| reason.contains("2 faults")),
             "{:?}",
-            active_lesson.rejection_reason
+            active.rejection_reason
         );
-        assert!(active_lesson.solution_scenario().is_some());
+        assert!(active.solution_scenario().is_some());
     }
 }

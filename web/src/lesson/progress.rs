@@ -1,8 +1,11 @@
-//! What somebody has done of the course, for the next visit: a line for each lesson, "name step best".
+//! The learner's progress through the course, saved between visits.
+//!
+//! The stored text has one line per lesson: `KEY STEPS_COMPLETED`, followed by `FAULTS TIME` for a solved
+//! challenge.
 
 use std::fmt::Write as _;
 
-/// Where the browser keeps it.
+/// The `localStorage` key for the serialized [`Progress`].
 pub const PROGRESS_STORAGE_KEY: &str = "netsplit-lessons";
 
 /// A solution to a challenge. Lower is better: first fewer faults, then less time.
@@ -13,46 +16,46 @@ pub struct Score {
     pub time: u64,
 }
 
-/// What is known of one lesson.
+/// The progress in one lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonRecord {
-    /// Its name.
+    /// Identifies the lesson. See [`key_for_title`].
     pub key: String,
-    /// How many of its steps are done.
     pub steps_completed: usize,
-    /// Of a challenge: the fewest faults with which it was solved, and after how long (ns).
+    /// The best solution so far, if the lesson is a challenge.
     pub best_score: Option<Score>,
 }
 
-/// What is known of all lessons.
+/// The progress in every lesson that the learner has worked on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress(Vec<LessonRecord>);
 
-/// A lesson is known by its title: one of one's own has no other name.
+/// Derives a storage key from a title, because user-written lessons have no id.
 pub fn key_for_title(title: &str) -> String {
     title.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
 }
 
 impl Progress {
-    /// What was kept; what cannot be read is left out.
+    /// Parses the stored text, skipping malformed lines.
     pub fn parse(text: &str) -> Self {
-        let line = |line: &str| {
-            let mut parts = line.split(' ');
-            let (name, done) = (parts.next()?.to_owned(), parts.next()?.parse().ok()?);
-            let best = parts.next().and_then(|faults| {
-                Some(Score { faults: faults.parse().ok()?, time: parts.next()?.parse().ok()? })
+        let parse_line = |line: &str| {
+            let mut fields = line.split(' ');
+            let key = fields.next()?.to_owned();
+            let steps_completed = fields.next()?.parse().ok()?;
+            let best_score = fields.next().and_then(|faults| {
+                Some(Score { faults: faults.parse().ok()?, time: fields.next()?.parse().ok()? })
             });
-            Some(LessonRecord { key: name, steps_completed: done, best_score: best })
+            Some(LessonRecord { key, steps_completed, best_score })
         };
-        Self(text.lines().filter_map(line).collect())
+        Self(text.lines().filter_map(parse_line).collect())
     }
 
-    /// As it is kept.
+    /// Returns the text to store.
     pub fn serialize(&self) -> String {
         let mut out = String::new();
-        for known in &self.0 {
-            let _ = write!(out, "{} {}", known.key, known.steps_completed);
-            if let Some(Score { faults, time }) = known.best_score {
+        for record in &self.0 {
+            let _ = write!(out, "{} {}", record.key, record.steps_completed);
+            if let Some(Score { faults, time }) = record.best_score {
                 let _ = write!(out, " {faults} {time}");
             }
             out.push('\n');
@@ -60,23 +63,23 @@ impl Progress {
         out
     }
 
-    /// What is known of the lesson with this title.
+    /// Returns the record for the lesson with this title, which is empty if the lesson is new.
     pub fn record_for(&self, title: &str) -> LessonRecord {
-        let name = key_for_title(title);
+        let key = key_for_title(title);
         self.0
             .iter()
-            .find(|known| known.key == name)
+            .find(|record| record.key == key)
             .cloned()
-            .unwrap_or(LessonRecord { key: name, ..LessonRecord::default() })
+            .unwrap_or(LessonRecord { key, ..LessonRecord::default() })
     }
 
-    /// So many steps of a lesson are done, a challenge with this result: the best one stays.
-    pub fn record(&mut self, title: &str, done: usize, result: Option<Score>) {
-        let mut known = self.record_for(title);
-        self.0.retain(|other| other.key != known.key);
-        known.steps_completed = known.steps_completed.max(done);
-        known.best_score = known.best_score.into_iter().chain(result).min();
-        self.0.push(known);
+    /// Records an attempt, keeping the highest step count and the best score.
+    pub fn record(&mut self, title: &str, steps_completed: usize, score: Option<Score>) {
+        let mut record = self.record_for(title);
+        self.0.retain(|other| other.key != record.key);
+        record.steps_completed = record.steps_completed.max(steps_completed);
+        record.best_score = record.best_score.into_iter().chain(score).min();
+        self.0.push(record);
     }
 }
 
@@ -85,17 +88,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_best_result_stays_and_is_read_back() {
+    fn best_score_is_kept_and_survives_serialization() {
         let mut progress = Progress::default();
         progress.record("A leader crashes", 2, None);
         progress.record("A leader crashes", 1, None);
         progress.record("Two leaders!", 1, Some(Score { faults: 2, time: 5_000 }));
         progress.record("Two leaders!", 1, Some(Score { faults: 1, time: 9_000 }));
         progress.record("Two leaders!", 1, Some(Score { faults: 1, time: 9_500 }));
-        let read = Progress::parse(&(progress.serialize() + "what is this\n\n"));
-        assert_eq!(read, progress);
-        assert_eq!(read.record_for("A leader crashes").steps_completed, 2);
-        assert_eq!(read.record_for("Two leaders!").best_score, Some(Score { faults: 1, time: 9_000 }));
-        assert_eq!(read.record_for("another").steps_completed, 0);
+        let restored = Progress::parse(&(progress.serialize() + "what is this\n\n"));
+        assert_eq!(restored, progress);
+        assert_eq!(restored.record_for("A leader crashes").steps_completed, 2);
+        assert_eq!(restored.record_for("Two leaders!").best_score, Some(Score { faults: 1, time: 9_000 }));
+        assert_eq!(restored.record_for("another").steps_completed, 0);
     }
 }

@@ -1,9 +1,8 @@
-//! A lesson has the page: its steps open runs, or go on with the one that is there, and the run is watched for what is to happen.
+//! Connects a lesson to the app: opens each step's run, checks its goal and restricts the tools.
 
-use netsplit_lab::lesson;
-use netsplit_lab::lesson::Solution;
+use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::text::say;
+use netsplit_lab::teach::lesson::{self, Solution};
 use serde_json::{Value, json};
 
 use super::model::{ActiveLesson, LessonMsg};
@@ -19,64 +18,69 @@ use crate::run::session::document::LinkTarget;
 use crate::stage::model::StageMsg;
 use crate::stage::render::{Layers, Overlay, Renderer};
 
-/// The lesson that a document has, at the step where somebody has left it.
-pub fn resume_lesson(file: &Scenario) -> Option<ActiveLesson> {
+/// The size of the goal preview (CSS px).
+const PREVIEW_WIDTH: f64 = 272.0;
+const PREVIEW_HEIGHT: f64 = 150.0;
+/// The scale of the goal preview relative to the stage.
+const PREVIEW_SCALE: f64 = 0.5;
+
+/// Starts the lesson in `document`, if it has one, at the first step that the learner has not completed.
+pub fn resume_lesson(document: &Scenario) -> Option<ActiveLesson> {
     let progress = Progress::parse(&browser::storage_get(PROGRESS_STORAGE_KEY).unwrap_or_default());
-    ActiveLesson::new(file, progress.record_for(&file.title).steps_completed)
+    ActiveLesson::new(document, progress.record_for(&document.title).steps_completed)
 }
 
 impl App {
-    /// What is opened may be a lesson: then its step's run is. Anything else ends the lesson that was there.
+    /// Starts the lesson in `scenario`, or ends the current lesson if it has none. Returns the scenario to run.
     pub fn enter_lesson(&mut self, scenario: Scenario) -> Scenario {
         self.ui.lesson = resume_lesson(&scenario).map(Box::new);
-        self.ui.lesson.as_ref().map_or(scenario, |active_lesson| active_lesson.entry_scenario())
+        self.ui.lesson.as_ref().map_or(scenario, |active| active.entry_scenario())
     }
 
-    /// A run is open: its step begins with it, if it has not begun.
+    /// Attaches the current step to the open run: records its starting point and watches for its goal.
     pub fn begin_lesson_step(&mut self) {
-        if let (Some(active_lesson), Some(session)) =
-            (self.ui.lesson.as_deref_mut(), self.run.session.as_mut())
-        {
-            active_lesson.step_start.get_or_insert_with(|| session.experiment().scenario());
-            session.wait_for(active_lesson.pending_conditions());
-            if active_lesson.blocks_playback() {
+        if let (Some(active), Some(session)) = (self.ui.lesson.as_deref_mut(), self.run.session.as_mut()) {
+            active.step_start.get_or_insert_with(|| session.experiment().scenario());
+            session.wait_for(active.pending_conditions());
+            if active.blocks_playback() {
                 session.playback.set_playing(false);
             }
         }
     }
 
-    /// Something in the lesson.
+    /// Handles a lesson message.
     pub fn update_lesson(&mut self, msg: &LessonMsg) {
-        let Some(active_lesson) = self.ui.lesson.as_deref_mut() else { return };
+        let Some(active) = self.ui.lesson.as_deref_mut() else { return };
         match *msg {
-            LessonMsg::SelectAnswer(answer) => active_lesson.select_answer(answer),
+            LessonMsg::SelectAnswer(answer) => active.select_answer(answer),
             LessonMsg::SubmitAnswer => {
-                let Some((chosen, right)) = active_lesson.submit_answer() else { return };
-                // Where hands have something to do, time waits for them.
-                let watches = active_lesson.goal().is_some_and(|goal| goal.solution == Solution::default());
-                let (step, runs) = (active_lesson.step_index + 1, watches && !active_lesson.goal_satisfied());
+                let Some((answer_index, is_correct)) = active.submit_answer() else { return };
+                // Start playing only if the learner has nothing to do but watch.
+                let watch_only = active.goal().is_some_and(|goal| goal.solution == Solution::default());
+                let should_play = watch_only && !active.goal_satisfied();
+                let step_number = active.step_index + 1;
                 self.send_lesson_event(
                     "answer",
-                    json!({ "step": step, "chosen": chosen + 1, "right": right }),
+                    json!({ "step": step_number, "chosen": answer_index + 1, "right": is_correct }),
                 );
-                if let Some(session) = self.run.session.as_mut().filter(|_| runs) {
+                if let Some(session) = self.run.session.as_mut().filter(|_| should_play) {
                     session.playback.set_playing(true);
                 }
                 self.focus.scroll_to_id = Some(FEEDBACK_ID);
                 self.save_lesson_progress();
             }
             LessonMsg::ShowHint => {
-                active_lesson.hints_shown += 1;
+                active.hints_shown += 1;
                 self.focus.scroll_to_id = Some(HINTS_ID);
             }
             LessonMsg::ShowSolution => {
-                if let Some(solved) = active_lesson.solution_scenario() {
+                if let Some(solved) = active.solution_scenario() {
                     self.open_playing(solved);
                     self.reset_pace();
                 }
             }
             LessonMsg::TogglePreview => {
-                active_lesson.toggle_preview();
+                active.toggle_preview();
                 self.needs_redraw = true;
             }
             LessonMsg::GoToStep(step) => self.go_to_lesson_step(step),
@@ -87,16 +91,17 @@ impl App {
     }
 
     fn go_to_lesson_step(&mut self, step: usize) {
-        let Some(active_lesson) = self.ui.lesson.as_deref_mut() else { return };
-        let (again, next) = (step == active_lesson.step_index, step == active_lesson.step_index + 1);
-        active_lesson.go_to_step(step);
-        let run = if again { active_lesson.step_start.clone() } else { active_lesson.step_scenario() };
-        // Whoever goes back finds the run as it is after the steps before.
-        let run = if next { run } else { run.or_else(|| Some(active_lesson.entry_scenario())) };
-        match run {
-            Some(run) => drop(self.open_paused(run)),
+        let Some(active) = self.ui.lesson.as_deref_mut() else { return };
+        let is_restart = step == active.step_index;
+        let is_next = step == active.step_index + 1;
+        active.go_to_step(step);
+        let scenario = if is_restart { active.step_start.clone() } else { active.step_scenario() };
+        // Only the next step can continue the open run. Any other step needs its run rebuilt.
+        let scenario = if is_next { scenario } else { scenario.or_else(|| Some(active.entry_scenario())) };
+        match scenario {
+            Some(scenario) => drop(self.open_paused(scenario)),
             None => {
-                // The tool of the step before is put away, as it is where a run is opened.
+                // Deselect the previous step's tool, as opening a run would.
                 self.stage.tool = None;
                 self.begin_lesson_step();
                 self.save_run_to_history();
@@ -106,92 +111,88 @@ impl App {
         self.focus.pending_selector = Some(".taught .rail h2");
     }
 
-    /// A step has its own pace, whatever a hand has chosen in the one before; a speed that the address says holds in each.
+    /// Discards the speed that the learner chose in the previous step. A speed in the URL still applies.
     fn reset_pace(&mut self) {
         if let Some(session) = self.run.session.as_mut() {
             session.playback.auto_speed = true;
-            self.ui.options.speed.into_iter().for_each(|speed| session.playback.set_speed(speed));
+            if let Some(speed) = self.ui.options.speed {
+                session.playback.set_speed(speed);
+            }
         }
     }
 
-    /// Draws what the run looks like once the goal is reached, where that is shown.
-    pub fn draw_goal_preview(&mut self, wall: f64) {
-        /// Size of the picture (px), and how much smaller than on the stage all of it is.
-        const SIZE: (f64, f64) = (272.0, 150.0);
-        const SMALLER: f64 = 0.5;
-        let (Some(active_lesson), Some(session)) = (self.ui.lesson.as_ref(), self.run.session.as_ref())
+    /// Draws the goal preview if it is open.
+    pub fn draw_goal_preview(&mut self, wall_ms: f64) {
+        let (Some(active), Some(session)) = (self.ui.lesson.as_ref(), self.run.session.as_ref()) else {
+            return;
+        };
+        let Some(frame) = active.goal_preview.as_deref() else { return };
+        // Lay out a larger stage and shrink it through the pixel ratio.
+        let (width, height) = (PREVIEW_WIDTH / PREVIEW_SCALE, PREVIEW_HEIGHT / PREVIEW_SCALE);
+        let pixel_ratio = self.surfaces.pixel_ratio * PREVIEW_SCALE;
+        let canvases = (&self.refs.preview_lower, &self.refs.preview_upper);
+        let Some((lower, upper)) = self.surfaces.preview.contexts(canvases, (width, height), pixel_ratio)
         else {
             return;
         };
-        let Some(frame) = active_lesson.goal_preview.as_deref() else { return };
-        let (size, ratio) = ((SIZE.0 / SMALLER, SIZE.1 / SMALLER), self.surfaces.pixel_ratio * SMALLER);
-        let canvases = (&self.refs.preview_lower, &self.refs.preview_upper);
-        let Some((below, above)) = self.surfaces.preview.contexts(canvases, size, ratio) else { return };
-        let mut stage = Renderer::default();
-        stage.set_theme(self.stage.renderer.theme().clone());
-        stage.update_layout(frame, size.0, size.1);
-        let over = Overlay {
+        let mut renderer = Renderer::default();
+        renderer.set_theme(self.stage.renderer.theme().clone());
+        renderer.update_layout(frame, width, height);
+        let overlay = Overlay {
             reduced_motion: true,
             hues_are_shards: self.stage.overlay.hues_are_shards,
-            wall_ms: wall,
+            wall_ms,
             ..Overlay::default()
         };
-        let layers = Layers { lower: below, upper: above, width: size.0, height: size.1, pixel_ratio: ratio };
-        stage.draw(&layers, frame, &session.legend, &over);
+        let layers = Layers { lower, upper, width, height, pixel_ratio };
+        renderer.draw(&layers, frame, &session.legend, &overlay);
     }
 
-    /// Looks whether what is to happen has happened.
+    /// Checks the goal. When it is reached, saves the progress and notifies the host page.
     pub fn check_lesson_goal(&mut self) {
-        let (Some(active_lesson), Some(session)) = (self.ui.lesson.as_deref_mut(), self.run.session.as_ref())
-        else {
+        let (Some(active), Some(session)) = (self.ui.lesson.as_deref_mut(), self.run.session.as_ref()) else {
             return;
         };
-        if active_lesson.check_goal(session.experiment()) {
-            let step = active_lesson.step_index + 1;
+        if active.check_goal(session.experiment()) {
+            let step = active.step_index + 1;
             self.focus.scroll_to_id = Some(TAKEAWAY_ID);
             self.send_lesson_event("goal", json!({ "id": step, "reached": true }));
             self.save_lesson_progress();
         }
     }
 
-    /// A step that is done is kept for the next visit.
+    /// Saves the progress if the current step is complete.
     fn save_lesson_progress(&mut self) {
-        let Some(active_lesson) =
-            self.ui.lesson.as_deref().filter(|active_lesson| active_lesson.is_step_complete())
-        else {
+        let Some(active) = self.ui.lesson.as_deref().filter(|active| active.is_step_complete()) else {
             return;
         };
-        let began = active_lesson
-            .step_start
-            .as_ref()
-            .and_then(|begun| begun.view.cursor)
-            .map_or(0, |cursor| cursor.time.0);
-        let result = active_lesson
-            .goal_reached_at
-            .map(|at| Score { faults: active_lesson.fault_count, time: at.saturating_sub(began) });
+        let start_time =
+            active.step_start.as_ref().and_then(|start| start.view.cursor).map_or(0, |cursor| cursor.time.0);
+        let score = active.goal_reached_at.map(|reached_at| Score {
+            faults: active.fault_count,
+            time: reached_at.saturating_sub(start_time),
+        });
+        let is_challenge = active.lesson.after.is_some();
         let mut progress = Progress::parse(&browser::storage_get(PROGRESS_STORAGE_KEY).unwrap_or_default());
-        progress.record(
-            &active_lesson.document.title,
-            active_lesson.step_index + 1,
-            result.filter(|_| active_lesson.lesson.after.is_some()),
-        );
+        progress.record(&active.document.title, active.step_index + 1, score.filter(|_| is_challenge));
         browser::storage_set(PROGRESS_STORAGE_KEY, &progress.serialize());
-        if active_lesson.is_last_step() {
+        if active.is_last_step() {
             self.send_lesson_event("goal", json!({ "id": "lesson", "reached": true }));
         }
     }
 
+    /// Sends an event to the host page, if the lesson is embedded.
     fn send_lesson_event(&self, kind: &str, fields: Value) {
         if let Some(host) = &self.host {
             host.send(&protocol::encode_message(kind, fields));
         }
     }
 
-    /// Why something is not done in this step; nothing where it may be.
+    /// Returns the reason why the current step forbids `msg`, or `None` if it is allowed.
     pub fn lesson_refusal(&self, msg: &Msg) -> Option<String> {
-        let active_lesson = self.ui.lesson.as_deref()?;
-        let tools = lesson::tools(&active_lesson.lesson, active_lesson.step_index).0;
-        let may = |kind: &str| tools.contains(&kind);
+        let active = self.ui.lesson.as_deref()?;
+        let (tools, _) = lesson::tools(&active.lesson, active.step_index);
+        let has_tool = |kind: &str| tools.contains(&kind);
         let allowed = match msg {
             Msg::Playback(
                 PlaybackMsg::SetSpeed(_)
@@ -199,16 +200,16 @@ impl App {
                 | PlaybackMsg::SetAutoSpeed(_)
                 | PlaybackMsg::SetScrubbing(_),
             ) => true,
-            Msg::Playback(_) if active_lesson.blocks_playback() => {
-                return Some(say("lesson-answer-first", &[]));
+            Msg::Playback(_) if active.blocks_playback() => {
+                return Some(translate("lesson-answer-first", &[]));
             }
-            Msg::Stage(StageMsg::SelectTool(Some(kind))) => may(kind),
-            Msg::Run(RunMsg::InjectFault(fault)) => may(&fault.kind),
-            Msg::Run(RunMsg::PerformAction(action)) => may(&action.kind),
-            Msg::Run(RunMsg::HealFault(_) | RunMsg::HealAll) => may("heal"),
-            Msg::Setup(_) => may("settings"),
+            Msg::Stage(StageMsg::SelectTool(Some(kind))) => has_tool(kind),
+            Msg::Run(RunMsg::InjectFault(fault)) => has_tool(&fault.kind),
+            Msg::Run(RunMsg::PerformAction(action)) => has_tool(&action.kind),
+            Msg::Run(RunMsg::HealFault(_) | RunMsg::HealAll) => has_tool("heal"),
+            Msg::Setup(_) => has_tool("settings"),
             _ => true,
         };
-        (!allowed).then(|| say("lesson-later", &[]))
+        (!allowed).then(|| translate("lesson-later", &[]))
     }
 }

@@ -1,8 +1,8 @@
-//! A lesson: its step at the left of the stage, and what is to happen where the verdict is otherwise.
+//! The lesson panel to the left of the stage, and the goal tracker that replaces the verdict bar.
 
-use netsplit_lab::breakpoints;
-use netsplit_lab::lesson::{Answer, Solution};
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::breakpoints;
+use netsplit_lab::teach::lesson::{Answer, Solution};
 use yew::prelude::*;
 
 use super::model::{ActiveLesson, LessonMsg};
@@ -18,50 +18,55 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::terms::link_first_term;
 
-/// What a step says later, by id: hints, what an answer overlooks, and what to remember.
+/// The DOM id of the hints. This and the next two elements are scrolled into view when they appear.
 pub const HINTS_ID: &str = "lesson-hints";
-/// See [`HINTS_ID`].
+/// The DOM id of the feedback on an answer.
 pub const FEEDBACK_ID: &str = "lesson-told";
-/// See [`HINTS_ID`].
+/// The DOM id of the takeaway of a completed step.
 pub const TAKEAWAY_ID: &str = "lesson-takeaway";
 
-/// The step that is played, with what it lets one set up.
+/// Renders the current step. `settings` holds the controls for any settings that the learner has to change.
 pub fn lesson_panel(
     run: &Run,
     ui: &Ui,
-    active_lesson: &ActiveLesson,
+    active: &ActiveLesson,
     settings: Option<El>,
     refs: &Refs,
     dispatch: &Callback<Msg>,
 ) -> El {
-    let (step, count) = (active_lesson.step(), active_lesson.lesson.steps.len());
-    let part = |at: usize| el("i").class(if at == active_lesson.step_index { "now" } else { "on" });
-    let parts = (0..count).map(|at| if at > active_lesson.step_index { el("i") } else { part(at) });
-    let args = [("step", (active_lesson.step_index + 1).to_string()), ("of", count.to_string())];
-    let topic = if active_lesson.lesson.topic.is_empty() {
-        &active_lesson.document.title
-    } else {
-        &active_lesson.lesson.topic
-    };
-    let head = el("header")
-        .child(icon(if active_lesson.lesson.after.is_some() { "i-flag" } else { "i-book" }, ""))
-        .child(el("span").class("grow").child(topic))
-        .child((count > 1).then(|| el("span").class("parts").attr("aria-hidden", true).children(parts)))
-        .child((count > 1).then(|| el("b").child(say("lesson-place", &args))));
-    let goal = active_lesson.goal().map(|goal| {
-        let words =
-            el("p").child(el("small").child(say("lesson-goal", &[]))).child(el("b").child(&goal.text));
-        el("div").class("goal").child(icon("i-flag", "")).child(words)
+    let step = active.step();
+    let step_count = active.lesson.steps.len();
+    let progress_segments = (0..step_count).map(|index| {
+        if index > active.step_index {
+            el("i")
+        } else {
+            el("i").class(if index == active.step_index { "now" } else { "on" })
+        }
     });
-    let title = if step.title.is_empty() { &active_lesson.document.title } else { &step.title };
-    let hint = |hint: &String| el("li").child(hint);
+    let args = [("step", (active.step_index + 1).to_string()), ("of", step_count.to_string())];
+    let topic = if active.lesson.topic.is_empty() { &active.document.title } else { &active.lesson.topic };
+    let header = el("header")
+        .child(icon(if active.lesson.after.is_some() { "i-flag" } else { "i-book" }, ""))
+        .child(el("span").class("grow").child(topic))
+        .child(
+            (step_count > 1)
+                .then(|| el("span").class("parts").attr("aria-hidden", true).children(progress_segments)),
+        )
+        .child((step_count > 1).then(|| el("b").child(translate("lesson-place", &args))));
+    let goal = active.goal().map(|goal| {
+        let text =
+            el("p").child(el("small").child(translate("lesson-goal", &[]))).child(el("b").child(&goal.text));
+        el("div").class("goal").child(icon("i-flag", "")).child(text)
+    });
+    let title = if step.title.is_empty() { &active.document.title } else { &step.title };
+    let hint_item = |hint: &String| el("li").child(hint);
     let hints = el("ul")
         .class("hints")
         .attr("id", HINTS_ID)
         .attr("role", "status")
-        .children(step.hints.iter().take(active_lesson.hints_shown).map(hint));
-    let done = active_lesson.is_step_complete();
-    let keep = (done && !step.takeaway.is_empty()).then(|| {
+        .children(step.hints.iter().take(active.hints_shown).map(hint_item));
+    let is_complete = active.is_step_complete();
+    let takeaway = (is_complete && !step.takeaway.is_empty()).then(|| {
         el("p")
             .class("keep")
             .attr("id", TAKEAWAY_ID)
@@ -73,200 +78,190 @@ pub fn lesson_panel(
         .class("scroll")
         .attr("tabindex", "0")
         .child(goal)
-        .child(goal_preview(active_lesson, refs, dispatch))
+        .child(goal_preview(active, refs, dispatch))
         .child(el("h2").attr("tabindex", "-1").child(title))
-        .children(step.text.split("\n\n").map(|words| el("p").child(link_first_term(words))))
+        .children(step.text.split("\n\n").map(|text| el("p").child(link_first_term(text))))
         .child(settings)
-        .child(question(active_lesson, dispatch))
-        .child(trouble(run, active_lesson))
-        .child((active_lesson.hints_shown > 0).then_some(hints))
-        .child(keep);
-    fragment().child(head).child(body).child(foot(run, ui, active_lesson, dispatch))
+        .child(question_form(active, dispatch))
+        .child(stuck_notice(run, active))
+        .child((active.hints_shown > 0).then_some(hints))
+        .child(takeaway);
+    fragment().child(header).child(body).child(footer(run, ui, active, dispatch))
 }
 
-/// What is asked, with what an answer overlooks once that can be seen.
-fn question(active_lesson: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> {
-    let question = active_lesson.step().question.as_ref()?;
-    let answer = |(at, answer): (usize, &Answer)| {
-        let chosen = active_lesson.selected_answer == Some(at);
+/// Renders the step's question and, once an answer has been graded, its explanation.
+fn question_form(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> {
+    let question = active.step().question.as_ref()?;
+    let answer_option = |(index, answer): (usize, &Answer)| {
+        let is_selected = active.selected_answer == Some(index);
         let dispatch = dispatch.clone();
         let input = el("input")
             .attr("type", "radio")
-            .attr("name", format!("answer-{}", active_lesson.step_index))
-            .checked(chosen)
-            .bool_attr("disabled", active_lesson.answer_submitted)
-            .on_change(Callback::from(move |_| dispatch.emit(LessonMsg::SelectAnswer(at).into())));
-        el("label").class(if chosen { "on" } else { "" }).child(input).child(el("span").child(&answer.text))
+            .attr("name", format!("answer-{}", active.step_index))
+            .checked(is_selected)
+            .bool_attr("disabled", active.answer_submitted)
+            .on_change(Callback::from(move |_| dispatch.emit(LessonMsg::SelectAnswer(index).into())));
+        el("label")
+            .class(if is_selected { "on" } else { "" })
+            .child(input)
+            .child(el("span").child(&answer.text))
     };
-    let feedback = active_lesson.explained_answer.and_then(|at| question.answers.get(at)).map(|answer| {
-        let (sign, color, id) =
+    let feedback = active.explained_answer.and_then(|index| question.answers.get(index)).map(|answer| {
+        let (icon_id, icon_class, heading_id) =
             if answer.right { ("i-ok", "c-ok", "lesson-right") } else { ("i-eye", "", "lesson-overlooks") };
-        let why =
-            el("span").child(el("b").child(say(id, &[]))).child(" ").child(link_first_term(&answer.why));
+        let explanation = el("span")
+            .child(el("b").child(translate(heading_id, &[])))
+            .child(" ")
+            .child(link_first_term(&answer.why));
         el("p")
             .class("why")
             .attr("id", FEEDBACK_ID)
             .attr("role", "status")
-            .child(icon(sign, color))
-            .child(why)
+            .child(icon(icon_id, icon_class))
+            .child(explanation)
     });
-    let seen = active_lesson.explained_answer.is_some() && active_lesson.awaits_answer();
-    let note = if seen { "lesson-again" } else { "lesson-free" };
-    let fields = el("fieldset")
+    let is_retry = active.explained_answer.is_some() && active.awaits_answer();
+    let note_id = if is_retry { "lesson-again" } else { "lesson-free" };
+    let fieldset = el("fieldset")
         .child(el("legend").child(&question.text))
-        .children(question.answers.iter().enumerate().map(answer))
+        .children(question.answers.iter().enumerate().map(answer_option))
         .child(feedback)
-        .child(active_lesson.awaits_answer().then(|| el("p").class("muted").child(say(note, &[]))));
-    Some(fields)
+        .child(active.awaits_answer().then(|| el("p").class("muted").child(translate(note_id, &[]))));
+    Some(fieldset)
 }
 
-/// Why the step stays open, where something went another way.
-fn trouble(run: &Run, active_lesson: &ActiveLesson) -> Option<El> {
-    let over = run.session.as_ref().is_some_and(|session| session.finished());
-    let over = (over && !active_lesson.goal_satisfied()).then(|| say("lesson-over", &[]));
-    let words = active_lesson.rejection_reason.clone().or(over)?;
+/// Explains why the attempt failed: it broke a rule, or the run ended before the goal was reached.
+fn stuck_notice(run: &Run, active: &ActiveLesson) -> Option<El> {
+    let run_ended = run.session.as_ref().is_some_and(|session| session.finished());
+    let out_of_time = (run_ended && !active.goal_satisfied()).then(|| translate("lesson-over", &[]));
+    let reason = active.rejection_reason.clone().or(out_of_time)?;
     Some(
         el("p")
             .class("why")
             .attr("role", "alert")
             .child(icon("i-warn", "c-warn"))
-            .child(el("span").child(words)),
+            .child(el("span").child(reason)),
     )
 }
 
-/// The way on, and back.
-fn foot(run: &Run, ui: &Ui, active_lesson: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
-    let button = |class: &'static str, id: &str, msg: Msg| {
-        el("button").class(class).emit_on_click(dispatch, msg).child(say(id, &[]))
+/// Renders the navigation buttons. The primary one is whatever the learner should do next.
+fn footer(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
+    let button = |class: &'static str, label_id: &str, msg: Msg| {
+        el("button").class(class).emit_on_click(dispatch, msg).child(translate(label_id, &[]))
     };
     let playing = run.session.as_ref().is_some_and(|session| session.playback.playing);
-    let again = || button("btn line", "lesson-restart", LessonMsg::GoToStep(active_lesson.step_index).into());
-    let watches = active_lesson.goal().is_some_and(|goal| goal.solution == Solution::default());
-    let stuck = trouble(run, active_lesson).is_some();
-    let (side, main) = match () {
-        () if stuck => (
-            None,
-            Some(button("btn solid", "lesson-restart", LessonMsg::GoToStep(active_lesson.step_index).into())),
-        ),
-        () if active_lesson.awaits_answer() => {
-            let id =
-                if watches && !active_lesson.goal_satisfied() { "lesson-keep-run" } else { "lesson-keep" };
-            let keep = button("btn solid", id, LessonMsg::SubmitAnswer.into());
-            (None, Some(keep.bool_attr("disabled", active_lesson.selected_answer.is_none())))
-        }
-        () if !active_lesson.is_step_complete() => {
-            let id = if playing { "lesson-pause" } else { "lesson-run" };
-            // Where something is to be broken first, the run is not the next thing to do.
-            let breaks = active_lesson.goal().is_some_and(|goal| !goal.solution.faults.is_empty());
-            let class =
-                if breaks && active_lesson.fault_count == 0 && !playing { "btn line" } else { "btn solid" };
-            (Some(again()), Some(button(class, id, PlaybackMsg::TogglePlay.into())))
-        }
-        () if !active_lesson.is_last_step() => (
-            None,
-            Some(button(
-                "btn solid",
-                "lesson-next",
-                LessonMsg::GoToStep(active_lesson.step_index + 1).into(),
-            )),
-        ),
-        () if ui.mode == Mode::Embed => (None, Some(again())),
-        () => {
-            let course_link =
-                el("a").class("btn solid").attr("href", "#course").child(say("lesson-course", &[]));
-            (Some(button("btn line", "lesson-hand", LessonMsg::CopyLink.into())), Some(course_link))
-        }
+    let restart = |class| button(class, "lesson-restart", LessonMsg::GoToStep(active.step_index).into());
+    let (secondary, primary) = if stuck_notice(run, active).is_some() {
+        (None, restart("btn solid"))
+    } else if active.awaits_answer() {
+        let watch_only = active.goal().is_some_and(|goal| goal.solution == Solution::default());
+        let label_id = if watch_only && !active.goal_satisfied() { "lesson-keep-run" } else { "lesson-keep" };
+        let submit = button("btn solid", label_id, LessonMsg::SubmitAnswer.into());
+        (None, submit.bool_attr("disabled", active.selected_answer.is_none()))
+    } else if !active.is_step_complete() {
+        let label_id = if playing { "lesson-pause" } else { "lesson-run" };
+        // Do not highlight the play button while the learner still has to inject a fault.
+        let needs_fault = active.goal().is_some_and(|goal| !goal.solution.faults.is_empty());
+        let class = if needs_fault && active.fault_count == 0 && !playing { "btn line" } else { "btn solid" };
+        (Some(restart("btn line")), button(class, label_id, PlaybackMsg::TogglePlay.into()))
+    } else if !active.is_last_step() {
+        (None, button("btn solid", "lesson-next", LessonMsg::GoToStep(active.step_index + 1).into()))
+    } else if ui.mode == Mode::Embed {
+        (None, restart("btn line"))
+    } else {
+        let course_link =
+            el("a").class("btn solid").attr("href", "#course").child(translate("lesson-course", &[]));
+        (Some(button("btn line", "lesson-hand", LessonMsg::CopyLink.into())), course_link)
     };
-    let back = (active_lesson.step_index > 0).then(|| {
-        let name = say("lesson-back", &[("step", active_lesson.step_index.to_string())]);
-        let button = el("button")
-            .class("btn")
-            .emit_on_click(dispatch, LessonMsg::GoToStep(active_lesson.step_index - 1));
-        button.child(icon("i-left", "i16")).child(name)
+    let back = (active.step_index > 0).then(|| {
+        let label = translate("lesson-back", &[("step", active.step_index.to_string())]);
+        let button =
+            el("button").class("btn").emit_on_click(dispatch, LessonMsg::GoToStep(active.step_index - 1));
+        button.child(icon("i-left", "i16")).child(label)
     });
-    el("footer").child(back).child(el("span").class("grow")).child(side).child(main)
+    el("footer").child(back).child(el("span").class("grow")).child(secondary).child(primary)
 }
 
-/// What the run looks like once the goal is reached, for who wants to see it.
-fn goal_preview(active_lesson: &ActiveLesson, refs: &Refs, dispatch: &Callback<Msg>) -> Option<El> {
-    active_lesson.goal().filter(|_| !active_lesson.goal_satisfied())?;
-    let open = active_lesson.goal_preview.is_some();
-    let fold = el("button")
-        .attr("aria-expanded", open)
+/// Renders the collapsible preview of the stage with the goal reached.
+fn goal_preview(active: &ActiveLesson, refs: &Refs, dispatch: &Callback<Msg>) -> Option<El> {
+    active.goal().filter(|_| !active.goal_satisfied())?;
+    let is_open = active.goal_preview.is_some();
+    let toggle = el("button")
+        .attr("aria-expanded", is_open)
         .emit_on_click(dispatch, LessonMsg::TogglePreview)
         .child(icon("i-eye", "i16"))
-        .child(say("lesson-picture", &[]))
-        .child(icon(if open { "i-up" } else { "i-down" }, "i16"));
-    let canvas = |at| el("canvas").node_ref(at).attr("aria-hidden", true);
-    let preview = active_lesson.goal_preview.as_deref().map(|frame| {
-        // What is seen is said as well.
-        let nodes = frame.nodes.iter().filter(|node| !node.client && node.status != "absent");
-        let words: Vec<&str> = nodes.map(|node| node.name_in_words.as_str()).collect();
-        let stage = el("div").class("small").attr("role", "img").attr("aria-label", words.join("; "));
+        .child(translate("lesson-picture", &[]))
+        .child(icon(if is_open { "i-up" } else { "i-down" }, "i16"));
+    let canvas = |node_ref| el("canvas").node_ref(node_ref).attr("aria-hidden", true);
+    let preview = active.goal_preview.as_deref().map(|frame| {
+        // Describe the nodes for screen readers.
+        let nodes = frame.nodes.iter().filter(|node| !node.client && node.is_present());
+        let descriptions: Vec<&str> = nodes.map(|node| node.name_in_words.as_str()).collect();
+        let stage = el("div").class("small").attr("role", "img").attr("aria-label", descriptions.join("; "));
         stage.child(canvas(&refs.preview_lower)).child(canvas(&refs.preview_upper))
     });
-    Some(el("section").class("aims-at").child(fold).child(preview))
+    Some(el("section").class("aims-at").child(toggle).child(preview))
 }
 
-/// What is to happen, how far that is, and a hint.
-pub fn goal_tracker(run: &Run, active_lesson: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
-    let section = el("section").class("verdict tracker").attr("aria-label", say("lesson-tracker", &[]));
-    let Some(goal) = active_lesson.goal() else {
-        let (sign, class, words) = if active_lesson.is_step_complete() {
+/// Renders the goal, a checklist of its conditions, and a button for the next hint or the solution.
+pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
+    let section = el("section").class("verdict tracker").attr("aria-label", translate("lesson-tracker", &[]));
+    let Some(goal) = active.goal() else {
+        let (icon_id, icon_class, text_id) = if active.is_step_complete() {
             ("i-ok", "c-ok", "lesson-done")
         } else {
             ("i-flag", "", "lesson-think")
         };
-        return section.child(icon(sign, class)).child(el("b").child(say(words, &[])));
+        return section.child(icon(icon_id, icon_class)).child(el("b").child(translate(text_id, &[])));
     };
-    let state = match active_lesson.goal_reached_at {
-        Some(at) => say("lesson-reached", &[("time", format::time(at))]),
-        None => say("lesson-not-yet", &[]),
+    let status = match active.goal_reached_at {
+        Some(time) => translate("lesson-reached", &[("time", format::time(time))]),
+        None => translate("lesson-not-yet", &[]),
     };
-    let title = el("b").attr("role", "status").child(&goal.text).child(": ").child(state);
-    let x = run.session.as_ref().map(|session| session.experiment());
-    let slot = |(at, words): (usize, String)| {
-        let held =
-            active_lesson.goal_reached_at.is_some() || active_lesson.conditions_met.get(at) == Some(&true);
-        el("li").class(if held { "on" } else { "" }).child(held.then(|| icon("i-check", "i16"))).child(words)
-    };
-    // They would give the answer away.
-    let slots: Vec<El> = x.filter(|_| !active_lesson.blocks_playback()).map_or_else(Vec::new, |x| {
-        let legend = run.session.as_ref().map_or(&[][..], |session| &session.legend);
-        let all = breakpoints::of_specs(x, &goal.when);
-        all.iter().map(|point| describe_goal_condition(&point.at, x, legend)).enumerate().map(slot).collect()
-    });
-    let faults = goal.faults.map(|most| {
-        let args = [("count", active_lesson.fault_count.to_string()), ("most", most.to_string())];
+    let title = el("b").attr("role", "status").child(&goal.text).child(": ").child(status);
+    let is_reached = active.goal_reached_at.is_some();
+    let condition_item = |(index, text): (usize, String)| {
+        let is_met = is_reached || active.conditions_met.get(index) == Some(&true);
         el("li")
-            .class(if active_lesson.fault_count > most as usize { "off" } else { "on" })
-            .child(say("lesson-faults", &args))
+            .class(if is_met { "on" } else { "" })
+            .child(is_met.then(|| icon("i-check", "i16")))
+            .child(text)
+    };
+    // Hide the conditions until the learner has made a prediction, because they give the answer away.
+    let session = run.session.as_ref().filter(|_| !active.blocks_playback());
+    let conditions: Vec<El> = session.map_or_else(Vec::new, |session| {
+        let experiment = session.experiment();
+        breakpoints::from_specs(experiment, &goal.when)
+            .iter()
+            .map(|breakpoint| describe_goal_condition(&breakpoint.at, experiment, &session.legend))
+            .enumerate()
+            .map(condition_item)
+            .collect()
     });
-    let hints = active_lesson.step().hints.len();
-    let hint = (active_lesson.goal_reached_at.is_none() && !active_lesson.blocks_playback()).then(|| {
-        let args = [("hint", (active_lesson.hints_shown + 1).to_string()), ("of", hints.to_string())];
-        match () {
-            () if active_lesson.hints_shown < hints => Some(
-                el("button")
-                    .class("btn line")
-                    .emit_on_click(dispatch, LessonMsg::ShowHint)
-                    .child(say("lesson-hint", &args)),
-            ),
-            () if goal.solution != Solution::default() => Some(
-                el("button")
-                    .class("btn line")
-                    .emit_on_click(dispatch, LessonMsg::ShowSolution)
-                    .child(say("lesson-show", &[])),
-            ),
-            () => None,
-        }
+    let fault_budget = goal.faults.map(|max_faults| {
+        let args = [("count", active.fault_count.to_string()), ("most", max_faults.to_string())];
+        el("li")
+            .class(if active.fault_count > max_faults as usize { "off" } else { "on" })
+            .child(translate("lesson-faults", &args))
     });
+    let help = if is_reached || active.blocks_playback() { None } else { help_button(active, dispatch) };
     section
-        .child(icon(
-            if active_lesson.goal_reached_at.is_some() { "i-ok" } else { "i-flag" },
-            if active_lesson.goal_reached_at.is_some() { "c-ok" } else { "" },
-        ))
+        .child(if is_reached { icon("i-ok", "c-ok") } else { icon("i-flag", "") })
         .child(title)
-        .child(el("ul").class("slots").children(slots).child(faults))
-        .child(hint.flatten())
+        .child(el("ul").class("slots").children(conditions).child(fault_budget))
+        .child(help)
+}
+
+/// Renders a button that reveals the next hint or, after the last hint, plays the solution.
+fn help_button(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> {
+    let hint_count = active.step().hints.len();
+    let (msg, label) = if active.hints_shown < hint_count {
+        let args = [("hint", (active.hints_shown + 1).to_string()), ("of", hint_count.to_string())];
+        (LessonMsg::ShowHint, translate("lesson-hint", &args))
+    } else if active.goal()?.solution != Solution::default() {
+        (LessonMsg::ShowSolution, translate("lesson-show", &[]))
+    } else {
+        return None;
+    };
+    Some(el("button").class("btn line").emit_on_click(dispatch, msg).child(label))
 }

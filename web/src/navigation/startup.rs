@@ -8,7 +8,7 @@ use crate::browser;
 use crate::browser::iframe;
 use crate::language::update::WELCOME_HISTORY_PREFIX;
 use crate::lesson::update::resume_lesson;
-use crate::shell::mode::{Mode, UrlOptions};
+use crate::shell::mode::{Mode, UrlOptions, Visit};
 use crate::story::update::{opens_story, prefers_workbench};
 use crate::welcome::scenarios;
 
@@ -23,10 +23,10 @@ pub fn initial_request() -> (OpenRequest, Mode) {
     // Switching the language on the welcome screen saves the run, but must not open the workbench.
     let returns_to_welcome =
         browser::saved_run().is_some_and(|saved| saved.history_id.starts_with(WELCOME_HISTORY_PREFIX));
-    let mode = options.initial_mode(
-        request != OpenRequest::Empty && !returns_to_welcome,
-        visited_before && !returns_to_welcome,
-    );
+    let mode = options.initial_mode(Visit {
+        opens_run: request != OpenRequest::Empty && !returns_to_welcome,
+        is_returning: visited_before && !returns_to_welcome,
+    });
     // A saved run has a cursor, which would rule out story mode, so use the original URL.
     let is_story = match browser::saved_run() {
         Some(_) => opens_story(&request::from_url(&browser::url_suffix())),

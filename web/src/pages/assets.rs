@@ -1,25 +1,26 @@
-//! Files beside the program that only these pages need: each is fetched once, when the first of them asks for it.
+//! Fetches and caches the data files that only these pages need. Each is downloaded on first use.
 
 use std::cell::RefCell;
 
-use netsplit_lab::text::language;
+use netsplit_lab::i18n::text::language;
 use yew::prelude::*;
 
 use crate::browser;
 
-/// A file: what the loader calls it, and its own name.
+/// A data file that is served next to the app.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Asset {
     /// The terms of the glossary (JSON).
     Glossary,
-    /// The small pictures of the gallery's scenarios (SVG).
+    /// The thumbnails of the gallery's scenarios (SVG).
     Thumbnails,
     /// The sources, assumptions and omissions of all systems (JSON).
     Fidelity,
 }
 
 impl Asset {
-    fn names(self) -> (&'static str, String) {
+    /// Returns the key under which the page's loader knows the file, and its default file name.
+    fn key_and_file_name(self) -> (&'static str, String) {
         match self {
             Self::Glossary => ("glossary", format!("glossary.{}.json", language())),
             Self::Thumbnails => ("cards", "cards.svg".to_owned()),
@@ -29,36 +30,37 @@ impl Asset {
 }
 
 thread_local! {
-    static KNOWN: RefCell<[Option<AttrValue>; 3]> = const { RefCell::new([None, None, None]) };
+    /// The contents of the files fetched so far, indexed by `Asset as usize`.
+    static CACHE: RefCell<[Option<AttrValue>; 3]> = const { RefCell::new([None, None, None]) };
 }
 
-fn known(file: Asset) -> Option<AttrValue> {
-    KNOWN.with_borrow(|known| known[file as usize].clone())
+fn cached(asset: Asset) -> Option<AttrValue> {
+    CACHE.with_borrow(|cache| cache[asset as usize].clone())
 }
 
-/// Hands over the content of a file, now or once it is there; an empty one where it is not to be had.
-pub fn fetch_cached(file: Asset, done: impl FnOnce(AttrValue) + 'static) {
-    if let Some(text) = known(file) {
-        return done(text);
+/// Calls `on_loaded` with the file's contents, or with an empty string if the download fails.
+pub fn fetch_cached(asset: Asset, on_loaded: impl FnOnce(AttrValue) + 'static) {
+    if let Some(text) = cached(asset) {
+        return on_loaded(text);
     }
-    let (what, name) = file.names();
-    browser::fetch_asset(what, &name, move |text| {
+    let (key, file_name) = asset.key_and_file_name();
+    browser::fetch_asset(key, &file_name, move |text| {
         let text = AttrValue::from(text);
-        // What could not be fetched is asked for again the next time.
+        // Failures are not cached, so the next call tries again.
         if !text.is_empty() {
-            KNOWN.with_borrow_mut(|known| known[file as usize] = Some(text.clone()));
+            CACHE.with_borrow_mut(|cache| cache[asset as usize] = Some(text.clone()));
         }
-        done(text);
+        on_loaded(text);
     });
 }
 
-/// The content of a file; nothing until it is there.
+/// Returns the file's contents, or `None` while it is loading. The string is empty if the download failed.
 #[hook]
-pub fn use_asset(file: Asset) -> Option<AttrValue> {
-    let text = use_state_eq(|| known(file));
+pub fn use_asset(asset: Asset) -> Option<AttrValue> {
+    let text = use_state_eq(|| cached(asset));
     {
         let text = text.clone();
-        use_effect_with(file, move |file| fetch_cached(*file, move |content| text.set(Some(content))));
+        use_effect_with(asset, move |asset| fetch_cached(*asset, move |content| text.set(Some(content))));
     }
     (*text).clone()
 }

@@ -1,26 +1,24 @@
 //! A scenario's card in the gallery.
 
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
 use yew::prelude::*;
 
 use super::PageMsg;
 use super::gallery_index::GalleryItem;
 use crate::widgets::icons::icon;
 
-/// What a card is made of.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// The scenario.
     pub entry: GalleryItem,
-    /// Its picture, once it is there.
+    /// The thumbnail as SVG markup, once it has loaded.
     pub thumbnail: Option<AttrValue>,
-    /// Its notes are shown as well.
+    /// Whether to show the scenario's description below its title.
     pub show_notes: bool,
-    /// Hears what is to be done with it.
     pub dispatch: Callback<PageMsg>,
 }
 
-/// Opens a scenario where a plain click asks for it; any other click is the browser's, which knows tabs and windows.
+/// Returns a click handler that opens a scenario in place. Clicks with a modifier key or another mouse button
+/// are left to the browser, so that "open in new tab" works.
 pub fn open_on_click(dispatch: &Callback<PageMsg>, id: &str) -> Callback<MouseEvent> {
     let (dispatch, id) = (dispatch.clone(), id.to_owned());
     Callback::from(move |event: MouseEvent| {
@@ -33,29 +31,33 @@ pub fn open_on_click(dispatch: &Callback<PageMsg>, id: &str) -> Callback<MouseEv
     })
 }
 
-/// A card.
+/// A link to a scenario with its thumbnail, plus a sweep button if it is meant to be run with many seeds.
 #[component]
 pub fn Card(props: &Props) -> Html {
     let Props { entry, thumbnail, show_notes, dispatch } = props;
-    let seeds = entry.suggests_sweep().then(|| {
+    let sweep_button = entry.suggests_sweep().then(|| {
         let id = entry.id.to_owned();
         let args = [("title", entry.title.to_owned())];
         html! {
-            <button class="btn line sm" aria-label={say("gallery-seeds-of", &args)}
+            <button class="btn line sm" aria-label={translate("gallery-seeds-of", &args)}
                 onclick={dispatch.reform(move |_| PageMsg::SweepScenario(id.clone()))}>
-                {icon("i-seeds", "i16").build()}{say("gallery-seeds", &[])}
+                {icon("i-seeds", "i16").build()}{translate("gallery-seeds", &[])}
             </button>
         }
     });
     html! {
         <>
-            <a class="scene" href={format!("?scenario={}", entry.id)} data-scenario={entry.id} onclick={open_on_click(dispatch, entry.id)}>
+            <a class="scene" href={format!("?scenario={}", entry.id)} data-scenario={entry.id}
+                onclick={open_on_click(dispatch, entry.id)}>
                 <span class="frame">{for thumbnail.clone().map(Html::from_html_unchecked)}</span>
                 <b>{entry.title}</b>
                 if *show_notes { <span class="notes">{entry.notes}</span> }
-                <small>{&entry.system_label}<span>{for entry.icons.iter().map(|id| icon(id, "i16").build())}</span></small>
+                <small>
+                    {&entry.system_label}
+                    <span>{for entry.icons.iter().map(|id| icon(id, "i16").build())}</span>
+                </small>
             </a>
-            {for seeds}
+            {for sweep_button}
         </>
     }
 }

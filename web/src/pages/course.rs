@@ -1,8 +1,8 @@
-//! The course: its lessons in their order, none of them locked, and the challenges.
+//! The course page, which lists the lessons and challenges with the learner's progress. None are locked.
 
 use netsplit_lab::gallery::lessons;
+use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::json;
-use netsplit_lab::text::say;
 use serde_json::Value;
 use yew::prelude::*;
 
@@ -16,30 +16,30 @@ use crate::lesson::progress::{LessonRecord, PROGRESS_STORAGE_KEY, Progress, Scor
 use crate::util::format;
 use crate::widgets::icons::icon;
 
-/// What the course is made of.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// Hears what it asks of the run.
     pub dispatch: Callback<PageMsg>,
 }
 
-/// A lesson or a challenge, with what somebody has done of it.
-struct Entry {
+/// A lesson or challenge, with the learner's progress in it.
+struct CourseEntry {
     id: &'static str,
     title: &'static str,
     topic: String,
-    /// Its number, or that of the lesson that a challenge comes after.
+    /// The lesson's number. For a challenge, the number of the lesson that it follows.
     number: u64,
-    challenge: bool,
+    is_challenge: bool,
+    /// The estimated time to complete it, or 0 if the lesson gives none.
     minutes: u64,
-    steps: usize,
-    known: LessonRecord,
+    step_count: usize,
+    progress: LessonRecord,
 }
 
-impl Entry {
-    fn all() -> Vec<Self> {
+impl CourseEntry {
+    /// Loads all lessons and challenges, sorted by number.
+    fn load_all() -> Vec<Self> {
         let progress = Progress::parse(&browser::storage_get(PROGRESS_STORAGE_KEY).unwrap_or_default());
-        let entry = |entry: &netsplit_lab::GalleryEntry| {
+        let parse_entry = |entry: &netsplit_lab::GalleryEntry| {
             let document = json::parse(entry.json).ok()?;
             let lesson = document.get("lesson")?;
             let number = |name: &str| lesson.get(name).and_then(Value::as_u64);
@@ -48,110 +48,128 @@ impl Entry {
                 title: entry.title,
                 topic: lesson.get("topic").and_then(Value::as_str).unwrap_or(entry.title).to_owned(),
                 number: number("number").or(number("after")).unwrap_or(0),
-                challenge: number("after").is_some(),
+                is_challenge: number("after").is_some(),
                 minutes: number("minutes").unwrap_or(0),
-                steps: lesson.get("steps").and_then(Value::as_array).map_or(0, Vec::len),
-                known: progress.record_for(entry.title),
+                step_count: lesson.get("steps").and_then(Value::as_array).map_or(0, Vec::len),
+                progress: progress.record_for(entry.title),
             })
         };
-        let mut all: Vec<Self> = lessons().iter().filter_map(entry).collect();
-        netsplit_lab::small::sort_by_key(&mut all, |entry| entry.number);
-        all
+        let mut entries: Vec<Self> = lessons().iter().filter_map(parse_entry).collect();
+        netsplit_lab::small::sort_by_key(&mut entries, |entry| entry.number);
+        entries
     }
 
-    fn done(&self) -> bool {
-        self.known.steps_completed >= self.steps
+    fn is_complete(&self) -> bool {
+        self.progress.steps_completed >= self.step_count
     }
 
-    /// How far somebody has come with it.
-    fn state(&self) -> Html {
-        let result = self.known.best_score.map(|Score { faults, time }| {
-            say("course-best", &[("count", faults.to_string()), ("time", format::duration(time))])
+    /// Describes the progress: the best score, "done", the current step, or when to attempt a challenge.
+    fn status_label(&self) -> Html {
+        let best_score = self.progress.best_score.map(|Score { faults, time }| {
+            translate("course-best", &[("count", faults.to_string()), ("time", format::duration(time))])
         });
-        let args = [("step", (self.known.steps_completed + 1).to_string()), ("of", self.steps.to_string())];
-        let after = [("number", self.number.to_string())];
-        match () {
-            () if self.done() => {
-                let words = result.unwrap_or_else(|| say("course-done", &[]));
-                html! { <span>{icon("i-check", "i16").build()}{words}</span> }
-            }
-            () if self.challenge => html! { <span>{say("course-after", &after)}</span> },
-            () if self.known.steps_completed > 0 => html! { <span>{say("lesson-place", &args)}</span> },
-            () => html! {},
+        if self.is_complete() {
+            let text = best_score.unwrap_or_else(|| translate("course-done", &[]));
+            html! { <span>{icon("i-check", "i16").build()}{text}</span> }
+        } else if self.is_challenge {
+            let args = [("number", self.number.to_string())];
+            html! { <span>{translate("course-after", &args)}</span> }
+        } else if self.progress.steps_completed > 0 {
+            let args = [
+                ("step", (self.progress.steps_completed + 1).to_string()),
+                ("of", self.step_count.to_string()),
+            ];
+            html! { <span>{translate("lesson-place", &args)}</span> }
+        } else {
+            html! {}
         }
     }
 }
 
-/// The course.
+/// The course page.
 #[component]
 pub fn Course(props: &Props) -> Html {
-    let cards = use_asset(Asset::Thumbnails);
-    let thumbnails = use_memo(cards, |file| file.as_deref().map(parse_thumbnails).unwrap_or_default());
+    let sprite_sheet = use_asset(Asset::Thumbnails);
+    let thumbnails = use_memo(sprite_sheet, |file| file.as_deref().map(parse_thumbnails).unwrap_or_default());
     use_effect_with((), |()| {
         browser::focus(".coursehead h1");
     });
-    let all = Entry::all();
-    let of = |challenge: bool| all.iter().filter(move |entry| entry.challenge == challenge);
-    // After the last one that is done; whoever has left some out comes back to them at the end.
-    let lessons: Vec<&Entry> = of(false).collect();
-    let next = lessons.iter().rposition(|entry| entry.done()).map_or(0, |at| at + 1);
-    let now = lessons[next..].iter().chain(&lessons).copied().find(|entry| !entry.done());
-    let (done, count) = (of(false).filter(|entry| entry.done()).count(), of(false).count());
-    let left: u64 = of(false).filter(|entry| !entry.done()).map(|entry| entry.minutes).sum();
-    let card = |entry: &Entry| {
-        let current = now.is_some_and(|now| now.id == entry.id);
+    let entries = CourseEntry::load_all();
+    let lessons: Vec<&CourseEntry> = entries.iter().filter(|entry| !entry.is_challenge).collect();
+    let challenges = || entries.iter().filter(|entry| entry.is_challenge);
+    // Suggest the lesson after the last completed one, then wrap around to any that were skipped.
+    let resume_index = lessons.iter().rposition(|entry| entry.is_complete()).map_or(0, |index| index + 1);
+    let suggested =
+        lessons[resume_index..].iter().chain(&lessons).copied().find(|entry| !entry.is_complete());
+    let completed_count = lessons.iter().filter(|entry| entry.is_complete()).count();
+    let minutes_left: u64 =
+        lessons.iter().filter(|entry| !entry.is_complete()).map(|entry| entry.minutes).sum();
+    let card = |entry: &CourseEntry| {
+        let is_suggested = suggested.is_some_and(|suggested| suggested.id == entry.id);
         let minutes =
-            (entry.minutes > 0).then(|| say("course-minutes", &[("count", entry.minutes.to_string())]));
-        let name = if entry.challenge {
+            (entry.minutes > 0).then(|| translate("course-minutes", &[("count", entry.minutes.to_string())]));
+        let name = if entry.is_challenge {
             entry.title.to_owned()
         } else {
             format!("{} {}", entry.number, entry.topic)
         };
         let thumbnail = thumbnails.get(entry.id).cloned();
         html! {
-            <li key={entry.id} class={classes!(entry.done().then_some("done"), current.then_some("now"))}>
+            <li key={entry.id}
+                class={classes!(entry.is_complete().then_some("done"), is_suggested.then_some("now"))}>
                 <a class="scene" href={format!("?scenario={}", entry.id)} data-scenario={entry.id}
-                    aria-current={current.then_some("step")} onclick={open_on_click(&props.dispatch, entry.id)}>
+                    aria-current={is_suggested.then_some("step")}
+                        onclick={open_on_click(&props.dispatch, entry.id)}>
                     <span class="frame">{for thumbnail.map(Html::from_html_unchecked)}</span>
                     <b>{name}</b>
-                    if !entry.challenge { <span class="notes">{entry.title}</span> }
-                    <small>{minutes}{entry.state()}</small>
+                    if !entry.is_challenge { <span class="notes">{entry.title}</span> }
+                    <small>{minutes}{entry.status_label()}</small>
                 </a>
             </li>
         }
     };
-    let parts = of(false).map(|entry| {
-        let current = now.is_some_and(|now| now.id == entry.id);
-        html! { <i class={if entry.done() { "on" } else if current { "now" } else { "" }} /> }
+    let progress_segments = lessons.iter().map(|entry| {
+        let is_suggested = suggested.is_some_and(|suggested| suggested.id == entry.id);
+        html! { <i class={if entry.is_complete() { "on" } else if is_suggested { "now" } else { "" }} /> }
     });
-    let args = [("done", done.to_string()), ("of", count.to_string()), ("count", left.to_string())];
-    let solved = of(true).filter(|entry| entry.done()).count();
-    let challenges = [("done", solved.to_string()), ("of", of(true).count().to_string())];
-    let go = now.map(|now| {
-        let id = if done == 0 && now.known.steps_completed == 0 { "course-begin" } else { "course-go-on" };
+    let progress_id = if suggested.is_some() { "course-far" } else { "course-all-done" };
+    let progress_args = [
+        ("done", completed_count.to_string()),
+        ("of", lessons.len().to_string()),
+        ("count", minutes_left.to_string()),
+    ];
+    let solved_count = challenges().filter(|entry| entry.is_complete()).count();
+    let challenge_args = [("done", solved_count.to_string()), ("of", challenges().count().to_string())];
+    let continue_button = suggested.map(|entry| {
+        let is_first_visit = completed_count == 0 && entry.progress.steps_completed == 0;
+        let label_id = if is_first_visit { "course-begin" } else { "course-go-on" };
         html! {
-            <a class="btn solid" href={format!("?scenario={}", now.id)} onclick={open_on_click(&props.dispatch, now.id)}>
-                {say(id, &[("number", now.number.to_string())])}{icon("i-right", "i16").build()}
+            <a class="btn solid" href={format!("?scenario={}", entry.id)}
+                onclick={open_on_click(&props.dispatch, entry.id)}>
+                {translate(label_id, &[("number", entry.number.to_string())])}{icon("i-right", "i16").build()}
             </a>
         }
     });
     html! {
         <main class="shelves course" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".scene")}>
             <div class="coursehead">
-                <div><h1 tabindex="-1">{say("course-title", &[])}</h1><p>{say("course-about", &[])}</p></div>
-                <div class="far">
-                    <p>{say(if now.is_some() { "course-far" } else { "course-all-done" }, &args)}</p>
-                    <span class="parts" aria-hidden="true">{for parts}</span>
+                <div>
+                    <h1 tabindex="-1">{translate("course-title", &[])}</h1>
+                    <p>{translate("course-about", &[])}</p>
                 </div>
-                {for go}
+                <div class="far">
+                    <p>{translate(progress_id, &progress_args)}</p>
+                    <span class="parts" aria-hidden="true">{for progress_segments}</span>
+                </div>
+                {for continue_button}
             </div>
-            <ul class="scenes lessons">{for of(false).map(card)}</ul>
+            <ul class="scenes lessons">{for lessons.iter().copied().map(card)}</ul>
             <section class="shelf">
                 <div>
-                    <h2>{icon("i-flag", "i22").build()}{say("course-challenges", &[])}</h2>
-                    <p>{say("course-challenges-about", &challenges)}</p>
+                    <h2>{icon("i-flag", "i22").build()}{translate("course-challenges", &[])}</h2>
+                    <p>{translate("course-challenges-about", &challenge_args)}</p>
                 </div>
-                <ul class="scenes">{for of(true).map(card)}</ul>
+                <ul class="scenes">{for challenges().map(card)}</ul>
             </section>
         </main>
     }

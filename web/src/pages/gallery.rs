@@ -1,9 +1,11 @@
-//! The gallery: what can be opened, with a small picture of each, by pattern, by system and by what it teaches.
+//! The gallery page: scenario cards that can be searched and filtered by pattern, system and topic.
 
 use std::collections::BTreeMap;
 
-use netsplit_lab::declared::shared;
-use netsplit_lab::text::{count, has, say};
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::numbers::format_count;
+use netsplit_lab::i18n::text::{has_message, translate};
+use netsplit_lab::scenario::PatternDecl;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -20,80 +22,88 @@ use crate::browser::Listener;
 use crate::setup::view::pattern_icon;
 use crate::widgets::icons::icon;
 
-/// Cards of each pattern as long as nothing is looked for: a row where there is room.
-const ROW: usize = 4;
+/// The number of cards per pattern in the overview. They fill one row in a wide window.
+const OVERVIEW_CARDS: usize = 4;
 
-/// What the gallery is made of.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// Hears what it asks of the run.
     pub dispatch: Callback<PageMsg>,
 }
 
-/// Scenarios under one heading.
+/// A group of cards under one heading.
 struct Shelf {
     icon: &'static str,
     title: String,
-    about: String,
-    /// Their places in the list.
-    scenes: Vec<usize>,
-    /// The choice that shows all of them, and how many these are.
-    all: Option<(String, usize)>,
+    description: String,
+    /// Indices into [`GalleryIndex::items`].
+    item_indices: Vec<usize>,
+    /// Set if the shelf shows only some of its scenarios.
+    show_all: Option<ShowAllLink>,
 }
 
-/// What is looked for, as the address has it; the address follows.
+/// A link from a shelf in the overview to the full list of its scenarios.
+struct ShowAllLink {
+    /// The value for [`GalleryQuery::pattern`].
+    pattern: String,
+    total: usize,
+}
+
+/// Returns the query and its setter, and keeps the query in sync with the URL fragment.
 #[hook]
 fn use_query() -> (GalleryQuery, Callback<GalleryQuery>) {
     let query = use_state_eq(|| GalleryQuery::parse(&browser::url_fragment()));
     {
         let query = query.clone();
         use_effect_with((), move |()| {
-            let turned = Listener::new(&browser::window(), "popstate", move |_| {
+            let listener = Listener::new(&browser::window(), "popstate", move |_| {
                 query.set(GalleryQuery::parse(&browser::url_fragment()));
             });
-            move || drop(turned)
+            move || drop(listener)
         });
     }
-    let set = {
+    let set_query = {
         let query = query.clone();
         Callback::from(move |next: GalleryQuery| {
             browser::replace_fragment(&next.to_fragment());
             query.set(next);
         })
     };
-    ((*query).clone(), set)
+    ((*query).clone(), set_query)
 }
 
-/// The gallery.
+/// The gallery page.
 #[component]
 pub fn Gallery(props: &Props) -> Html {
-    let scenes = use_memo((), |()| GalleryIndex::new(shared()));
-    let (cards, glossary) = (use_asset(Asset::Thumbnails), use_asset(Asset::Glossary));
-    let thumbnails = use_memo(cards, |file| file.as_deref().map(parse_thumbnails).unwrap_or_default());
+    let index = use_memo((), |()| GalleryIndex::new(catalog()));
+    let sprite_sheet = use_asset(Asset::Thumbnails);
+    let glossary = use_asset(Asset::Glossary);
+    let thumbnails = use_memo(sprite_sheet, |file| file.as_deref().map(parse_thumbnails).unwrap_or_default());
     let terms = use_memo(glossary, |file| file.as_deref().map(terms::parse).unwrap_or_default());
     let concepts =
         use_memo(terms.clone(), |terms| terms.iter().map(Term::to_concept).collect::<Vec<Concept>>());
     let (query, on_query) = use_query();
     use_effect_with((), |()| {
-        // A finger would call up the keyboard, which hides what there is.
-        let field = browser::media_matches("(hover:hover) and (pointer:fine)");
-        browser::focus(if field { SEARCH_FIELD_SELECTOR } else { ".shelves h1" });
+        // On a touch screen, focusing the search field would open a keyboard that covers the cards.
+        let has_mouse = browser::media_matches("(hover:hover) and (pointer:fine)");
+        browser::focus(if has_mouse { SEARCH_FIELD_SELECTOR } else { ".shelves h1" });
     });
-    let found = scenes.search(&query, &concepts);
-    let shelves = if query.is_empty() { overview(&scenes) } else { results(&scenes, &query, &found) };
+    let found = index.search(&query, &concepts);
+    let shelves =
+        if query.is_empty() { overview_shelves(&index) } else { result_shelves(&index, &query, &found) };
     let show_notes = !query.is_empty();
-    let card = |at: &usize| {
-        let entry = scenes.items[*at].clone();
+    let card = |item_index: &usize| {
+        let entry = index.items[*item_index].clone();
         let thumbnail = thumbnails.get(entry.id).cloned();
         html! { <li key={entry.id}><Card {entry} {thumbnail} {show_notes} dispatch={&props.dispatch} /></li> }
     };
-    let shelf = |shelf: &Shelf| {
-        let all = shelf.all.as_ref().map(|(pattern, number)| {
+    let shelf_view = |shelf: &Shelf| {
+        let show_all = shelf.show_all.as_ref().map(|ShowAllLink { pattern, total }| {
             let next = GalleryQuery { pattern: pattern.clone(), ..GalleryQuery::default() };
-            let args = [("count", number.to_string()), ("what", shelf.title.clone())];
+            let args = [("count", total.to_string()), ("what", shelf.title.clone())];
             html! {
-                <button class="link" aria-label={say("gallery-more-of", &args)} onclick={on_query.reform(move |_| next.clone())}>
-                    {say("gallery-more", &args)}
+                <button class="link" aria-label={translate("gallery-more-of", &args)}
+                    onclick={on_query.reform(move |_| next.clone())}>
+                    {translate("gallery-more", &args)}
                 </button>
             }
         });
@@ -101,100 +111,124 @@ pub fn Gallery(props: &Props) -> Html {
             <section class="shelf" key={shelf.title.clone()}>
                 <div>
                     <h2>{icon(shelf.icon, "i22").build()}{&shelf.title}</h2>
-                    <p>{&shelf.about}</p>
-                    {for all}
+                    <p>{&shelf.description}</p>
+                    {for show_all}
                 </div>
-                <ul class="scenes">{for shelf.scenes.iter().map(card)}</ul>
+                <ul class="scenes">{for shelf.item_indices.iter().map(card)}</ul>
             </section>
         }
     };
     let note = match (found.indices.is_empty(), found.all_terms_matched) {
-        (true, _) => say("gallery-none", &[]),
-        (false, false) => say("gallery-near", &[]),
+        (true, _) => translate("gallery-none", &[]),
+        (false, false) => translate("gallery-near", &[]),
         (false, true) => String::new(),
     };
     let args = [("count", found.indices.len().to_string())];
+    let announcement = if query.is_empty() { String::new() } else { translate("gallery-found", &args) };
     html! {
         <main class="shelves" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".scene")}>
             <div class="finder">
-                <h1 tabindex="-1">{say("gallery-title", &[])}</h1>
-                {field(&query, &on_query)}
-                {choices(&scenes, &query, &on_query)}
-                {chips(&scenes, &query, &on_query)}
+                <h1 tabindex="-1">{translate("gallery-title", &[])}</h1>
+                {search_field(&query, &on_query)}
+                {filter_dropdowns(&index, &query, &on_query)}
+                {pattern_chips(&index, &query, &on_query)}
             </div>
-            <p class="sr" role="status">{if show_notes { say("gallery-found", &args) } else { String::new() }}</p>
-            // Who asks for a term may want to know what it is.
+            <p class="sr" role="status">{announcement}</p>
+            // If the query is a glossary term, define it above the results.
             if let Some(term) = terms::find_by_name(&terms, &query.text) {
                 <p class="meaning"><a href={format!("#glossary/{}", term.id)}>{&term.term}</a>{" "}{&term.text}</p>
             }
             if !note.is_empty() { <p class="nothing">{note}</p> }
-            // In an element of their own: as many as there are, the field for words stays the same one.
-            <div>{for shelves.iter().map(shelf)}</div>
+            // The wrapper stops Yew from recreating the search field when the number of shelves changes.
+            <div>{for shelves.iter().map(shelf_view)}</div>
         </main>
     }
 }
 
-/// Each pattern's first scenarios, and some of the mistakes.
-fn overview(scenes: &GalleryIndex) -> Vec<Shelf> {
-    let part = |pattern: &str| {
+/// Builds the shelves for an empty query: the first few scenarios of each pattern, then some planted bugs.
+fn overview_shelves(index: &GalleryIndex) -> Vec<Shelf> {
+    let first_row = |pattern: &str| {
         let query = GalleryQuery { pattern: pattern.to_owned(), ..GalleryQuery::default() };
-        let mut places = scenes.search(&query, &[]).indices;
-        let number = places.len();
-        places.truncate(ROW);
-        (places, (number > ROW).then(|| (pattern.to_owned(), number)))
+        let mut item_indices = index.search(&query, &[]).indices;
+        let total = item_indices.len();
+        item_indices.truncate(OVERVIEW_CARDS);
+        let show_all = (total > OVERVIEW_CARDS).then(|| ShowAllLink { pattern: pattern.to_owned(), total });
+        (item_indices, show_all)
     };
-    let pattern = |known: &netsplit_lab::scenario::catalogue::PatternDecl| {
-        let (scenes, all) = part(&known.id);
-        let asks = format!("gallery-asks-{}", known.id.replace('_', "-"));
-        let about = if has(&asks) { say(&asks, &[]) } else { String::new() };
-        Shelf { icon: pattern_icon(&known.id), title: known.label.clone(), about, scenes, all }
+    let pattern_shelf = |pattern: &PatternDecl| {
+        let (item_indices, show_all) = first_row(&pattern.id);
+        let description_id = format!("gallery-asks-{}", pattern.id.replace('_', "-"));
+        let description =
+            if has_message(&description_id) { translate(&description_id, &[]) } else { String::new() };
+        Shelf {
+            icon: pattern_icon(&pattern.id),
+            title: pattern.label.clone(),
+            description,
+            item_indices,
+            show_all,
+        }
     };
-    let (mistakes, all) = part(PLANTED_BUGS);
-    let mistakes = Shelf { scenes: mistakes, all, ..heading(Category::PlantedBug) };
-    let shelves = shared().patterns.iter().map(pattern).chain([mistakes]);
-    shelves.filter(|shelf| !shelf.scenes.is_empty()).collect()
+    let (item_indices, show_all) = first_row(PLANTED_BUGS);
+    let planted_bugs = Shelf { show_all, ..category_shelf(Category::PlantedBug, item_indices) };
+    let shelves = catalog().patterns.iter().map(pattern_shelf).chain([planted_bugs]);
+    shelves.filter(|shelf| !shelf.item_indices.is_empty()).collect()
 }
 
-/// What was found. Where it was found by words the best comes first, but mistakes stand apart.
-fn results(scenes: &GalleryIndex, query: &GalleryQuery, found: &SearchResults) -> Vec<Shelf> {
-    let of = |kinds: &[Category]| -> Vec<usize> {
-        found.indices.iter().copied().filter(|at| kinds.contains(&scenes.items[*at].category)).collect()
+/// Groups search results by category. A text search ranks stories and sandboxes together instead, but planted
+/// bugs always get their own shelf.
+fn result_shelves(index: &GalleryIndex, query: &GalleryQuery, results: &SearchResults) -> Vec<Shelf> {
+    let results_in = |categories: &[Category]| -> Vec<usize> {
+        results
+            .indices
+            .iter()
+            .copied()
+            .filter(|item| categories.contains(&index.items[*item].category))
+            .collect()
     };
-    let mistakes = Shelf { scenes: of(&[Category::PlantedBug]), ..heading(Category::PlantedBug) };
+    let shelf_for = |category: Category| category_shelf(category, results_in(&[category]));
+    let planted_bugs = shelf_for(Category::PlantedBug);
     let shelves = if query.text.trim().is_empty() {
-        let kind = |kind: Category| Shelf { scenes: of(&[kind]), ..heading(kind) };
-        vec![kind(Category::Story), kind(Category::Sandbox), mistakes]
+        vec![shelf_for(Category::Story), shelf_for(Category::Sandbox), planted_bugs]
     } else {
-        let title = say("gallery-results", &[]);
-        let best =
-            Shelf { title, scenes: of(&[Category::Story, Category::Sandbox]), ..heading(Category::Story) };
-        vec![Shelf { icon: "i-search", about: String::new(), ..best }, mistakes]
+        let ranked = Shelf {
+            icon: "i-search",
+            title: translate("gallery-results", &[]),
+            description: String::new(),
+            item_indices: results_in(&[Category::Story, Category::Sandbox]),
+            show_all: None,
+        };
+        vec![ranked, planted_bugs]
     };
-    shelves.into_iter().filter(|shelf| !shelf.scenes.is_empty()).collect()
+    shelves.into_iter().filter(|shelf| !shelf.item_indices.is_empty()).collect()
 }
 
-/// An empty shelf for scenarios of this kind.
-fn heading(kind: Category) -> Shelf {
-    let (icon, title, about) = match kind {
+/// Builds a shelf with the heading of `category`.
+fn category_shelf(category: Category, item_indices: Vec<usize>) -> Shelf {
+    let (icon, title_id, description_id) = match category {
         Category::Story => ("i-play", "gallery-stories", "gallery-stories-about"),
         Category::Sandbox => ("i-sliders", "gallery-set-ups", "gallery-set-ups-about"),
         Category::PlantedBug => ("i-flag", "gallery-mistakes", "gallery-mistakes-about"),
     };
-    Shelf { icon, title: say(title, &[]), about: say(about, &[]), scenes: Vec::new(), all: None }
+    Shelf {
+        icon,
+        title: translate(title_id, &[]),
+        description: translate(description_id, &[]),
+        item_indices,
+        show_all: None,
+    }
 }
 
-/// The field for words.
-fn field(query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
-    let typed = {
+fn search_field(query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
+    let on_input = {
         let (query, on_query) = (query.clone(), on_query.clone());
         move |event: InputEvent| {
-            let words =
+            let text =
                 event.target_dyn_into::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            on_query.emit(GalleryQuery { text: words, ..query.clone() });
+            on_query.emit(GalleryQuery { text, ..query.clone() });
         }
     };
-    // Escape empties it first, and only then leaves the page.
-    let key = {
+    // The first Escape clears the field. Only a second one closes the page.
+    let on_key_down = {
         let (query, on_query) = (query.clone(), on_query.clone());
         move |event: KeyboardEvent| {
             if event.key() == "Escape" && !query.text.is_empty() {
@@ -203,66 +237,68 @@ fn field(query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
             }
         }
     };
-    let words = say("gallery-find", &[]);
+    let label = translate("gallery-find", &[]);
     html! {
         <label class="findbox">
             {icon("i-search", "").build()}
-            <input class="pagefind" type="search" aria-label={words.clone()} placeholder={words} value={query.text.clone()}
-                autocomplete="off" spellcheck="false" oninput={typed} onkeydown={key} />
+            <input class="pagefind" type="search" aria-label={label.clone()}
+                placeholder={label} value={query.text.clone()}
+                autocomplete="off" spellcheck="false" oninput={on_input} onkeydown={on_key_down} />
             <kbd aria-hidden="true">{"/"}</kbd>
         </label>
     }
 }
 
-/// All, each pattern, and the mistakes.
-fn chips(scenes: &GalleryIndex, query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
+/// Renders the filter buttons: "all", one per pattern, and planted bugs.
+fn pattern_chips(index: &GalleryIndex, query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
     let chip = |pattern: &str, label: String| {
         let next = GalleryQuery { pattern: pattern.to_owned(), ..query.clone() };
-        let number = scenes
+        let total = index
             .search(&GalleryQuery { pattern: pattern.to_owned(), ..GalleryQuery::default() }, &[])
             .indices
             .len();
         let pressed = query.pattern == pattern;
         html! {
-            <button class="chip" aria-pressed={pressed.to_string()} onclick={on_query.reform(move |_| next.clone())}>
-                {label}<small>{count(number as u64)}</small>
+            <button class="chip" aria-pressed={pressed.to_string()}
+                onclick={on_query.reform(move |_| next.clone())}>
+                {label}<small>{format_count(total as u64)}</small>
             </button>
         }
     };
     html! {
-        <div class="finds" role="group" aria-label={say("gallery-pattern", &[])}>
-            {chip("", say("gallery-all", &[]))}
-            {for shared().patterns.iter().map(|pattern| chip(&pattern.id, pattern.label.clone()))}
-            {chip(PLANTED_BUGS, say("gallery-mistakes", &[]))}
+        <div class="finds" role="group" aria-label={translate("gallery-pattern", &[])}>
+            {chip("", translate("gallery-all", &[]))}
+            {for catalog().patterns.iter().map(|pattern| chip(&pattern.id, pattern.label.clone()))}
+            {chip(PLANTED_BUGS, translate("gallery-mistakes", &[]))}
         </div>
     }
 }
 
-/// The lists of systems and of topics.
-fn choices(scenes: &GalleryIndex, query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
-    let list = |label: &str,
-                any: &str,
-                options: Vec<(&str, &str)>,
-                chosen: &str,
-                set: fn(&mut GalleryQuery, String)| {
+/// Renders the dropdowns that filter by topic and by system.
+fn filter_dropdowns(index: &GalleryIndex, query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
+    let dropdown = |label_id: &str,
+                    any_label_id: &str,
+                    options: Vec<(&str, &str)>,
+                    selected_id: &str,
+                    set_filter: fn(&mut GalleryQuery, String)| {
         if options.is_empty() {
             return html! {};
         }
-        let (now, on_query) = (query.clone(), on_query.clone());
+        let (current, on_query) = (query.clone(), on_query.clone());
         let onchange = move |event: Event| {
             let value =
-                event.target_dyn_into::<HtmlSelectElement>().map(|list| list.value()).unwrap_or_default();
-            let mut next = now.clone();
-            set(&mut next, value);
+                event.target_dyn_into::<HtmlSelectElement>().map(|select| select.value()).unwrap_or_default();
+            let mut next = current.clone();
+            set_filter(&mut next, value);
             on_query.emit(next);
         };
         let option = |(id, name): (&str, &str)| {
-            html! { <option value={id.to_owned()} selected={id == chosen}>{name}</option> }
+            html! { <option value={id.to_owned()} selected={id == selected_id}>{name}</option> }
         };
         html! {
             <span class="pick">
-                <select class="select" aria-label={say(label, &[])} {onchange}>
-                    {option(("", &say(any, &[])))}
+                <select class="select" aria-label={translate(label_id, &[])} {onchange}>
+                    {option(("", &translate(any_label_id, &[])))}
                     {for options.into_iter().map(option)}
                 </select>
                 {icon("i-down", "").build()}
@@ -270,23 +306,26 @@ fn choices(scenes: &GalleryIndex, query: &GalleryQuery, on_query: &Callback<Gall
         }
     };
     let mut topics: Vec<(&str, String)> =
-        scenes.topics(shared()).into_iter().map(|topic| (topic, topic_label(topic))).collect();
+        index.topics(catalog()).into_iter().map(|topic| (topic, topic_label(topic))).collect();
     topics.sort_by_key(|(_, name)| name.to_lowercase());
     let topics = topics.iter().map(|(topic, name)| (*topic, name.as_str())).collect();
-    html! {
-        <div class="choices">
-            {list("gallery-topic", "gallery-any-topic", topics, &query.topic, |query, topic| query.topic = topic)}
-            {list("gallery-system", "gallery-any-system", scenes.systems(), &query.system, |query, system| query.system = system)}
-        </div>
-    }
+    let topic_filter =
+        dropdown("gallery-topic", "gallery-any-topic", topics, &query.topic, |query, topic| {
+            query.topic = topic
+        });
+    let system_filter =
+        dropdown("gallery-system", "gallery-any-system", index.systems(), &query.system, |query, system| {
+            query.system = system
+        });
+    html! { <div class="choices">{topic_filter}{system_filter}</div> }
 }
 
-/// The pictures by the scenarios' ids, each an element of its own.
+/// Splits the sprite sheet, which has one `<symbol>` per scenario, into standalone SVGs keyed by scenario id.
 pub fn parse_thumbnails(file: &str) -> BTreeMap<String, AttrValue> {
-    let thumbnail = |part: &str| {
-        let (id, rest) = part.split_once('"')?;
-        let inside = rest.split_once('>')?.1.split("</symbol>").next()?;
-        let svg = format!("<svg class=\"pic\" viewBox=\"0 0 280 124\" aria-hidden=\"true\">{inside}</svg>");
+    let thumbnail = |symbol: &str| {
+        let (id, rest) = symbol.split_once('"')?;
+        let content = rest.split_once('>')?.1.split("</symbol>").next()?;
+        let svg = format!("<svg class=\"pic\" viewBox=\"0 0 280 124\" aria-hidden=\"true\">{content}</svg>");
         Some((id.to_owned(), AttrValue::from(svg)))
     };
     file.split("<symbol id=\"").skip(1).filter_map(thumbnail).collect()

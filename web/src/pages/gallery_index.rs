@@ -1,7 +1,7 @@
-//! The scenarios of the gallery as the page shows them, and how they are found.
+//! The list of gallery scenarios, with the filters and the search index for it.
 
+use netsplit_lab::i18n::text::lookup;
 use netsplit_lab::scenario::{Catalogue, json};
-use netsplit_lab::text::known;
 use netsplit_lab::{GalleryEntry, gallery};
 use serde_json::Value;
 
@@ -9,50 +9,47 @@ use super::query::{GalleryQuery, PLANTED_BUGS};
 use super::search::{Concept, Document, SearchResults, find, tokenize};
 use crate::faults::tool;
 
-/// Topics that say what a scenario is for, as [`Category`] does.
-const KINDS: [&str; 2] = ["set-up", "deliberate mistake"];
+/// Topics that repeat a [`Category`] and are therefore left out of the topic filter.
+const CATEGORY_TOPICS: [&str; 2] = ["set-up", "deliberate mistake"];
 
-/// What a scenario is for.
+/// The kind of a scenario. The gallery lists the categories in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Category {
-    /// It tells a story.
+    /// A scenario with narrated moments.
     Story,
-    /// Something to try out and measure with.
+    /// A setup to experiment with.
     Sandbox,
-    /// Something in it is wrong on purpose.
+    /// A system with a deliberate bug.
     PlantedBug,
 }
 
-/// A scenario of the gallery.
+/// The data for one scenario's card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GalleryItem {
-    /// Its id.
     pub id: &'static str,
-    /// What one will see.
     pub title: &'static str,
-    /// Two or three sentences more.
+    /// A description of two or three sentences.
     pub notes: &'static str,
-    /// Its pattern's id.
+    /// The id of the pattern.
     pub pattern: &'static str,
-    /// Its algorithm's id.
+    /// The id of the algorithm.
     pub algorithm: &'static str,
-    /// What the algorithm is called.
+    /// The display name of the algorithm.
     pub system_label: String,
-    /// What it is for.
     pub category: Category,
-    /// What it teaches.
+    /// The concepts that the scenario teaches, in English.
     pub topics: Vec<String>,
-    /// Icons of what happens in it.
+    /// The icon ids of the kinds of faults in the scenario.
     pub icons: Vec<&'static str>,
 }
 
-/// At most so many icons.
-const ICONS: usize = 3;
-/// A topic of fewer scenarios is found by words only.
-const TOPIC: usize = 3;
+/// The maximum number of fault icons on a card.
+const MAX_ICONS: usize = 3;
+/// Topics with fewer scenarios are left out of the topic filter. A text search still finds them.
+const MIN_SCENARIOS_PER_TOPIC: usize = 3;
 
-/// What each pattern is best begun with: a row of the gallery. The others follow in the order of their ids.
-const FOREMOST: [&str; 21] = [
+/// The best introductions to each pattern, which are listed first. Other scenarios follow in order of id.
+const FEATURED: [&str; 21] = [
     "slow-backend",
     "outage-outlives-cause",
     "fastest-is-broken",
@@ -79,20 +76,23 @@ const FOREMOST: [&str; 21] = [
 impl GalleryItem {
     fn new(entry: &GalleryEntry, catalog: &Catalogue) -> Self {
         let document = json::parse(entry.json).unwrap_or_default();
-        let list = |name: &str| document.get(name).and_then(Value::as_array).cloned().unwrap_or_default();
+        let array_field =
+            |name: &str| document.get(name).and_then(Value::as_array).cloned().unwrap_or_default();
         let mut icons: Vec<&'static str> = Vec::new();
-        for fault in list("faults") {
+        for fault in array_field("faults") {
             let icon = fault.get("kind").and_then(Value::as_str).map_or("", tool::fault_icon);
-            if !icon.is_empty() && !icons.contains(&icon) && icons.len() < ICONS {
+            if !icon.is_empty() && !icons.contains(&icon) && icons.len() < MAX_ICONS {
                 icons.push(icon);
             }
         }
-        let kind = match () {
-            () if entry.id.starts_with("broken-") => Category::PlantedBug,
-            () if list("moments").is_empty() => Category::Sandbox,
-            () => Category::Story,
+        let category = if entry.id.starts_with("broken-") {
+            Category::PlantedBug
+        } else if array_field("moments").is_empty() {
+            Category::Sandbox
+        } else {
+            Category::Story
         };
-        let topics = list("topics").iter().filter_map(Value::as_str).map(str::to_owned).collect();
+        let topics = array_field("topics").iter().filter_map(Value::as_str).map(str::to_owned).collect();
         let system = catalog.algorithm(entry.pattern, entry.algorithm);
         Self {
             id: entry.id,
@@ -100,19 +100,21 @@ impl GalleryItem {
             notes: entry.notes,
             pattern: entry.pattern,
             algorithm: entry.algorithm,
-            system_label: system.map_or_else(|| entry.algorithm.to_owned(), |known| known.label.clone()),
-            category: kind,
+            system_label: system
+                .map_or_else(|| entry.algorithm.to_owned(), |algorithm| algorithm.label.clone()),
+            category,
             topics,
             icons,
         }
     }
 
-    /// Whether its notes speak of a run over many seeds.
+    /// Returns whether the scenario is meant to be run with many seeds.
     pub fn suggests_sweep(&self) -> bool {
         self.topics.iter().any(|topic| topic == "many seeds")
     }
 
-    fn doc(&self, catalog: &Catalogue) -> Document {
+    /// Builds the search document. Matches count most in the title and least in the notes.
+    fn to_document(&self, catalog: &Catalogue) -> Document {
         let pattern = catalog.pattern(self.pattern).map_or("", |pattern| pattern.label.as_str());
         let topics = self
             .topics
@@ -125,99 +127,110 @@ impl GalleryItem {
         Document { id: self.id.to_owned(), fields }
     }
 
-    /// Whether the choices other than words leave it in the list.
-    fn fits(&self, query: &GalleryQuery) -> bool {
-        let pattern = match query.pattern.as_str() {
+    /// Returns whether the scenario passes the query's pattern, system and topic filters.
+    fn matches_filters(&self, query: &GalleryQuery) -> bool {
+        let matches_pattern = match query.pattern.as_str() {
             "" => true,
             PLANTED_BUGS => self.category == Category::PlantedBug,
             id => self.pattern == id && self.category != Category::PlantedBug,
         };
-        pattern
+        matches_pattern
             && (query.system.is_empty() || query.system == self.algorithm)
             && (query.topic.is_empty() || self.topics.contains(&query.topic))
     }
 }
 
-/// What the page calls a topic; the field's own terms stay as they are.
+/// Translates a topic. Technical terms have no translation and are returned unchanged.
 pub fn topic_label(topic: &str) -> String {
-    known(&format!("topic-{}", topic.to_lowercase().replace(' ', "-"))).unwrap_or_else(|| topic.to_owned())
+    lookup(&format!("topic-{}", topic.to_lowercase().replace(' ', "-"))).unwrap_or_else(|| topic.to_owned())
 }
 
-/// All scenarios, with what finds them.
+/// All gallery scenarios, prepared for searching.
 #[derive(Clone, Debug)]
 pub struct GalleryIndex {
-    /// Stories first, then set-ups, then mistakes; the patterns in their order.
+    /// The scenarios, sorted by category and then by pattern, with featured ones first.
     pub items: Vec<GalleryItem>,
-    docs: Vec<Document>,
+    /// The search document for each item, at the same index.
+    documents: Vec<Document>,
 }
 
 impl GalleryIndex {
-    /// Those of the gallery.
+    /// Indexes the built-in gallery.
     pub fn new(catalog: &Catalogue) -> Self {
-        let mut list: Vec<GalleryItem> =
+        let mut items: Vec<GalleryItem> =
             gallery().iter().map(|entry| GalleryItem::new(entry, catalog)).collect();
-        let rank =
+        let pattern_rank =
             |item: &GalleryItem| catalog.patterns.iter().position(|pattern| pattern.id == item.pattern);
-        let order =
-            |item: &GalleryItem| FOREMOST.iter().position(|id| *id == item.id).unwrap_or(FOREMOST.len());
-        list.sort_by_key(|item| (item.category, rank(item), order(item)));
-        let docs = list.iter().map(|item| item.doc(catalog)).collect();
-        Self { items: list, docs }
+        let featured_rank =
+            |item: &GalleryItem| FEATURED.iter().position(|id| *id == item.id).unwrap_or(FEATURED.len());
+        items.sort_by_key(|item| (item.category, pattern_rank(item), featured_rank(item)));
+        let documents = items.iter().map(|item| item.to_document(catalog)).collect();
+        Self { items, documents }
     }
 
-    /// Those that are looked for: by words the best first, otherwise in their order.
+    /// Finds the items that match `query`. They are ranked by relevance if it has text.
     pub fn search(&self, query: &GalleryQuery, concepts: &[Concept]) -> SearchResults {
-        let places: Vec<usize> = (0..self.items.len()).filter(|at| self.items[*at].fits(query)).collect();
-        let docs: Vec<Document> = places.iter().map(|at| self.docs[*at].clone()).collect();
-        let found = find(&docs, concepts, &query.text);
-        SearchResults { indices: found.indices.into_iter().map(|at| places[at]).collect(), ..found }
+        let candidates: Vec<usize> =
+            (0..self.items.len()).filter(|index| self.items[*index].matches_filters(query)).collect();
+        let documents: Vec<Document> =
+            candidates.iter().map(|index| self.documents[*index].clone()).collect();
+        let results = find(&documents, concepts, &query.text);
+        SearchResults {
+            indices: results.indices.into_iter().map(|index| candidates[index]).collect(),
+            ..results
+        }
     }
 
-    /// The topics of several scenarios, by the alphabet, but for those that are patterns or systems: these are chosen by
-    /// themselves.
+    /// Returns the topics for the topic filter in alphabetical order. Rare topics are left out, as are those
+    /// that another filter covers.
     pub fn topics(&self, catalog: &Catalogue) -> Vec<&str> {
-        let mut all: Vec<&str> =
+        let mut topics: Vec<&str> =
             self.items.iter().flat_map(|item| &item.topics).map(String::as_str).collect();
-        all.sort_by_key(|topic| topic.to_lowercase());
-        let groups = all.chunk_by(|a, b| a == b).filter(|group| group.len() >= TOPIC).map(|group| group[0]);
-        let pattern = |topic: &str| {
-            catalog.patterns.iter().any(|known| known.id.replace('_', " ").eq_ignore_ascii_case(topic))
+        topics.sort_by_key(|topic| topic.to_lowercase());
+        let common_topics = topics
+            .chunk_by(|a, b| a == b)
+            .filter(|group| group.len() >= MIN_SCENARIOS_PER_TOPIC)
+            .map(|group| group[0]);
+        let is_pattern = |topic: &str| {
+            catalog.patterns.iter().any(|pattern| pattern.id.replace('_', " ").eq_ignore_ascii_case(topic))
         };
-        let system = |topic: &str| self.items.iter().any(|item| item.system_label == topic);
-        groups.filter(|topic| !pattern(topic) && !system(topic) && !KINDS.contains(topic)).collect()
+        let is_system = |topic: &str| self.items.iter().any(|item| item.system_label == topic);
+        common_topics
+            .filter(|topic| !is_pattern(topic) && !is_system(topic) && !CATEGORY_TOPICS.contains(topic))
+            .collect()
     }
 
-    /// The algorithms that there are scenarios of: id and name, by the alphabet.
+    /// Returns the id and name of every algorithm that has a scenario, sorted by name.
     pub fn systems(&self) -> Vec<(&str, &str)> {
-        let mut all: Vec<(&str, &str)> =
+        let mut systems: Vec<(&str, &str)> =
             self.items.iter().map(|item| (item.algorithm, item.system_label.as_str())).collect();
-        all.sort_by_key(|(_, name)| name.to_lowercase());
-        all.dedup();
-        all
+        systems.sort_by_key(|(_, name)| name.to_lowercase());
+        systems.dedup();
+        systems
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use netsplit_lab::declared::shared;
+    use netsplit_lab::catalog::declarations::catalog;
 
     use super::*;
     use crate::pages::terms::{self, Term};
 
-    fn asks(question: &str) -> Vec<&'static str> {
-        let scenes = GalleryIndex::new(shared());
+    fn top_results(question: &str) -> Vec<&'static str> {
+        let index = GalleryIndex::new(catalog());
         let concepts: Vec<Concept> = terms::parse(include_str!("../../../static/glossary.json"))
             .iter()
             .map(Term::to_concept)
             .collect();
         let query = GalleryQuery { text: question.to_owned(), ..GalleryQuery::default() };
-        let found = scenes.search(&query, &concepts);
-        assert!(found.all_terms_matched, "{question}: not all of its words are met");
-        found.indices.into_iter().take(6).map(|at| scenes.items[at].id).collect()
+        let results = index.search(&query, &concepts);
+        assert!(results.all_terms_matched, "{question}: some terms matched nothing");
+        results.indices.into_iter().take(6).map(|item| index.items[item].id).collect()
     }
 
     #[test]
-    fn what_students_say_finds_what_shows_it() {
+    fn typical_student_queries_find_the_right_scenario() {
         let questions = [
             ("sharding", "one-more-shard"),
             ("stale", "deposed-leader-reads"),
@@ -244,27 +257,27 @@ mod tests {
             ("consistant hashing", "one-more-shard"),
             ("crash leader", "leader-crash"),
         ];
-        let misses = |(question, shown): &(&str, &str)| {
-            let found = asks(question);
-            (!found.contains(shown)).then(|| format!("{question}: {found:?}, not {shown}"))
+        let describe_miss = |(question, expected): &(&str, &str)| {
+            let results = top_results(question);
+            (!results.contains(expected)).then(|| format!("{question}: {results:?}, not {expected}"))
         };
-        let missed: Vec<String> = questions.iter().filter_map(misses).collect();
-        assert!(missed.is_empty(), "{missed:#?}");
+        let misses: Vec<String> = questions.iter().filter_map(describe_miss).collect();
+        assert!(misses.is_empty(), "{misses:#?}");
     }
 
     #[test]
-    fn mistakes_stand_apart() {
-        let scenes = GalleryIndex::new(shared());
-        assert!(FOREMOST.iter().all(|id| scenes.items.iter().any(|item| item.id == *id)));
-        assert!(scenes.topics(shared()).contains(&"split brain"));
-        assert!(!scenes.topics(shared()).contains(&"Raft"));
+    fn planted_bugs_are_listed_apart_from_the_patterns() {
+        let index = GalleryIndex::new(catalog());
+        assert!(FEATURED.iter().all(|id| index.items.iter().any(|item| item.id == *id)));
+        assert!(index.topics(catalog()).contains(&"split brain"));
+        assert!(!index.topics(catalog()).contains(&"Raft"));
         let count = |pattern: &str| {
             let query = GalleryQuery { pattern: pattern.to_owned(), ..GalleryQuery::default() };
-            scenes.search(&query, &[]).indices.len()
+            index.search(&query, &[]).indices.len()
         };
-        let patterns: usize = shared().patterns.iter().map(|pattern| count(&pattern.id)).sum();
+        let patterns: usize = catalog().patterns.iter().map(|pattern| count(&pattern.id)).sum();
         assert!(count(PLANTED_BUGS) > 20);
         assert_eq!(patterns + count(PLANTED_BUGS), count(""));
-        assert!(scenes.items.is_sorted_by_key(|item| item.category));
+        assert!(index.items.is_sorted_by_key(|item| item.category));
     }
 }

@@ -1,6 +1,6 @@
-//! What all these pages have: the bar at their top, and a title.
+//! The frame shared by the course, gallery and glossary pages: the top bar and the document title.
 
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
 use yew::prelude::*;
 
 use super::PageMsg;
@@ -12,49 +12,50 @@ use crate::browser;
 use crate::language::view::language_picker;
 use crate::widgets::icons::icon;
 
-/// What a page is made of.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// Which page it is.
     pub route: Route,
-    /// Hears what it asks of the run.
     pub dispatch: Callback<PageMsg>,
 }
 
-/// A page with its bar.
+/// The page for a route, below the navigation bar.
 #[component]
 pub fn PageLayout(props: &Props) -> Html {
     let Props { route, dispatch } = props;
-    let title = match route {
+    let title_id = match route {
         Route::Course => "course-title",
         Route::Gallery => "gallery-title",
         Route::Glossary(_) => "glossary-title",
     };
-    let title = say(title, &[]);
-    let (is_course, gallery) = (*route == Route::Course, *route == Route::Gallery);
+    let title = translate(title_id, &[]);
+    let is_course = *route == Route::Course;
+    let is_gallery = *route == Route::Gallery;
     use_effect_with(title, |title| browser::set_title(title));
-    let entry = |icon_id: &str, name: &str| {
-        html! { <>{icon(icon_id, "").build()}<span class="word">{say(name, &[])}</span></> }
+    let nav_label = |icon_id: &str, label_id: &str| {
+        html! { <>{icon(icon_id, "").build()}<span class="word">{translate(label_id, &[])}</span></> }
     };
-    let page = |to: &'static str, current: bool, inside: Html| {
-        html! { <a class="btn" href={to} aria-current={current.then_some("page")}>{inside}</a> }
+    let nav_link = |href: &'static str, is_current: bool, content: Html| {
+        html! { <a class="btn" href={href} aria-current={is_current.then_some("page")}>{content}</a> }
     };
-    let emits = |msg: PageMsg| dispatch.reform(move |_: MouseEvent| msg.clone());
+    let on_click = |msg: PageMsg| dispatch.reform(move |_: MouseEvent| msg.clone());
     html! {
         <div class="pages" tabindex="-1">
             <header class="top">
-                <a class="brand" href="./?first=1" aria-label={say("top-brand", &[])}>
+                <a class="brand" href="./?first=1" aria-label={translate("top-brand", &[])}>
                     {icon("i-brand", "i22").build()}<span>{"netsplit"}</span>
                 </a>
                 <span class="grow" />
-                <nav aria-label={say("pages-nav", &[])}>
-                    <button class="btn" onclick={emits(PageMsg::BackToRun)}>{entry("i-left", "pages-back")}</button>
-                    {page("#course", is_course, entry("i-book", "pages-course"))}
-                    {page("#gallery", gallery, entry("i-gallery", "pages-gallery"))}
-                    {page("#glossary", !is_course && !gallery, entry("i-list", "pages-glossary"))}
+                <nav aria-label={translate("pages-nav", &[])}>
+                    <button class="btn" onclick={on_click(PageMsg::BackToRun)}>
+                        {nav_label("i-left", "pages-back")}
+                    </button>
+                    {nav_link("#course", is_course, nav_label("i-book", "pages-course"))}
+                    {nav_link("#gallery", is_gallery, nav_label("i-gallery", "pages-gallery"))}
+                    {nav_link("#glossary", !is_course && !is_gallery, nav_label("i-list", "pages-glossary"))}
                     <span class="sep" />
                     {language_picker(dispatch.reform(PageMsg::SetLanguage)).build()}
-                    <button class="btn sq" aria-label={say("pages-theme", &[])} onclick={emits(PageMsg::ToggleTheme)}>
+                    <button class="btn sq" aria-label={translate("pages-theme", &[])}
+                        onclick={on_click(PageMsg::ToggleTheme)}>
                         {icon("i-theme", "").build()}
                     </button>
                 </nav>

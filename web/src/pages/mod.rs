@@ -27,32 +27,32 @@ use crate::app::msg::Msg;
 use crate::shell::model::ShellMsg;
 use crate::sweep::model::SweepMsg;
 
-/// What a page asks of the run beneath it.
+/// A request from a page to the app.
 #[derive(Clone, Debug, PartialEq)]
 pub enum PageMsg {
-    /// Opens a scenario of the gallery, by its id.
+    /// Opens the gallery scenario with this id.
     OpenScenario(String),
-    /// Runs one with many seeds.
+    /// Opens the gallery scenario with this id and starts a seed sweep.
     SweepScenario(String),
-    /// Back to the run.
+    /// Closes the page.
     BackToRun,
-    /// The other theme.
+    /// Switches between the light and dark themes.
     ToggleTheme,
-    /// Another language, by its code.
+    /// Switches to the language with this code.
     SetLanguage(String),
 }
 
-/// What is said beside a word of the page that stands in the glossary.
+/// Renders the definition of the glossary term that the element `word` links to.
 pub fn term_tooltip(word: &web_sys::Element) -> Html {
     html! { <tooltip::Tooltip word={word.clone()} /> }
 }
 
-/// The body of "About this model" for the system in this folder.
+/// Renders the body of the "About this model" dialog for the system in `folder`.
 pub fn about_model(folder: &'static str) -> Html {
     html! { <fidelity::Fidelity {folder} /> }
 }
 
-/// The page at this place; `on` hears what it asks of the run.
+/// Renders the page for `route`.
 pub fn view(route: &Route, dispatch: &Callback<Msg>) -> Html {
     let dispatch = dispatch.reform(|msg| match msg {
         PageMsg::OpenScenario(id) => Msg::OpenGalleryScenario(id),

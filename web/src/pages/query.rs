@@ -1,54 +1,60 @@
-//! What is looked for in the gallery. It stands in the address, so that the way back leads to the same list.
+//! The gallery's search text and filters. They are stored in the URL fragment, so the Back button restores them.
 
 use std::fmt::Write as _;
 
-use netsplit_lab::scenario::address::parameter;
+use netsplit_lab::scenario::url_params::parameter;
 
-/// What is looked for. What is empty rules nothing out.
+/// A gallery search. An empty field matches every scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GalleryQuery {
-    /// Words, as they were typed.
+    /// The search text as typed.
     pub text: String,
     /// A pattern's id, or [`PLANTED_BUGS`].
     pub pattern: String,
     /// An algorithm's id.
     pub system: String,
-    /// A topic.
+    /// A topic, in English.
     pub topic: String,
 }
 
-/// In the place of a pattern: the mistakes on purpose.
+/// The value of [`GalleryQuery::pattern`] that selects the scenarios with planted bugs.
 pub const PLANTED_BUGS: &str = "mistakes";
 
 impl GalleryQuery {
-    /// What a fragment says.
-    pub fn parse(hash: &str) -> Self {
-        let said = |name: &str| parameter(hash, name).unwrap_or_default();
-        Self { text: said("find"), pattern: said("pattern"), system: said("system"), topic: said("topic") }
+    /// Parses a URL fragment such as `#gallery&find=lag&pattern=replication`.
+    pub fn parse(fragment: &str) -> Self {
+        let field = |name: &str| parameter(fragment, name).unwrap_or_default();
+        Self {
+            text: field("find"),
+            pattern: field("pattern"),
+            system: field("system"),
+            topic: field("topic"),
+        }
     }
 
-    /// The fragment that says so.
+    /// Builds the URL fragment, omitting empty fields.
     pub fn to_fragment(&self) -> String {
-        let mut hash = "#gallery".to_owned();
-        let parts = [
+        let mut fragment = "#gallery".to_owned();
+        let fields = [
             ("find", &self.text),
             ("pattern", &self.pattern),
             ("system", &self.system),
             ("topic", &self.topic),
         ];
-        for (name, value) in parts.into_iter().filter(|(_, value)| !value.is_empty()) {
-            let _ = write!(hash, "&{name}={}", encoded(value));
+        for (name, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
+            let _ = write!(fragment, "&{name}={}", url_encode(value));
         }
-        hash
+        fragment
     }
 
-    /// Whether anything is looked for.
+    /// Returns whether there is no search text and no filter.
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 }
 
-fn encoded(text: &str) -> String {
+/// Percent-encodes a parameter value, with `+` for a space.
+fn url_encode(text: &str) -> String {
     let mut out = String::new();
     for byte in text.bytes() {
         match byte {
@@ -65,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_looked_for_survives_the_address() {
+    fn query_round_trips_through_the_fragment() {
         let query = GalleryQuery {
             text: "R + W > N, 50% & more: ü".to_owned(),
             topic: "split brain".to_owned(),

@@ -1,21 +1,20 @@
-//! Which page an address asks for: `#course`, `#gallery`, `#glossary`, `#glossary/quorum`.
+//! Maps URL fragments to pages: `#course`, `#gallery`, `#glossary` and `#glossary/quorum`.
 
-/// A page of its own.
+/// A page that covers the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
-    /// The course.
+    /// The list of lessons.
     Course,
-    /// The gallery; what is looked for there stands behind it (`pages::query`).
+    /// The gallery. The rest of the fragment is its query (see `pages::query`).
     Gallery,
-    /// The glossary, at the term of this id; at its start where that is empty.
+    /// The glossary, scrolled to the term with this id, or to the top if the id is empty.
     Glossary(String),
 }
 
 impl Route {
-    /// The page that a fragment asks for; nothing where it asks for none.
-    pub fn parse(hash: &str) -> Option<Self> {
-        let whole = hash.trim_start_matches('#');
-        let path = whole.split('&').next().unwrap_or_default();
+    /// Returns the page that a URL fragment refers to, if any.
+    pub fn parse(fragment: &str) -> Option<Self> {
+        let path = fragment.trim_start_matches('#').split('&').next().unwrap_or_default();
         match path.split_once('/').unwrap_or((path, "")) {
             ("course", _) => Some(Self::Course),
             ("gallery", _) => Some(Self::Gallery),
@@ -27,12 +26,12 @@ impl Route {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_lab::scenario::address::{Asked, asked};
+    use netsplit_lab::scenario::url_params::{UrlTarget, target};
 
     use super::*;
 
     #[test]
-    fn a_fragment_names_a_page_or_none() {
+    fn parses_page_fragments_and_rejects_others() {
         let term = |id: &str| Some(Route::Glossary(id.to_owned()));
         assert_eq!(Route::parse("#glossary/quorum"), term("quorum"));
         assert_eq!(Route::parse("#glossary"), term(""));
@@ -41,9 +40,9 @@ mod tests {
         for other in ["", "#", "#s=1.abc.00000000", "#help", "#scenario=gallery"] {
             assert_eq!(Route::parse(other), None, "{other}");
         }
-        // No page is taken for a run.
+        // A page's fragment must not be mistaken for a link to a run.
         for page in ["#gallery", "#gallery&find=2.5&pattern=time", "#glossary/p99"] {
-            assert_eq!(asked(page), Asked::Nothing, "{page}");
+            assert_eq!(target(page), UrlTarget::Nothing, "{page}");
         }
     }
 }

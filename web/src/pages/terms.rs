@@ -1,69 +1,69 @@
-//! The terms of the glossary, from `static/glossary.json`: the one place where a term is explained.
+//! The glossary's terms, parsed from `static/glossary.json`. The glossary page and tooltips both use them.
 
 use serde::Deserialize;
 
 use super::search::{Concept, Document, tokenize};
 
-/// A term.
+/// A glossary entry.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Term {
-    /// What addresses and the page call it ("fencing-token").
+    /// The id used in URLs and `data-term` attributes, such as `fencing-token`.
     pub id: String,
-    /// The term.
+    /// The display name.
     pub term: String,
-    /// One or two sentences that need no other term.
+    /// A definition of one or two sentences that does not rely on other terms.
     pub text: String,
-    /// Its other names.
+    /// Synonyms, which are displayed with the definition.
     #[serde(default)]
     pub also: Vec<String>,
-    /// What people look for when they mean it, and what is no name of it.
+    /// Additional search keywords, which are not displayed.
     #[serde(default)]
     pub find: Vec<String>,
-    /// Scenarios of the gallery that show it, best first.
+    /// The ids of gallery scenarios that illustrate the term, best first.
     #[serde(default)]
     pub scenes: Vec<String>,
-    /// Where it comes from, where that is no common knowledge.
+    /// A citation. Empty if the term is common knowledge.
     #[serde(default)]
     pub source: String,
 }
 
 impl Term {
-    /// What finds it in the glossary.
+    /// Builds the document for searching the glossary.
     pub fn to_document(&self) -> Document {
-        let many = |texts: &[String]| texts.iter().flat_map(|text| tokenize(text)).collect();
+        let tokenize_all = |texts: &[String]| texts.iter().flat_map(|text| tokenize(text)).collect();
         let fields = vec![
             (8, tokenize(&self.term)),
-            (6, many(&self.also)),
-            (4, many(&self.find)),
+            (6, tokenize_all(&self.also)),
+            (4, tokenize_all(&self.find)),
             (1, tokenize(&self.text)),
         ];
         Document { id: self.id.clone(), fields }
     }
 
-    /// What it is called, for finding scenarios that show it.
+    /// Builds the synonym group for searching the gallery.
     pub fn to_concept(&self) -> Concept {
         let names = || [&self.term].into_iter().chain(&self.also).chain(&self.find);
-        // "Splitbrain", "hotkey".
-        let joined = names()
+        // Also accept names written as one word, such as "splitbrain" and "hotkey".
+        let joined_names = names()
             .filter(|name| name.contains([' ', '-']))
             .map(|name| tokenize(&name.replace([' ', '-'], "")));
         Concept {
-            names: names().map(|name| tokenize(name)).chain(joined).collect(),
+            names: names().map(|name| tokenize(name)).chain(joined_names).collect(),
             document_ids: self.scenes.clone(),
         }
     }
 }
 
-/// The term that these words name, if they name just one thing.
-pub fn find_by_name<'a>(terms: &'a [Term], asked: &str) -> Option<&'a Term> {
-    let asked = tokenize(asked);
-    let is = |name: &String| tokenize(name) == asked;
-    let called = |term: &&Term| is(&term.term) || term.also.iter().any(is);
-    terms.iter().find(called).filter(|_| !asked.is_empty())
+/// Finds the term whose name or synonym is the whole query.
+pub fn find_by_name<'a>(terms: &'a [Term], query: &str) -> Option<&'a Term> {
+    let query = tokenize(query);
+    let equals_query = |name: &String| tokenize(name) == query;
+    let is_match = |term: &&Term| equals_query(&term.term) || term.also.iter().any(equals_query);
+    terms.iter().find(is_match).filter(|_| !query.is_empty())
 }
 
-/// The terms that a glossary file has, in the order of the alphabet; none where it is none.
+/// Parses a glossary file, whose terms are in alphabetical order. Returns no terms if it is malformed.
 pub fn parse(text: &str) -> Vec<Term> {
     serde_json::from_str(text).unwrap_or_default()
 }
@@ -74,26 +74,26 @@ mod tests {
 
     use super::*;
 
-    fn all() -> Vec<Term> {
+    fn english_terms() -> Vec<Term> {
         serde_json::from_str(include_str!("../../../static/glossary.json")).expect("a glossary")
     }
 
     #[test]
     fn every_term_is_short_and_shows_scenarios_that_exist() {
-        let terms = all();
+        let terms = english_terms();
         assert!(terms.len() >= 80);
         let mut names: Vec<String> = Vec::new();
         for term in &terms {
             assert!((20..=240).contains(&term.text.chars().count()), "{}: {}", term.id, term.text);
             assert!(term.text.ends_with('.'), "{}", term.id);
-            let id = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-            assert!(term.id.chars().all(id), "{}", term.id);
+            let is_id_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+            assert!(term.id.chars().all(is_id_char), "{}", term.id);
             for scenario_id in &term.scenes {
                 assert!(gallery().iter().any(|entry| entry.id == *scenario_id), "{}: {scenario_id}", term.id);
             }
             names.push(term.term.to_lowercase());
         }
-        assert!(names.is_sorted(), "by the alphabet");
+        assert!(names.is_sorted(), "terms must be in alphabetical order");
         names.dedup();
         assert_eq!(names.len(), terms.len());
     }

@@ -1,20 +1,19 @@
-//! What a word means, said beside it.
+//! The tooltip that defines a glossary term where it appears in a text.
 
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::assets::{Asset, use_asset};
 use super::terms;
 
-/// What it is made of.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// The word on the page; `data-term` is the term's id.
+    /// The hovered or focused element. Its `data-term` attribute holds the term's id.
     pub word: Element,
 }
 
-/// The explanation of one word. The style sheet puts it where `widgets::terms` says that the word is.
+/// The definition of a term. CSS positions it at the coordinates that `widgets::terms` sets.
 #[component]
 pub fn Tooltip(props: &Props) -> Html {
     let glossary = use_asset(Asset::Glossary);
@@ -25,7 +24,7 @@ pub fn Tooltip(props: &Props) -> Html {
         <div class="explained">
             <b>{&term.term}</b>
             <p id="explained">{&term.text}</p>
-            <a href={format!("#glossary/{id}")} tabindex="-1">{say("glossary-open", &[])}</a>
+            <a href={format!("#glossary/{id}")} tabindex="-1">{translate("glossary-open", &[])}</a>
         </div>
     }
 }

@@ -1,18 +1,20 @@
-//! How spans are spread: a small curve.
+//! Computes the small density curve that previews a distribution of durations.
 
 use crate::util::format;
 
-/// Places of the curve.
+/// The number of points on the curve.
 const BINS: usize = 60;
-/// Between two names (px).
-const GAP: f64 = 6.0;
+/// How far a sample's weight spreads to either side (bins).
+const KERNEL_RADIUS: f64 = 2.2;
+/// The minimum gap between two tick labels (px).
+const LABEL_GAP: f64 = 6.0;
 
-/// A curve on a ground of this size (px).
+/// A density curve in pixel coordinates.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DensityCurve {
-    /// SVG path of its line.
+    /// The SVG path data of the curve.
     pub path: String,
-    /// Where the median and the slowest hundredth are (px), with their names and where the middles of these are (px).
+    /// The p50 and, if it is greater, the p99.
     pub ticks: Vec<CurveTick>,
 }
 
@@ -25,55 +27,52 @@ pub struct CurveTick {
     pub label_x: f64,
 }
 
-/// The curve of spans (ns), the shortest first.
-pub fn density_curve(spans: &[u64], width: f64, height: f64) -> DensityCurve {
-    let at = |share: f64| spans.get((share * spans.len() as f64) as usize).copied().unwrap_or(0);
-    let (middle, slow) = (at(0.5), at(0.99));
-    let end = (slow as f64 * 1.12).max(middle as f64 * 2.0).max(1.0);
-    let x = |span: f64| span / end * width;
-    let mut bins = [0.0f64; BINS];
-    for span in spans {
-        // Each span counts for its neighbours as well: a smooth curve of few samples.
-        let place = *span as f64 / end * BINS as f64;
-        for (bin, count) in bins.iter_mut().enumerate() {
-            let far = (bin as f64 + 0.5 - place).abs() / 2.2;
-            *count += (1.0 - far * far).max(0.0);
+/// Estimates the density of `quantiles` (ns, in ascending order) and scales it to `width` by `height` pixels.
+pub fn density_curve(quantiles: &[u64], width: f64, height: f64) -> DensityCurve {
+    let percentile =
+        |share: f64| quantiles.get((share * quantiles.len() as f64) as usize).copied().unwrap_or(0);
+    let (p50, p99) = (percentile(0.5), percentile(0.99));
+    let axis_max = (p99 as f64 * 1.12).max(p50 as f64 * 2.0).max(1.0);
+
+    // A kernel density estimate with a parabolic kernel gives a smooth curve from few samples.
+    let mut densities = [0.0f64; BINS];
+    for sample in quantiles {
+        let position = *sample as f64 / axis_max * BINS as f64;
+        for (bin, density) in densities.iter_mut().enumerate() {
+            let distance = (bin as f64 + 0.5 - position).abs() / KERNEL_RADIUS;
+            *density += (1.0 - distance * distance).max(0.0);
         }
     }
-    let most = bins.iter().copied().fold(1e-9, f64::max);
-    let mut line = format!("M0 {height:.1}");
-    for (bin, count) in bins.iter().enumerate() {
-        let across = (bin as f64 + 0.5) / BINS as f64 * width;
-        line.push_str(&format!("L{across:.1} {:.1}", height - count / most * (height - 2.0)));
+    let peak = densities.iter().copied().fold(1e-9, f64::max);
+    let mut path = format!("M0 {height:.1}");
+    for (bin, density) in densities.iter().enumerate() {
+        let x = (bin as f64 + 0.5) / BINS as f64 * width;
+        path.push_str(&format!("L{x:.1} {:.1}", height - density / peak * (height - 2.0)));
     }
-    line.push_str(&format!("L{width:.1} {height:.1}"));
-    let mut ticks = vec![CurveTick {
-        x: x(middle as f64),
-        label: format!("p50 {}", format::duration(middle)),
-        label_x: 0.0,
-    }];
-    if slow > middle {
-        ticks.push(CurveTick {
-            x: x(slow as f64),
-            label: format!("p99 {}", format::duration(slow)),
-            label_x: 0.0,
-        });
+    path.push_str(&format!("L{width:.1} {height:.1}"));
+
+    let tick = |name: &str, value: u64| {
+        let x = value as f64 / axis_max * width;
+        let label = format!("{name} {}", format::duration(value));
+        let label_x = x.min(width - half_width(&label)).max(half_width(&label));
+        CurveTick { x, label, label_x }
+    };
+    let mut ticks = vec![tick("p50", p50)];
+    if p99 > p50 {
+        ticks.push(tick("p99", p99));
     }
-    for tick in &mut ticks {
-        tick.label_x = tick.x.min(width - half(&tick.label)).max(half(&tick.label));
+    // If the labels overlap, move the left one as far as it can go, and then the right one.
+    if let [left, right] = &mut ticks[..] {
+        let min_distance = half_width(&left.label) + half_width(&right.label) + LABEL_GAP;
+        left.label_x = left.label_x.min(right.label_x - min_distance).max(half_width(&left.label));
+        right.label_x = right.label_x.max(left.label_x + min_distance);
     }
-    // Names that would run into each other make room, to the left first.
-    if let [a, b] = &mut ticks[..] {
-        let apart = half(&a.label) + half(&b.label) + GAP;
-        a.label_x = a.label_x.min(b.label_x - apart).max(half(&a.label));
-        b.label_x = b.label_x.max(a.label_x + apart);
-    }
-    DensityCurve { path: line, ticks }
+    DensityCurve { path, ticks }
 }
 
-/// About half of the width of a name (px).
-fn half(name: &str) -> f64 {
-    name.len() as f64 * 3.0
+/// Estimates half the width of a label (px).
+fn half_width(label: &str) -> f64 {
+    label.len() as f64 * 3.0
 }
 
 #[cfg(test)]
@@ -83,32 +82,33 @@ mod tests {
     use super::*;
     use crate::setup::distributions;
 
-    fn of(distribution: &Distribution) -> DensityCurve {
+    fn curve_for(distribution: &Distribution) -> DensityCurve {
         density_curve(&netsplit_lab::quantiles(distribution), 200.0, 30.0)
     }
 
     #[test]
     fn ticks_match_the_percentiles() {
-        let flat = of(&Distribution::Uniform { min: Duration::ZERO, max: Duration::from_millis(100) });
-        let names: Vec<&str> = flat.ticks.iter().map(|tick| tick.label.as_str()).collect();
-        assert!(names[0].starts_with("p50 50") && names[1].starts_with("p99 99"), "{names:?}");
-        let place = flat.ticks[0].x / flat.ticks[1].x;
-        assert!((place - 0.505).abs() < 0.01, "{place}");
-        let steep = of(&Distribution::Exponential { mean: Duration::from_millis(10) });
-        // ln 2 and ln 100 means.
+        let uniform =
+            curve_for(&Distribution::Uniform { min: Duration::ZERO, max: Duration::from_millis(100) });
+        let labels: Vec<&str> = uniform.ticks.iter().map(|tick| tick.label.as_str()).collect();
+        assert!(labels[0].starts_with("p50 50") && labels[1].starts_with("p99 99"), "{labels:?}");
+        let ratio = uniform.ticks[0].x / uniform.ticks[1].x;
+        assert!((ratio - 0.505).abs() < 0.01, "{ratio}");
+        let exponential = curve_for(&Distribution::Exponential { mean: Duration::from_millis(10) });
+        // The p50 is ln 2 times the mean, and the p99 is ln 100 times the mean.
         assert!(
-            steep.ticks[0].label.contains("6.9") && steep.ticks[1].label.contains("46"),
+            exponential.ticks[0].label.contains("6.9") && exponential.ticks[1].label.contains("46"),
             "{:?}",
-            steep.ticks
+            exponential.ticks
         );
     }
 
     #[test]
     fn every_distribution_fits_the_drawing() {
-        let some = Distribution::Exponential { mean: Duration::from_millis(5) };
+        let original = Distribution::Exponential { mean: Duration::from_millis(5) };
         for kind in distributions::DISTRIBUTION_KINDS.map(|kind| kind.id) {
-            let distribution = distributions::convert(&some, kind).expect("a law");
-            let curve = of(&distribution);
+            let distribution = distributions::convert(&original, kind).expect("an editable kind");
+            let curve = curve_for(&distribution);
             assert!(
                 curve.path.starts_with("M0 30.0L") && !curve.path.contains("NaN"),
                 "{kind}: {}",
@@ -119,13 +119,21 @@ mod tests {
                 "{kind}: {:?}",
                 curve.ticks
             );
-            for CurveTick { label: name, label_x: middle, .. } in &curve.ticks {
-                assert!(half(name) <= *middle && middle + half(name) <= 200.0, "{kind}: {:?}", curve.ticks);
+            for CurveTick { label, label_x, .. } in &curve.ticks {
+                assert!(
+                    half_width(label) <= *label_x && label_x + half_width(label) <= 200.0,
+                    "{kind}: {:?}",
+                    curve.ticks
+                );
             }
             if let [a, b] = &curve.ticks[..] {
-                assert!(a.label_x + half(&a.label) < b.label_x - half(&b.label), "{kind}: {:?}", curve.ticks);
+                assert!(
+                    a.label_x + half_width(&a.label) < b.label_x - half_width(&b.label),
+                    "{kind}: {:?}",
+                    curve.ticks
+                );
             }
         }
-        assert_eq!(of(&Distribution::Constant(Duration::from_millis(3))).ticks.len(), 1);
+        assert_eq!(curve_for(&Distribution::Constant(Duration::from_millis(3))).ticks.len(), 1);
     }
 }

@@ -1,7 +1,7 @@
 //! Converts probability distributions to and from the fields that edit them.
 
-use netsplit_lab::numbers;
-use netsplit_scenario::json::number as number_of;
+use netsplit_lab::i18n::numbers;
+use netsplit_scenario::json::parse_number;
 use netsplit_scenario::{Distribution, Duration};
 
 use crate::util::format::localize_decimal;
@@ -15,7 +15,7 @@ pub struct DistributionKind {
     pub field_ids: &'static [&'static str],
 }
 
-/// The kinds of distribution that the page edits: its kind, and the messages that name it and its fields.
+/// The kinds of distribution that can be selected in the setup panel.
 pub const DISTRIBUTION_KINDS: [DistributionKind; 6] = [
     DistributionKind { id: "constant", label_id: "law-constant", field_ids: &["law-value"] },
     DistributionKind { id: "uniform", label_id: "law-uniform", field_ids: &["law-min", "law-max"] },
@@ -29,7 +29,7 @@ pub const DISTRIBUTION_KINDS: [DistributionKind; 6] = [
     DistributionKind { id: "pareto", label_id: "law-pareto", field_ids: &["law-scale", "law-shape"] },
 ];
 
-/// Kind of a distribution and its fields as text.
+/// Returns the id of a distribution's kind and the text of each of its fields.
 pub fn to_fields(distribution: &Distribution) -> (&'static str, Vec<String>) {
     match distribution {
         Distribution::Constant(value) => ("constant", vec![value.to_string()]),
@@ -47,44 +47,49 @@ pub fn to_fields(distribution: &Distribution) -> (&'static str, Vec<String>) {
     }
 }
 
-/// The distribution of this kind with these fields; nothing where one cannot be read.
+/// Parses the fields of a distribution. Returns `None` if one is malformed or out of range.
 pub fn from_fields(kind: &str, fields: &[String]) -> Option<Distribution> {
-    let span = |at: usize| fields.get(at).and_then(|text| numbers::typed(text).parse::<Duration>().ok());
-    let real = |at: usize| fields.get(at).and_then(|text| number_of(&numbers::typed(text)));
+    let duration = |index: usize| {
+        fields.get(index).and_then(|text| numbers::normalize_input(text).parse::<Duration>().ok())
+    };
+    let real =
+        |index: usize| fields.get(index).and_then(|text| parse_number(&numbers::normalize_input(text)));
     Some(match kind {
-        "constant" => Distribution::Constant(span(0)?),
+        "constant" => Distribution::Constant(duration(0)?),
         "uniform" => {
-            let (a, b) = (span(0)?, span(1)?);
+            let (a, b) = (duration(0)?, duration(1)?);
             Distribution::Uniform { min: a.min(b), max: a.max(b) }
         }
-        "log_normal" => {
-            Distribution::LogNormal { median: span(0)?, sigma: real(1).filter(|s| (0.0..=5.0).contains(s))? }
-        }
-        "exponential" => Distribution::Exponential { mean: span(0)? },
-        "normal" => Distribution::Normal { mean: span(0)?, sd: span(1)? },
-        "pareto" => {
-            Distribution::Pareto { scale: span(0)?, shape: real(1).filter(|s| (0.1..=100.0).contains(s))? }
-        }
+        "log_normal" => Distribution::LogNormal {
+            median: duration(0)?,
+            sigma: real(1).filter(|number| (0.0..=5.0).contains(number))?,
+        },
+        "exponential" => Distribution::Exponential { mean: duration(0)? },
+        "normal" => Distribution::Normal { mean: duration(0)?, sd: duration(1)? },
+        "pareto" => Distribution::Pareto {
+            scale: duration(0)?,
+            shape: real(1).filter(|number| (0.1..=100.0).contains(number))?,
+        },
         _ => return None,
     })
 }
 
-/// The same law in another kind, about as long.
+/// Converts a distribution to another kind with roughly the same typical value.
 pub fn convert(distribution: &Distribution, kind: &str) -> Option<Distribution> {
-    let middle = Duration(typical_value(distribution).max(1_000));
-    let half = Duration(middle.0 / 2);
+    let typical = Duration(typical_value(distribution).max(1_000));
+    let half = Duration(typical.0 / 2);
     Some(match kind {
-        "constant" => Distribution::Constant(middle),
-        "uniform" => Distribution::Uniform { min: half, max: Duration(middle.0 + half.0) },
-        "log_normal" => Distribution::LogNormal { median: middle, sigma: 0.5 },
-        "exponential" => Distribution::Exponential { mean: middle },
-        "normal" => Distribution::Normal { mean: middle, sd: Duration(middle.0 / 4) },
+        "constant" => Distribution::Constant(typical),
+        "uniform" => Distribution::Uniform { min: half, max: Duration(typical.0 + half.0) },
+        "log_normal" => Distribution::LogNormal { median: typical, sigma: 0.5 },
+        "exponential" => Distribution::Exponential { mean: typical },
+        "normal" => Distribution::Normal { mean: typical, sd: Duration(typical.0 / 4) },
         "pareto" => Distribution::Pareto { scale: half, shape: 2.0 },
         _ => return None,
     })
 }
 
-/// About how long it is (ns): a median or a mean.
+/// Returns a rough central value (ns), which is the median or the mean for most kinds.
 pub fn typical_value(distribution: &Distribution) -> u64 {
     match distribution {
         Distribution::Constant(value) => value.0,
@@ -93,6 +98,8 @@ pub fn typical_value(distribution: &Distribution) -> u64 {
         Distribution::LogNormal { median, .. } => median.0,
         Distribution::Pareto { scale, .. } => scale.0.saturating_mul(3) / 2,
         Distribution::Mixture { parts } => parts.first().map_or(0, |part| typical_value(&part.of)),
-        Distribution::Empirical { quantiles } => quantiles.get(quantiles.len() / 2).map_or(0, |q| q.0),
+        Distribution::Empirical { quantiles } => {
+            quantiles.get(quantiles.len() / 2).map_or(0, |median| median.0)
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! What hands change in a run's set-up. Plain Rust.
+//! The messages that change a scenario's setup, and how they apply to it.
 
 use netsplit_scenario::catalogue::Catalogue;
 use netsplit_scenario::{Duration, Scenario, Seed, limits};
@@ -7,39 +7,42 @@ use serde_json::Value;
 use super::params::{self, Section};
 use super::presets;
 
-/// What a hand changes in the set-up: the run begins anew with it.
+/// A change to the setup. Applying it restarts the run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SetupMsg {
-    /// Another algorithm: its pattern's id and its own.
+    /// Selects an algorithm by its id and the id of its pattern.
     ChooseAlgorithm { pattern: String, algorithm: String },
-    /// A parameter: which table it is from, its id, its value.
+    /// Sets the parameter with this id.
     SetParam { section: Section, id: String, value: Value },
-    /// How many nodes.
+    /// Sets the size of the cluster.
     SetNodeCount(u32),
-    /// How long a process takes to start after a crash.
+    /// Sets how long a process takes to start after a crash.
     SetRestartTime(Duration),
-    /// Back to the algorithm's own parameters.
+    /// Restores the algorithm's default parameters, cluster size and restart time.
     ResetParams,
-    /// The defaults of a product, by the id of its preset; our own where it is empty.
+    /// Applies the preset with this id, or netsplit's defaults if the id is empty.
     ApplyPreset(String),
-    /// A seed as text.
+    /// Sets the seed from typed text.
     SetSeed(String),
-    /// A new seed.
+    /// Picks a random seed.
     RandomizeSeed,
-    /// Twice as long.
+    /// Doubles the duration of the run, up to the limit.
     DoubleDuration,
 }
 
 impl SetupMsg {
-    /// Changes a scenario so: of another algorithm only what differs, as in a lesson. A drawn seed is the page's affair.
+    /// Applies the change to `scenario`.
+    ///
+    /// `ChooseAlgorithm` keeps all other settings here, which is what lessons need. `RandomizeSeed` does
+    /// nothing: the caller replaces it with [`Self::from_random_bits`].
     pub fn apply(&self, catalog: &Catalogue, scenario: &mut Scenario) {
         match self {
             Self::ChooseAlgorithm { algorithm, .. } => {
                 params::swap_algorithm_in_place(catalog, scenario, algorithm)
             }
             Self::RandomizeSeed => {}
-            Self::SetParam { section: part, id, value } => {
-                params::set(scenario, *part, id, value.clone());
+            Self::SetParam { section, id, value } => {
+                params::set(scenario, *section, id, value.clone());
             }
             Self::SetNodeCount(count) => scenario.system.nodes = Some(*count),
             Self::SetRestartTime(time) => scenario.system.restart_time = *time,
@@ -60,7 +63,7 @@ impl SetupMsg {
         }
     }
 
-    /// The seed that 32 drawn bits make.
+    /// Creates a `SetSeed` message with a seed such as `00ab-cdef`.
     pub fn from_random_bits(bits: u32) -> Self {
         Self::SetSeed(format!("{:04x}-{:04x}", bits >> 16, bits & 0xffff))
     }
@@ -68,31 +71,31 @@ impl SetupMsg {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_lab::declared::shared;
+    use netsplit_lab::catalog::declarations::catalog;
     use netsplit_lab::default_scenario;
 
     use super::*;
 
     #[test]
-    fn each_changes_what_it_names_and_nothing_else() {
-        let fresh = default_scenario("leader_election", "raft");
-        let mut scenario = fresh.clone();
-        SetupMsg::SetNodeCount(7).apply(shared(), &mut scenario);
+    fn each_message_changes_only_its_own_setting() {
+        let original = default_scenario("leader_election", "raft");
+        let mut scenario = original.clone();
+        SetupMsg::SetNodeCount(7).apply(catalog(), &mut scenario);
         assert_eq!(scenario.system.nodes, Some(7));
         SetupMsg::SetParam { section: Section::Network, id: "loss".to_owned(), value: 0.5.into() }
-            .apply(shared(), &mut scenario);
+            .apply(catalog(), &mut scenario);
         assert!((scenario.network.loss - 0.5).abs() < 1e-9);
-        SetupMsg::from_random_bits(0x00ab_cdef).apply(shared(), &mut scenario);
+        SetupMsg::from_random_bits(0x00ab_cdef).apply(catalog(), &mut scenario);
         assert_eq!(scenario.seed.to_string(), "00ab-cdef");
-        SetupMsg::DoubleDuration.apply(shared(), &mut scenario);
-        assert_eq!(scenario.duration.0, fresh.duration.0 * 2);
-        scenario.duration = fresh.duration;
-        SetupMsg::ResetParams.apply(shared(), &mut scenario);
-        (scenario.network, scenario.seed) = (fresh.network.clone(), fresh.seed.clone());
+        SetupMsg::DoubleDuration.apply(catalog(), &mut scenario);
+        assert_eq!(scenario.duration.0, original.duration.0 * 2);
+        scenario.duration = original.duration;
+        SetupMsg::ResetParams.apply(catalog(), &mut scenario);
+        (scenario.network, scenario.seed) = (original.network.clone(), original.seed.clone());
         assert_eq!(scenario.system.params.len(), 0);
-        scenario.system = fresh.system.clone();
-        assert!(scenario == fresh);
-        // What both algorithms have stays as it is.
+        scenario.system = original.system.clone();
+        assert!(scenario == original);
+        // Switching algorithms keeps the parameters that the new one also declares.
         let mut scenario = default_scenario("load_balancing", "round_robin");
         scenario.system.nodes = Some(6);
         scenario.system.params.insert("service".to_owned(), "5ms".into());
@@ -102,7 +105,7 @@ mod tests {
             pattern: "load_balancing".to_owned(),
             algorithm: "least_connections".to_owned(),
         };
-        choose.apply(shared(), &mut scenario);
+        choose.apply(catalog(), &mut scenario);
         assert_eq!((scenario.system.nodes, scenario.system.params.len()), (Some(6), 1));
         scenario.system = before.system.clone();
         assert!(scenario == before);

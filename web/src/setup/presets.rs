@@ -5,15 +5,16 @@ use netsplit_scenario::catalogue::{AlgorithmDecl, PresetValueDecl};
 
 use super::params::{Section, get};
 
-/// What [`current`] gives where the parameters are those of no preset.
+/// The id that [`current`] returns if the parameters match no preset.
 pub const CUSTOM_PRESET: &str = "custom";
 
-/// Whether some preset has a value of its own for this parameter.
+/// Returns whether any of the algorithm's presets sets this parameter.
 fn in_presets(algorithm: &AlgorithmDecl, id: &str) -> bool {
     algorithm.presets.iter().flat_map(|preset| &preset.values).any(|value| value.param == id)
 }
 
-/// Takes the defaults of a product, or our own where no preset has this id. What no preset is about stays.
+/// Applies the preset with this id, or netsplit's defaults if there is none. Parameters that no preset sets
+/// are left unchanged.
 pub fn apply(scenario: &mut Scenario, algorithm: &AlgorithmDecl, id: &str) {
     let params = &mut scenario.system.params;
     for (id, value) in std::mem::take(params) {
@@ -21,21 +22,29 @@ pub fn apply(scenario: &mut Scenario, algorithm: &AlgorithmDecl, id: &str) {
             params.insert(id, value);
         }
     }
-    for said in algorithm.presets.iter().filter(|preset| preset.id == id).flat_map(|preset| &preset.values) {
-        params.insert(said.param.clone(), said.value.clone());
+    for setting in algorithm.presets.iter().filter(|preset| preset.id == id).flat_map(|preset| &preset.values)
+    {
+        params.insert(setting.param.clone(), setting.value.clone());
     }
 }
 
-/// Whose defaults the parameters are: the id of a preset, nothing where they are our own, or [`CUSTOM_PRESET`].
+/// Returns the id of the preset that the parameters match, `""` for netsplit's defaults, or [`CUSTOM_PRESET`].
 pub fn current<'a>(scenario: &Scenario, algorithm: &'a AlgorithmDecl) -> &'a str {
-    let is = |values: &[PresetValueDecl]| {
+    let matches_values = |values: &[PresetValueDecl]| {
         algorithm.params.iter().filter(|decl| in_presets(algorithm, &decl.id)).all(|decl| {
-            let said = values.iter().find(|said| said.param == decl.id);
-            decl.same(&get(scenario, Section::System, decl), said.map_or(&decl.default, |said| &said.value))
+            let setting = values.iter().find(|setting| setting.param == decl.id);
+            decl.values_equal(
+                &get(scenario, Section::System, decl),
+                setting.map_or(&decl.default, |setting| &setting.value),
+            )
         })
     };
-    if is(&[]) {
+    if matches_values(&[]) {
         return "";
     }
-    algorithm.presets.iter().find(|preset| is(&preset.values)).map_or(CUSTOM_PRESET, |preset| &preset.id)
+    algorithm
+        .presets
+        .iter()
+        .find(|preset| matches_values(&preset.values))
+        .map_or(CUSTOM_PRESET, |preset| &preset.id)
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::params::{from_number, to_number};
 use crate::util::math;
 
-/// Steps of a slider.
+/// The position at the right end of a slider. The left end is 0.
 pub const STEP_COUNT: f64 = 1000.0;
 
 /// The values that a slider covers.
@@ -17,29 +17,32 @@ pub struct SliderRange {
     pub logarithmic: bool,
 }
 
-/// The numbers that a slider spans: least, most, and whether its steps are factors. Declared bounds may be far
-/// wider than anybody wants to drag through: the slider keeps near the default, the field beside it takes all.
+/// Chooses the range of a parameter's slider, which always includes `value`.
+///
+/// Declared bounds can be too wide to drag through usefully, so the slider covers a range around the default:
+/// a factor of 50 either way if it is logarithmic. The text field next to it accepts any allowed value.
 pub fn range(decl: &ParamDecl, value: f64) -> SliderRange {
-    let log = matches!(decl.control, Control::Slider { log: true });
+    let logarithmic = matches!(decl.control, Control::Slider { log: true });
     let (min, max) = bounds(decl);
-    let usual = to_number(decl, &decl.default).unwrap_or(min);
+    let default = to_number(decl, &decl.default).unwrap_or(min);
     let (mut low, mut high) = (min, max);
-    if log {
-        let center = if usual > 0.0 { usual } else { (max * 1e-3).max(1.0) };
+    if logarithmic {
+        let center = if default > 0.0 { default } else { (max * 1e-3).max(1.0) };
         low = min.max(center / 50.0);
         high = max.min(center * 50.0);
-    } else if max - min > 1000.0 || (min >= 0.0 && usual > 0.0 && max > usual * 50.0) {
-        high = max.min(usual.max(min + 1.0) * 10.0);
+    } else if max - min > 1000.0 || (min >= 0.0 && default > 0.0 && max > default * 50.0) {
+        high = max.min(default.max(min + 1.0) * 10.0);
     }
     if value > high {
         high = value;
     }
-    if value < low && (!log || value > 0.0) {
+    if value < low && (!logarithmic || value > 0.0) {
         low = value;
     }
-    SliderRange { min: low, max: high.max(low + f64::EPSILON), logarithmic: log && low > 0.0 }
+    SliderRange { min: low, max: high.max(low + f64::EPSILON), logarithmic: logarithmic && low > 0.0 }
 }
 
+/// Returns the declared minimum and maximum, in nanoseconds for a duration.
 fn bounds(decl: &ParamDecl) -> (f64, f64) {
     match &decl.kind {
         ParamKind::Int { min, max } => (*min as f64, *max as f64),
@@ -49,38 +52,44 @@ fn bounds(decl: &ParamDecl) -> (f64, f64) {
     }
 }
 
+/// Returns 0 if that is the parameter's minimum, and `f64::MAX` otherwise. A logarithmic scale cannot reach 0,
+/// so the slider's left end takes the smaller of this and the range's minimum.
 pub(super) fn lowest_value(decl: &ParamDecl) -> f64 {
     let (min, _) = bounds(decl);
     if min == 0.0 { 0.0 } else { f64::MAX }
 }
 
-/// A slider's place for a value between these ends.
-pub fn position_in(SliderRange { min: low, max: high, logarithmic: log }: SliderRange, value: f64) -> f64 {
-    if value <= low {
+/// Returns the slider position for `value`, from 0 to [`STEP_COUNT`].
+pub fn position_in(SliderRange { min, max, logarithmic }: SliderRange, value: f64) -> f64 {
+    if value <= min {
         return 0.0;
     }
-    let share =
-        if log { math::log10(value / low) / math::log10(high / low) } else { (value - low) / (high - low) };
+    let share = if logarithmic {
+        math::log10(value / min) / math::log10(max / min)
+    } else {
+        (value - min) / (max - min)
+    };
     share.clamp(0.0, 1.0) * STEP_COUNT
 }
 
-/// The value at a slider's place, rounded to what a person would say.
-pub fn value_at(decl: &ParamDecl, current: f64, place: f64) -> Value {
-    let SliderRange { min: low, max: high, logarithmic: log } = range(decl, current);
-    let share = (place / STEP_COUNT).clamp(0.0, 1.0);
-    let raw = if log { low * math::pow(high / low, share) } else { low + (high - low) * share };
+/// Returns the rounded value at a slider position. `current` is the value that determines the range.
+pub fn value_at(decl: &ParamDecl, current: f64, position: f64) -> Value {
+    let SliderRange { min, max, logarithmic } = range(decl, current);
+    let share = (position / STEP_COUNT).clamp(0.0, 1.0);
+    let exact = if logarithmic { min * math::pow(max / min, share) } else { min + (max - min) * share };
     let value = if share <= 0.0 {
-        // The far left of a slider of factors is the least there is: nothing at all, where that is allowed.
-        if log { lowest_value(decl).min(low) } else { low }
+        // The left end of a logarithmic slider means 0, if the parameter allows that.
+        if logarithmic { lowest_value(decl).min(min) } else { min }
     } else if share >= 1.0 {
-        high
+        max
     } else {
-        round(raw, if log { raw } else { high - low })
+        round_to_two_digits(exact, if logarithmic { exact } else { max - min })
     };
-    from_number(decl, value.min(high))
+    from_number(decl, value.min(max))
 }
 
-fn round(value: f64, of: f64) -> f64 {
-    let size = math::pow(10.0, math::log10(of.abs().max(1e-12)).floor() - 1.0);
-    (value / size).round() * size
+/// Rounds `value` to the precision of the second significant digit of `magnitude`.
+fn round_to_two_digits(value: f64, magnitude: f64) -> f64 {
+    let step = math::pow(10.0, math::log10(magnitude.abs().max(1e-12)).floor() - 1.0);
+    (value / step).round() * step
 }

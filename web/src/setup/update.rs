@@ -1,8 +1,8 @@
 //! Restarts the run with a changed setup.
 
 use netsplit_lab::default_scenario;
+use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::text::say;
 
 use super::model::SetupMsg;
 use super::params;
@@ -15,7 +15,7 @@ use crate::shell::mode::Mode;
 use crate::shell::model::Toast;
 
 impl App {
-    /// Another set-up.
+    /// Handles a setup message.
     pub fn update_setup(&mut self, msg: SetupMsg) {
         match msg {
             SetupMsg::ChooseAlgorithm { pattern, .. } if self.ui.mode == Mode::Welcome => {
@@ -24,20 +24,21 @@ impl App {
             SetupMsg::ChooseAlgorithm { pattern, algorithm } if self.ui.lesson.is_none() => {
                 self.switch_algorithm(&pattern, &algorithm);
             }
-            SetupMsg::RandomizeSeed => self.apply_setup_change(&SetupMsg::from_random_bits(
-                (js_sys::Math::random() * 4_294_967_296.0) as u32,
-            )),
+            SetupMsg::RandomizeSeed => {
+                let bits = (js_sys::Math::random() * 4_294_967_296.0) as u32;
+                self.apply_setup_change(&SetupMsg::from_random_bits(bits));
+            }
             SetupMsg::DoubleDuration => self.extend_run(),
             _ => self.apply_setup_change(&msg),
         }
     }
 
-    /// A run that is over goes on from its end: it is made again with more time, which changes nothing of what was.
+    /// Reopens the run with twice the duration and seeks back to the cursor. The events so far stay the same.
     fn extend_run(&mut self) {
         let Some(session) = self.run.session.as_ref() else { return };
         let now = session.now();
-        let longer = |scenario: &mut Scenario| SetupMsg::DoubleDuration.apply(&self.run.catalog, scenario);
-        match session.reopen_with(&mut { longer }) {
+        match session.reopen_with(&mut |scenario| SetupMsg::DoubleDuration.apply(&self.run.catalog, scenario))
+        {
             Ok(next) => {
                 self.install_session(next, true);
                 if let Some(session) = self.run.session.as_mut() {
@@ -48,47 +49,51 @@ impl App {
         }
     }
 
-    /// The same run with another set-up, from its start.
+    /// Applies a change and restarts the run from the beginning.
     fn apply_setup_change(&mut self, msg: &SetupMsg) {
         let Some(session) = self.run.session.as_ref() else { return };
         let now = session.now();
         let was_playing = session.playback.playing || session.finished();
-        let was = self.run.scenario.seed.clone();
+        let old_seed = self.run.scenario.seed.clone();
         match session.reopen_with(&mut |scenario| msg.apply(&self.run.catalog, scenario)) {
             Ok(next) => {
                 self.install_session(next, was_playing);
                 if now > 0 {
-                    let id = if was == self.run.scenario.seed { "anew-same-seed" } else { "anew-other-seed" };
-                    self.show_toast(Toast::undoable(say(id, &[]), 8000.0));
+                    let text_id =
+                        if old_seed == self.run.scenario.seed { "anew-same-seed" } else { "anew-other-seed" };
+                    self.show_toast(Toast::undoable(translate(text_id, &[]), 8000.0));
                 }
             }
             Err(problems) => {
-                // Another one, so that the rail shows again what holds.
+                // A new allocation makes the setup panel render again, which restores the valid values.
                 self.run.scenario = Scenario::clone(&self.run.scenario).into();
                 self.show_toast(error_toast(&problems));
             }
         }
     }
 
-    /// Another algorithm; what was kept of the run before is left out where it does not fit.
+    /// Opens a run with another algorithm. If the settings carried over are invalid for it, keeps only the seed.
     fn switch_algorithm(&mut self, pattern: &str, algorithm: &str) {
-        let fresh = default_scenario(pattern, algorithm);
-        let now = self
+        let defaults = default_scenario(pattern, algorithm);
+        let current = self
             .run
             .session
             .as_ref()
             .map_or_else(|| Scenario::clone(&self.run.scenario), Session::current_branch_document);
-        let mut next = params::switch_algorithm(&now, pattern, algorithm, fresh.clone());
-        // The second run stays, where it is another algorithm.
-        let kept = now.compare.clone().filter(|c| c.algorithm.is_some() && now.system.pattern == pattern);
-        next.view.compare = now.view.compare && kept.is_some();
-        next.compare = kept;
-        let bare = params::switch_algorithm(&now, "", "", fresh);
-        let faults = self.run.session.is_some() && !now.faults.is_empty();
-        if self.open_playing(next) || self.open_playing(bare) {
+        let mut next = params::switch_algorithm(&current, pattern, algorithm, defaults.clone());
+        // Keep a comparison of algorithms as long as the pattern stays the same.
+        let comparison = current
+            .compare
+            .clone()
+            .filter(|compare| compare.algorithm.is_some() && current.system.pattern == pattern);
+        next.view.compare = current.view.compare && comparison.is_some();
+        next.compare = comparison;
+        let seed_only = params::switch_algorithm(&current, "", "", defaults);
+        let had_faults = self.run.session.is_some() && !current.faults.is_empty();
+        if self.open_playing(next) || self.open_playing(seed_only) {
             self.clear_run_url();
-            if faults {
-                self.show_toast(Toast::undoable(say("anew-algorithm", &[]), 8000.0));
+            if had_faults {
+                self.show_toast(Toast::undoable(translate("anew-algorithm", &[]), 8000.0));
             }
         } else {
             self.show_open_error();

@@ -1,11 +1,11 @@
-//! The left rail: pattern, algorithm, parameters, workload, network, seed.
+//! Renders the setup panel: pattern, algorithm, parameters, workload, network and seed.
 
 use netsplit_lab::advice::{Advice, advice};
+use netsplit_lab::check_membership_changes;
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{
     AlgorithmDecl, Catalogue, Control, ParamDecl, ParamKind, PatternDecl, PresetValueDecl,
 };
-use netsplit_lab::text::{counted, plain};
-use netsplit_lab::{membership, text};
 use netsplit_scenario::Duration;
 use netsplit_scenario::document::Mode;
 use serde_json::Value;
@@ -24,8 +24,8 @@ use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Pattern id, and icon.
-const ICONS: [(&str, &str); 6] = [
+/// The icon id for each pattern id.
+const PATTERN_ICONS: [(&str, &str); 6] = [
     ("load_balancing", "i-balance"),
     ("sharding", "i-shard"),
     ("replication", "i-replicate"),
@@ -34,109 +34,112 @@ const ICONS: [(&str, &str); 6] = [
     ("time", "i-skew"),
 ];
 
-/// A pattern's icon.
+/// Returns the id of a pattern's icon.
 pub fn pattern_icon(pattern: &str) -> &'static str {
-    ICONS.iter().find(|(id, _)| *id == pattern).map_or("i-shard", |(_, icon)| *icon)
+    PATTERN_ICONS.iter().find(|(id, _)| *id == pattern).map_or("i-shard", |(_, icon)| *icon)
 }
 
-/// What is shown first of network and workload; the rest is behind "More".
-const NETWORK: [&str; 2] = ["latency", "loss"];
-const WORKLOAD: [&str; 6] = ["clients", "mode", "rate", "think", "read_share", "skew"];
+/// The network and workload parameters that are always visible. The others are collapsed under "More".
+const MAIN_NETWORK_PARAMS: [&str; 2] = ["latency", "loss"];
+const MAIN_WORKLOAD_PARAMS: [&str; 6] = ["clients", "mode", "rate", "think", "read_share", "skew"];
 
-/// What a control of the rail needs.
+/// The state that the panel's controls are rendered from.
 struct SetupPanel<'a> {
     props: &'a IslandProps,
+    /// The key and uncommitted value of the slider being dragged, if any.
     draft: &'a Option<(String, Value)>,
     on_edit: &'a Callback<IslandMsg>,
+    /// Warnings about questionable settings, shown below their controls.
     advice: Vec<Advice>,
 }
 
-/// The choice of pattern: all that a first visit has of the rail.
-pub fn pattern_tabs(catalog: &'static Catalogue, pattern: &str, dispatch: &Callback<Msg>) -> El {
-    let tab = |known: &'static PatternDecl| {
-        let selected = known.id == pattern;
-        // Only when it is pressed: an algorithm is declared when somebody looks at it.
-        let choose = move |_| match known.offered().next() {
+/// Renders the pattern tabs, the only part of the panel that the welcome screen shows.
+pub fn pattern_tabs(catalog: &'static Catalogue, selected_id: &str, dispatch: &Callback<Msg>) -> El {
+    let tab = |pattern: &'static PatternDecl| {
+        let selected = pattern.id == selected_id;
+        // Declarations are built lazily, so look up the first algorithm only on a click.
+        let choose = move |_| match pattern.offered().next() {
             Some(first) => Msg::from(SetupMsg::ChooseAlgorithm {
-                pattern: known.id.clone(),
+                pattern: pattern.id.clone(),
                 algorithm: first.id.clone(),
             }),
-            None => Msg::from(ShellMsg::ShowToast(plain("rail-none").to_owned())),
+            None => Msg::from(ShellMsg::ShowToast(raw_message("rail-none").to_owned())),
         };
         el("button")
             .attr("role", "tab")
             .attr("aria-selected", selected)
             .attr("tabindex", if selected { "0" } else { "-1" })
-            .attr("title", &known.label)
-            .attr("data-pattern", &known.id)
+            .attr("title", &pattern.label)
+            .attr("data-pattern", &pattern.id)
             .on_click(dispatch.reform(choose))
-            .child(icon(pattern_icon(&known.id), "i20"))
-            .child(known.label.clone())
+            .child(icon(pattern_icon(&pattern.id), "i20"))
+            .child(pattern.label.clone())
     };
-    let tabs = el("div").class("tabs5").attr("role", "tablist").attr("aria-label", plain("gallery-pattern"));
+    let tabs =
+        el("div").class("tabs5").attr("role", "tablist").attr("aria-label", raw_message("gallery-pattern"));
     tabs.children(catalog.patterns.iter().map(tab))
 }
 
-/// Of the rail only this.
+/// Renders only the controls for `settings`, for use in a lesson step.
 pub fn selected_settings(
     props: &IslandProps,
-    asked: &[Setting],
+    settings: &[Setting],
     draft: &Option<(String, Value)>,
     on_edit: &Callback<IslandMsg>,
 ) -> El {
-    let rail = SetupPanel { props, draft, on_edit, advice: Vec::new() };
+    let panel = SetupPanel { props, draft, on_edit, advice: Vec::new() };
     let algorithm = params::algorithm_of(&props.catalog, &props.scenario);
-    let one = |setting: &Setting| match setting {
-        Setting::Algorithm => Some(rail.algorithms()),
-        Setting::Nodes => algorithm.map(|algorithm| rail.nodes(algorithm)),
+    let control_for = |setting: &Setting| match setting {
+        Setting::Algorithm => Some(panel.algorithm_picker()),
+        Setting::Nodes => algorithm.map(|algorithm| panel.node_count_control(algorithm)),
         Setting::Param(id) => {
             let decl = algorithm?.params.iter().find(|decl| decl.id == *id)?;
-            let about = el("p").class("hint").child(&decl.help);
-            Some(fragment().child(rail.control(Section::System, decl)).child(about))
+            let help = el("p").class("hint").child(&decl.help);
+            Some(fragment().child(panel.setting_control(Section::System, decl)).child(help))
         }
     };
-    fragment().children(asked.iter().filter_map(one))
+    fragment().children(settings.iter().filter_map(control_for))
 }
 
-/// The rail.
+/// Renders the whole panel.
 pub fn setup_panel(
     props: &IslandProps,
-    clients: bool,
+    has_clients: bool,
     draft: &Option<(String, Value)>,
     on_edit: &Callback<IslandMsg>,
 ) -> El {
     let IslandProps { catalog, scenario, dispatch, .. } = props;
-    let rail = SetupPanel { props, draft, on_edit, advice: advice(scenario) };
+    let panel = SetupPanel { props, draft, on_edit, advice: advice(scenario) };
     let system = &scenario.system;
     let algorithm = params::algorithm_of(catalog, scenario);
-    let about = el("button").class("link about-model").attr("aria-haspopup", "dialog");
-    let about = about
+    let about_button = el("button").class("link about-model").attr("aria-haspopup", "dialog");
+    let about_button = about_button
         .emit_on_click(dispatch, ShellMsg::SetDialog(Some(Dialog::AboutModel)))
-        .child(plain("fidelity-title"));
-    let head = el("div").class("sec").child(rail.algorithms()).child(about);
-    // Where nobody asks, there is nothing to be set about it.
-    let workload = clients.then(|| {
-        rail.part(
+        .child(raw_message("fidelity-title"));
+    let header = el("div").class("sec").child(panel.algorithm_picker()).child(about_button);
+    // Some systems have no clients, so the workload does not apply to them.
+    let workload = has_clients.then(|| {
+        panel.param_section(
             Section::Workload,
-            plain("rail-workload"),
-            plain("rail-more-workload"),
+            raw_message("rail-workload"),
+            raw_message("rail-more-workload"),
             &catalog.workload,
-            &WORKLOAD,
+            &MAIN_WORKLOAD_PARAMS,
         )
     });
     let scroll = el("div")
         .class("scroll")
-        .child(head)
-        .child(algorithm.map(|algorithm| rail.cluster(algorithm)))
+        .child(header)
+        .child(algorithm.map(|algorithm| panel.cluster_section(algorithm)))
         .child(workload)
-        .child(rail.part(
+        .child(panel.param_section(
             Section::Network,
-            plain("rail-network"),
-            plain("rail-more-network"),
+            raw_message("rail-network"),
+            raw_message("rail-more-network"),
             &catalog.network,
-            &NETWORK,
+            &MAIN_NETWORK_PARAMS,
         ));
-    let seed = el("input")
+    let seed_field = el("input")
         .attr("id", "seed")
         .class("box mono")
         .attr("type", "text")
@@ -144,28 +147,28 @@ pub fn setup_panel(
         .attr("spellcheck", "false")
         .attr("autocomplete", "off")
         .emit_on_change(dispatch, SetupMsg::SetSeed);
-    let dice = el("button")
+    let randomize_button = el("button")
         .class("btn line sq")
-        .attr("aria-label", plain("rail-dice"))
+        .attr("aria-label", raw_message("rail-dice"))
         .emit_on_click(dispatch, SetupMsg::RandomizeSeed)
         .child(icon("i-dice", ""));
     fragment().child(pattern_tabs(catalog, &system.pattern, dispatch)).child(scroll).child(
         el("div")
             .class("railend")
-            .child(el("label").attr("for", "seed").child(plain("rail-seed")))
-            .child(seed)
-            .child(dice)
+            .child(el("label").attr("for", "seed").child(raw_message("rail-seed")))
+            .child(seed_field)
+            .child(randomize_button)
             .child(sweep_button(dispatch)),
     )
 }
 
 impl SetupPanel<'_> {
-    /// The pattern's algorithms, and what the chosen one does.
-    fn algorithms(&self) -> El {
+    /// Renders the algorithm dropdown and the summary of the selected algorithm.
+    fn algorithm_picker(&self) -> El {
         let IslandProps { catalog, scenario, dispatch, .. } = self.props;
         let system = &scenario.system;
         let pattern = catalog.pattern(&system.pattern);
-        let choose = {
+        let on_change = {
             let (dispatch, pattern) = (dispatch.clone(), system.pattern.clone());
             Callback::from(move |event: Event| {
                 dispatch.emit(
@@ -174,27 +177,31 @@ impl SetupPanel<'_> {
                 );
             })
         };
-        let chosen = pattern.map_or("", |pattern| pattern.standing_for(&system.algorithm));
-        let entry = |known: &AlgorithmDecl| option(known.id.clone(), known.label.clone(), known.id == chosen);
-        let list = el("select")
+        let selected_id = pattern.map_or("", |pattern| pattern.offered_id(&system.algorithm));
+        let to_option = |algorithm: &AlgorithmDecl| {
+            option(algorithm.id.clone(), algorithm.label.clone(), algorithm.id == selected_id)
+        };
+        let select = el("select")
             .class("select")
-            .attr("aria-label", plain("label-algorithm"))
-            .on_change(choose)
-            .children(pattern.iter().flat_map(|p| p.offered()).map(entry));
-        let about = params::algorithm_of(catalog, scenario).map(|a| a.summary.clone()).unwrap_or_default();
+            .attr("aria-label", raw_message("label-algorithm"))
+            .on_change(on_change)
+            .children(pattern.iter().flat_map(|pattern| pattern.offered()).map(to_option));
+        let summary = params::algorithm_of(catalog, scenario)
+            .map(|algorithm| algorithm.summary.clone())
+            .unwrap_or_default();
         fragment()
-            .child(el("span").class("pick").child(list).child(icon("i-down", "")))
-            .child(el("p").class("hint").child(about))
+            .child(el("span").class("pick").child(select).child(icon("i-down", "")))
+            .child(el("p").class("hint").child(summary))
     }
 
-    /// How many nodes there are.
-    fn nodes(&self, algorithm: &AlgorithmDecl) -> El {
+    /// Renders the slider for the cluster size.
+    fn node_count_control(&self, algorithm: &AlgorithmDecl) -> El {
         let dispatch = &self.props.dispatch;
         let (min, max) = (i64::from(algorithm.nodes.min), i64::from(algorithm.nodes.max));
-        let count = ParamDecl {
+        let decl = ParamDecl {
             id: "nodes".to_owned(),
-            label: plain("label-nodes").to_owned(),
-            help: plain("rail-nodes-about").to_owned(),
+            label: raw_message("label-nodes").to_owned(),
+            help: raw_message("rail-nodes-about").to_owned(),
             unit: String::new(),
             group: String::new(),
             kind: ParamKind::Int { min, max },
@@ -202,200 +209,206 @@ impl SetupPanel<'_> {
             control: Control::Slider { log: max > 64 },
         };
         let dispatch = dispatch.clone();
-        let set = Callback::from(move |value: Value| {
-            dispatch.emit(
-                SetupMsg::SetNodeCount(value.as_u64().and_then(|n| u32::try_from(n).ok()).unwrap_or(1))
-                    .into(),
-            );
+        let on_change = Callback::from(move |value: Value| {
+            let count = value.as_u64().and_then(|count| u32::try_from(count).ok()).unwrap_or(1);
+            dispatch.emit(SetupMsg::SetNodeCount(count).into());
         });
-        // Another algorithm's field starts anew: what was wrong in the last one says nothing about it.
-        let name = format!("nodes-{}", algorithm.id);
-        self.param(&count, name, Value::from(algorithm.node_count(&self.props.scenario)), set)
+        // A separate key per algorithm clears any validation error when the algorithm changes.
+        let key = format!("nodes-{}", algorithm.id);
+        self.keyed_control(&decl, key, Value::from(algorithm.node_count(&self.props.scenario)), on_change)
     }
 
-    /// How long a process takes to start after a crash.
-    fn restart_time(&self) -> El {
+    /// Renders the slider for the time that a process takes to start after a crash.
+    fn restart_time_control(&self) -> El {
         let decl = ParamDecl {
             id: "restart_time".to_owned(),
-            label: plain("rail-restart-time").to_owned(),
-            help: plain("rail-restart-time-about").to_owned(),
+            label: raw_message("rail-restart-time").to_owned(),
+            help: raw_message("rail-restart-time-about").to_owned(),
             unit: String::new(),
             group: String::new(),
             kind: ParamKind::Duration { min: Duration::ZERO, max: Duration::from_secs(600) },
             default: Value::from(Duration::ZERO.to_string()),
             control: Control::Slider { log: true },
         };
-        let set = self.props.dispatch.reform(|value: Value| {
+        let on_change = self.props.dispatch.reform(|value: Value| {
             SetupMsg::SetRestartTime(value.as_str().and_then(|text| text.parse().ok()).unwrap_or_default())
                 .into()
         });
         let value = Value::from(self.props.scenario.system.restart_time.to_string());
-        self.param(&decl, decl.id.clone(), value, set)
+        self.keyed_control(&decl, decl.id.clone(), value, on_change)
     }
 
-    fn cluster(&self, algorithm: &AlgorithmDecl) -> El {
+    /// Renders the algorithm's settings: ungrouped parameters first, then a collapsed section for each group.
+    fn cluster_section(&self, algorithm: &AlgorithmDecl) -> El {
         let dispatch = &self.props.dispatch;
-        let several = algorithm.nodes.max > algorithm.nodes.min;
-        // Its number is that of the start: who comes later is the stage's affair.
-        let later = || {
-            let later = membership(algorithm);
-            let later = later.map_or_else(|why| why, |()| text::say("members-by-hand", &[]));
-            el("p").class("hint under").child(format!("{} {later}", text::say("members-start", &[])))
+        let is_resizable = algorithm.nodes.max > algorithm.nodes.min;
+        // The slider sets the initial size. This hint explains whether nodes can be added during the run.
+        let membership_hint = || {
+            let hint = match check_membership_changes(algorithm) {
+                Ok(()) => translate("members-by-hand", &[]),
+                Err(reason) => reason,
+            };
+            el("p").class("hint under").child(format!("{} {hint}", translate("members-start", &[])))
         };
         let reset = el("button")
             .class("btn sm")
             .emit_on_click(dispatch, SetupMsg::ResetParams)
-            .child(plain("rail-reset"));
-        let (mut always, mut groups) = (fragment(), Vec::<(&str, Vec<&ParamDecl>)>::new());
+            .child(raw_message("rail-reset"));
+        let mut ungrouped = fragment();
+        let mut groups: Vec<(&str, Vec<&ParamDecl>)> = Vec::new();
         for decl in &algorithm.params {
             let name = decl.group.as_str();
             if name.is_empty() {
-                always = always.child(self.control(Section::System, decl));
+                ungrouped = ungrouped.child(self.setting_control(Section::System, decl));
                 continue;
             }
-            match groups.iter_mut().find(|group| group.0 == name) {
-                Some(group) => group.1.push(decl),
+            match groups.iter_mut().find(|(group_name, _)| *group_name == name) {
+                Some((_, decls)) => decls.push(decl),
                 None => groups.push((name, vec![decl])),
             }
         }
         let section = el("section")
             .class("sec")
-            .attr("aria-label", plain("rail-cluster"))
-            .child(el("h2").child(plain("rail-cluster")).child(reset))
-            .child((!algorithm.presets.is_empty()).then(|| self.presets(algorithm)))
-            .child(several.then(|| self.nodes(algorithm)))
-            .child(several.then(later))
-            .child(always)
-            .child(self.restart_time());
-        let group = |(name, decls): &(&str, Vec<&ParamDecl>)| self.fold(Section::System, name, decls);
+            .attr("aria-label", raw_message("rail-cluster"))
+            .child(el("h2").child(raw_message("rail-cluster")).child(reset))
+            .child((!algorithm.presets.is_empty()).then(|| self.preset_picker(algorithm)))
+            .child(is_resizable.then(|| self.node_count_control(algorithm)))
+            .child(is_resizable.then(membership_hint))
+            .child(ungrouped)
+            .child(self.restart_time_control());
+        let group =
+            |(name, decls): &(&str, Vec<&ParamDecl>)| self.collapsed_group(Section::System, name, decls);
         fragment().child(section).children(groups.iter().map(group))
     }
 
-    /// Whose defaults the parameters are, and where those come from.
-    fn presets(&self, algorithm: &AlgorithmDecl) -> El {
-        let now = presets::current(&self.props.scenario, algorithm);
-        let entry = |id: &str, label: &str| option(id.to_owned(), label.to_owned(), id == now);
-        let list = el("select")
+    /// Renders the preset dropdown, with the selected preset's values and their sources.
+    fn preset_picker(&self, algorithm: &AlgorithmDecl) -> El {
+        let current_id = presets::current(&self.props.scenario, algorithm);
+        let to_option = |id: &str, label: &str| option(id.to_owned(), label.to_owned(), id == current_id);
+        let select = el("select")
             .class("select sm")
             .attr("id", "preset")
             .emit_on_change(&self.props.dispatch, SetupMsg::ApplyPreset)
-            .child(entry("", "netsplit"))
-            .children(algorithm.presets.iter().map(|preset| entry(&preset.id, &preset.label)))
+            .child(to_option("", "netsplit"))
+            .children(algorithm.presets.iter().map(|preset| to_option(&preset.id, &preset.label)))
             .child(
-                (now == presets::CUSTOM_PRESET).then(|| entry(presets::CUSTOM_PRESET, plain("rail-custom"))),
+                (current_id == presets::CUSTOM_PRESET)
+                    .then(|| to_option(presets::CUSTOM_PRESET, raw_message("rail-custom"))),
             );
         let row = el("div")
             .class("param")
-            .child(el("label").attr("for", "preset").child(plain("rail-defaults")))
-            .child(dropdown("pick wide", list));
-        let value = |said: &PresetValueDecl| {
-            let decl = algorithm.params.iter().find(|decl| decl.id == said.param);
-            let name = decl.map_or(&said.param, |decl| &decl.label);
-            let value = decl.map_or_else(String::new, |decl| params::describe_value(decl, &said.value));
+            .child(el("label").attr("for", "preset").child(raw_message("rail-defaults")))
+            .child(dropdown("pick wide", select));
+        let value_row = |setting: &PresetValueDecl| {
+            let decl = algorithm.params.iter().find(|decl| decl.id == setting.param);
+            let name = decl.map_or(&setting.param, |decl| &decl.label);
+            let value = decl.map_or_else(String::new, |decl| params::describe_value(decl, &setting.value));
             el("li")
                 .child(el("span").child(name))
                 .child(el("b").child(value))
-                .child(el("small").child(source(&said.source)))
+                .child(el("small").child(source_citation(&setting.source)))
         };
-        let about = algorithm.presets.iter().find(|preset| preset.id == now).map(|preset| {
-            let summary = el("summary").child(plain("rail-sources")).child(icon("i-down", "i16"));
-            let list = el("ul").children(preset.values.iter().map(value));
+        let details = algorithm.presets.iter().find(|preset| preset.id == current_id).map(|preset| {
+            let summary = el("summary").child(raw_message("rail-sources")).child(icon("i-down", "i16"));
+            let list = el("ul").children(preset.values.iter().map(value_row));
             fragment()
                 .child(el("p").class("hint").child(&preset.summary))
                 .child(el("details").class("sources").child(summary).child(list))
         });
-        fragment().child(row).child(about)
+        fragment().child(row).child(details)
     }
 
-    /// What is shown on demand. How many of its values are not the default stands beside its name, so that nobody
-    /// overlooks one. Whether it is open is the browser's affair: its key keeps the element, and no attribute here
-    /// says anything about it.
-    fn fold(&self, part: Section, name: &str, decls: &[&ParamDecl]) -> El {
-        let mut set = 0u64;
-        let mut inside = fragment();
+    /// Renders a collapsible group. Its heading counts the non-default values, so that they are not overlooked.
+    ///
+    /// The browser owns the open state: the view never sets `open`, and the key keeps the element across renders.
+    fn collapsed_group(&self, section: Section, name: &str, decls: &[&ParamDecl]) -> El {
+        let mut changed_count = 0u64;
+        let mut controls = fragment();
         for decl in decls {
-            set += u64::from(!decl.same(&params::get(&self.props.scenario, part, decl), &decl.default));
-            inside = inside.child(self.control(part, decl));
+            changed_count += u64::from(
+                !decl.values_equal(&params::get(&self.props.scenario, section, decl), &decl.default),
+            );
+            controls = controls.child(self.setting_control(section, decl));
         }
-        let count = (set > 0).then(|| el("span").class("tag").child(counted("rail-set", set)));
-        let summary = el("summary").child(name.to_owned()).child(count).child(icon("i-down", "i16"));
-        el("details").class("sec").key(name.to_owned()).child(summary).child(inside)
+        let badge = (changed_count > 0)
+            .then(|| el("span").class("tag").child(translate_count("rail-set", changed_count)));
+        let summary = el("summary").child(name.to_owned()).child(badge).child(icon("i-down", "i16"));
+        el("details").class("sec").key(name.to_owned()).child(summary).child(controls)
     }
 
-    fn param(&self, decl: &ParamDecl, name: String, value: Value, on_change: Callback<Value>) -> El {
-        param_control(ParamControl {
-            decl,
-            value,
-            key: name,
-            on_change,
-            draft: self.draft,
-            on_drag: self.on_edit,
-        })
+    fn keyed_control(&self, decl: &ParamDecl, key: String, value: Value, on_change: Callback<Value>) -> El {
+        param_control(ParamControl { decl, value, key, on_change, draft: self.draft, on_drag: self.on_edit })
     }
 
-    fn control(&self, part: Section, decl: &ParamDecl) -> El {
+    /// Renders the control for a declared parameter, followed by any advice about its value.
+    fn setting_control(&self, section: Section, decl: &ParamDecl) -> El {
         let (dispatch, id) = (self.props.dispatch.clone(), decl.id.clone());
-        let set = Callback::from(move |value| {
-            dispatch.emit(SetupMsg::SetParam { section: part, id: id.clone(), value }.into())
+        let on_change = Callback::from(move |value| {
+            dispatch.emit(SetupMsg::SetParam { section, id: id.clone(), value }.into())
         });
-        let value = params::get(&self.props.scenario, part, decl);
-        let control = self.param(decl, format!("{}.{}", part as u8, decl.id), value, set);
-        let said = self.advice.iter().find(|advice| part != Section::Network && advice.param == decl.id);
-        let said = said.map(|advice| {
+        let value = params::get(&self.props.scenario, section, decl);
+        let control = self.keyed_control(decl, format!("{}.{}", section as u8, decl.id), value, on_change);
+        let advice = self.advice.iter().find(|advice| section != Section::Network && advice.param == decl.id);
+        let advice = advice.map(|advice| {
             let line = el("p").class("advice").attr("role", "status");
             line.child(icon("i-warn", "i16")).child(&advice.sentence)
         });
-        fragment().child(control).child(said)
+        fragment().child(control).child(advice)
     }
 
-    /// A section: what matters most, and the rest on demand. What means nothing in this mode is left out.
-    fn part(
+    /// Renders the network or workload section. Parameters that are not in `main_ids` are collapsed, and those
+    /// that do not apply to the workload's mode (open or closed loop) are omitted.
+    fn param_section(
         &self,
-        part: Section,
+        section: Section,
         name: &'static str,
-        more: &'static str,
-        table: &[ParamDecl],
-        first: &[&str],
+        more_label: &'static str,
+        decls: &[ParamDecl],
+        main_ids: &[&str],
     ) -> El {
-        let closed = self.props.scenario.workload.mode == Mode::Closed;
-        let (mut shown, mut rest) = (fragment(), Vec::new());
-        for decl in table {
+        let is_closed_loop = self.props.scenario.workload.mode == Mode::Closed;
+        let (mut main_controls, mut other_decls) = (fragment(), Vec::new());
+        for decl in decls {
             let id = decl.id.as_str();
-            if part == Section::Workload
-                && matches!((id, closed), ("rate" | "client_skew", true) | ("think", false))
+            if section == Section::Workload
+                && matches!((id, is_closed_loop), ("rate" | "client_skew", true) | ("think", false))
             {
                 continue;
             }
-            if first.contains(&id) {
-                shown = shown.child(self.control(part, decl));
+            if main_ids.contains(&id) {
+                main_controls = main_controls.child(self.setting_control(section, decl));
             } else {
-                rest.push(decl);
+                other_decls.push(decl);
             }
         }
-        let section =
-            el("section").class("sec").attr("aria-label", name).child(el("h2").child(name)).child(shown);
-        fragment().child(section).child(self.fold(part, more, &rest))
+        let main_section = el("section")
+            .class("sec")
+            .attr("aria-label", name)
+            .child(el("h2").child(name))
+            .child(main_controls);
+        fragment().child(main_section).child(self.collapsed_group(section, more_label, &other_decls))
     }
 }
 
-/// Where a value comes from: words, and an address that becomes a link under the words before it.
-fn source(text: &str) -> El {
+/// Renders a citation. Each URL becomes a link whose text is the words before it, or else its host name.
+fn source_citation(text: &str) -> El {
     let Some((before, rest)) = text.split_once("https://") else {
         return el("span").child(text.to_owned());
     };
-    let (address, after) = rest.split_once(' ').unwrap_or((rest, ""));
-    let (address, words) = (bare(address), bare(before));
-    let host = address.split_once('/').map_or(address, |(host, _)| host);
+    let (url, after) = rest.split_once(' ').unwrap_or((rest, ""));
+    let (url, link_text) = (trim_punctuation(url), trim_punctuation(before));
+    let host = url.split_once('/').map_or(url, |(host, _)| host);
     let link = el("a")
         .class("link")
-        .attr("href", format!("https://{address}"))
+        .attr("href", format!("https://{url}"))
         .attr("target", "_blank")
         .attr("rel", "noopener")
-        .child(if words.is_empty() { host } else { words }.to_owned());
-    fragment().child(link).child((!after.is_empty()).then(|| fragment().child(" ").child(source(after))))
+        .child(if link_text.is_empty() { host } else { link_text }.to_owned());
+    fragment()
+        .child(link)
+        .child((!after.is_empty()).then(|| fragment().child(" ").child(source_citation(after))))
 }
 
-/// Without the punctuation at its end.
-fn bare(text: &str) -> &str {
+fn trim_punctuation(text: &str) -> &str {
     text.trim_end_matches([' ', ',', '.', ':', ';', '(', ')'])
 }

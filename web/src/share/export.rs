@@ -1,7 +1,7 @@
 //! Saves the run, the stage or the diagram as a file.
 
-use netsplit_lab::export;
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::export;
 use web_sys::HtmlCanvasElement;
 
 use crate::app::App;
@@ -9,22 +9,29 @@ use crate::browser;
 use crate::shell::model::Toast;
 
 impl App {
+    /// Downloads the run in the format named by `kind`: `png` or `svg` for the diagram, `stage-png`, `stage-svg`,
+    /// `jsonl`, `shiviz`, `scenario` or `csv`. Any other kind exports Prometheus metrics.
     pub fn export_file(&mut self, kind: &'static str) {
         let Some(session) = self.run.session.as_ref() else { return };
-        let x = session.experiment();
-        let title = &x.document().title;
+        let experiment = session.experiment();
+        let title = &experiment.document().title;
         let title = if title.is_empty() { "netsplit" } else { title };
-        if let "png" | "stage-png" = kind {
-            return self.export_png(kind == "png");
+        match kind {
+            "png" => return self.export_png(&[self.refs.diagram.cast()], "space-time.png"),
+            "stage-png" => {
+                return self
+                    .export_png(&[self.refs.stage_lower.cast(), self.refs.stage_upper.cast()], "stage.png");
+            }
+            _ => {}
         }
         let mut text = String::new();
-        let shown = &self.diagram.data.events;
-        // The part that the diagram shows; all of it where there is none.
-        let part = match (shown.first(), shown.last()) {
+        let diagram_events = &self.diagram.data.events;
+        // Traces cover the events in the diagram if it is open, and the whole run otherwise.
+        let event_range = match (diagram_events.first(), diagram_events.last()) {
             (Some(first), Some(last)) if self.ui.shows_diagram() => first.event..last.event + 1,
             _ => 1..u64::MAX,
         };
-        let (name, media) = match kind {
+        let (file_name, media_type) = match kind {
             "svg" => {
                 let past = self.diagram.causal_past.as_ref().map_or(&[][..], |past| &past.events);
                 text = export::svg::space_time(&self.diagram.data, &session.legend, title, past);
@@ -35,12 +42,14 @@ impl App {
                 ("stage.svg", "image/svg+xml")
             }
             "jsonl" => {
-                export::trace::json_lines(x, part.start, part.end - 1, &mut |line| text.push_str(line));
+                export::trace::json_lines(experiment, event_range.start, event_range.end - 1, &mut |line| {
+                    text.push_str(line)
+                });
                 ("trace.jsonl", "application/jsonl")
             }
             "shiviz" => {
-                let end = (part.end - 1).min(part.start + export::trace::SHIVIZ_EVENTS);
-                export::trace::shiviz(x, part.start, end, &mut |line| text.push_str(line));
+                let end = (event_range.end - 1).min(event_range.start + export::trace::SHIVIZ_EVENTS);
+                export::trace::shiviz(experiment, event_range.start, end, &mut |line| text.push_str(line));
                 ("shiviz.log", "text/plain")
             }
             "scenario" => {
@@ -48,37 +57,32 @@ impl App {
                 ("scenario.json", "application/json")
             }
             "csv" => {
-                text = export::metrics::csv(x);
+                text = export::metrics::csv(experiment);
                 ("metrics.csv", "text/csv")
             }
             _ => {
-                text = export::metrics::prometheus(x);
+                text = export::metrics::prometheus(experiment);
                 ("metrics.prom", "text/plain")
             }
         };
-        self.report_export(browser::download_text(&text, name, media), name);
+        self.report_export(browser::download_text(&text, file_name, media_type), file_name);
     }
 
-    /// Says whether a file of this name was saved, and what reads it.
-    fn report_export(&mut self, saved: bool, name: &str) {
-        let id = match name {
+    /// Shows a toast with the result of a download. For a ShiViz log, it includes the parser expression.
+    fn report_export(&mut self, saved: bool, file_name: &str) {
+        let text_id = match file_name {
             _ if !saved => "save-refused",
             "shiviz.log" => "save-for-shiviz",
             _ => "save-done",
         };
-        let facts = [("name", name.to_owned()), ("parser", export::trace::SHIVIZ_PARSER.to_owned())];
-        self.show_toast(Toast::notice(say(id, &facts), 6000.0));
+        let args = [("name", file_name.to_owned()), ("parser", export::trace::SHIVIZ_PARSER.to_owned())];
+        self.show_toast(Toast::notice(translate(text_id, &args), 6000.0));
     }
 
-    /// The diagram or the stage as it is seen, in dots.
-    fn export_png(&mut self, diagram: bool) {
-        let canvas = |of: &yew::NodeRef| of.cast::<HtmlCanvasElement>();
-        let (layers, name) = match diagram {
-            true => (vec![canvas(&self.refs.diagram)], "space-time.png"),
-            false => (vec![canvas(&self.refs.stage_lower), canvas(&self.refs.stage_upper)], "stage.png"),
-        };
-        let layers: Vec<HtmlCanvasElement> = layers.into_iter().flatten().collect();
-        let saved = browser::download_png(&layers, &self.stage.renderer.theme().background, name);
-        self.report_export(saved, name);
+    /// Downloads the canvases, stacked from bottom to top, as one PNG image.
+    fn export_png(&mut self, canvases: &[Option<HtmlCanvasElement>], file_name: &'static str) {
+        let layers: Vec<HtmlCanvasElement> = canvases.iter().flatten().cloned().collect();
+        let saved = browser::download_png(&layers, &self.stage.renderer.theme().background, file_name);
+        self.report_export(saved, file_name);
     }
 }

@@ -1,37 +1,37 @@
-//! What is handed on of a run; above all what a course's page needs so that it stands there: an address, and markup that
-//! its platform keeps.
+//! The data behind the share dialog, and the URL and HTML snippet for embedding a run in another page.
 //!
-//! What platforms keep of a frame: Canvas's allowlist (`canvas_sanitize.rb`: `src`, `width`, `height`, `sandbox`,
-//! `allowfullscreen`, `title`, a `style` with `border` and `max-width`) and HTML Purifier's, which Moodle uses (`src`,
-//! `width`, `height`, `title`, `frameborder`, `scrolling`).
+//! Learning platforms sanitize pasted HTML, so their snippets use only the `<iframe>` attributes that survive:
+//!
+//! - Canvas (`canvas_sanitize.rb`) keeps `src`, `width`, `height`, `sandbox`, `allowfullscreen`, `title`, and a
+//!   `style` with `border` and `max-width`.
+//! - Moodle (HTML Purifier) keeps `src`, `width`, `height`, `title`, `frameborder` and `scrolling`.
 
 use crate::embed;
 
-/// What there is to hand on.
+/// The links to a run, captured when the share dialog opens.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ShareInfo {
-    /// The address of this moment.
+    /// The URL that opens the run at the cursor.
     pub cursor_url: String,
-    /// The address of the same run from its start.
+    /// The URL that opens the run at its start.
     pub start_url: String,
-    /// What the run is called.
     pub title: String,
-    /// What the link holds: the message that names it, and words.
+    /// A summary of the link's contents, as pairs of a label's message id and a description.
     pub contents: Vec<(&'static str, String)>,
 }
 
-/// Where a snippet is pasted.
+/// The kind of site that a snippet will be pasted into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Platform {
-    /// A page of one's own.
+    /// A plain HTML page.
     Html,
     /// mdBook, MkDocs and others that keep HTML in Markdown.
     Markdown,
-    /// MDX: Docusaurus.
+    /// Docusaurus, which uses MDX.
     Docusaurus,
     /// A `.qmd` file.
     Quarto,
-    /// A notebook's cell.
+    /// A notebook cell.
     Jupyter,
     /// The editor's HTML view in Moodle.
     Moodle,
@@ -49,7 +49,7 @@ pub struct PlatformOption {
 }
 
 impl Platform {
-    /// All, with their names and the messages that say where in them the snippet goes.
+    /// All platforms, in display order.
     pub const ALL: [PlatformOption; 7] = [
         PlatformOption { platform: Self::Html, name: "HTML", hint_id: "embed-in-html" },
         PlatformOption { platform: Self::Markdown, name: "Markdown", hint_id: "embed-in-markdown" },
@@ -61,42 +61,41 @@ impl Platform {
     ];
 }
 
-/// What an embed is to be like.
+/// The user's choices in the Embed tab.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EmbedOptions {
-    /// Where it goes.
     pub platform: Platform,
-    /// Its width (px); it is never wider than the text.
+    /// The width of the iframe (px). It shrinks to fit a narrower column.
     pub width: u32,
-    /// Its height (px).
+    /// The height of the iframe (px).
     pub height: u32,
-    /// Light, dark, or as the page around it says.
+    /// Forces the light or the dark theme. `None` follows the host page.
     pub light_theme: Option<bool>,
-    /// It plays as soon as it is seen.
+    /// Whether to start playing once the embed is visible.
     pub autoplay: bool,
-    /// It begins where the run stands now.
+    /// Whether to open at the current cursor instead of at the start of the run.
     pub start_at_cursor: bool,
-    /// The transport is shown.
+    /// Whether to show the playback controls.
     pub show_controls: bool,
-    /// Readers may break things.
+    /// Whether readers can inject faults.
     pub editable: bool,
-    /// The panel that can be opened (`UrlOptions::panel`).
+    /// The panel that readers can open, as a value of the `panels` URL parameter.
     pub panel: &'static str,
-    /// The code of its language; empty for that of whoever reads it.
+    /// A language code, or empty to use the reader's language.
     pub language: String,
-    /// What it is called; screen readers read it aloud.
+    /// The iframe's `title`, which screen readers announce.
     pub title: String,
 }
 
-/// Widths that text columns have (px), each with the message that names it.
+/// Common column widths, each as a label's message id and a width (px).
 pub const EMBED_WIDTHS: [(&str, u32); 3] =
     [("embed-small", 480), ("embed-column", 720), ("embed-wide", 1000)];
 
 impl EmbedOptions {
-    /// One for a column of text.
+    /// Creates the default options, sized for a typical text column.
     pub fn new(title: &str) -> Self {
         let (_, width) = EMBED_WIDTHS[1];
-        let mut embed = Self {
+        let mut options = Self {
             platform: Platform::Html,
             width,
             height: 0,
@@ -109,61 +108,62 @@ impl EmbedOptions {
             language: String::new(),
             title: title.to_owned(),
         };
-        embed.fit_height();
-        embed
+        options.fit_height();
+        options
     }
 
-    /// Gives it the height that suits its width.
+    /// Sets the height that suits the current width and controls.
     pub fn fit_height(&mut self) {
         self.height = embed::preferred_height(f64::from(self.width), self.show_controls) as u32;
     }
 
-    /// The address of the frame; `run` is the run's own.
-    pub fn url(&self, run: &str) -> String {
-        let (page, link) = run.split_once('#').unwrap_or((run, ""));
-        let mut address = format!("{page}?embed=1");
-        let mut ask = |said: bool, what: &str| {
-            if said {
-                address += &format!("&{what}");
+    /// Builds the iframe's URL by adding the options to `run_url`.
+    pub fn url(&self, run_url: &str) -> String {
+        let (page, fragment) = run_url.split_once('#').unwrap_or((run_url, ""));
+        let mut url = format!("{page}?embed=1");
+        let mut add_param_if = |condition: bool, param: &str| {
+            if condition {
+                url += &format!("&{param}");
             }
         };
-        ask(self.light_theme == Some(true), "theme=light");
-        ask(self.light_theme == Some(false), "theme=dark");
-        ask(self.autoplay, "autoplay=1");
-        ask(!self.show_controls, "controls=0");
-        ask(!self.editable, "editable=0");
-        ask(self.panel != "none", &format!("panels={}", self.panel));
-        ask(!self.language.is_empty(), &format!("lang={}", self.language));
-        format!("{address}#{link}")
+        add_param_if(self.light_theme == Some(true), "theme=light");
+        add_param_if(self.light_theme == Some(false), "theme=dark");
+        add_param_if(self.autoplay, "autoplay=1");
+        add_param_if(!self.show_controls, "controls=0");
+        add_param_if(!self.editable, "editable=0");
+        add_param_if(self.panel != "none", &format!("panels={}", self.panel));
+        add_param_if(!self.language.is_empty(), &format!("lang={}", self.language));
+        format!("{url}#{fragment}")
     }
 
-    /// What is to be pasted.
-    pub fn snippet(&self, run: &str) -> String {
-        let address = escaped(&self.url(run));
-        let (title, width, height) = (escaped(&self.title), self.width, self.height);
-        // Without an origin of its own it can reach nothing of the page; "Open in netsplit" needs the other two.
+    /// Builds the snippet for the selected platform.
+    pub fn snippet(&self, run_url: &str) -> String {
+        let url = escape_attribute(&self.url(run_url));
+        let (title, width, height) = (escape_attribute(&self.title), self.width, self.height);
+        // Without `allow-same-origin`, the embed cannot access the host page. "Open in netsplit" needs the popups.
         let sandbox = "sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"";
         let size = format!("width=\"{width}\" height=\"{height}\"");
-        let frame =
-            |rest: &str| format!("<iframe src=\"{address}\"\n  title=\"{title}\" {size}\n  {rest}></iframe>");
-        let plain = frame(&format!("loading=\"lazy\" {sandbox}\n  style=\"border:0;max-width:100%\""));
+        let iframe = |attributes: &str| {
+            format!("<iframe src=\"{url}\"\n  title=\"{title}\" {size}\n  {attributes}></iframe>")
+        };
+        let standard = iframe(&format!("loading=\"lazy\" {sandbox}\n  style=\"border:0;max-width:100%\""));
         match self.platform {
-            Platform::Html => plain,
-            // A block of its own: no reader of Markdown puts a paragraph around it.
-            Platform::Markdown => format!("<div>\n{plain}\n</div>"),
+            Platform::Html => standard,
+            // The `<div>` stops Markdown from wrapping the iframe in a paragraph.
+            Platform::Markdown => format!("<div>\n{standard}\n</div>"),
             Platform::Docusaurus => {
-                frame(&format!("loading=\"lazy\" {sandbox}\n  style={{{{ border: 0, maxWidth: '100%' }}}}"))
+                iframe(&format!("loading=\"lazy\" {sandbox}\n  style={{{{ border: 0, maxWidth: '100%' }}}}"))
             }
-            Platform::Quarto => format!("```{{=html}}\n{plain}\n```"),
-            Platform::Jupyter => format!("%%html\n{plain}"),
-            Platform::Moodle => frame("frameborder=\"0\""),
-            Platform::Canvas => frame(&format!("{sandbox}\n  style=\"border: 0; max-width: 100%;\"")),
+            Platform::Quarto => format!("```{{=html}}\n{standard}\n```"),
+            Platform::Jupyter => format!("%%html\n{standard}"),
+            Platform::Moodle => iframe("frameborder=\"0\""),
+            Platform::Canvas => iframe(&format!("{sandbox}\n  style=\"border: 0; max-width: 100%;\"")),
         }
     }
 }
 
-/// A text as it stands in an attribute, also in JSX and Markdown.
-fn escaped(text: &str) -> String {
+/// Escapes text for a quoted attribute in HTML, JSX or Markdown. Control characters become spaces.
+fn escape_attribute(text: &str) -> String {
     let mut out = String::new();
     for letter in text.chars() {
         match letter {
@@ -171,8 +171,8 @@ fn escaped(text: &str) -> String {
             '"' => out += "&quot;",
             '<' => out += "&lt;",
             '>' => out += "&gt;",
-            c if c.is_control() => out.push(' '),
-            c => out.push(c),
+            other if other.is_control() => out.push(' '),
+            other => out.push(other),
         }
     }
     out
@@ -180,36 +180,43 @@ fn escaped(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_lab::scenario::address::parameter;
+    use netsplit_lab::scenario::url_params::parameter;
 
     use super::*;
 
-    const RUN: &str = "https://example.org/netsplit/#s=1.abc-_.01234567";
+    const RUN_URL: &str = "https://example.org/netsplit/#s=1.abc-_.01234567";
 
     #[test]
-    fn the_address_says_what_was_chosen_and_nothing_else() {
+    fn url_contains_exactly_the_chosen_options() {
         let mut embed = EmbedOptions::new("Two leaders");
-        assert_eq!(embed.url(RUN), "https://example.org/netsplit/?embed=1&theme=light#s=1.abc-_.01234567");
-        (embed.light_theme, embed.autoplay, embed.show_controls) = (None, true, false);
-        (embed.editable, embed.panel, embed.language) = (false, "events", "de".to_owned());
-        let address = embed.url(RUN);
-        for said in ["autoplay=1", "controls=0", "editable=0", "panels=events", "lang=de"] {
-            let (name, value) = said.split_once('=').expect("a pair");
-            assert_eq!(parameter(&address, name).as_deref(), Some(value), "{address}");
+        assert_eq!(
+            embed.url(RUN_URL),
+            "https://example.org/netsplit/?embed=1&theme=light#s=1.abc-_.01234567"
+        );
+        embed.light_theme = None;
+        embed.autoplay = true;
+        embed.show_controls = false;
+        embed.editable = false;
+        embed.panel = "events";
+        embed.language = "de".to_owned();
+        let url = embed.url(RUN_URL);
+        for param in ["autoplay=1", "controls=0", "editable=0", "panels=events", "lang=de"] {
+            let (name, value) = param.split_once('=').expect("a pair");
+            assert_eq!(parameter(&url, name).as_deref(), Some(value), "{url}");
         }
-        assert_eq!(parameter(&address, "theme"), None);
-        assert_eq!(parameter(&address, "s").as_deref(), Some("1.abc-_.01234567"));
+        assert_eq!(parameter(&url, "theme"), None);
+        assert_eq!(parameter(&url, "s").as_deref(), Some("1.abc-_.01234567"));
     }
 
     #[test]
-    fn nothing_that_a_title_says_becomes_markup() {
+    fn title_cannot_inject_markup() {
         let mut embed = EmbedOptions::new("\"><script>alert(1)</script>\n\n``` & more");
-        for PlatformOption { platform: place, .. } in Platform::ALL {
-            embed.platform = place;
-            let snippet = embed.snippet(RUN);
+        for PlatformOption { platform, .. } in Platform::ALL {
+            embed.platform = platform;
+            let snippet = embed.snippet(RUN_URL);
             assert_eq!(
                 snippet.matches('<').count(),
-                if place == Platform::Markdown { 4 } else { 2 },
+                if platform == Platform::Markdown { 4 } else { 2 },
                 "{snippet}"
             );
             assert!(!snippet.contains("\n\n"), "Markdown would end the block: {snippet}");

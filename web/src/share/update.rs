@@ -1,6 +1,6 @@
-//! A run is handed on.
+//! Builds links to the run, copies them, and opens the share dialog.
 
-use netsplit_lab::text::{counted, say};
+use netsplit_lab::i18n::text::{translate, translate_count};
 
 use super::model::ShareInfo;
 use crate::app::App;
@@ -11,8 +11,7 @@ use crate::shell::model::{Dialog, ShellMsg};
 use crate::util::format;
 
 impl App {
-    /// What to put behind the page's address to come back to this moment, or to the start of the run. In a lesson that is its
-    /// step.
+    /// Returns the URL fragment to share. During a lesson, it leads to the current step instead of the run.
     pub fn share_link(&self, target: LinkTarget) -> String {
         self.ui.lesson.as_ref().map_or_else(
             || self.run_link(target),
@@ -20,7 +19,7 @@ impl App {
         )
     }
 
-    /// The same of the run alone.
+    /// Returns the URL fragment for the run itself, even during a lesson.
     pub fn run_link(&self, target: LinkTarget) -> String {
         let selected =
             self.ui.selection.to_link_name(&self.run.frame).filter(|_| target == LinkTarget::Cursor);
@@ -31,49 +30,52 @@ impl App {
             .unwrap_or_default()
     }
 
-    /// Copies a text, and says whether that worked.
+    /// Copies text to the clipboard and reports the result in a toast.
     pub fn copy_text(&self, text: &str) {
         let dispatch = self.dispatch.clone();
-        browser::copy_to_clipboard(text, move |worked| {
-            let line = if worked { "copy-done" } else { "copy-refused" };
-            dispatch.emit(ShellMsg::ShowToast(say(line, &[])).into());
+        browser::copy_to_clipboard(text, move |succeeded| {
+            let text_id = if succeeded { "copy-done" } else { "copy-refused" };
+            dispatch.emit(ShellMsg::ShowToast(translate(text_id, &[])).into());
         });
     }
 
-    /// Saves the run as a page in one file, and says whether that worked.
+    /// Downloads the run as a self-contained HTML page and reports the result in a toast.
     pub fn export_page(&self) {
         let dispatch = self.dispatch.clone();
-        browser::download_page(&self.share_link(LinkTarget::Cursor), "netsplit.html", move |worked| {
-            let line = if worked { "save-page" } else { "save-no-page" };
-            dispatch.emit(ShellMsg::ShowToast(say(line, &[])).into());
+        browser::download_page(&self.share_link(LinkTarget::Cursor), "netsplit.html", move |succeeded| {
+            let text_id = if succeeded { "save-page" } else { "save-no-page" };
+            dispatch.emit(ShellMsg::ShowToast(translate(text_id, &[])).into());
         });
     }
 
-    /// Opens the dialog; the address says the same as the link.
+    /// Opens the share dialog and puts the same link in the address bar.
     pub fn open_share_dialog(&mut self) {
         let Some(session) = self.run.session.as_mut() else { return };
-        // The moment is chosen.
+        // Pause first, so that the link refers to the time on screen.
         session.playback.set_playing(false);
-        let (hash, start) = (self.share_link(LinkTarget::Cursor), self.share_link(LinkTarget::Start));
+        let (cursor_link, start_link) =
+            (self.share_link(LinkTarget::Cursor), self.share_link(LinkTarget::Start));
         let Some(session) = self.run.session.as_ref() else { return };
-        let faults = session.current_branch_document().faults.len() as u64;
-        let algorithm = params::algorithm_of(&self.run.catalog, &self.run.scenario).map(|a| a.label.clone());
-        let scenario =
+        let fault_count = session.current_branch_document().faults.len() as u64;
+        let algorithm = params::algorithm_of(&self.run.catalog, &self.run.scenario)
+            .map(|algorithm| algorithm.label.clone());
+        let scenario_args =
             [("algorithm", algorithm.unwrap_or_default()), ("seed", self.run.scenario.seed.to_string())];
-        let moment = [("time", format::time(session.now())), ("event", session.event_count().to_string())];
-        let facts = vec![
-            ("holds-scenario", say("holds-seed", &scenario)),
-            ("label-faults", counted("count-faults", faults)),
-            ("holds-moment", say("holds-event", &moment)),
+        let cursor_args =
+            [("time", format::time(session.now())), ("event", session.event_count().to_string())];
+        let contents = vec![
+            ("holds-scenario", translate("holds-seed", &scenario_args)),
+            ("label-faults", translate_count("count-faults", fault_count)),
+            ("holds-moment", translate("holds-event", &cursor_args)),
             ("holds-hash", session.trace_hash()),
         ];
-        let offer = ShareInfo {
-            cursor_url: browser::base_url() + &hash,
-            start_url: browser::base_url() + &start,
+        let info = ShareInfo {
+            cursor_url: browser::base_url() + &cursor_link,
+            start_url: browser::base_url() + &start_link,
             title: self.run.scenario.title.clone(),
-            contents: facts,
+            contents,
         };
-        browser::replace_run_url(&hash);
-        self.set_dialog(Some(Dialog::Share(Box::new(offer))));
+        browser::replace_run_url(&cursor_link);
+        self.set_dialog(Some(Dialog::Share(Box::new(info))));
     }
 }

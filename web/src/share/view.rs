@@ -1,6 +1,6 @@
-//! The dialog that hands a run on: as a link, as a part of another page, as a picture, as a file.
+//! The share dialog, with tabs for a link, an embed snippet, an image and other files.
 
-use netsplit_lab::text::{counted, plain};
+use netsplit_lab::i18n::text::{raw_message, translate_count};
 use yew::prelude::*;
 
 use super::model::{EMBED_WIDTHS, EmbedOptions, Platform, PlatformOption, ShareInfo};
@@ -16,17 +16,17 @@ use crate::widgets::icons::icon;
 /// A tab of the dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareTab {
-    /// The link.
+    /// The link to the run.
     Link,
     /// A snippet for another page.
     Embed,
     /// The stage as an image.
     Image,
-    /// The scenario, the trace, the numbers.
+    /// Downloads of the scenario, the trace and the metrics.
     File,
 }
 
-/// The tabs, each with the id of its name and its icon.
+/// The tabs, each with the message id of its label and its icon id.
 const TABS: [(ShareTab, &str, &str); 4] = [
     (ShareTab::Link, "share-link", "i-share"),
     (ShareTab::Embed, "share-embed", "i-embed"),
@@ -34,7 +34,7 @@ const TABS: [(ShareTab, &str, &str); 4] = [
     (ShareTab::File, "share-file", "i-list"),
 ];
 
-/// Panels that an embed can have, as the address names them, and the ids of their names.
+/// The panels that an embed can offer, each as a `panels` URL value and the message id of its label.
 const PANELS: [(&str, &str); 5] = [
     ("none", "share-no-panel"),
     ("metrics", "label-metrics"),
@@ -43,78 +43,80 @@ const PANELS: [(&str, &str); 5] = [
     ("space-time", "label-space-time"),
 ];
 
-/// What is filled in.
+/// The export kind for a self-contained HTML page.
+const PAGE_EXPORT: &str = "page";
+
+/// The downloads in the Image and File tabs, each as an export kind and the message id of its label.
+const IMAGE_EXPORTS: [(&str, &str); 2] = [("stage-png", "share-png"), ("stage-svg", "share-svg")];
+const FILE_EXPORTS: [(&str, &str); 5] = [
+    (PAGE_EXPORT, "share-page"),
+    ("scenario", "share-scenario"),
+    ("jsonl", "save-trace"),
+    ("shiviz", "share-shiviz"),
+    ("csv", "share-numbers"),
+];
+
+/// The maximum width of the embed preview (px).
+const MAX_PREVIEW_WIDTH: u32 = 480;
+
+/// The state of the dialog.
 pub struct ShareForm {
     tab: ShareTab,
     embed: EmbedOptions,
 }
 
-/// Something that is chosen.
+/// A change to the dialog's state.
 #[derive(Clone)]
 pub enum ShareFormMsg {
-    /// Another tab.
     SelectTab(ShareTab),
-    /// Another embed.
     SetEmbedOptions(Box<EmbedOptions>),
 }
 
 impl ShareForm {
-    /// The link first.
+    /// Creates the initial state, on the Link tab. `title` is the default title of an embed.
     pub fn new(title: &str) -> Self {
         let embed =
             EmbedOptions { language: language::explicit_choice().to_owned(), ..EmbedOptions::new(title) };
         Self { tab: ShareTab::Link, embed }
     }
 
-    /// Chooses something.
-    pub fn update(&mut self, change: ShareFormMsg) {
-        match change {
+    pub fn update(&mut self, msg: ShareFormMsg) {
+        match msg {
             ShareFormMsg::SelectTab(tab) => self.tab = tab,
             ShareFormMsg::SetEmbedOptions(embed) => self.embed = *embed,
         }
     }
 }
 
-/// The dialog's content.
+/// Renders the tabs and the content of the selected one.
 pub fn share_dialog(
     props: &IslandProps,
-    offer: &ShareInfo,
+    info: &ShareInfo,
     form: &ShareForm,
     on_edit: &Callback<IslandMsg>,
 ) -> El {
-    let tab = |(tab, name, id): (ShareTab, &'static str, &'static str)| {
+    let tab_button = |(tab, label_id, icon_id): (ShareTab, &'static str, &'static str)| {
         el("button")
             .attr("role", "tab")
             .attr("aria-selected", tab == form.tab)
             .emit_on_click(on_edit, IslandMsg::ShareForm(ShareFormMsg::SelectTab(tab)))
-            .child(icon(id, "i16"))
-            .child(plain(name))
+            .child(icon(icon_id, "i16"))
+            .child(raw_message(label_id))
     };
-    let tabs = el("div").class("tabs").attr("role", "tablist").children(TABS.into_iter().map(tab));
+    let tabs = el("div").class("tabs").attr("role", "tablist").children(TABS.into_iter().map(tab_button));
     let body = match form.tab {
-        ShareTab::Link => link(props, offer),
-        ShareTab::Embed => embed(props, offer, &form.embed, on_edit),
-        ShareTab::Image => {
-            files(props, "share-stage", &[("stage-png", "share-png"), ("stage-svg", "share-svg")])
-        }
-        ShareTab::File => files(
-            props,
-            "share-files",
-            &[
-                (PAGE, "share-page"),
-                ("scenario", "share-scenario"),
-                ("jsonl", "save-trace"),
-                ("shiviz", "share-shiviz"),
-                ("csv", "share-numbers"),
-            ],
-        ),
+        ShareTab::Link => link_tab(props, info),
+        ShareTab::Embed => embed_tab(props, info, &form.embed, on_edit),
+        ShareTab::Image => download_list(props, "share-stage", &IMAGE_EXPORTS),
+        ShareTab::File => download_list(props, "share-files", &FILE_EXPORTS),
     };
     fragment().child(tabs).child(body)
 }
 
-fn link(props: &IslandProps, offer: &ShareInfo) -> El {
-    let size = offer.cursor_url.chars().count();
-    let tier = match size {
+fn link_tab(props: &IslandProps, info: &ShareInfo) -> El {
+    let length = info.cursor_url.chars().count();
+    // Some sites and apps truncate long URLs, so the note warns about them.
+    let length_note_id = match length {
         0..=2000 => "share-short",
         2001..=8000 => "share-long",
         _ => "share-too-long",
@@ -123,248 +125,283 @@ fn link(props: &IslandProps, offer: &ShareInfo) -> El {
         .class("field")
         .attr("id", "share-link")
         .bool_attr("readonly", true)
-        .value(&offer.cursor_url)
-        .attr("aria-label", plain("share-link"))
+        .value(&info.cursor_url)
+        .attr("aria-label", raw_message("share-link"))
         .on_focus(Callback::from(|event: FocusEvent| {
             if let Some(input) = event.target_dyn_into::<web_sys::HtmlInputElement>() {
                 input.select();
             }
         }));
-    let row = |(name, text): &(&'static str, String)| {
-        let words = el("span").child(el("b").child(plain(name))).child("  ").child(text);
-        el("li").child(icon("i-ok", "i16")).child(words).child(el("em"))
+    let row = |(label_id, text): &(&'static str, String)| {
+        let description = el("span").child(el("b").child(raw_message(label_id))).child("  ").child(text);
+        el("li").child(icon("i-ok", "i16")).child(description).child(el("em"))
     };
-    let lead = plain("share-lead");
+    let lead = raw_message("share-lead");
     let body = el("div")
         .class("body")
         .child(el("p").class("lead").child(lead))
-        .child(el("div").class("row").child(field).child(copy(
+        .child(el("div").class("row").child(field).child(copy_button(
             props,
-            &offer.cursor_url,
-            plain("button-copy"),
+            &info.cursor_url,
+            raw_message("button-copy"),
         )))
-        .child(el("ul").class("facts").children(offer.contents.iter().map(row)));
-    let size = counted(tier, size as u64);
-    fragment().child(body).child(el("footer").child(el("span").child(size)))
+        .child(el("ul").class("facts").children(info.contents.iter().map(row)));
+    let length_note = translate_count(length_note_id, length as u64);
+    fragment().child(body).child(el("footer").child(el("span").child(length_note)))
 }
 
-fn copy(props: &IslandProps, text: &str, name: &'static str) -> El {
+fn copy_button(props: &IslandProps, text: &str, label: &'static str) -> El {
     el("button")
         .class("btn solid")
         .emit_on_click(&props.dispatch, ShellMsg::CopyText(text.to_owned()))
         .child(icon("i-copy", ""))
-        .child(name)
+        .child(label)
 }
 
-fn embed(props: &IslandProps, offer: &ShareInfo, embed: &EmbedOptions, on_edit: &Callback<IslandMsg>) -> El {
-    let with = |alter: &dyn Fn(&mut EmbedOptions)| {
-        let mut next = embed.clone();
-        alter(&mut next);
-        IslandMsg::ShareForm(ShareFormMsg::SetEmbedOptions(Box::new(next)))
-    };
-    let choice = |name: &'static str, active: bool, to: IslandMsg| {
-        el("button").attr("aria-pressed", active).emit_on_click(on_edit, to).child(name)
-    };
-    let places = Platform::ALL.into_iter().map(|PlatformOption { platform: place, name, .. }| {
-        choice(name, place == embed.platform, with(&|embed| embed.platform = place))
-    });
-    let widths = EMBED_WIDTHS.into_iter().map(|(name, width)| {
-        let to = with(&|embed| {
-            embed.width = width;
-            embed.fit_height();
+/// Renders the options next to a live preview and the resulting snippet.
+fn embed_tab(
+    props: &IslandProps,
+    info: &ShareInfo,
+    options: &EmbedOptions,
+    on_edit: &Callback<IslandMsg>,
+) -> El {
+    let run_url = if options.start_at_cursor { &info.cursor_url } else { &info.start_url };
+    let snippet = options.snippet(run_url);
+    let body = el("div")
+        .class("body embedding")
+        .child(EmbedForm { options, on_edit }.view())
+        .child(embed_preview(options, run_url, &snippet));
+    let length_note = translate_count("share-length", snippet.chars().count() as u64);
+    let footer = el("footer").child(el("span").class("grow").child(length_note)).child(copy_button(
+        props,
+        &snippet,
+        raw_message("share-copy"),
+    ));
+    fragment().child(body).child(footer)
+}
+
+/// Builds the controls for the embed options. Each control emits an edited copy of the options.
+struct EmbedForm<'a> {
+    options: &'a EmbedOptions,
+    on_edit: &'a Callback<IslandMsg>,
+}
+
+impl EmbedForm<'_> {
+    fn view(&self) -> El {
+        let options = self.options;
+        let platform_buttons = Platform::ALL.into_iter().map(|PlatformOption { platform, name, .. }| {
+            self.segment(name, platform == options.platform, &|edited| edited.platform = platform)
         });
-        choice(plain(name), width == embed.width, to)
-    });
-    let themes = [("share-as-page", None), ("share-light", Some(true)), ("share-dark", Some(false))];
-    let themes = themes.into_iter().map(|(name, light)| {
-        choice(plain(name), light == embed.light_theme, with(&|embed| embed.light_theme = light))
-    });
-    let switch = |name: &'static str, hint: &'static str, active: bool, to: IslandMsg| {
-        let words = el("span").child(name).child(el("small").child(hint));
+        let platform_hint = Platform::ALL
+            .iter()
+            .find(|option| option.platform == options.platform)
+            .map_or("", |option| raw_message(option.hint_id));
+        let themes = [("share-as-page", None), ("share-light", Some(true)), ("share-dark", Some(false))];
+        let theme_buttons = themes.into_iter().map(|(label_id, light_theme)| {
+            self.segment(raw_message(label_id), light_theme == options.light_theme, &|edited| {
+                edited.light_theme = light_theme
+            })
+        });
+        let title_field = el("input")
+            .class("field")
+            .attr("type", "text")
+            .value(&options.title)
+            .on_change(self.on_change(|edited, title| edited.title = title));
+        let controls_switch = self.switch(
+            raw_message("share-transport"),
+            raw_message("share-transport-about"),
+            options.show_controls,
+            &|edited| {
+                edited.show_controls = !edited.show_controls;
+                edited.fit_height();
+            },
+        );
+        let faults_switch = self.switch(
+            raw_message("label-faults"),
+            raw_message("share-faults-about"),
+            options.editable,
+            &|edited| edited.editable = !edited.editable,
+        );
+        let cursor_switch = self.switch(
+            raw_message("share-here"),
+            raw_message("share-here-about"),
+            options.start_at_cursor,
+            &|edited| edited.start_at_cursor = !edited.start_at_cursor,
+        );
+        let autoplay_switch = self.switch(
+            raw_message("share-plays"),
+            raw_message("share-plays-about"),
+            options.autoplay,
+            &|edited| edited.autoplay = !edited.autoplay,
+        );
+        el("div")
+            .class("choices")
+            .child(el("h3").child(raw_message("share-where")))
+            .child(el("div").class("seg places").children(platform_buttons))
+            .child(el("p").class("hint").child(platform_hint))
+            .child(el("h3").child(raw_message("share-size")))
+            .child(self.size_row())
+            .child(el("h3").child(raw_message("share-what")))
+            .child(controls_switch)
+            .child(faults_switch)
+            .child(self.panel_row())
+            .child(self.language_row())
+            .child(el("h3").child(raw_message("share-start")))
+            .child(cursor_switch)
+            .child(autoplay_switch)
+            .child(
+                el("div")
+                    .class("line")
+                    .child(raw_message("share-theme"))
+                    .child(el("div").class("seg").children(theme_buttons)),
+            )
+            .child(el("label").class("titled").child(raw_message("share-title")).child(title_field))
+    }
+
+    fn size_row(&self) -> El {
+        let set_width = |edited: &mut EmbedOptions, width: u32| {
+            edited.width = width;
+            edited.fit_height();
+        };
+        let width_buttons = EMBED_WIDTHS.into_iter().map(|(label_id, width)| {
+            self.segment(raw_message(label_id), width == self.options.width, &|edited| {
+                set_width(edited, width)
+            })
+        });
+        el("div")
+            .class("size")
+            .child(el("div").class("seg").children(width_buttons))
+            .child(self.pixel_field(raw_message("share-width"), self.options.width, set_width))
+            .child("×")
+            .child(self.pixel_field(raw_message("share-height"), self.options.height, |edited, height| {
+                edited.height = height
+            }))
+    }
+
+    fn panel_row(&self) -> El {
+        let panels = PANELS.into_iter().map(|(id, label_id)| {
+            el("option").attr("value", id).selected(id == self.options.panel).child(raw_message(label_id))
+        });
+        let on_change = self.on_change(|edited, selected| {
+            edited.panel = PANELS.iter().find(|(id, _)| *id == selected).map_or("none", |(id, _)| id);
+        });
+        let select = el("select").class("select sm").on_change(on_change).children(panels);
+        el("label").class("line").child(raw_message("share-panel")).child(select)
+    }
+
+    fn language_row(&self) -> El {
+        let readers_language = (String::new(), raw_message("share-readers").to_owned());
+        let languages = [&readers_language].into_iter().chain(language::available()).map(|(code, name)| {
+            el("option").attr("value", code).selected(*code == self.options.language).child(name)
+        });
+        let on_change = self.on_change(|edited, code| edited.language = code);
+        let select = el("select").class("select sm").on_change(on_change).children(languages);
+        el("label").class("line").child(raw_message("language-choice")).child(select)
+    }
+
+    /// Renders one button of a segmented control.
+    fn segment(&self, label: &'static str, is_pressed: bool, edit: &dyn Fn(&mut EmbedOptions)) -> El {
+        el("button")
+            .attr("aria-pressed", is_pressed)
+            .emit_on_click(self.on_edit, edit_msg(self.options, edit))
+            .child(label)
+    }
+
+    fn switch(
+        &self,
+        label: &'static str,
+        hint: &'static str,
+        is_on: bool,
+        toggle: &dyn Fn(&mut EmbedOptions),
+    ) -> El {
+        let text = el("span").child(label).child(el("small").child(hint));
         let switch = el("button")
             .class("switch")
             .attr("role", "switch")
-            .attr("aria-checked", active)
-            .attr("aria-label", name)
-            .emit_on_click(on_edit, to);
-        el("div").class("line").child(words).child(switch)
-    };
-    let panels = PANELS
-        .into_iter()
-        .map(|(id, name)| el("option").attr("value", id).selected(id == embed.panel).child(plain(name)));
-    let number = |name: &'static str, value: u32, set: fn(&mut EmbedOptions, u32)| {
-        let (on_edit, embed) = (on_edit.clone(), embed.clone());
+            .attr("aria-checked", is_on)
+            .attr("aria-label", label)
+            .emit_on_click(self.on_edit, edit_msg(self.options, toggle));
+        el("div").class("line").child(text).child(switch)
+    }
+
+    /// Renders a field for a size from 200 to 2,000 px.
+    fn pixel_field(&self, label: &'static str, value: u32, set: fn(&mut EmbedOptions, u32)) -> El {
+        let (on_edit, options) = (self.on_edit.clone(), self.options.clone());
         el("input")
             .class("box")
             .attr("type", "number")
             .attr("min", "200")
             .attr("max", "2000")
-            .attr("aria-label", name)
+            .attr("aria-label", label)
             .value(value.to_string())
             .on_change(Callback::from(move |event: Event| {
                 let typed = controls::input_value(&event).parse::<u32>().unwrap_or(value);
-                let mut next = embed.clone();
-                set(&mut next, typed.clamp(200, 2000));
-                on_edit.emit(IslandMsg::ShareForm(ShareFormMsg::SetEmbedOptions(Box::new(next))));
+                on_edit.emit(edit_msg(&options, &|edited| set(edited, typed.clamp(200, 2000))));
             }))
-    };
-    let typed = |set: fn(&mut EmbedOptions, String)| {
-        let (on_edit, embed) = (on_edit.clone(), embed.clone());
+    }
+
+    /// Returns a change handler that passes the value of an input or dropdown to `set`.
+    fn on_change(&self, set: fn(&mut EmbedOptions, String)) -> Callback<Event> {
+        let (on_edit, options) = (self.on_edit.clone(), self.options.clone());
         Callback::from(move |event: Event| {
-            let mut next = embed.clone();
-            set(&mut next, controls::input_value(&event));
-            on_edit.emit(IslandMsg::ShareForm(ShareFormMsg::SetEmbedOptions(Box::new(next))));
+            on_edit.emit(edit_msg(&options, &|edited| set(edited, controls::input_value(&event))));
         })
-    };
-    let panel = typed(|embed, typed| {
-        embed.panel = PANELS.iter().find(|(id, _)| *id == typed).map_or("none", |(id, _)| id);
-    });
-    let title = typed(|embed, typed| embed.title = typed);
-    let readers = (String::new(), plain("share-readers").to_owned());
-    let languages = [&readers].into_iter().chain(language::available());
-    let languages = languages
-        .map(|(code, name)| el("option").attr("value", code).selected(*code == embed.language).child(name));
-    let hint = Platform::ALL
-        .iter()
-        .find(|option| option.platform == embed.platform)
-        .map_or("", |option| plain(option.hint_id));
-    let size = el("div")
-        .class("size")
-        .child(el("div").class("seg").children(widths))
-        .child(number(plain("share-width"), embed.width, |embed, to| {
-            embed.width = to;
-            embed.fit_height();
-        }))
-        .child("×")
-        .child(number(plain("share-height"), embed.height, |embed, to| embed.height = to));
-    let form = el("div")
-        .class("choices")
-        .child(el("h3").child(plain("share-where")))
-        .child(el("div").class("seg places").children(places))
-        .child(el("p").class("hint").child(hint))
-        .child(el("h3").child(plain("share-size")))
-        .child(size)
-        .child(el("h3").child(plain("share-what")))
-        .child(switch(
-            plain("share-transport"),
-            plain("share-transport-about"),
-            embed.show_controls,
-            with(&|embed| {
-                embed.show_controls = !embed.show_controls;
-                embed.fit_height();
-            }),
-        ))
-        .child(switch(
-            plain("label-faults"),
-            plain("share-faults-about"),
-            embed.editable,
-            with(&|embed| {
-                embed.editable = !embed.editable;
-            }),
-        ))
-        .child(
-            el("label")
-                .class("line")
-                .child(plain("share-panel"))
-                .child(el("select").class("select sm").on_change(panel).children(panels)),
-        )
-        .child(
-            el("label").class("line").child(plain("language-choice")).child(
-                el("select")
-                    .class("select sm")
-                    .on_change(typed(|embed, typed| embed.language = typed))
-                    .children(languages),
-            ),
-        )
-        .child(el("h3").child(plain("share-start")))
-        .child(switch(
-            plain("share-here"),
-            plain("share-here-about"),
-            embed.start_at_cursor,
-            with(&|embed| {
-                embed.start_at_cursor = !embed.start_at_cursor;
-            }),
-        ))
-        .child(switch(
-            plain("share-plays"),
-            plain("share-plays-about"),
-            embed.autoplay,
-            with(&|embed| {
-                embed.autoplay = !embed.autoplay;
-            }),
-        ))
-        .child(
-            el("div")
-                .class("line")
-                .child(plain("share-theme"))
-                .child(el("div").class("seg").children(themes)),
-        )
-        .child(
-            el("label")
-                .class("titled")
-                .child(plain("share-title"))
-                .child(el("input").class("field").attr("type", "text").value(&embed.title).on_change(title)),
-        );
-    let run = if embed.start_at_cursor { &offer.cursor_url } else { &offer.start_url };
-    let snippet = embed.snippet(run);
-    // In a frame of the size that was chosen, scaled down where there is less room.
-    let scale = f64::from(embed.width.min(PREVIEW)) / f64::from(embed.width);
-    let css = format!(
-        "--w:{}px;--h:{}px;--scale:{scale:.4};--seen:{:.0}px",
-        embed.width,
-        embed.height,
-        f64::from(embed.height) * scale
-    );
-    let frame = el("iframe")
-        .attr("src", embed.url(run))
-        .attr("title", plain("share-preview"))
-        .attr("sandbox", "allow-scripts allow-popups allow-popups-to-escape-sandbox");
-    let preview = el("div")
-        .class("seen")
-        .child(
-            el("h3")
-                .child(plain("share-preview"))
-                .child(el("small").child(format!("{} × {}", embed.width, embed.height))),
-        )
-        .child(el("div").class("preview").attr("data-css", css).child(frame))
-        .child(el("h3").child(plain("share-snippet")))
-        .child(
-            el("pre")
-                .class("snippet")
-                .attr("tabindex", "0")
-                .attr("aria-label", plain("share-snippet"))
-                .child(&snippet),
-        );
-    let body = el("div").class("body embedding").child(form).child(preview);
-    let said = counted("share-length", snippet.chars().count() as u64);
-    fragment().child(body).child(el("footer").child(el("span").class("grow").child(said)).child(copy(
-        props,
-        &snippet,
-        plain("share-copy"),
-    )))
+    }
 }
 
-/// The file that is a page.
-const PAGE: &str = "page";
+/// Builds the message that replaces the options with an edited copy.
+fn edit_msg(options: &EmbedOptions, edit: &dyn Fn(&mut EmbedOptions)) -> IslandMsg {
+    let mut edited = options.clone();
+    edit(&mut edited);
+    IslandMsg::ShareForm(ShareFormMsg::SetEmbedOptions(Box::new(edited)))
+}
 
-/// How wide the preview can be (px).
-const PREVIEW: u32 = 480;
+/// Renders the embed at its chosen size, scaled down if it is too wide, with the snippet below it.
+fn embed_preview(options: &EmbedOptions, run_url: &str, snippet: &str) -> El {
+    let EmbedOptions { width, height, .. } = *options;
+    let scale = f64::from(width.min(MAX_PREVIEW_WIDTH)) / f64::from(width);
+    let scaled_height = f64::from(height) * scale;
+    let css = format!("--w:{width}px;--h:{height}px;--scale:{scale:.4};--seen:{scaled_height:.0}px");
+    let iframe = el("iframe")
+        .attr("src", options.url(run_url))
+        .attr("title", raw_message("share-preview"))
+        .attr("sandbox", "allow-scripts allow-popups allow-popups-to-escape-sandbox");
+    let heading =
+        el("h3").child(raw_message("share-preview")).child(el("small").child(format!("{width} × {height}")));
+    let code = el("pre")
+        .class("snippet")
+        .attr("tabindex", "0")
+        .attr("aria-label", raw_message("share-snippet"))
+        .child(snippet.to_owned());
+    el("div")
+        .class("seen")
+        .child(heading)
+        .child(el("div").class("preview").attr("data-css", css).child(iframe))
+        .child(el("h3").child(raw_message("share-snippet")))
+        .child(code)
+}
 
-/// What can be saved: the ids of the words above, and each kind of file with the id of its name.
-fn files(props: &IslandProps, lead: &'static str, kinds: &[(&'static str, &'static str)]) -> El {
-    let kind = |(id, name): &(&'static str, &'static str)| {
+/// Renders an introduction and a Save button for each export, given as its kind and its label's message id.
+fn download_list(
+    props: &IslandProps,
+    intro_id: &'static str,
+    exports: &[(&'static str, &'static str)],
+) -> El {
+    let row = |(kind, label_id): &(&'static str, &'static str)| {
+        let msg = if *kind == PAGE_EXPORT {
+            Msg::from(ShellMsg::ExportPage)
+        } else {
+            Msg::from(DiagramMsg::Export(kind))
+        };
         let save = el("button")
             .class("btn line")
-            .attr("data-save", *id)
-            .emit_on_click(
-                &props.dispatch,
-                if *id == PAGE { Msg::from(ShellMsg::ExportPage) } else { Msg::from(DiagramMsg::Export(id)) },
-            )
-            .child(plain("button-save"));
-        el("li").child(icon("i-ok", "i16")).child(el("span").child(plain(name))).child(save)
+            .attr("data-save", *kind)
+            .emit_on_click(&props.dispatch, msg)
+            .child(raw_message("button-save"));
+        el("li").child(icon("i-ok", "i16")).child(el("span").child(raw_message(label_id))).child(save)
     };
     el("div")
         .class("body")
-        .child(el("p").class("lead").child(plain(lead)))
-        .child(el("ul").class("facts").children(kinds.iter().map(kind)))
+        .child(el("p").class("lead").child(raw_message(intro_id)))
+        .child(el("ul").class("facts").children(exports.iter().map(row)))
 }

@@ -1,37 +1,41 @@
 //! Rate-limits announcements for screen readers.
 
-/// Says notable things at most every five seconds.
+/// The time that a screen reader needs to read one announcement (ms).
+const MIN_INTERVAL_MS: f64 = 5000.0;
+
+/// Announces notable events, at most one every [`MIN_INTERVAL_MS`]. A newer event replaces one that is waiting.
 #[derive(Clone, Debug, Default)]
 pub struct Announcer {
-    /// The line that is said now.
+    /// The current content of the ARIA live region.
     pub text: String,
-    waiting: Option<String>,
-    last: Option<f64>,
-    event: u64,
+    pending: Option<String>,
+    last_announced_ms: Option<f64>,
+    /// The number of the latest event that was queued.
+    last_event: u64,
 }
 
-/// A screen reader needs so long for a line (ms).
-const PAUSE: f64 = 5000.0;
-
 impl Announcer {
-    /// Takes the newest notable entry beyond those known: (number of the event, sentence). Where no line was waiting, after
-    /// how long (ms) this one can be said.
-    pub fn enqueue(&mut self, newest: Option<(u64, &str)>, wall: f64) -> Option<f64> {
-        let (event, sentence) = newest.filter(|(event, _)| *event > self.event)?;
-        self.event = event;
-        let first = self.waiting.replace(sentence.to_owned()).is_none();
-        first.then(|| self.last.map_or(0.0, |last| (last + PAUSE - wall).max(0.0)))
+    /// Queues the newest notable log entry, given as its event number and sentence, unless it was queued before.
+    ///
+    /// Returns the delay (ms) after which to call [`Self::flush`], or `None` if no new call is needed.
+    pub fn enqueue(&mut self, newest: Option<(u64, &str)>, wall_ms: f64) -> Option<f64> {
+        let (event, sentence) = newest.filter(|(event, _)| *event > self.last_event)?;
+        self.last_event = event;
+        let was_idle = self.pending.replace(sentence.to_owned()).is_none();
+        was_idle
+            .then(|| self.last_announced_ms.map_or(0.0, |last| (last + MIN_INTERVAL_MS - wall_ms).max(0.0)))
     }
 
-    /// Another run: earlier numbers are new again.
+    /// Forgets the last event number, because a new run counts from zero again.
     pub fn reset(&mut self) {
-        self.event = 0;
+        self.last_event = 0;
     }
 
-    /// Says the line that waits. True where there is one.
-    pub fn flush(&mut self, wall: f64) -> bool {
-        let Some(line) = self.waiting.take() else { return false };
-        (self.text, self.last) = (line, Some(wall));
+    /// Announces the pending sentence. Returns `false` if there is none.
+    pub fn flush(&mut self, wall_ms: f64) -> bool {
+        let Some(sentence) = self.pending.take() else { return false };
+        self.text = sentence;
+        self.last_announced_ms = Some(wall_ms);
         true
     }
 }

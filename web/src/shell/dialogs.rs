@@ -1,6 +1,6 @@
-//! Dialogs: share, help, a broken link; and the pages of their own, which take their place.
+//! The modal dialogs, such as share, help and "broken link". The full-screen `pages` open the same way.
 
-use netsplit_lab::text::{label, plain};
+use netsplit_lab::i18n::text::{raw_message, translate_label};
 use yew::prelude::*;
 
 use super::island::{IslandKind, IslandProps, island};
@@ -14,15 +14,18 @@ use crate::run::model::Run;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// The open dialog; `props` makes what an island is given.
+/// The maximum number of in-flight messages that the fault dialog offers as targets.
+const MAX_MESSAGE_TARGETS: usize = 60;
+
+/// Renders the open dialog, if any. `island_props` builds the properties for its stateful parts.
 pub fn dialog_view(
     run: &Run,
     ui: &Ui,
     dispatch: &Callback<Msg>,
-    props: &dyn Fn(IslandKind) -> IslandProps,
+    island_props: &dyn Fn(IslandKind) -> IslandProps,
 ) -> El {
-    let Some(open) = &ui.dialog else { return fragment() };
-    let away = {
+    let Some(dialog) = &ui.dialog else { return fragment() };
+    let close_on_backdrop_click = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: MouseEvent| {
             let target: Option<web_sys::Element> = event.target_dyn_into();
@@ -31,51 +34,54 @@ pub fn dialog_view(
             }
         })
     };
-    let focus = |button: El| island(props(IslandKind::AutoFocus(button.build())));
-    let (class, role, title, body) = match open {
-        Dialog::Share(offer) => {
-            let tabs = island(props(IslandKind::ShareDialog(offer.clone())));
-            ("dlg wide sharing", "dialog", plain("dialog-share"), fragment().child(tabs))
+    let autofocus = |button: El| island(island_props(IslandKind::AutoFocus(button.build())));
+    let (class, role, title, body) = match dialog {
+        Dialog::Share(info) => {
+            let tabs = island(island_props(IslandKind::ShareDialog(info.clone())));
+            ("dlg wide sharing", "dialog", raw_message("dialog-share"), fragment().child(tabs))
         }
-        Dialog::Help => ("dlg mid", "dialog", plain("dialog-help"), help()),
+        Dialog::Help => ("dlg mid", "dialog", raw_message("dialog-help"), help_body()),
         Dialog::AboutModel => {
             let system = &run.scenario.system;
             let folder =
                 netsplit_lab::declared::folder(&system.pattern, &system.algorithm).unwrap_or_default();
-            ("dlg mid", "dialog", plain("fidelity-title"), fragment().child(pages::about_model(folder)))
+            ("dlg mid", "dialog", raw_message("fidelity-title"), fragment().child(pages::about_model(folder)))
         }
         Dialog::Faults => {
-            // Who may yet be added has nothing that could break.
-            let there = run.frame.nodes.iter().filter(|node| node.status != "absent");
-            let nodes = there.map(|node| node.name.clone()).collect();
-            let flying = run.frame.messages.iter().filter(|m| !m.lost && !m.id.is_empty());
-            let messages = flying.take(60).map(|m| m.id.clone()).collect();
-            let list = island(props(IslandKind::FaultDialog(FaultTargets { nodes, messages })));
-            ("dlg mid", "dialog", plain("dialog-faults"), fragment().child(list))
+            // Nodes that have not joined the cluster cannot be targeted.
+            let present_nodes = run.frame.nodes.iter().filter(|node| node.is_present());
+            let nodes = present_nodes.map(|node| node.name.clone()).collect();
+            let in_flight =
+                run.frame.messages.iter().filter(|message| !message.lost && !message.id.is_empty());
+            let messages = in_flight.take(MAX_MESSAGE_TARGETS).map(|message| message.id.clone()).collect();
+            let list = island(island_props(IslandKind::FaultDialog(FaultTargets { nodes, messages })));
+            ("dlg mid", "dialog", raw_message("dialog-faults"), fragment().child(list))
         }
-        Dialog::BadLink(bad) => ("dlg msg mid", "alertdialog", "", bad_link(run, dispatch, bad, focus)),
-        Dialog::Page(place) => return fragment().child(pages::view(place, dispatch)),
+        Dialog::BadLink(link) => {
+            ("dlg msg mid", "alertdialog", "", bad_link_body(run, dispatch, link, autofocus))
+        }
+        Dialog::Page(route) => return fragment().child(pages::view(route, dispatch)),
     };
-    let head = || {
+    let header = || {
         let close = el("button")
             .class("btn sq")
-            .attr("aria-label", plain("button-close"))
+            .attr("aria-label", raw_message("button-close"))
             .emit_on_click(dispatch, ShellMsg::SetDialog(None))
             .child(icon("i-x", ""));
-        el("header").child(el("h2").attr("id", "dialog-title").child(title)).child(focus(close))
+        el("header").child(el("h2").attr("id", "dialog-title").child(title)).child(autofocus(close))
     };
     let section = el("section")
         .class(class)
         .attr("role", role)
         .attr("aria-modal", true)
         .attr("aria-labelledby", "dialog-title")
-        .child((!title.is_empty()).then(head))
+        .child((!title.is_empty()).then(header))
         .child(body);
-    el("div").class("scrim").on_click(away).child(section)
+    el("div").class("scrim").on_click(close_on_backdrop_click).child(section)
 }
 
-/// Keys, as signs or by the ids of their names, and the ids of what they do.
-const KEYS: [(&str, &str); 33] = [
+/// The keyboard shortcuts, each as its keys (literal text or a message id) and the message id of its effect.
+const SHORTCUTS: [(&str, &str); 33] = [
     ("key-space", "help-play"),
     ("key-undo", "button-undo"),
     ("key-redo", "button-redo"),
@@ -111,56 +117,59 @@ const KEYS: [(&str, &str); 33] = [
     ("?", "help-page"),
 ];
 
-fn help() -> El {
-    let key = |(key, what): (&'static str, &'static str)| {
-        el("div").child(el("span").child(plain(what))).child(el("kbd").child(label(key)))
+fn help_body() -> El {
+    let row = |(keys, effect_id): (&'static str, &'static str)| {
+        el("div")
+            .child(el("span").child(raw_message(effect_id)))
+            .child(el("kbd").child(translate_label(keys)))
     };
     el("div")
         .class("body")
-        .child(el("p").class("lead").child(plain("help-lead")))
-        .child(el("div").class("keys").children(KEYS.into_iter().map(key)))
+        .child(el("p").class("lead").child(raw_message("help-lead")))
+        .child(el("div").class("keys").children(SHORTCUTS.into_iter().map(row)))
 }
 
-fn bad_link(run: &Run, dispatch: &Callback<Msg>, bad: &BadLink, focus: impl Fn(El) -> Html) -> El {
-    let problem = |LinkProblem { path, message }: &LinkProblem| {
-        let place = || fragment().child(el("b").class("mono").child(path)).child("  ");
+/// Explains why a link could not be opened, and offers ways to continue.
+fn bad_link_body(run: &Run, dispatch: &Callback<Msg>, link: &BadLink, autofocus: impl Fn(El) -> Html) -> El {
+    let problem_row = |LinkProblem { path, message }: &LinkProblem| {
+        let location = || fragment().child(el("b").class("mono").child(path)).child("  ");
         el("li")
             .child(el("span").class("c-bad").child(icon("i-bad", "")))
-            .child(el("span").child((!path.is_empty()).then(place)).child(message))
+            .child(el("span").child((!path.is_empty()).then(location)).child(message))
             .child(el("em"))
     };
-    let problems = || el("ul").class("facts").children(bad.problems.iter().map(problem));
+    let problems = || el("ul").class("facts").children(link.problems.iter().map(problem_row));
     let body = el("div")
         .class("body")
-        .child(el("h2").attr("id", "dialog-title").child(&bad.title))
-        .child(el("p").class("lead").child(&bad.reason))
-        .child((!bad.problems.is_empty()).then(problems))
-        .child((!bad.requested_by_name).then(|| paste(dispatch)));
-    // What is seen behind the dialog is a run all the same: which one it is, is said.
-    let shown = el("span").class("grow").child(run.session.is_some().then(|| {
-        let RunTitle { title, subtitle: sub } = top_bar::run_title(run);
+        .child(el("h2").attr("id", "dialog-title").child(&link.title))
+        .child(el("p").class("lead").child(&link.reason))
+        .child((!link.problems.is_empty()).then(problems))
+        .child((!link.requested_by_name).then(|| paste_link_form(dispatch)));
+    // Another run is open behind the dialog. Name it, so that it is not mistaken for the linked one.
+    let fallback_note = el("span").class("grow").child(run.session.is_some().then(|| {
+        let RunTitle { title, subtitle } = top_bar::run_title(run);
         fragment()
-            .child(plain("link-instead"))
+            .child(raw_message("link-instead"))
             .child(" ")
             .child(el("b").child(title))
-            .child(format!(" ({sub})."))
+            .child(format!(" ({subtitle})."))
     }));
     let gallery = el("a")
         .class("btn line")
         .attr("href", "#gallery")
         .child(icon("i-gallery", ""))
-        .child(plain("link-gallery"));
+        .child(raw_message("link-gallery"));
     let stay = el("button")
         .class("btn solid")
         .emit_on_click(dispatch, ShellMsg::SetDialog(None))
-        .child(plain("link-stay"));
-    fragment().child(body).child(el("footer").child(shown).child(gallery).child(focus(stay)))
+        .child(raw_message("link-stay"));
+    fragment().child(body).child(el("footer").child(fallback_note).child(gallery).child(autofocus(stay)))
 }
 
-/// A field for the whole link.
-fn paste(dispatch: &Callback<Msg>) -> El {
+/// Renders a field for pasting the complete link, in case the opened one was truncated.
+fn paste_link_form(dispatch: &Callback<Msg>) -> El {
     let field = NodeRef::default();
-    let open = {
+    let on_open = {
         let (dispatch, field) = (dispatch.clone(), field.clone());
         Callback::from(move |_: MouseEvent| {
             let text =
@@ -172,10 +181,10 @@ fn paste(dispatch: &Callback<Msg>) -> El {
         .class("field")
         .node_ref(&field)
         .attr("id", "paste-link")
-        .attr("placeholder", plain("link-paste"))
-        .attr("aria-label", plain("link-whole"));
-    let button = el("button").class("btn line").on_click(open).child(plain("link-open"));
+        .attr("placeholder", raw_message("link-paste"))
+        .attr("aria-label", raw_message("link-whole"));
+    let button = el("button").class("btn line").on_click(on_open).child(raw_message("link-open"));
     fragment()
-        .child(el("h3").child(plain("link-have")))
+        .child(el("h3").child(raw_message("link-have")))
         .child(el("div").class("row").child(field).child(button))
 }

@@ -1,6 +1,7 @@
-//! Parts of the page with a life of their own: made anew only where what they are made of changed.
+//! Islands: parts of the page that keep their own state and render again only when their properties change.
 //!
-//! There is one component for all of them, as Yew brings its whole machinery anew for each.
+//! All islands share one component type, because Yew's generic code is compiled separately for each component,
+//! which adds to the download size.
 
 use netsplit_lab::scenario::{Catalogue, Scenario};
 use serde_json::Value;
@@ -18,54 +19,51 @@ use crate::share::view::{ShareForm, ShareFormMsg, share_dialog};
 use crate::util::shared::Shared;
 use crate::widgets::dom::el;
 
-/// Which part it is.
+/// The content of an island.
 #[derive(Clone, PartialEq)]
 pub enum IslandKind {
-    /// The left rail; whether the run has clients.
+    /// The setup panel. It has a workload section only if the run has clients.
     SetupPanel { has_clients: bool },
-    /// Of the rail only what a step of a lesson asks for.
+    /// The setup controls that a lesson step needs.
     LessonSettings(Vec<Setting>),
-    /// The list of all faults.
+    /// The dialog for injecting any kind of fault.
     FaultDialog(FaultTargets),
-    /// The dialog that hands a run on.
+    /// The share dialog.
     ShareDialog(Box<ShareInfo>),
-    /// The first button or field in it gets the focus when it appears.
+    /// A wrapper that focuses its first button or input when it appears.
     AutoFocus(Html),
 }
 
-/// What it is made of.
+/// The properties of an [`Island`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct IslandProps {
-    /// Which part it is.
     pub kind: IslandKind,
-    /// What there is to choose from.
     pub catalog: Shared<&'static Catalogue>,
-    /// What is chosen.
+    /// The scenario of the open run.
     pub scenario: Shared<Scenario>,
-    /// Hears what happens.
+    /// Sends a message to the app.
     pub dispatch: Callback<Msg>,
 }
 
-/// What happens within.
+/// A change to an island's own state.
 #[derive(Clone)]
 pub enum IslandMsg {
-    /// A slider is being dragged to a value, or was let go.
+    /// Sets the key and uncommitted value of the slider being dragged, or clears them on release.
     SetSliderDraft(Option<(String, Value)>),
-    /// Something in the form for a fault.
     FaultForm(FaultFormMsg),
-    /// Something in the dialog that hands a run on.
     ShareForm(ShareFormMsg),
 }
 
-/// Such a part.
+/// The component that renders every [`IslandKind`]. Each kind uses only some of the fields.
 pub struct Island {
+    /// The key and uncommitted value of the slider being dragged, if any.
     draft: Option<(String, Value)>,
-    form: FaultForm,
-    share: ShareForm,
-    holder: NodeRef,
+    fault_form: FaultForm,
+    share_form: ShareForm,
+    autofocus_wrapper: NodeRef,
 }
 
-/// Such a part, where it stands.
+/// Renders an island.
 pub fn island(props: IslandProps) -> Html {
     html! { <Island ..props /> }
 }
@@ -75,55 +73,65 @@ impl Component for Island {
     type Properties = IslandProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let form = match &ctx.props().kind {
-            IslandKind::FaultDialog(offer) => FaultForm::new(&ctx.props().catalog, offer),
+        let fault_form = match &ctx.props().kind {
+            IslandKind::FaultDialog(targets) => FaultForm::new(&ctx.props().catalog, targets),
             _ => FaultForm::default(),
         };
         let title = match &ctx.props().kind {
-            IslandKind::ShareDialog(offer) => &offer.title,
+            IslandKind::ShareDialog(info) => &info.title,
             _ => "",
         };
-        Self { draft: None, form, share: ShareForm::new(title), holder: NodeRef::default() }
+        Self {
+            draft: None,
+            fault_form,
+            share_form: ShareForm::new(title),
+            autofocus_wrapper: NodeRef::default(),
+        }
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, change: IslandMsg) -> bool {
-        match change {
+    fn update(&mut self, _ctx: &Context<Self>, msg: IslandMsg) -> bool {
+        match msg {
             IslandMsg::SetSliderDraft(draft) if draft == self.draft => return false,
             IslandMsg::SetSliderDraft(draft) => self.draft = draft,
-            IslandMsg::FaultForm(change) => self.form.update(change),
-            IslandMsg::ShareForm(change) => self.share.update(change),
+            IslandMsg::FaultForm(msg) => self.fault_form.update(msg),
+            IslandMsg::ShareForm(msg) => self.share_form.update(msg),
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let on_edit = ctx.link().callback(|change| change);
+        let on_edit = ctx.link().callback(|msg| msg);
         match &props.kind {
-            IslandKind::SetupPanel { has_clients: clients } => {
-                setup_panel(props, *clients, &self.draft, &on_edit).build()
+            IslandKind::SetupPanel { has_clients } => {
+                setup_panel(props, *has_clients, &self.draft, &on_edit).build()
             }
-            IslandKind::LessonSettings(asked) => {
-                selected_settings(props, asked, &self.draft, &on_edit).build()
+            IslandKind::LessonSettings(settings) => {
+                selected_settings(props, settings, &self.draft, &on_edit).build()
             }
-            IslandKind::FaultDialog(offer) => {
-                fault_dialog(props, offer, &self.form, &self.draft, &on_edit).build()
+            IslandKind::FaultDialog(targets) => {
+                fault_dialog(props, targets, &self.fault_form, &self.draft, &on_edit).build()
             }
-            IslandKind::ShareDialog(offer) => share_dialog(props, offer, &self.share, &on_edit).build(),
-            IslandKind::AutoFocus(inside) => el("span").node_ref(&self.holder).child(inside.clone()).build(),
+            IslandKind::ShareDialog(info) => share_dialog(props, info, &self.share_form, &on_edit).build(),
+            IslandKind::AutoFocus(content) => {
+                el("span").node_ref(&self.autofocus_wrapper).child(content.clone()).build()
+            }
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         if !matches!(ctx.props().kind, IslandKind::AutoFocus(_)) {
+            // An island can render without the app, so it has to apply its own `data-css` styles.
             if let Some(root) = browser::document().document_element() {
                 browser::apply_data_css(&root);
             }
-        } else if first {
-            let inside =
-                self.holder.cast::<Element>().and_then(|e| e.query_selector("button,input").ok().flatten());
-            if let Some(inside) = inside.and_then(|e| e.dyn_into::<HtmlElement>().ok()) {
-                let _ = inside.focus();
+        } else if is_first_render {
+            let control = self
+                .autofocus_wrapper
+                .cast::<Element>()
+                .and_then(|element| element.query_selector("button,input").ok().flatten());
+            if let Some(control) = control.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+                let _ = control.focus();
             }
         }
     }

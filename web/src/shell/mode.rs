@@ -1,118 +1,142 @@
-//! What the address says about how the page presents itself; nothing of it enters a run.
+//! The page's modes, and the URL options that control presentation. None of them affects the simulation.
 //!
-//! Everything, a first screen, a story and an embed are faces of one page and one run. `app::visit` says which actions
-//! open the workbench; `static/css/faces.css` hides the rest. A face must work where storage throws, and fetches nothing
-//! after loading except systems, when a person asks for them.
+//! All modes show the same page and the same run, and `static/css/faces.css` hides the parts that a mode does
+//! not use. `welcome::update` decides which actions switch from the welcome screen to the workbench.
+//!
+//! Every mode must work if browser storage throws, as it does in a sandboxed iframe. After loading, a mode
+//! fetches nothing except the systems that the user asks for.
 
-use netsplit_lab::scenario::address::parameter;
-use netsplit_lab::scenario::json::number;
-use netsplit_lab::text::language;
+use netsplit_lab::i18n::text::language;
+use netsplit_lab::scenario::json::parse_number;
+use netsplit_lab::scenario::url_params::parameter;
 
 use super::model::Tab;
 
-/// Which of its faces the page shows.
+/// The layout of the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Mode {
-    /// Everything.
+    /// The full interface with all panels.
     #[default]
     Workbench,
-    /// The first screen of a pattern, and what somebody sees who has never been here: one cluster, one number and one thing
-    /// to do.
+    /// The introduction that new visitors see: one cluster, one metric and one suggested action.
     Welcome,
-    /// A part of another page.
+    /// A compact view inside another page's iframe.
     Embed,
-    /// A story is told: the stage, what is about to happen, and time.
+    /// A narrated run, with only the stage, the narration and the timeline.
     Story,
 }
 
-/// What the address asks for.
+/// The circumstances of a page load that affect the initial [`Mode`].
+#[derive(Clone, Copy)]
+pub struct Visit {
+    /// Whether the URL or the browser history asks for a particular run.
+    pub opens_run: bool,
+    /// Whether the visitor has used the workbench before.
+    pub is_returning: bool,
+}
+
+/// The presentation options in the URL. Each field's comment starts with its parameter.
 #[derive(Clone, Debug, PartialEq)]
 pub struct UrlOptions {
-    /// It is a part of another page.
+    /// `embed=1`: use [`Mode::Embed`].
     pub embed: bool,
-    /// A first visit is welcomed.
+    /// `first=0` clears this, which skips the welcome screen and story mode.
     pub allow_welcome: bool,
-    /// And so is everybody who asks for it.
+    /// `first=1`: show the welcome screen even to a returning visitor.
     pub force_welcome: bool,
-    /// Light or dark; without it an earlier visit decides, the page around this one, or the system.
+    /// `theme=light` or `theme=dark`. If unset, the saved choice, the host page or the system decides.
     pub light_theme: Option<bool>,
-    /// The system decides, whatever is around.
+    /// `theme=auto`: follow the system instead of the host page.
     pub system_theme: bool,
-    /// The transport is shown; play always is.
+    /// `controls=0` clears this, which hides all playback controls except the play button.
     pub show_controls: bool,
-    /// The panel that can be opened in an embed.
+    /// `panels`: the panel that readers can open in an embed.
     pub panel: Option<Tab>,
-    /// Faults can be made.
+    /// `editable=0` clears this, which disables fault injection.
     pub editable: bool,
-    /// It plays at once.
+    /// `autoplay`: start playing right away. On by default, except in an embed.
     pub autoplay: bool,
-    /// Speed in place of the scenario's.
+    /// `speed=NUMBER`: overrides the scenario's playback speed.
     pub speed: Option<f64>,
-    /// The run's own pace in place of the scenario's speed.
+    /// `speed=auto`: use automatic speed, even if the scenario sets one.
     pub auto_speed: bool,
-    /// What was not understood.
+    /// The names of the parameters whose values are invalid.
     pub invalid_params: Vec<&'static str>,
 }
 
 impl UrlOptions {
-    /// Reads an address, from its `?` or `#` on; `small` in a frame that has no room for the whole page.
-    pub fn parse(address: &str, small: bool) -> Self {
-        let mut strange = Vec::new();
-        let mut one_of = |name: &'static str, values: &[&str]| {
-            let value = parameter(address, name)?;
-            let at = values.iter().position(|known| *known == value);
-            if at.is_none() {
-                strange.push(name);
+    /// Parses the query and fragment of a URL. `in_small_iframe` makes embed mode the default.
+    pub fn parse(url: &str, in_small_iframe: bool) -> Self {
+        let mut invalid_params = Vec::new();
+        // Returns the index of the parameter's value in `allowed`.
+        let mut one_of = |name: &'static str, allowed: &[&str]| {
+            let value = parameter(url, name)?;
+            let index = allowed.iter().position(|candidate| *candidate == value);
+            if index.is_none() {
+                invalid_params.push(name);
             }
-            at
+            index
         };
-        let mut switch =
-            |name: &'static str, otherwise: bool| one_of(name, &["0", "1"]).map_or(otherwise, |at| at == 1);
-        let embed = switch("embed", small);
-        let (first, controls, editable) =
-            (switch("first", true), switch("controls", true), switch("editable", true));
-        let autoplay = switch("autoplay", !embed);
-        let theme = one_of("theme", &["dark", "light", "auto"]);
-        let light = theme.filter(|at| *at < 2).map(|at| at == 1);
-        let panel = one_of("panels", &["metrics", "inspector", "events", "space-time", "none"]);
-        let panel = panel.and_then(|at| Tab::ALL.get(at)).map(|(tab, _)| *tab);
-        let lang = parameter(address, "lang").map(|asked| format!("{asked}-"));
-        if lang.is_some_and(|asked| !asked.starts_with(&format!("{}-", language()))) {
-            strange.push("lang");
+        let mut flag =
+            |name: &'static str, default: bool| one_of(name, &["0", "1"]).map_or(default, |index| index == 1);
+        let embed = flag("embed", in_small_iframe);
+        let allow_welcome = flag("first", true);
+        let show_controls = flag("controls", true);
+        let editable = flag("editable", true);
+        let autoplay = flag("autoplay", !embed);
+        let (light_theme, system_theme) = match one_of("theme", &["light", "dark", "auto"]) {
+            Some(0) => (Some(true), false),
+            Some(1) => (Some(false), false),
+            Some(_) => (None, true),
+            None => (None, false),
+        };
+        // These are in the order of `Tab::ALL`, which has no entry for "none".
+        let panel_index = one_of("panels", &["metrics", "inspector", "events", "space-time", "none"]);
+        let panel = panel_index.and_then(|index| Tab::ALL.get(index)).map(|(tab, _)| *tab);
+
+        // The language is already loaded at this point, so a mismatch means that the requested one is not
+        // available. The trailing hyphens make "en-GB" match "en", but not "eng".
+        let requested_language = parameter(url, "lang").map(|code| format!("{code}-"));
+        if requested_language.is_some_and(|code| !code.starts_with(&format!("{}-", language()))) {
+            invalid_params.push("lang");
         }
-        let asked = parameter(address, "speed");
-        let speed = asked.as_deref().and_then(number).filter(|speed| *speed > 0.0);
-        let own = asked.as_deref() == Some("auto");
-        if asked.is_some() && speed.is_none() && !own {
-            strange.push("speed");
+
+        let speed_text = parameter(url, "speed");
+        let speed = speed_text.as_deref().and_then(parse_number).filter(|speed| *speed > 0.0);
+        let auto_speed = speed_text.as_deref() == Some("auto");
+        if speed_text.is_some() && speed.is_none() && !auto_speed {
+            invalid_params.push("speed");
         }
         Self {
             embed,
-            allow_welcome: first,
-            force_welcome: parameter(address, "first").as_deref() == Some("1"),
-            light_theme: light,
-            system_theme: theme == Some(2),
-            show_controls: controls,
+            allow_welcome,
+            force_welcome: parameter(url, "first").as_deref() == Some("1"),
+            light_theme,
+            system_theme,
+            show_controls,
             panel,
             editable,
             autoplay,
             speed,
-            auto_speed: own,
-            invalid_params: strange,
+            auto_speed,
+            invalid_params,
         }
     }
 
-    /// Whether a story has the page to itself, which would have this face: not for who has asked for the workbench.
-    pub fn allows_story_mode(&self, mode: Mode, workbench: bool) -> bool {
-        mode == Mode::Workbench && self.allow_welcome && self.editable && !workbench
+    /// Returns whether a story may open in story mode, given the `mode` that the page would otherwise use.
+    pub fn allows_story_mode(&self, mode: Mode, prefers_workbench: bool) -> bool {
+        mode == Mode::Workbench && self.allow_welcome && self.editable && !prefers_workbench
     }
 
-    /// The face: `opens` where the address asks for a run of its own, `known` for somebody who has been here.
-    pub fn initial_mode(&self, opens: bool, known: bool) -> Mode {
-        match (self.embed, opens || known && !self.force_welcome || !self.allow_welcome) {
-            (true, _) => Mode::Embed,
-            (false, false) => Mode::Welcome,
-            (false, true) => Mode::Workbench,
+    /// Chooses the mode in which the page starts.
+    pub fn initial_mode(&self, visit: Visit) -> Mode {
+        let wants_welcome = !visit.is_returning || self.force_welcome;
+        if self.embed {
+            Mode::Embed
+        } else if self.allow_welcome && wants_welcome && !visit.opens_run {
+            Mode::Welcome
+        } else {
+            Mode::Workbench
         }
     }
 }
@@ -121,38 +145,46 @@ impl UrlOptions {
 mod tests {
     use super::*;
 
-    #[test]
-    fn empty_query_gives_default_options() {
-        let options = UrlOptions::parse("", false);
-        assert!(options.show_controls && options.editable && options.autoplay && !options.embed);
-        assert_eq!((options.light_theme, options.speed, options.panel), (None, None, None));
-        assert_eq!(options.initial_mode(false, true), Mode::Workbench);
-        assert_eq!(options.initial_mode(true, false), Mode::Workbench);
-        assert_eq!(options.initial_mode(false, false), Mode::Welcome);
-        assert_eq!(UrlOptions::parse("?first=0", false).initial_mode(false, false), Mode::Workbench);
-        assert_eq!(UrlOptions::parse("?first=1", false).initial_mode(false, true), Mode::Welcome);
+    const FIRST_VISIT: Visit = Visit { opens_run: false, is_returning: false };
+    const RETURN_VISIT: Visit = Visit { opens_run: false, is_returning: true };
+    const RETURN_VISIT_BY_LINK: Visit = Visit { opens_run: true, is_returning: true };
+
+    fn parse(url: &str) -> UrlOptions {
+        UrlOptions::parse(url, false)
     }
 
     #[test]
-    fn an_embed_waits_to_be_asked() {
-        let options = UrlOptions::parse("?embed=1&theme=light&speed=0.5&panels=events&editable=0", false);
+    fn empty_query_gives_default_options() {
+        let options = parse("");
+        assert!(options.show_controls && options.editable && options.autoplay && !options.embed);
+        assert_eq!((options.light_theme, options.speed, options.panel), (None, None, None));
+        assert_eq!(options.initial_mode(RETURN_VISIT), Mode::Workbench);
+        assert_eq!(options.initial_mode(Visit { opens_run: true, ..FIRST_VISIT }), Mode::Workbench);
+        assert_eq!(options.initial_mode(FIRST_VISIT), Mode::Welcome);
+        assert_eq!(parse("?first=0").initial_mode(FIRST_VISIT), Mode::Workbench);
+        assert_eq!(parse("?first=1").initial_mode(RETURN_VISIT), Mode::Welcome);
+    }
+
+    #[test]
+    fn embed_options_are_parsed_and_autoplay_is_off_by_default() {
+        let options = parse("?embed=1&theme=light&speed=0.5&panels=events&editable=0");
         assert!(!options.autoplay && !options.editable);
         assert_eq!(
             (options.light_theme, options.speed, options.panel),
             (Some(true), Some(0.5), Some(Tab::Events))
         );
-        assert_eq!(options.initial_mode(false, false), Mode::Embed);
-        assert!(UrlOptions::parse("?embed=1&autoplay=1", false).autoplay);
-        let own = UrlOptions::parse("?speed=auto", false);
-        assert!(own.auto_speed && own.speed.is_none() && own.invalid_params.is_empty());
-        assert!(UrlOptions::parse("#embed=1&theme=light", false).embed, "after the hash as well");
+        assert_eq!(options.initial_mode(FIRST_VISIT), Mode::Embed);
+        assert!(parse("?embed=1&autoplay=1").autoplay);
+        let auto = parse("?speed=auto");
+        assert!(auto.auto_speed && auto.speed.is_none() && auto.invalid_params.is_empty());
+        assert!(parse("#embed=1&theme=light").embed, "options also work in the fragment");
     }
 
     #[test]
-    fn a_story_has_the_page_to_itself_until_somebody_wants_the_workbench() {
-        let is_story = |address: &str, workbench: bool| {
-            let options = UrlOptions::parse(address, false);
-            options.allows_story_mode(options.initial_mode(true, true), workbench)
+    fn story_mode_is_used_unless_the_user_or_the_url_rules_it_out() {
+        let is_story = |url: &str, prefers_workbench: bool| {
+            let options = parse(url);
+            options.allows_story_mode(options.initial_mode(RETURN_VISIT_BY_LINK), prefers_workbench)
         };
         assert!(is_story("?scenario=x", false) && !is_story("?scenario=x", true));
         assert!(
@@ -161,23 +193,24 @@ mod tests {
     }
 
     #[test]
-    fn a_small_frame_is_an_embed_unless_the_address_says_otherwise() {
-        assert_eq!(UrlOptions::parse("#s=1.abc", true).initial_mode(true, true), Mode::Embed);
-        assert_eq!(UrlOptions::parse("?embed=0#s=1.abc", true).initial_mode(true, true), Mode::Workbench);
+    fn small_iframe_defaults_to_embed_mode() {
+        let mode_in_small_iframe =
+            |url: &str| UrlOptions::parse(url, true).initial_mode(RETURN_VISIT_BY_LINK);
+        assert_eq!(mode_in_small_iframe("#s=1.abc"), Mode::Embed);
+        assert_eq!(mode_in_small_iframe("?embed=0#s=1.abc"), Mode::Workbench);
     }
 
     #[test]
-    fn a_language_that_the_page_does_not_speak_is_strange() {
-        let strange = |address: &str| UrlOptions::parse(address, false).invalid_params;
-        assert!(strange("?lang=en").is_empty() && strange("#lang=en-GB").is_empty());
-        assert_eq!([strange("?lang=xx"), strange("?lang=eng")], [["lang"], ["lang"]]);
+    fn unavailable_language_is_invalid() {
+        let invalid_params = |url: &str| parse(url).invalid_params;
+        assert!(invalid_params("?lang=en").is_empty() && invalid_params("#lang=en-GB").is_empty());
+        assert_eq!([invalid_params("?lang=xx"), invalid_params("?lang=eng")], [["lang"], ["lang"]]);
     }
 
     #[test]
-    fn what_is_not_understood_is_named_and_does_nothing() {
-        let options =
-            UrlOptions::parse("?theme=pink&speed=-1&controls=maybe&panels=none&utm_source=x", false);
+    fn invalid_values_are_reported_and_ignored() {
+        let options = parse("?theme=pink&speed=-1&controls=maybe&panels=none&utm_source=x");
         assert_eq!(options.invalid_params, ["controls", "theme", "speed"]);
-        assert_eq!(UrlOptions { invalid_params: Vec::new(), ..options }, UrlOptions::parse("", false));
+        assert_eq!(UrlOptions { invalid_params: Vec::new(), ..options }, parse(""));
     }
 }

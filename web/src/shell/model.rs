@@ -1,4 +1,4 @@
-//! What is open, selected and armed on the page.
+//! The state of the interface around the run, and the messages that change it.
 
 use std::rc::Rc;
 
@@ -13,22 +13,22 @@ use crate::run::model::Run;
 use crate::share::model::ShareInfo;
 use crate::sheets::model::Sheet;
 
-/// A tab of the right panel.
+/// A tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
     /// Charts.
     #[default]
     Metrics,
-    /// What is selected.
+    /// Details of the selection.
     Inspector,
     /// The event log.
     Events,
-    /// The space-time diagram over the stage, and why something happened.
+    /// The causes of an event. This tab also covers the stage with the space-time diagram.
     SpaceTime,
 }
 
 impl Tab {
-    /// All of them, each with the message that names it.
+    /// All tabs in display order, each with the message id of its label.
     pub const ALL: [(Self, &'static str); 4] = [
         (Self::Metrics, "label-metrics"),
         (Self::Inspector, "label-inspector"),
@@ -37,30 +37,30 @@ impl Tab {
     ];
 }
 
-/// What is selected.
+/// The object that the inspector shows.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Selection {
-    /// Nothing.
     #[default]
     None,
-    /// A node.
+    /// A node, by its id.
     Node(u32),
-    /// The link between two nodes.
+    /// The link between the nodes with these ids.
     Link(u32, u32),
-    /// A message as it was when it was selected.
+    /// A snapshot of a message, taken when it was selected.
     Message(Box<MessageFrame>),
     /// A fault, by its index.
     Fault(usize),
-    /// An operation that nothing explains, by its index.
+    /// A consistency violation, by its index.
     Violation(usize),
-    /// An invariant that was broken, by its index.
+    /// An invariant violation, by its index.
     Breach(usize),
-    /// A course of events, by its number.
+    /// A branch, by its id.
     Branch(u32),
 }
 
 impl Selection {
-    /// What it is called in a link; nothing where it has no name.
+    /// Returns the name under which a shared URL stores the selection, such as `n1` or `n1<>n2`. Only nodes,
+    /// links and messages have one.
     pub fn to_link_name(&self, frame: &Frame) -> Option<String> {
         let name = |id: &u32| frame.nodes.iter().find(|node| node.id == *id).map(|node| node.name.clone());
         match self {
@@ -71,56 +71,54 @@ impl Selection {
         }
     }
 
-    /// What a link calls so, in the picture that it shows.
+    /// Resolves a name from [`Self::to_link_name`] in `frame`. An unknown name selects nothing.
     pub fn from_link_name(name: &str, frame: &Frame) -> Self {
         let node = |name: &str| frame.nodes.iter().find(|node| node.name == name).map(|node| node.id);
         if let Some(message) = frame.messages.iter().find(|message| message.id == name) {
             return Self::Message(Box::new(message.clone()));
         }
-        let link = || name.split_once("<>").and_then(|(a, b)| Some(Self::Link(node(a)?, node(b)?)));
-        node(name).map(Self::Node).or_else(link).unwrap_or_default()
+        let as_link = || name.split_once("<>").and_then(|(a, b)| Some(Self::Link(node(a)?, node(b)?)));
+        node(name).map(Self::Node).or_else(as_link).unwrap_or_default()
     }
 }
 
-/// A dialog.
+/// A modal dialog or a page that covers the run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Dialog {
-    /// The link.
+    /// The share dialog.
     Share(Box<ShareInfo>),
-    /// A page of its own, which the address asks for.
+    /// The course, the gallery or the glossary.
     Page(Route),
-    /// Keys and what things mean.
+    /// The list of keyboard shortcuts.
     Help,
     /// The sources, assumptions and omissions of the system.
     AboutModel,
-    /// Every fault with its target and amounts.
+    /// The form for injecting any kind of fault.
     Faults,
-    /// A link that cannot be opened.
+    /// The error for a link that cannot be opened.
     BadLink(Rc<BadLink>),
 }
 
-/// A panel that lies over the stage on a narrow page.
+/// The panel that is open over the stage in a narrow window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Drawer {
-    /// None.
     #[default]
     Closed,
-    /// The rail.
+    /// The setup panel.
     Setup,
-    /// The right panel.
+    /// The side panel.
     Analysis,
     /// The fault tools of an embed.
     Faults,
 }
 
-/// A line at the lower edge, with a way back where there is one.
+/// A temporary notification at the bottom of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Toast {
-    /// What happened.
     pub text: String,
-    /// It offers to undo it.
+    /// Whether the toast has an Undo button.
     pub undoable: bool,
-    /// How long it stays (wall ms).
+    /// How long the toast stays visible (wall-clock ms).
     pub duration_ms: f64,
 }
 
@@ -136,97 +134,90 @@ impl Toast {
     }
 }
 
-/// What a hand does to the page around the run.
+/// A user action on the interface around the run.
 #[derive(Clone, Debug)]
 pub enum ShellMsg {
-    /// Selects.
+    /// Selects an object and shows it in the inspector.
     Select(Selection),
-    /// A tab of the right panel.
+    /// Switches the side panel's tab.
     SelectTab(Tab),
-    /// Opens a dialog, or none.
+    /// Opens a dialog, or closes the current one.
     SetDialog(Option<Dialog>),
     /// Opens or closes a drawer.
     ToggleDrawer(Drawer),
-    /// The stage on the whole screen.
+    /// Enters or leaves the full-screen stage.
     SetFullscreen(bool),
-    /// For an audience, or no longer.
+    /// Enters or leaves presentation mode.
     SetPresenting(bool),
-    /// The other theme.
+    /// Switches between the light and dark themes.
     ToggleTheme,
-    /// Another language, by its code.
+    /// Switches to the language with this code.
     SetLanguage(String),
-    /// One step of what was done to the run back.
+    /// Undoes the last edit to the run.
     Undo,
-    /// And forward again.
+    /// Redoes the last undone edit.
     Redo,
     /// Opens the share dialog.
     OpenShareDialog,
-    /// Copies a text and says so.
+    /// Copies text to the clipboard.
     CopyText(String),
-    /// Saves the run as a page in one file.
+    /// Downloads the run as a self-contained HTML page.
     ExportPage,
-    /// A link that was pasted.
+    /// Opens a link that the user pasted into the "broken link" dialog.
     OpenPastedLink(String),
-    /// Says something.
+    /// Shows a toast with this text.
     ShowToast(String),
-    /// What the scenario is about has been read.
+    /// Hides the scenario's notes.
     DismissNotes,
-    /// The toast goes.
+    /// Hides the toast.
     DismissToast,
-    /// The one thing that a first screen offers to do.
+    /// Runs the welcome screen's suggested action.
     RunWelcomeAction,
-    /// Everything else opens around the run.
+    /// Switches from the welcome screen or story mode to the workbench.
     OpenWorkbench,
-    /// Nothing but the story that the run tells.
+    /// Switches from the workbench to story mode.
     EnterStoryMode,
-    /// "Open in netsplit" is about to be followed.
+    /// Updates an embed's "Open in netsplit" link just before it is followed.
     RefreshExternalLink,
-    /// Past everything else to the stage.
+    /// Moves the keyboard focus to the stage.
     SkipToStage,
 }
 
-/// What is open and selected around the run.
+/// The state of the interface around the run.
 pub struct Ui {
-    /// Which of its faces the page shows.
     pub mode: Mode,
-    /// What the address asks for.
     pub options: UrlOptions,
-    /// Tab of the right panel.
     pub tab: Tab,
-    /// What is selected.
     pub selection: Selection,
-    /// The open dialog.
     pub dialog: Option<Dialog>,
-    /// The open drawer.
     pub drawer: Drawer,
-    /// The open sheet.
+    /// The analysis that replaces the stage, such as a seed sweep.
     pub sheet: Option<Sheet>,
-    /// What the scenario is about is shown, until somebody has read it.
+    /// Whether the scenario's notes are visible. They stay until the user dismisses them.
     pub show_notes: bool,
-    /// The lesson that has the page.
+    /// The lesson in progress.
     pub lesson: Option<Box<ActiveLesson>>,
-    /// A toast.
     pub toast: Option<Toast>,
-    /// The stage has the whole page.
+    /// Whether the stage fills the screen.
     pub fullscreen: bool,
-    /// For an audience: stage, verdict and play, in a size that is read from the last row.
+    /// Whether presentation mode is on, which hides the panels and enlarges the text.
     pub presenting: bool,
-    /// Light theme; nothing where the system decides.
+    /// Whether the theme is light or dark. `None` follows the system.
     pub light_theme: Option<bool>,
-    /// There is no room, or no need, for the whole time line.
+    /// Whether the layout is compact, with a reduced timeline and with panels in drawers.
     pub compact: bool,
-    /// How large the time line is (px).
+    /// The width and height of the timeline (px).
     pub timeline_size: (f64, f64),
-    /// Something waits for a part of the program.
+    /// Whether to show that an action is waiting for a system to download.
     pub loading: bool,
-    /// Something is wrong, said at once.
+    /// An urgent message, which screen readers announce immediately.
     pub alert: String,
-    /// What a screen reader says of the run.
+    /// The narration of notable events for screen readers.
     pub announcer: Announcer,
 }
 
 impl Ui {
-    /// Nothing is open yet.
+    /// Creates the initial state, with nothing open or selected.
     pub fn new(options: UrlOptions) -> Self {
         Self {
             mode: Mode::Workbench,
@@ -250,25 +241,24 @@ impl Ui {
         }
     }
 
-    /// Whether the run that is open tells a story that could have the page to itself.
+    /// Returns whether to offer switching to story mode, which requires a scenario with narrated moments.
     pub fn offers_story_mode(&self, run: &Run) -> bool {
         self.mode == Mode::Workbench && self.options.editable && !run.scenario.moments.is_empty()
     }
 
-    /// Whether a panel lies over the stage.
-    pub fn is_drawer_open(&self, which: Drawer) -> bool {
-        self.drawer == which
+    pub fn is_drawer_open(&self, drawer: Drawer) -> bool {
+        self.drawer == drawer
     }
 
-    /// The space-time diagram lies over the stage.
+    /// Returns whether the space-time diagram covers the stage.
     pub fn shows_diagram(&self) -> bool {
         self.tab == Tab::SpaceTime
     }
 
-    /// Selects something, and the inspector shows it.
+    /// Selects an object and makes sure that the inspector is visible.
     pub fn inspect(&mut self, selection: Selection) {
-        (self.selection, self.tab) = (selection, Tab::Inspector);
-        // Where the panel has no place of its own, it comes over the stage.
+        self.selection = selection;
+        self.tab = Tab::Inspector;
         if self.compact {
             self.drawer = Drawer::Analysis;
         }
@@ -280,20 +270,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn at_most_one_line_in_five_seconds() {
-        let mut speaker = Announcer::default();
-        assert_eq!(speaker.enqueue(Some((3, "n4 is leader of term 4.")), 100.0), Some(0.0));
-        assert!(speaker.flush(100.0) && !speaker.flush(100.0));
-        assert_eq!(speaker.enqueue(Some((3, "n4 is leader of term 4.")), 900.0), None);
-        assert_eq!(speaker.enqueue(Some((9, "n1 steps down.")), 1100.0), Some(4000.0));
-        // Only the newest is said.
-        assert_eq!(speaker.enqueue(Some((12, "n2 is leader of term 5.")), 2100.0), None);
-        assert!(speaker.flush(5100.0));
-        assert_eq!(speaker.text, "n2 is leader of term 5.");
+    fn announcer_speaks_at_most_once_every_five_seconds() {
+        let mut announcer = Announcer::default();
+        assert_eq!(announcer.enqueue(Some((3, "n4 is leader of term 4.")), 100.0), Some(0.0));
+        assert!(announcer.flush(100.0) && !announcer.flush(100.0));
+        assert_eq!(announcer.enqueue(Some((3, "n4 is leader of term 4.")), 900.0), None);
+        assert_eq!(announcer.enqueue(Some((9, "n1 steps down.")), 1100.0), Some(4000.0));
+        // A newer event replaces the pending one.
+        assert_eq!(announcer.enqueue(Some((12, "n2 is leader of term 5.")), 2100.0), None);
+        assert!(announcer.flush(5100.0));
+        assert_eq!(announcer.text, "n2 is leader of term 5.");
     }
 
     #[test]
-    fn what_is_inspected_is_in_sight() {
+    fn inspect_reveals_the_inspector() {
         let mut ui = Ui::new(UrlOptions::parse("", false));
         ui.inspect(Selection::Node(2));
         assert_eq!((ui.tab, ui.drawer), (Tab::Inspector, Drawer::Closed));

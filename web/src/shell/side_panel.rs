@@ -1,10 +1,10 @@
-//! The right panel: metrics, inspector, events, causes.
+//! The side panel's frame and tabs, and the content of its metrics tab.
 
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;
 
 use super::model::{Drawer, ShellMsg, Tab, Ui};
-use super::view::scenario_notes;
+use super::view::{NotesLocation, scenario_notes};
 use crate::app::msg::Msg;
 use crate::charts::key_distribution::key_distribution;
 use crate::charts::model::{ChartMsg, ChartSettings};
@@ -13,54 +13,55 @@ use crate::run::model::Run;
 use crate::widgets::controls::{dropdown, option};
 use crate::widgets::dom::{El, el, fragment};
 
-/// How much the charts show (s); 0 for the whole run.
-const WINDOWS: [u64; 4] = [2, 10, 30, 0];
+/// The time windows that the charts can show (s). 0 means the whole run.
+const CHART_WINDOWS: [u64; 4] = [2, 10, 30, 0];
 
-/// The right panel around what its tab shows.
+/// Renders the side panel around `body`, the content of the active tab.
 pub fn side_panel(run: &Run, ui: &Ui, dispatch: &Callback<Msg>, body: El) -> El {
-    let now = ui.tab;
-    let name = Tab::ALL.iter().find(|(known, _)| *known == now).map_or("", |(_, name)| plain(name));
-    let tab = |(tab, name): (Tab, &'static str)| {
+    let active_tab = ui.tab;
+    let title =
+        Tab::ALL.iter().find(|(tab, _)| *tab == active_tab).map_or("", |(_, label_id)| raw_message(label_id));
+    let tab_button = |(tab, label_id): (Tab, &'static str)| {
         el("button")
             .attr("role", "tab")
-            .attr("id", format!("tab-{name}"))
+            .attr("id", format!("tab-{label_id}"))
             .attr("aria-controls", "panel")
-            .attr("aria-selected", now == tab)
-            .attr("tabindex", if now == tab { "0" } else { "-1" })
+            .attr("aria-selected", active_tab == tab)
+            .attr("tabindex", if active_tab == tab { "0" } else { "-1" })
             .emit_on_click(dispatch, ShellMsg::SelectTab(tab))
-            .child(plain(name))
+            .child(raw_message(label_id))
     };
     let panel = el("div")
         .class("panel")
         .attr("id", "panel")
         .attr("role", "tabpanel")
         .attr("tabindex", "0")
-        .attr("aria-label", name)
+        .attr("aria-label", title)
         .child(body);
     el("aside")
         .class(if ui.is_drawer_open(Drawer::Analysis) { "side open" } else { "side" })
-        .attr("aria-label", plain("label-analysis"))
+        .attr("aria-label", raw_message("label-analysis"))
         .child(
             el("div")
                 .class("tabs")
                 .attr("role", "tablist")
-                .attr("aria-label", plain("label-analysis"))
-                .children(Tab::ALL.map(tab)),
+                .attr("aria-label", raw_message("label-analysis"))
+                .children(Tab::ALL.map(tab_button)),
         )
-        .child(scenario_notes(run, ui, dispatch, true))
+        .child(scenario_notes(run, ui, dispatch, NotesLocation::SidePanel))
         .child(panel)
 }
 
-/// The charts.
+/// Renders the metrics tab: the time window dropdown and the charts.
 pub fn metrics_tab(run: &Run, charts: &ChartSettings, dispatch: &Callback<Msg>) -> El {
-    let list = el("select")
+    let window_select = el("select")
         .class("select sm")
-        .attr("aria-label", plain("side-window"))
+        .attr("aria-label", raw_message("side-window"))
         .emit_on_change(dispatch, |text| ChartMsg::SetWindow(text.parse().unwrap_or(0)))
-        .children(WINDOWS.map(|seconds| {
+        .children(CHART_WINDOWS.map(|seconds| {
             let name = match seconds {
-                0 => plain("side-whole").to_owned(),
-                last => say("side-last", &[("time", format!("{last} s"))]),
+                0 => raw_message("side-whole").to_owned(),
+                seconds => translate("side-last", &[("time", format!("{seconds} s"))]),
             };
             option(seconds.to_string(), name, charts.window_secs == seconds)
         }));
@@ -68,8 +69,8 @@ pub fn metrics_tab(run: &Run, charts: &ChartSettings, dispatch: &Callback<Msg>) 
         .child(
             el("div")
                 .class("subhead")
-                .child(el("span").child(plain("side-shaded")))
-                .child(dropdown("pick", list)),
+                .child(el("span").child(raw_message("side-shaded")))
+                .child(dropdown("pick", window_select)),
         )
         .child(key_distribution(run, charts, dispatch))
         .child(chart_list(run, charts, dispatch))

@@ -1,7 +1,7 @@
-//! The top bar.
+//! The top bar, with the run's title and the main navigation.
 
 use netsplit_lab::Frame;
-use netsplit_lab::text::{counted, plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use yew::prelude::*;
 
 use super::mode::Mode;
@@ -13,14 +13,14 @@ use crate::setup::params;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
-/// How many clients are on the stage. Not every algorithm uses those of the workload.
+/// Counts the clients on the stage. This can differ from the workload's setting, which some systems ignore.
 pub fn client_count(frame: &Frame) -> u64 {
-    frame.nodes.iter().filter(|node| node.client && node.status != "absent").count() as u64
+    frame.nodes.iter().filter(|node| node.client && node.is_present()).count() as u64
 }
 
-/// How many other nodes are on the stage, routers and controllers included.
+/// Counts the nodes on the stage that are not clients, including routers and controllers.
 pub fn server_count(frame: &Frame) -> u64 {
-    frame.nodes.iter().filter(|node| !node.client && node.status != "absent").count() as u64
+    frame.nodes.iter().filter(|node| !node.client && node.is_present()).count() as u64
 }
 
 /// The heading of a run.
@@ -30,82 +30,94 @@ pub struct RunTitle {
     pub subtitle: String,
 }
 
-/// What the run is called, and what it is.
+/// Builds the heading. A scenario without a title uses the name of its pattern.
 pub fn run_title(run: &Run) -> RunTitle {
     let scenario = &run.scenario;
     let algorithm = params::algorithm_of(&run.catalog, scenario);
-    let name = algorithm.map_or_else(|| scenario.system.algorithm.clone(), |a| a.label.clone());
-    let mut sub = format!("{name}, {}", counted("count-nodes", server_count(&run.frame)));
+    let name =
+        algorithm.map_or_else(|| scenario.system.algorithm.clone(), |algorithm| algorithm.label.clone());
+    let mut subtitle = format!("{name}, {}", translate_count("count-nodes", server_count(&run.frame)));
     let clients = client_count(&run.frame);
     if clients > 0 {
-        sub = format!("{sub}, {}", counted("count-clients", clients));
+        subtitle = format!("{subtitle}, {}", translate_count("count-clients", clients));
     }
-    let beside = run.session.as_ref().and_then(|session| session.second_run());
-    // Where the algorithm is the same, the first run has no name of its own.
-    let sub = beside.map_or(sub, |beside| {
-        let (first, second) = (&beside.titles.a, &beside.titles.b);
+    let second_run = run.session.as_ref().and_then(|session| session.second_run());
+    // The runs' titles are just "A" and "B" if there is nothing more descriptive to call them.
+    let subtitle = second_run.map_or(subtitle, |second_run| {
+        let (first, second) = (&second_run.titles.a, &second_run.titles.b);
         let args = [("name", name.clone()), ("first", first.clone()), ("second", second.clone())];
-        match () {
-            () if first == "A" && second == "B" => say("top-two", &args),
-            () if first == "A" => say("top-compared", &args),
-            () if *first == name => say("top-against", &args),
-            () => format!("{name}: {}", say("top-against", &args)),
+        if first == "A" && second == "B" {
+            translate("top-two", &args)
+        } else if first == "A" {
+            translate("top-compared", &args)
+        } else if *first == name {
+            translate("top-against", &args)
+        } else {
+            format!("{name}: {}", translate("top-against", &args))
         }
     });
     let title = match scenario.title.as_str() {
-        "" => run.catalog.pattern(&scenario.system.pattern).map_or_else(String::new, |of| of.label.clone()),
-        said => said.to_owned(),
+        "" => run
+            .catalog
+            .pattern(&scenario.system.pattern)
+            .map_or_else(String::new, |pattern| pattern.label.clone()),
+        title => title.to_owned(),
     };
-    RunTitle { title, subtitle: sub }
+    RunTitle { title, subtitle }
 }
 
-/// The top bar.
+/// Renders the top bar.
 pub fn top_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
-    let RunTitle { title, subtitle: sub } = run_title(run);
+    let RunTitle { title, subtitle } = run_title(run);
     let brand = el("a")
         .class("brand")
         .attr("href", "./?first=1")
-        .attr("aria-label", plain("top-brand"))
+        .attr("aria-label", raw_message("top-brand"))
         .child(icon("i-brand", "i22"))
         .child(el("span").child("netsplit"));
     let button = |class: &'static str, msg: Msg| el("button").class(class).emit_on_click(dispatch, msg);
-    let word = |id: &'static str| el("span").class("word").child(plain(id));
-    let drawer = |drawer: Drawer, id: &str, label: &'static str| {
+    let label = |label_id: &'static str| el("span").class("word").child(raw_message(label_id));
+    let drawer_button = |drawer: Drawer, icon_id: &str, label_id: &'static str| {
         button("btn sq only-narrow", ShellMsg::ToggleDrawer(drawer).into())
-            .attr("aria-label", plain(label))
+            .attr("aria-label", raw_message(label_id))
             .attr("aria-expanded", ui.is_drawer_open(drawer))
-            .child(icon(id, ""))
+            .child(icon(icon_id, ""))
     };
-    let gallery = el("a").class("btn").attr("href", "#gallery");
+    let gallery_link = el("a").class("btn").attr("href", "#gallery");
     let course_link =
-        el("a").class("btn").attr("href", "#course").child(icon("i-book", "")).child(word("pages-course"));
-    // Who begins meets words that nobody has explained yet.
-    let glossary = || {
-        el("a").class("btn").attr("href", "#glossary").child(icon("i-list", "")).child(word("pages-glossary"))
+        el("a").class("btn").attr("href", "#course").child(icon("i-book", "")).child(label("pages-course"));
+    // The welcome screen links to the glossary, because new visitors may not know the terms.
+    let glossary_link = || {
+        el("a")
+            .class("btn")
+            .attr("href", "#glossary")
+            .child(icon("i-list", ""))
+            .child(label("pages-glossary"))
     };
-    let help = button("btn sq", ShellMsg::SetDialog(Some(Dialog::Help)).into());
+    let help_button = button("btn sq", ShellMsg::SetDialog(Some(Dialog::Help)).into());
     let story_mode = ui.mode == Mode::Story;
     let msg = if story_mode { ShellMsg::OpenWorkbench } else { ShellMsg::EnterStoryMode };
     let mode_button = button(if story_mode { "btn line" } else { "btn" }, msg.into());
-    let (sign, name) = if story_mode { ("i-sliders", "first-workbench") } else { ("i-play", "story-name") };
+    let (mode_icon, mode_label_id) =
+        if story_mode { ("i-sliders", "first-workbench") } else { ("i-play", "story-name") };
     let nav = el("nav")
-        .attr("aria-label", plain("top-nav"))
+        .attr("aria-label", raw_message("top-nav"))
         .child(
             (story_mode || ui.offers_story_mode(run))
-                .then(|| mode_button.child(icon(sign, "")).child(word(name))),
+                .then(|| mode_button.child(icon(mode_icon, "")).child(label(mode_label_id))),
         )
         .child(course_link)
-        .child(gallery.child(icon("i-gallery", "")).child(word("pages-gallery")))
-        .child((ui.mode == Mode::Welcome).then(glossary))
+        .child(gallery_link.child(icon("i-gallery", "")).child(label("pages-gallery")))
+        .child((ui.mode == Mode::Welcome).then(glossary_link))
         .child(
             button("btn line", ShellMsg::OpenShareDialog.into())
                 .child(icon("i-share", ""))
-                .child(word("top-share")),
+                .child(label("top-share")),
         )
         .child(
             button("btn sq present", ShellMsg::SetPresenting(true).into())
-                .attr("aria-label", plain("top-present"))
-                .attr("title", plain("top-present-title"))
+                .attr("aria-label", raw_message("top-present"))
+                .attr("title", raw_message("top-present-title"))
                 .attr("aria-keyshortcuts", "A")
                 .child(icon("i-present", "")),
         )
@@ -113,16 +125,16 @@ pub fn top_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         .child(language_picker(dispatch.reform(|code| ShellMsg::SetLanguage(code).into())))
         .child(
             button("btn sq", ShellMsg::ToggleTheme.into())
-                .attr("aria-label", plain("pages-theme"))
+                .attr("aria-label", raw_message("pages-theme"))
                 .child(icon("i-theme", "")),
         )
-        .child(help.attr("aria-label", plain("top-help")).child(icon("i-help", "")))
-        .child(drawer(Drawer::Setup, "i-sliders", "label-setup"))
-        .child(drawer(Drawer::Analysis, "i-chart", "top-panels"));
-    let name = el("h1").attr("title", &title).child(title);
+        .child(help_button.attr("aria-label", raw_message("top-help")).child(icon("i-help", "")))
+        .child(drawer_button(Drawer::Setup, "i-sliders", "label-setup"))
+        .child(drawer_button(Drawer::Analysis, "i-chart", "top-panels"));
+    let heading = el("h1").attr("title", &title).child(title);
     el("header")
         .class("top")
         .child(brand)
-        .child(el("div").class("title").child(name).child(el("span").class("sub").child(sub)))
+        .child(el("div").class("title").child(heading).child(el("span").class("sub").child(subtitle)))
         .child(nav)
 }

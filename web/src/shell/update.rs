@@ -1,6 +1,6 @@
 //! Handles shell messages: selection, tabs, dialogs, theme and fullscreen.
 
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
 
 use super::model::{Dialog, Drawer, Selection, ShellMsg, Tab, Toast};
 use crate::app::App;
@@ -12,9 +12,10 @@ use crate::run::undo::HistoryStep;
 use crate::stage::theme::Theme;
 
 impl App {
-    /// Something around the run.
+    /// Handles a shell message.
     pub fn update_shell(&mut self, msg: ShellMsg) {
         match msg {
+            // The click that ends dragging a fault must not select it.
             ShellMsg::Select(Selection::Fault(_)) if self.run.take_drag_click() => {}
             ShellMsg::Select(selection) => {
                 if matches!(selection, Selection::Violation(_)) && self.is_compact() {
@@ -37,16 +38,16 @@ impl App {
             ShellMsg::ToggleDrawer(drawer) => {
                 self.ui.drawer = if self.ui.is_drawer_open(drawer) { Drawer::Closed } else { drawer };
             }
-            ShellMsg::SetFullscreen(full) => self.set_fullscreen(full),
+            ShellMsg::SetFullscreen(fullscreen) => self.set_fullscreen(fullscreen),
             ShellMsg::SetPresenting(presenting) => self.set_presenting(presenting),
             ShellMsg::ToggleTheme => {
-                let light = self
+                let was_light = self
                     .ui
                     .light_theme
                     .unwrap_or_else(|| browser::media_matches("(prefers-color-scheme: light)"));
-                self.ui.light_theme = Some(!light);
+                self.ui.light_theme = Some(!was_light);
                 browser::set_theme(self.ui.light_theme);
-                browser::storage_set("netsplit-theme", if light { "dark" } else { "light" });
+                browser::storage_set("netsplit-theme", if was_light { "dark" } else { "light" });
                 self.reload_theme();
             }
             ShellMsg::SetLanguage(code) => self.switch_language(code),
@@ -57,19 +58,19 @@ impl App {
             ShellMsg::ExportPage => self.export_page(),
             ShellMsg::OpenPastedLink(text) => match request::from_link(&text) {
                 OpenRequest::Empty => {
-                    self.show_toast(Toast::notice(say("link-none", &[]), 4000.0));
+                    self.show_toast(Toast::notice(translate("link-none", &[]), 4000.0));
                 }
                 other => self.open_request(other),
             },
             ShellMsg::ShowToast(text) => {
-                // So long as it takes to read.
-                let lasts = 2500.0 + 50.0 * text.len() as f64;
-                self.show_toast(Toast::notice(text, lasts));
+                // Allow more time for longer texts.
+                let duration_ms = 2500.0 + 50.0 * text.len() as f64;
+                self.show_toast(Toast::notice(text, duration_ms));
             }
             ShellMsg::DismissNotes => self.ui.show_notes = false,
             ShellMsg::DismissToast => self.ui.toast = None,
             ShellMsg::RunWelcomeAction => self.run_welcome_action(),
-            // It ends the first screen, as any action does.
+            // On the welcome screen, `leave_welcome_if_needed` does the switch.
             ShellMsg::OpenWorkbench => self.set_story_mode(false),
             ShellMsg::EnterStoryMode => self.set_story_mode(true),
             ShellMsg::RefreshExternalLink => self.refresh_external_link(),
@@ -77,24 +78,26 @@ impl App {
         }
     }
 
-    /// The page has other colours.
+    /// Reads the theme's colors from CSS again and passes them to the canvas renderers.
     pub fn reload_theme(&mut self) {
         self.stage.renderer.set_theme(Theme::from_css(browser::resolve_color));
         self.comparison.renderer.set_theme(self.stage.renderer.theme().clone());
         self.diagram.needs_redraw = true;
     }
 
-    /// The stage on the whole screen, or as it was.
-    pub fn set_fullscreen(&mut self, full: bool) {
-        self.ui.fullscreen = full;
-        browser::set_fullscreen(full);
+    /// Makes the stage fill the screen, or restores the layout.
+    pub fn set_fullscreen(&mut self, fullscreen: bool) {
+        self.ui.fullscreen = fullscreen;
+        browser::set_fullscreen(fullscreen);
     }
 
-    /// For an audience: nothing but the stage, the verdict and play, on the whole screen; or all of the page again.
+    /// Enters or leaves presentation mode, which shows only the stage, the verdict and playback, in full screen.
     pub fn set_presenting(&mut self, presenting: bool) {
         self.ui.presenting = presenting;
         if presenting {
-            (self.ui.sheet, self.ui.drawer, self.stage.tool) = (None, Drawer::Closed, None);
+            self.ui.sheet = None;
+            self.ui.drawer = Drawer::Closed;
+            self.stage.tool = None;
             if self.ui.shows_diagram() {
                 self.ui.tab = Tab::Metrics;
             }
@@ -103,44 +106,45 @@ impl App {
         self.focus.pending_selector = Some(if presenting { ".play" } else { ".present" });
     }
 
-    /// Opens a dialog, or none.
+    /// Opens a dialog, or closes the current one. Playback pauses while a dialog is open.
     pub fn set_dialog(&mut self, dialog: Option<Dialog>) {
-        let playing = |app: &mut Self, playing: bool| {
+        // Returns whether the run was playing before.
+        let set_playing = |app: &mut Self, playing: bool| {
             let session = app.run.session.as_mut();
             session.is_some_and(|session| {
-                let was = session.playback.playing;
+                let was_playing = session.playback.playing;
                 session.playback.set_playing(playing);
-                was
+                was_playing
             })
         };
         if dialog.is_some() && self.ui.dialog.is_none() {
             if self.focus.opener.is_none() {
                 self.focus.opener = browser::focused_element();
             }
-            // The run waits meanwhile.
-            self.resume_after_dialog = playing(self, false);
+            self.resume_after_dialog = set_playing(self, false);
         } else if dialog.is_none()
             && std::mem::take(&mut self.resume_after_dialog)
             && self.ui.dialog.is_some()
         {
-            playing(self, true);
+            set_playing(self, true);
         }
-        let bad = |dialog: &Option<Dialog>| matches!(dialog, Some(Dialog::BadLink(_)));
-        let page = |dialog: &Option<Dialog>| matches!(dialog, Some(Dialog::Page(_)));
-        if bad(&self.ui.dialog) && !bad(&dialog) {
-            // The address asks for what could not be opened: it says nothing about the run that is shown.
-            if page(&dialog) { browser::set_run_url_suffix("") } else { self.clear_run_url() }
+        let is_bad_link = |dialog: &Option<Dialog>| matches!(dialog, Some(Dialog::BadLink(_)));
+        let is_page = |dialog: &Option<Dialog>| matches!(dialog, Some(Dialog::Page(_)));
+        if is_bad_link(&self.ui.dialog) && !is_bad_link(&dialog) {
+            // The URL still holds the broken link, which has nothing to do with the visible run.
+            if is_page(&dialog) { browser::set_run_url_suffix("") } else { self.clear_run_url() }
         }
-        if page(&self.ui.dialog) && dialog.is_none() {
+        if is_page(&self.ui.dialog) && dialog.is_none() {
             self.close_route();
         }
         self.ui.dialog = dialog;
     }
 
-    /// What the query asks for besides a run: theme, panel, an eye on whether an embed can be seen.
+    /// Applies the URL options at startup: warns about invalid ones, sets the theme, and starts tracking whether
+    /// an embed is scrolled into view.
     pub fn apply_url_options(&mut self) {
-        for strange in &self.ui.options.invalid_params {
-            browser::log_to_console("warn", &format!("netsplit: ?{strange}= is not understood"));
+        for name in &self.ui.options.invalid_params {
+            browser::log_to_console("warn", &format!("netsplit: ?{name}= is not understood"));
         }
         let stored = browser::storage_get("netsplit-theme").filter(|_| !self.ui.options.embed);
         let chosen = self.ui.options.light_theme.or_else(|| stored.map(|theme| theme == "light"));
@@ -150,8 +154,8 @@ impl App {
         self.stage.renderer.set_theme(Theme::from_css(browser::resolve_color));
         if self.ui.options.embed {
             let dispatch = self.dispatch.clone();
-            browser::observe_visibility(move |seen| {
-                dispatch.emit(BrowserMsg::VisibilityChanged(seen).into())
+            browser::observe_visibility(move |is_visible| {
+                dispatch.emit(BrowserMsg::VisibilityChanged(is_visible).into())
             });
         }
     }

@@ -1,6 +1,6 @@
 //! Small parts of the shell: the scenario's notes, the toast and the navigation bar for phones.
 
-use netsplit_lab::text::plain;
+use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use super::model::{Drawer, ShellMsg, Tab, Ui};
@@ -10,59 +10,69 @@ use crate::run::model::Run;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Where the right panel is in sight.
-const SIDE: &str = "(min-width:1180px)";
+/// Matches windows that are wide enough to show the side panel permanently.
+const SIDE_PANEL_VISIBLE_QUERY: &str = "(min-width:1180px)";
 
-/// What the scenario is about, until somebody has read it: at the head of the right panel or, where that is not in sight,
-/// above the stage. It covers nothing of what it tells of.
-pub fn scenario_notes(run: &Run, ui: &Ui, dispatch: &Callback<Msg>, panel: bool) -> Option<El> {
-    let words = run.scenario.notes.as_str();
-    if !ui.show_notes || words.is_empty() || ui.fullscreen || ui.sheet.is_some() {
+/// A place where the scenario's notes can appear. Neither covers the stage.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum NotesLocation {
+    /// The top of the side panel, used whenever that panel is visible.
+    SidePanel,
+    AboveStage,
+}
+
+/// Renders the scenario's notes, if they currently belong at `location` and have not been dismissed.
+pub fn scenario_notes(run: &Run, ui: &Ui, dispatch: &Callback<Msg>, location: NotesLocation) -> Option<El> {
+    let notes = run.scenario.notes.as_str();
+    if !ui.show_notes || notes.is_empty() || ui.fullscreen || ui.sheet.is_some() {
         return None;
     }
-    // The inspector has it as well.
-    if panel != browser::media_matches(SIDE) || panel && ui.tab == Tab::Inspector {
+    let in_panel = location == NotesLocation::SidePanel;
+    // The inspector tab already includes the notes.
+    let is_duplicate = in_panel && ui.tab == Tab::Inspector;
+    if in_panel != browser::media_matches(SIDE_PANEL_VISIBLE_QUERY) || is_duplicate {
         return None;
     }
     let close = el("button")
         .class("btn sm sq")
-        .attr("aria-label", plain("notes-close"))
+        .attr("aria-label", raw_message("notes-close"))
         .emit_on_click(dispatch, ShellMsg::DismissNotes)
         .child(icon("i-x", "i16"));
-    // On a phone it is scrolled.
-    let words = el("p").optional_attr("tabindex", (!panel).then_some("0")).child(words.to_owned());
+    // Above the stage, the text may scroll, so it must be reachable by keyboard.
+    let notes = el("p").optional_attr("tabindex", (!in_panel).then_some("0")).child(notes.to_owned());
     Some(
         el("div")
             .class("about-run")
             .attr("role", "note")
-            .attr("aria-label", plain("notes-name"))
-            .child(words)
+            .attr("aria-label", raw_message("notes-name"))
+            .child(notes)
             .child(close),
     )
 }
 
-/// The line at the lower edge.
+/// Renders the toast, if there is one.
 pub fn toast_view(ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let Some(toast) = &ui.toast else { return fragment() };
     let button = if toast.undoable {
-        el("button").class("btn sm").emit_on_click(dispatch, ShellMsg::Undo).child(plain("button-undo"))
+        el("button").class("btn sm").emit_on_click(dispatch, ShellMsg::Undo).child(raw_message("button-undo"))
     } else {
         el("button")
             .class("btn sm sq")
-            .attr("aria-label", plain("button-close"))
+            .attr("aria-label", raw_message("button-close"))
             .emit_on_click(dispatch, ShellMsg::DismissToast)
             .child(icon("i-x", "i16"))
     };
     el("div").class("toast").attr("role", "status").child(el("span").child(&toast.text)).child(button)
 }
 
-/// The bar at the bottom of a phone.
+/// Renders the bottom navigation bar for phones.
 pub fn phone_nav(ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let (drawer, tab) = (ui.drawer, ui.tab);
-    let analysis = drawer == Drawer::Analysis;
-    let pick = |tab: Tab| {
+    let analysis_open = drawer == Drawer::Analysis;
+    let open_tab = |tab: Tab| {
         let dispatch = dispatch.clone();
-        let toggle_drawer = !analysis || ui.tab == tab;
+        // Open the drawer if it is closed, and close it if its current tab is tapped again.
+        let toggle_drawer = !analysis_open || ui.tab == tab;
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(ShellMsg::SelectTab(tab).into());
             if toggle_drawer {
@@ -70,22 +80,26 @@ pub fn phone_nav(ui: &Ui, dispatch: &Callback<Msg>) -> El {
             }
         })
     };
-    let entry = |name: &'static str, id: &'static str, pressed: bool| {
-        el("button").attr("aria-pressed", pressed).child(icon(id, "i22")).child(plain(name))
+    let nav_button = |label_id: &'static str, icon_id: &'static str, pressed: bool| {
+        el("button").attr("aria-pressed", pressed).child(icon(icon_id, "i22")).child(raw_message(label_id))
     };
     el("nav")
         .class("mnav")
-        .attr("aria-label", plain("nav-name"))
+        .attr("aria-label", raw_message("nav-name"))
         .child(
-            entry("label-stage", "i-elect", drawer == Drawer::Closed)
+            nav_button("label-stage", "i-elect", drawer == Drawer::Closed)
                 .emit_on_click(dispatch, ShellMsg::ToggleDrawer(Drawer::Closed)),
         )
         .child(
-            entry("label-setup", "i-sliders", drawer == Drawer::Setup)
+            nav_button("label-setup", "i-sliders", drawer == Drawer::Setup)
                 .emit_on_click(dispatch, ShellMsg::ToggleDrawer(Drawer::Setup)),
         )
         .child(
-            entry("label-metrics", "i-chart", analysis && tab == Tab::Metrics).on_click(pick(Tab::Metrics)),
+            nav_button("label-metrics", "i-chart", analysis_open && tab == Tab::Metrics)
+                .on_click(open_tab(Tab::Metrics)),
         )
-        .child(entry("label-events", "i-list", analysis && tab == Tab::Events).on_click(pick(Tab::Events)))
+        .child(
+            nav_button("label-events", "i-list", analysis_open && tab == Tab::Events)
+                .on_click(open_tab(Tab::Events)),
+        )
 }

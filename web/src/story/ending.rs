@@ -1,8 +1,9 @@
-//! The end of a story: what clients lived through, each request a dot as high as it waited.
+//! The card at the end of a story, which summarizes the impact on clients and plots each request's latency.
 
+use netsplit_lab::check::client_impact::{ClientImpact, RequestWait, format_wait};
 use netsplit_lab::gallery;
-use netsplit_lab::story::{Ending, Wait, span};
-use netsplit_lab::text::{count, say};
+use netsplit_lab::i18n::numbers::format_count;
+use netsplit_lab::i18n::text::translate;
 use yew::prelude::*;
 
 use super::lookahead::Lookahead;
@@ -15,123 +16,139 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::{estimate_text_width, path, px, rect, svg_text};
 
-/// The drawing: its size, the space at its left, and its floor (px).
-const SIZE: (f64, f64) = (632.0, 150.0);
-const LEFT: f64 = 44.0;
-const FLOOR: f64 = 118.0;
-const TOP: f64 = 10.0;
-/// How high a node is that waited longest, as a part of the whole.
-const HIGHEST: f64 = 0.92;
+/// The size of the chart (px).
+const WIDTH: f64 = 632.0;
+const HEIGHT: f64 = 150.0;
+/// The edges of its plot area (px).
+const PLOT_LEFT: f64 = 44.0;
+const PLOT_BOTTOM: f64 = 118.0;
+const PLOT_TOP: f64 = 10.0;
+/// The height of the slowest request, as a fraction of the plot area.
+const MAX_HEIGHT_SHARE: f64 = 0.92;
 
-/// The card, at the end of a story.
+/// Renders the card once the run has finished.
 pub fn ending_card(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
     let (session, lookahead) = session_and_lookahead(run)?;
-    let end = lookahead.ending().filter(|_| session.finished())?;
-    let fact = |value: String, id: &str| el("div").child(el("b").child(value)).child(say(id, &[]));
-    let all = say("ending-of", &[("answered", count(end.answered)), ("asked", count(end.asked))]);
+    let impact = lookahead.ending().filter(|_| session.finished())?;
+    let fact =
+        |value: String, label_id: &str| el("div").child(el("b").child(value)).child(translate(label_id, &[]));
+    let answered_ratio = translate(
+        "ending-of",
+        &[("answered", format_count(impact.answered)), ("asked", format_count(impact.asked))],
+    );
     let facts = el("div")
         .class("facts")
-        .child(fact(all, "ending-answered"))
-        .child(fact(span(end.longest), "ending-longest"))
-        .child((end.acknowledged > 0).then(|| fact(count(end.acknowledged), "ending-acknowledged")))
-        .child(end.lost.map(|lost| fact(count(lost), "ending-gone")));
-    let again = el("button")
+        .child(fact(answered_ratio, "ending-answered"))
+        .child(fact(format_wait(impact.longest), "ending-longest"))
+        .child(
+            (impact.acknowledged > 0).then(|| fact(format_count(impact.acknowledged), "ending-acknowledged")),
+        )
+        .child(impact.lost.map(|lost| fact(format_count(lost), "ending-gone")));
+    let replay_button = el("button")
         .class("btn line")
         .emit_on_click(dispatch, PlaybackMsg::TogglePlay)
         .child(icon("i-restart", ""))
-        .child(say("ending-again", &[]));
-    let own = el("button")
+        .child(translate("ending-again", &[]));
+    let workbench_button = el("button")
         .class("btn solid")
         .emit_on_click(dispatch, ShellMsg::OpenWorkbench)
-        .child(say("ending-try", &[]));
-    let crosses = end.waits.iter().any(|wait| !wait.answered);
+        .child(translate("ending-try", &[]));
+    let has_unanswered = impact.waits.iter().any(|wait| !wait.answered);
     let card = el("section")
         .class("endcard")
-        .attr("aria-label", say("ending-name", &[]))
-        .child(
-            el("h2")
-                .children(end.sentence.split_inclusive(". ").map(|said| el("span").child(said.to_owned()))),
-        )
+        .attr("aria-label", translate("ending-name", &[]))
+        .child(el("h2").children(
+            impact.sentence.split_inclusive(". ").map(|sentence| el("span").child(sentence.to_owned())),
+        ))
         .child(
             el("p")
-                .child(say("ending-dots", &[]))
-                .child(crosses.then(|| fragment().child(" ").child(say("ending-crosses", &[])))),
+                .child(translate("ending-dots", &[]))
+                .child(has_unanswered.then(|| fragment().child(" ").child(translate("ending-crosses", &[])))),
         )
-        .child(drawing(run, lookahead, end))
+        .child(latency_chart(run, lookahead, impact))
         .child(facts)
-        .child(el("footer").child(again).child(next(run, dispatch)).child(own));
+        .child(
+            el("footer").child(replay_button).child(next_story_button(run, dispatch)).child(workbench_button),
+        );
     Some(card)
 }
 
-/// The gallery's next story.
-fn next(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
-    let all = gallery();
-    let here = all.iter().position(|entry| entry.title == run.scenario.title)?;
-    let later = all.iter().skip(here + 1).chain(&all[..here]);
-    let next = later.into_iter().find(|entry| entry.json.contains("\"moments\""))?;
-    let words = say("ending-next", &[("title", next.title.to_owned())]);
+/// Renders a button that opens the next story in the gallery, wrapping around at the end.
+fn next_story_button(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
+    let entries = gallery();
+    let current = entries.iter().position(|entry| entry.title == run.scenario.title)?;
+    let mut following = entries.iter().skip(current + 1).chain(&entries[..current]);
+    let next = following.find(|entry| entry.json.contains("\"moments\""))?;
+    let label = translate("ending-next", &[("title", next.title.to_owned())]);
     Some(
         el("button")
             .class("link")
             .emit_on_click(dispatch, Msg::OpenGalleryScenario(next.id.to_owned()))
-            .child(words),
+            .child(label),
     )
 }
 
-/// The requests, with the time in which nobody was served.
-fn drawing(run: &Run, lookahead: &Lookahead, end: &Ending) -> Option<El> {
-    let (first, last) = (end.waits.first()?.at, end.waits.last()?.at.max(end.outage.map_or(0, |(_, to)| to)));
-    let most = end.waits.iter().map(|wait| wait.lasted).max().unwrap_or(0).max(1);
-    let x = |at: u64| {
-        let share = (at.max(first) - first) as f64 / (last - first).max(1) as f64;
-        LEFT + 8.0 + (SIZE.0 - LEFT - 16.0) * share.min(1.0)
+/// Plots each request by start time and latency, as a dot if it was answered and as a cross otherwise. The
+/// outage, during which no client was served, is shaded.
+fn latency_chart(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -> Option<El> {
+    let start_time = impact.waits.first()?.at;
+    let end_time = impact.waits.last()?.at.max(impact.outage.map_or(0, |(_, to)| to));
+    let max_wait = impact.waits.iter().map(|wait| wait.lasted).max().unwrap_or(0).max(1);
+    let x = |time: u64| {
+        let share = (time.max(start_time) - start_time) as f64 / (end_time - start_time).max(1) as f64;
+        PLOT_LEFT + 8.0 + (WIDTH - PLOT_LEFT - 16.0) * share.min(1.0)
     };
-    let y = |waited: u64| FLOOR - (FLOOR - TOP) * HIGHEST * waited as f64 / most as f64;
-    let tick = |share: f64| {
-        let waited = (most as f64 * share) as u64;
-        let label = if waited == 0 { "0".to_owned() } else { span(waited) };
-        fragment().child(path("gridl", format!("M{LEFT} {:.1}H{}", y(waited), SIZE.0))).child(
-            svg_text("ax", px(LEFT - 8.0), px(y(waited) + 4.0)).attr("text-anchor", "end").child(label),
-        )
+    let y = |waited: u64| {
+        PLOT_BOTTOM - (PLOT_BOTTOM - PLOT_TOP) * MAX_HEIGHT_SHARE * waited as f64 / max_wait as f64
     };
-    let outage = end.outage.map(|(from, to)| {
-        let near = lookahead.moments().min_by_key(|(_, at)| at.abs_diff(from));
-        let near = near.filter(|(_, at)| at.abs_diff(from) < (to - from) / 4);
-        let label =
-            near.and_then(|(index, _)| run.scenario.moments.get(index)).map(|moment| moment.label.clone());
-        let begins = label.filter(|label| !label.is_empty()).unwrap_or_else(|| say("ending-from", &[]));
-        let ends = say(if end.recovered { "ending-to" } else { "ending-unserved" }, &[]);
+    let gridline = |share: f64| {
+        let waited = (max_wait as f64 * share) as u64;
+        let label = if waited == 0 { "0".to_owned() } else { format_wait(waited) };
+        let line = path("gridl", format!("M{PLOT_LEFT} {:.1}H{WIDTH}", y(waited)));
+        let text = svg_text("ax", px(PLOT_LEFT - 8.0), px(y(waited) + 4.0)).attr("text-anchor", "end");
+        fragment().child(line).child(text.child(label))
+    };
+    let outage = impact.outage.map(|(from, to)| {
+        // Label the start of the outage with the story's nearest moment, if that is close enough to be its cause.
+        let nearest = lookahead.moments().min_by_key(|(_, time)| time.abs_diff(from));
+        let cause = nearest.filter(|(_, time)| time.abs_diff(from) < (to - from) / 4);
+        let cause_label =
+            cause.and_then(|(index, _)| run.scenario.moments.get(index)).map(|moment| moment.label.clone());
+        let start_label =
+            cause_label.filter(|label| !label.is_empty()).unwrap_or_else(|| translate("ending-from", &[]));
+        let end_label = translate(if impact.recovered { "ending-to" } else { "ending-unserved" }, &[]);
         let (left, right) = (x(from), x(to));
-        let line = |at: f64| path("outl", format!("M{at:.1} {TOP}V{FLOOR}"));
-        let words = |at: f64, words: String| {
-            let at = at.clamp(LEFT, SIZE.0 - estimate_text_width(&words));
-            svg_text("ax", px(at), px(FLOOR + 18.0)).child(words)
+        let edge = |x: f64| path("outl", format!("M{x:.1} {PLOT_TOP}V{PLOT_BOTTOM}"));
+        let axis_label = |x: f64, text: String| {
+            let x = x.clamp(PLOT_LEFT, WIDTH - estimate_text_width(&text));
+            svg_text("ax", px(x), px(PLOT_BOTTOM + 18.0)).child(text)
         };
-        let apart = right - left > estimate_text_width(&begins) + 8.0;
+        let both_labels_fit = right - left > estimate_text_width(&start_label) + 8.0;
         fragment()
-            .child(rect("outage", left, TOP, right - left, px(FLOOR - TOP)))
-            .child(line(left))
-            .child(line(right))
-            .child(words(left, begins))
-            .child(apart.then(|| words(right, ends)))
+            .child(rect("outage", left, PLOT_TOP, right - left, px(PLOT_BOTTOM - PLOT_TOP)))
+            .child(edge(left))
+            .child(edge(right))
+            .child(axis_label(left, start_label))
+            .child(both_labels_fit.then(|| axis_label(right, end_label)))
     });
-    let dot = |wait: &Wait| {
-        let waited = end.outage.is_some_and(|(from, to)| wait.at <= to && wait.at + wait.lasted >= from);
+    let request_marker = |wait: &RequestWait| {
+        let overlaps_outage =
+            impact.outage.is_some_and(|(from, to)| wait.at <= to && wait.at + wait.lasted >= from);
         let (x, y) = (x(wait.at), y(wait.lasted));
         if !wait.answered {
             return path("dot none", format!("M{:.1} {:.1}l7 7m0-7l-7 7", x - 3.5, y - 3.5));
         }
-        let class = if waited { "dot on" } else { "dot" };
+        let class = if overlaps_outage { "dot on" } else { "dot" };
         el("circle").class(class).attr("cx", px(x)).attr("cy", px(y)).attr("r", "3.5")
     };
-    let words = [("waited", count(end.waited)), ("refused", end.refused.to_string())];
-    let drawing = el("svg")
+    let args = [("waited", format_count(impact.waited)), ("refused", impact.refused.to_string())];
+    let chart = el("svg")
         .class("waits")
-        .attr("viewBox", format!("0 0 {} {}", SIZE.0, SIZE.1))
+        .attr("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
         .attr("role", "img")
-        .attr("aria-label", say("ending-drawing", &words))
+        .attr("aria-label", translate("ending-drawing", &args))
         .child(outage)
-        .children([0.0, 0.5, 1.0].map(tick))
-        .children(end.waits.iter().map(dot));
-    Some(drawing)
+        .children([0.0, 0.5, 1.0].map(gridline))
+        .children(impact.waits.iter().map(request_marker));
+    Some(chart)
 }

@@ -1,27 +1,32 @@
-//! What lies ahead of the playback: the run's own pace, and the moments of its story. A copy of the run goes ahead of the one
-//! that is shown, a little for each picture.
+//! Simulates a copy of the run ahead of the cursor, a little in each animation frame.
+//!
+//! The copy reveals when the story's moments occur, and yields a playback plan that slows down for the
+//! interesting parts. Two kinds of time appear here: simulated time (ns), and *viewing time*, the number of
+//! seconds that it takes to watch a part of the run at the planned speed.
 
 use std::rc::Rc;
 
+use netsplit_lab::check::client_impact::ClientImpact;
 use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{BreakpointSpec, Scenario};
-use netsplit_lab::story::{Ahead, Ending, Falls, Plan};
+use netsplit_lab::teach::story::{self, MomentTime, PlaybackPlan};
 
-/// Events between two looks at the clock.
-const CHUNK: u64 = 1_024;
-/// A run with more events is known so far only: it takes memory as long as somebody goes through it.
-const EVENTS: u64 = 1_000_000;
-/// The plan is made anew when so many times as much of the run is known.
-const MORE: u64 = 2;
-/// A tab that was hidden does not leap (ms).
+/// The number of events to simulate between checks of the time budget.
+const EVENTS_PER_SLICE: u64 = 1_024;
+/// The lookahead stops after this many events, to limit its memory use.
+const MAX_EVENTS: u64 = 1_000_000;
+/// The plan is rebuilt whenever the simulated time has grown by this factor.
+const REPLAN_FACTOR: u64 = 2;
+/// The cap on one frame's duration, so that playback does not jump after the tab was hidden (ms).
 const LONGEST_FRAME_MS: f64 = 100.0;
-/// One goes to a moment so long before it happens, and from so long after that to the one before (s).
-const BEFORE: f64 = 2.0;
-const AFTER: f64 = 1.0;
-/// Where one goes to a moment, it is told of: a rounding more or less does not matter (s).
-const NEAR: f64 = 0.05;
+/// How long before a moment its narration appears and a jump to it lands (viewing seconds).
+const LEAD_IN_SECS: f64 = 2.0;
+/// Jumping backward skips a target that was passed less than this long ago (viewing seconds).
+const JUMP_BACK_GRACE_SECS: f64 = 1.0;
+/// Slack for rounding errors, so that a jump to a moment always shows its narration (viewing seconds).
+const LEAD_IN_TOLERANCE_SECS: f64 = 0.05;
 
-/// What a run is watched for, and since when (ns).
+/// The goal that a lesson is waiting for: conditions that must hold together at or after `since` (ns).
 #[derive(Clone, Default, PartialEq)]
 pub struct WaitCondition {
     pub since: u64,
@@ -47,168 +52,193 @@ impl MomentCue {
     }
 }
 
-/// Somebody who has seen the run already.
+/// A simulation that runs ahead of the open run, and the playback plan derived from it.
 pub struct Lookahead {
-    ahead: Ahead,
-    /// The document of its run, without what somebody looks at.
+    simulation: story::Lookahead,
+    /// The scenario being simulated, stripped by [`without_view`].
     scenario: Scenario,
     wait_condition: WaitCondition,
-    /// How the run is played, as far as that is known.
-    pub plan: Rc<Plan>,
-    /// When each moment of the document falls.
-    pub moment_times: Vec<Falls>,
-    /// How much of the run was known when the plan was made (ns).
+    /// The playback speeds for the part of the run that has been simulated.
+    pub plan: Rc<PlaybackPlan>,
+    /// The time of each of the scenario's moments.
+    pub moment_times: Vec<MomentTime>,
+    /// How far the simulation had advanced when `plan` was built (ns).
     planned_until: u64,
-    /// All is known that will be.
+    /// Whether the simulation has finished or reached its limit.
     pub complete: bool,
 }
 
-/// A document without what differs between two who look at the same run.
-fn bare(document: &Scenario) -> Scenario {
+/// Strips the fields that do not affect the run's events, so that scenarios can be compared.
+fn without_view(document: &Scenario) -> Scenario {
     Scenario { semantics: None, view: View::default(), ..document.clone() }
 }
 
 impl Lookahead {
-    /// For a run that is watched for this; until more is known it says what the one before it said of another course of events.
-    pub fn new(document: &Scenario, awaited: &WaitCondition, before: Option<Self>) -> Option<Self> {
-        let of = bare(document);
-        let ahead = Ahead::new(&of).ok()?.waiting_for(awaited.since, &awaited.conditions);
-        let (plan, falls) =
-            before.filter(|before| before.moment_times.len() == of.moments.len()).map_or_else(
-                || (Rc::default(), ahead.moments().to_vec()),
-                |before| (before.plan, before.moment_times),
-            );
+    /// Starts a lookahead, or returns `None` if the scenario is invalid.
+    ///
+    /// It inherits the plan and the moment times of `previous` until it has its own, so that playback stays
+    /// smooth when the user edits the run.
+    pub fn new(document: &Scenario, wait_condition: &WaitCondition, previous: Option<Self>) -> Option<Self> {
+        let scenario = without_view(document);
+        let simulation = story::Lookahead::new(&scenario)
+            .ok()?
+            .with_goal(wait_condition.since, &wait_condition.conditions);
+        let (plan, moment_times) = match previous {
+            Some(previous) if previous.moment_times.len() == scenario.moments.len() => {
+                (previous.plan, previous.moment_times)
+            }
+            _ => (Rc::default(), simulation.moments().to_vec()),
+        };
         Some(Self {
-            ahead,
-            scenario: of,
-            wait_condition: awaited.clone(),
+            simulation,
+            scenario,
+            wait_condition: wait_condition.clone(),
             plan,
-            moment_times: falls,
+            moment_times,
             planned_until: 0,
             complete: false,
         })
     }
 
-    /// Whether it is about the run of this document, watched for this.
-    pub fn matches(&self, document: &Scenario, awaited: &WaitCondition) -> bool {
-        self.wait_condition == *awaited && self.scenario == bare(document)
+    /// Returns whether this lookahead is still valid for the scenario and goal.
+    pub fn matches(&self, document: &Scenario, wait_condition: &WaitCondition) -> bool {
+        self.wait_condition == *wait_condition && self.scenario == without_view(document)
     }
 
-    /// Goes on for so long (ms). True where it knows more.
+    /// Simulates for up to `budget_ms`, as measured by `clock`. Returns `true` if the plan was rebuilt.
     pub fn advance(&mut self, budget_ms: f64, clock: &dyn Fn() -> f64) -> bool {
         let start = clock();
         let mut done = self.complete;
         while !done && clock() - start < budget_ms {
-            done = self.ahead.work(CHUNK);
+            done = self.simulation.advance(EVENTS_PER_SLICE);
         }
-        let (now, events) = self.ahead.reached().unwrap_or((u64::MAX, 0));
-        if events > EVENTS {
-            self.ahead.stop();
+        let (simulated_until, events) = self.simulation.reached().unwrap_or((u64::MAX, 0));
+        if events > MAX_EVENTS {
+            self.simulation.stop();
             done = true;
         }
-        let found = self.ahead.moments();
-        let more = found.iter().zip(&self.moment_times).any(|(new, old)| *new != Falls::Ahead && new != old);
-        if more {
-            let merged = found.iter().zip(&self.moment_times);
+        let found_times = self.simulation.moments();
+        let has_new_times = found_times
+            .iter()
+            .zip(&self.moment_times)
+            .any(|(new, old)| *new != MomentTime::Ahead && new != old);
+        if has_new_times {
+            // Keep the inherited time of each moment that the simulation has not reached yet.
+            let merged = found_times.iter().zip(&self.moment_times);
             self.moment_times =
-                merged.map(|(new, old)| if *new == Falls::Ahead { *old } else { *new }).collect();
+                merged.map(|(new, old)| if *new == MomentTime::Ahead { *old } else { *new }).collect();
         }
-        if done == self.complete && !more && now / MORE <= self.planned_until {
+        if done == self.complete && !has_new_times && simulated_until / REPLAN_FACTOR <= self.planned_until {
             return false;
         }
-        (self.planned_until, self.complete) = (now, done);
-        self.plan = Rc::new(self.ahead.plan());
+        self.planned_until = simulated_until;
+        self.complete = done;
+        self.plan = Rc::new(self.simulation.plan());
         true
     }
 
-    /// Goes on for so long (ms) at most until it is known where the story opens (ns).
+    /// Simulates for up to `budget_ms` to find the time at which the story starts (ns).
     pub fn find_start(&mut self, budget_ms: f64, clock: &dyn Fn() -> f64) -> Option<u64> {
         let start = clock();
-        while self.ahead.begins().is_none() && clock() - start < budget_ms && !self.ahead.work(CHUNK) {}
+        while self.simulation.opening_time().is_none()
+            && clock() - start < budget_ms
+            && !self.simulation.advance(EVENTS_PER_SLICE)
+        {}
         self.advance(0.0, clock);
-        self.ahead.begins()
+        self.simulation.opening_time()
     }
 
-    /// Where the cursor should be after a picture (ns); nothing where no pace is known.
+    /// Returns the cursor (ns) after a frame that lasted `wall_ms`, or `None` if the plan does not cover `now`.
     pub fn next_cursor(&self, now: u64, wall_ms: f64) -> Option<u64> {
         self.plan.speed(now)?;
-        Some(self.plan.after(now, wall_ms.clamp(0.0, LONGEST_FRAME_MS) / 1e3))
+        Some(self.plan.time_after(now, wall_ms.clamp(0.0, LONGEST_FRAME_MS) / 1e3))
     }
 
-    /// The next still picture (ns).
+    /// Returns the next time to show with reduced motion, which plays the run as a series of stills (ns).
     pub fn next_still_frame(&self, now: u64) -> u64 {
-        self.plan.step(now)
+        self.plan.next_still(now)
     }
 
-    /// The speed at an instant, where one is known.
+    /// Returns the planned speed, if the plan covers `now`.
     pub fn speed_at(&self, now: u64) -> Option<f64> {
         self.plan.speed(now)
     }
 
-    /// Whether it is known of each moment when it comes.
+    /// Returns whether every moment has either occurred or is known not to occur.
     pub fn all_moments_resolved(&self) -> bool {
-        self.moment_times.iter().all(|falls| *falls != Falls::Ahead)
+        self.moment_times.iter().all(|time| *time != MomentTime::Ahead)
     }
 
-    /// The moments that come, as places in the document's list, with their instants (ns).
+    /// Returns the moments that occur, each as its index in the scenario and its time (ns).
     pub fn moments(&self) -> impl DoubleEndedIterator<Item = (usize, u64)> {
-        self.moment_times.iter().enumerate().filter_map(|(at, falls)| Some((at, falls.at()?)))
+        self.moment_times.iter().enumerate().filter_map(|(index, time)| Some((index, time.at()?)))
     }
 
-    /// Which moment comes next, and whether it is yet to come: the last one stays the last.
+    /// Returns the first moment after `now`, or the last moment if all have passed.
     pub fn next_moment(&self, now: u64) -> Option<MomentCue> {
-        let next = self.moments().find(|(_, at)| *at > now).map(|(at, _)| MomentCue::upcoming(at));
-        next.or_else(|| self.moments().next_back().map(|(at, _)| MomentCue::passed(at)))
+        let next = self.moments().find(|(_, time)| *time > now).map(|(index, _)| MomentCue::upcoming(index));
+        next.or_else(|| self.moments().next_back().map(|(index, _)| MomentCue::passed(index)))
     }
 
-    /// Which moment is told of, and whether it is yet to come: the latest one, until the next is near.
+    /// Returns the moment to narrate: the most recent one, until the next one's lead-in begins.
     pub fn current_moment(&self, now: u64) -> Option<MomentCue> {
-        let passed = self.moments().take_while(|(_, at)| *at <= now).last();
-        let near = |at: u64| passed.is_none() || self.plan.watched(now, at) <= BEFORE + NEAR;
-        let next = self.moments().find(|(_, at)| *at > now).filter(|(_, at)| near(*at));
-        next.map(|(at, _)| MomentCue::upcoming(at)).or(passed.map(|(at, _)| MomentCue::passed(at)))
+        let passed = self.moments().take_while(|(_, time)| *time <= now).last();
+        let is_imminent = |time: u64| {
+            passed.is_none() || self.plan.viewing_seconds(now, time) <= LEAD_IN_SECS + LEAD_IN_TOLERANCE_SECS
+        };
+        let next = self.moments().find(|(_, time)| *time > now).filter(|(_, time)| is_imminent(*time));
+        next.map(|(index, _)| MomentCue::upcoming(index))
+            .or(passed.map(|(index, _)| MomentCue::passed(index)))
     }
 
-    /// Where to go for each moment (ns): to where somebody can still read what is about to happen.
+    /// Returns the time to jump to for each moment (ns): the start of its lead-in, but not before the previous
+    /// moment.
     pub fn seek_targets(&self) -> Vec<u64> {
-        let mut before = 0;
-        let stops = self.moments().map(|(_, at)| {
-            let stop = self.plan.before(at, BEFORE).max(before);
-            before = at;
-            stop
+        let mut previous_time = 0;
+        let targets = self.moments().map(|(_, time)| {
+            let target = self.plan.time_before(time, LEAD_IN_SECS).max(previous_time);
+            previous_time = time;
+            target
         });
-        stops.collect()
+        targets.collect()
     }
 
-    /// Where to go for the next moment or the previous one (ns). After the last one comes the end.
+    /// Returns the time to jump to for the next or previous moment (ns). After the last moment, that is `end`.
     pub fn seek_target(&self, now: u64, forward: bool, end: u64) -> u64 {
-        let stops = self.seek_targets();
+        let targets = self.seek_targets();
         if forward {
-            // What is told of already is skipped.
-            let ahead = self.current_moment(now).is_some_and(|cue| cue.upcoming);
-            let later = self.moments().filter(|(_, at)| *at <= now).count() + usize::from(ahead);
-            let before = now < self.start_time();
-            return if before { self.start_time() } else { stops.get(later).copied().unwrap_or(end) };
+            if now < self.start_time() {
+                return self.start_time();
+            }
+            // Skip an upcoming moment if its narration is already showing.
+            let in_lead_in = self.current_moment(now).is_some_and(|cue| cue.upcoming);
+            let passed_count = self.moments().filter(|(_, time)| *time <= now).count();
+            return targets.get(passed_count + usize::from(in_lead_in)).copied().unwrap_or(end);
         }
-        let passed = |stop: &u64| *stop < now && self.plan.watched(*stop, now) > AFTER;
-        stops.into_iter().rev().find(passed).or_else(|| self.ahead.begins()).unwrap_or(0)
+        let is_well_behind =
+            |target: &u64| *target < now && self.plan.viewing_seconds(*target, now) > JUMP_BACK_GRACE_SECS;
+        targets.into_iter().rev().find(is_well_behind).or_else(|| self.simulation.opening_time()).unwrap_or(0)
     }
 
-    /// What clients lived through, once that is known.
-    pub fn ending(&self) -> Option<&Ending> {
-        self.ahead.ending()
+    /// Returns the impact on clients, once the simulation has finished.
+    pub fn ending(&self) -> Option<&ClientImpact> {
+        self.simulation.client_impact()
     }
 
-    /// Where the story opens (ns).
+    /// Returns the time at which the story starts (ns), or 0 if it is not known yet.
     pub fn start_time(&self) -> u64 {
-        self.ahead.begins().unwrap_or(0)
+        self.simulation.opening_time().unwrap_or(0)
     }
 
-    /// An instant as a share of the story: as wide as it takes to watch.
+    /// Returns the fraction of the story's viewing time that has elapsed at `now`.
     pub fn progress_at(&self, now: u64) -> f64 {
-        let (from, plan) = (self.start_time(), &self.plan);
-        let whole = plan.watched(from, u64::MAX);
-        if whole > 0.0 { (plan.watched(from, now.max(from)) / whole).min(1.0) } else { 0.0 }
+        let (start, plan) = (self.start_time(), &self.plan);
+        let total_secs = plan.viewing_seconds(start, u64::MAX);
+        if total_secs > 0.0 {
+            (plan.viewing_seconds(start, now.max(start)) / total_secs).min(1.0)
+        } else {
+            0.0
+        }
     }
 }
 
@@ -221,73 +251,77 @@ mod tests {
     use crate::run::session::Session;
     use crate::run::session::document::LinkTarget;
 
-    /// A picture (ms).
+    /// The duration of a frame at 60 Hz (ms).
     const FRAME_MS: f64 = 1000.0 / 60.0;
 
-    fn opened(id: &str) -> Session {
-        let OpenRequest::Scenario(scenario) = from_gallery(id) else { panic!("{id}") };
+    fn open_story(id: &str) -> Session {
+        let OpenRequest::Scenario(scenario) = from_gallery(id) else { panic!("{id} is not in the gallery") };
         let mut session = Session::open(*scenario).expect("valid");
         session.seek_to_story_start(f64::MAX, || 0.0);
         while session.needs_lookahead() {
-            session.advance_lookahead(1.0, clock());
+            session.advance_lookahead(1.0, fake_clock());
         }
         session
     }
 
-    /// A clock that goes on whenever somebody looks at it.
-    fn clock() -> impl Fn() -> f64 {
+    /// Returns a clock that advances by 0.1 ms each time it is read.
+    fn fake_clock() -> impl Fn() -> f64 {
         let now = std::cell::Cell::new(0.0);
         move || now.replace(now.get() + 0.1)
     }
 
-    /// Plays until an instant (ns); how many seconds that took, and how often it had to be told to go on.
-    fn active_lesson(session: &mut Session, until: u64) -> (f64, u32) {
-        let (mut frames, mut stops) = (0, 0);
+    /// Ticks until a pending seek has finished.
+    fn finish_seek(session: &mut Session) {
+        while session.seek_target.is_some() {
+            session.tick(FRAME_MS, f64::MAX, || 0.0);
+        }
+    }
+
+    /// Plays until the time `until` (ns), resuming after any pause, and returns the viewing time (s).
+    fn play_until(session: &mut Session, until: u64) -> f64 {
+        let mut frames = 0;
         while session.now() < until && !session.finished() {
             if !session.playback.playing {
                 session.playback.set_playing(true);
-                stops += 1;
             }
             session.tick(FRAME_MS, f64::MAX, || 0.0);
             frames += 1;
         }
-        (f64::from(frames) * FRAME_MS / 1e3, stops)
+        f64::from(frames) * FRAME_MS / 1e3
     }
 
     #[test]
-    fn a_story_opens_before_its_first_moment_and_is_played_at_its_own_pace() {
-        let mut session = opened("leader-crash");
+    fn story_starts_before_its_first_moment_and_plays_at_auto_speed() {
+        let mut session = open_story("leader-crash");
         let moments: Vec<u64> =
-            session.lookahead.as_ref().expect("it tells").moments().map(|(_, at)| at).collect();
+            session.lookahead.as_ref().expect("a lookahead").moments().map(|(_, time)| time).collect();
         assert!(
             session.now() < moments[0] && session.now() + 2_000_000_000 > moments[0],
             "{}",
             session.now()
         );
         assert!(session.playback.auto_speed);
-        let (first, _) = active_lesson(&mut session, moments[0]);
-        let (rest, _) = active_lesson(&mut session, moments[moments.len() - 1]);
-        assert!(first <= 5.0 && first + rest <= 90.0, "{first} {rest}");
-        active_lesson(&mut session, u64::MAX);
+        let intro_secs = play_until(&mut session, moments[0]);
+        let rest_secs = play_until(&mut session, moments[moments.len() - 1]);
+        assert!(intro_secs <= 5.0 && intro_secs + rest_secs <= 90.0, "{intro_secs} {rest_secs}");
+        play_until(&mut session, u64::MAX);
         assert!(
             session.finished()
                 && session.lookahead.as_ref().is_some_and(|lookahead| lookahead.ending().is_some())
         );
-        // Only the picture was paced.
-        let mut straight = opened("leader-crash");
-        straight.seek(straight.duration());
-        while straight.seek_target.is_some() {
-            straight.tick(FRAME_MS, f64::MAX, || 0.0);
-        }
-        assert_eq!(session.trace_hash(), straight.trace_hash());
-        // Once more, from where it opened.
+        // Pacing affects only the display, not the simulation.
+        let mut unpaced = open_story("leader-crash");
+        unpaced.seek(unpaced.duration());
+        finish_seek(&mut unpaced);
+        assert_eq!(session.trace_hash(), unpaced.trace_hash());
+        // Replaying starts at the story's opening, not at time 0.
         session.toggle_play();
         assert!(session.now() < moments[0] && session.now() > 0);
     }
 
     #[test]
     fn manual_speed_holds_until_auto_speed_is_restored() {
-        let mut session = opened("leader-crash");
+        let mut session = open_story("leader-crash");
         assert!(!session.link(LinkTarget::Start, None, 0).is_empty() && session.playback.auto_speed);
         session.playback.set_speed(0.5);
         let before = session.now();
@@ -298,53 +332,48 @@ mod tests {
         assert!((session.playback.speed - 0.5).abs() < 1e-9);
         session.playback.auto_speed = true;
         session.seek(4_000_000_000);
-        while session.seek_target.is_some() {
-            session.tick(FRAME_MS, f64::MAX, || 0.0);
-        }
+        finish_seek(&mut session);
         session.sync_auto_speed();
         assert!(session.playback.speed < 0.03, "{}", session.playback.speed);
     }
 
     #[test]
-    fn one_goes_from_moment_to_moment_and_back() {
-        let mut session = opened("leader-crash");
-        let lookahead = session.lookahead.as_ref().expect("it tells");
-        let moments: Vec<u64> = lookahead.moments().map(|(_, at)| at).collect();
+    fn jumps_visit_every_moment_in_both_directions() {
+        let mut session = open_story("leader-crash");
+        let lookahead = session.lookahead.as_ref().expect("a lookahead");
+        let moments: Vec<u64> = lookahead.moments().map(|(_, time)| time).collect();
         let next = |session: &Session| {
             session.lookahead.as_ref().and_then(|lookahead| lookahead.next_moment(session.now()))
         };
-        let settle = |session: &mut Session| {
-            while session.seek_target.is_some() {
-                session.tick(FRAME_MS, f64::MAX, || 0.0);
-            }
-        };
         assert_eq!(next(&session), Some(MomentCue::upcoming(0)));
-        for at in 1..moments.len() {
+        for index in 1..moments.len() {
             session.jump_to_moment(true);
-            settle(&mut session);
-            assert_eq!(next(&session), Some(MomentCue::upcoming(at)), "{} of {moments:?}", session.now());
+            finish_seek(&mut session);
+            assert_eq!(next(&session), Some(MomentCue::upcoming(index)), "{} of {moments:?}", session.now());
         }
         session.jump_to_moment(true);
-        settle(&mut session);
+        finish_seek(&mut session);
         assert!(session.finished() && next(&session) == Some(MomentCue::passed(moments.len() - 1)));
-        for at in (0..moments.len()).rev() {
+        for index in (0..moments.len()).rev() {
             session.jump_to_moment(false);
-            assert_eq!(next(&session), Some(MomentCue::upcoming(at)), "{} of {moments:?}", session.now());
+            assert_eq!(next(&session), Some(MomentCue::upcoming(index)), "{} of {moments:?}", session.now());
         }
     }
 
     #[test]
     fn narration_matches_the_cursor() {
-        let session = opened("leader-crash");
-        let lookahead = session.lookahead.as_ref().expect("it tells");
-        let moments: Vec<u64> = lookahead.moments().map(|(_, at)| at).collect();
+        let session = open_story("leader-crash");
+        let lookahead = session.lookahead.as_ref().expect("a lookahead");
+        let moments: Vec<u64> = lookahead.moments().map(|(_, time)| time).collect();
         assert_eq!(lookahead.current_moment(lookahead.start_time()), Some(MomentCue::upcoming(0)));
-        for (at, moment) in moments.iter().enumerate() {
-            let after = lookahead.current_moment(*moment).expect("a moment");
-            let close = moments.get(at + 1).is_some_and(|next| lookahead.plan.watched(*moment, *next) < 2.0);
+        for (index, moment) in moments.iter().enumerate() {
+            let cue = lookahead.current_moment(*moment).expect("a moment");
+            let next_is_imminent = moments
+                .get(index + 1)
+                .is_some_and(|next| lookahead.plan.viewing_seconds(*moment, *next) < 2.0);
             assert_eq!(
-                after,
-                if close { MomentCue::upcoming(at + 1) } else { MomentCue::passed(at) },
+                cue,
+                if next_is_imminent { MomentCue::upcoming(index + 1) } else { MomentCue::passed(index) },
                 "{moment}"
             );
         }
@@ -352,8 +381,8 @@ mod tests {
     }
 
     #[test]
-    fn without_motion_the_pace_becomes_steps() {
-        let mut session = opened("leader-crash");
+    fn reduced_motion_plays_a_series_of_stills() {
+        let mut session = open_story("leader-crash");
         session.playback.reduced_motion = true;
         session.playback.set_playing(true);
         let mut stills = vec![session.now()];
@@ -368,52 +397,56 @@ mod tests {
     }
 
     #[test]
-    fn the_votes_after_the_first_thing_to_do_can_be_followed() {
-        let mut session = opened("five-servers");
-        let first = netsplit_lab::first::First::of(&session.experiment().scenario()).expect("a first screen");
+    fn election_after_the_welcome_action_is_slow_enough_to_follow() {
+        let mut session = open_story("five-servers");
+        let screen =
+            netsplit_lab::teach::first_screen::FirstScreen::from_scenario(&session.experiment().scenario())
+                .expect("a welcome screen");
         session.seek(2_000_000_000);
-        while session.seek_target.is_some() {
-            session.tick(FRAME_MS, f64::MAX, || 0.0);
-        }
-        session.inject(first.fault).expect("it can be done");
+        finish_seek(&mut session);
+        session.inject(screen.fault).expect("valid fault");
         session.refresh_lookahead();
         while session.needs_lookahead() {
-            session.advance_lookahead(1.0, clock());
+            session.advance_lookahead(1.0, fake_clock());
         }
         session.playback.auto_speed = true;
-        let leads =
+        let has_leader =
             |session: &Session| session.experiment().frame().nodes.iter().any(|node| node.state == "Leader");
-        let asks = |session: &Session| {
+        let has_candidate = |session: &Session| {
             session.experiment().frame().nodes.iter().any(|node| node.state == "Candidate")
         };
-        let (mut before, mut election) = (0, 0);
-        while !leads(&session) || election == 0 {
+        let (mut other_frames, mut election_frames) = (0, 0);
+        while !has_leader(&session) || election_frames == 0 {
             session.playback.set_playing(true);
             session.tick(FRAME_MS, f64::MAX, || 0.0);
-            *(if asks(&session) { &mut election } else { &mut before }) += 1;
-            assert!(before + election < 3_000, "{before} {election}");
+            if has_candidate(&session) {
+                election_frames += 1;
+            } else {
+                other_frames += 1;
+            }
+            assert!(other_frames + election_frames < 3_000, "{other_frames} {election_frames}");
         }
         let seconds = |frames: i32| f64::from(frames) * FRAME_MS / 1e3;
         assert!(
-            seconds(before) < 10.0 && seconds(election) > 0.5,
+            seconds(other_frames) < 10.0 && seconds(election_frames) > 0.5,
             "{} {}",
-            seconds(before),
-            seconds(election)
+            seconds(other_frames),
+            seconds(election_frames)
         );
     }
 
     #[test]
     fn lookahead_includes_injected_faults() {
-        let mut session = opened("leader-crash");
-        let before = session.lookahead.as_ref().map(|lookahead| lookahead.plan.clone()).expect("it tells");
+        let mut session = open_story("leader-crash");
+        let before = session.lookahead.as_ref().map(|lookahead| lookahead.plan.clone()).expect("a lookahead");
         let mut fault = netsplit_lab::scenario::Fault::new(Duration::ZERO, "crash");
         fault.target = netsplit_lab::scenario::Target::Node("n3".to_owned());
-        session.inject(fault).expect("it can be done");
+        session.inject(fault).expect("valid fault");
         session.refresh_lookahead();
-        // Until more is known, it is played as it would have been.
+        // The old plan stays in effect until the new lookahead has advanced.
         assert_eq!(session.lookahead.as_ref().map(|lookahead| lookahead.plan.clone()), Some(before.clone()));
         while session.needs_lookahead() {
-            session.advance_lookahead(1.0, clock());
+            session.advance_lookahead(1.0, fake_clock());
         }
         assert!(session.lookahead.as_ref().is_some_and(|lookahead| lookahead.plan != before));
     }

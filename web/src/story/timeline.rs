@@ -1,10 +1,12 @@
-//! The story's time line: as wide as it takes to watch, thicker where it is slower, with its moments. And those moments on the
-//! time line of the workbench.
+//! The timeline of story mode, and the markers for a story's moments on the workbench's timeline.
+//!
+//! The story timeline's x-axis is viewing time instead of simulated time, so slow segments are wider. They are
+//! also drawn thicker.
 
 use std::rc::Rc;
 
-use netsplit_lab::story::Stretch;
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::teach::story::Segment;
 use yew::prelude::*;
 
 use super::lookahead::Lookahead;
@@ -20,100 +22,120 @@ use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{estimate_text_width, path, px, rect, svg_text};
 
-/// Space at its left and right (px).
-const EDGE: f64 = 16.0;
-/// Middle of the line, its height with words and without (px).
-const MIDDLE: f64 = 36.0;
-const HEIGHT: (f64, f64) = (92.0, 64.0);
-/// How thick it is: on the way, slow, slowest (px).
-const THICK: [f64; 3] = [4.0, 12.0, 20.0];
-/// How far from its middle a moment's mark is pressed (px).
-const MARK: f64 = 11.0;
-/// What is so many times as fast as the slowest part counts as slowest.
-const SLOWEST: f64 = 1.5;
+/// The padding at the left and right (px).
+const PADDING: f64 = 16.0;
+/// The y coordinate of the bar's center (px).
+const CENTER_Y: f64 = 36.0;
+/// The height of the timeline with labels, and without them in a narrow window (px).
+const HEIGHT: f64 = 92.0;
+const NARROW_HEIGHT: f64 = 64.0;
+/// The thickness of the bar in normal, slow and slowest segments (px).
+const NORMAL_THICKNESS: f64 = 4.0;
+const SLOW_THICKNESS: f64 = 12.0;
+const SLOWEST_THICKNESS: f64 = 20.0;
+/// A click within this distance of a moment's marker jumps to that moment (px).
+const MARKER_HIT_RADIUS: f64 = 11.0;
+/// Segments up to this factor faster than the slowest one also count as slowest.
+const SLOWEST_TOLERANCE: f64 = 1.5;
 
-/// Where words go that are not to touch: as long as there is room behind those before.
-struct Row(f64);
+/// Places labels from left to right, skipping any that would overlap the previous one.
+#[derive(Default)]
+struct LabelRow {
+    next_free_x: f64,
+}
 
-impl Row {
-    /// Whether words that begin here fit; then their place is taken.
-    fn takes(&mut self, x: f64, words: &str) -> bool {
-        let fits = !words.is_empty() && x >= self.0;
+impl LabelRow {
+    /// Reserves space for `label` starting at `x`. Returns `false` if it is empty or does not fit.
+    fn try_place(&mut self, x: f64, label: &str) -> bool {
+        let fits = !label.is_empty() && x >= self.next_free_x;
         if fits {
-            self.0 = x + estimate_text_width(words) + 10.0;
+            self.next_free_x = x + estimate_text_width(label) + 10.0;
         }
         fits
     }
 }
 
-/// The line.
+/// Renders the story timeline: a bar for each segment of the playback plan and a marker for each moment.
 pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>) -> El {
     let Some((session, lookahead)) = session_and_lookahead(run) else {
         return el("div").class("line-area sline").node_ref(&refs.timeline);
     };
-    let whole = if ui.timeline_size.0 > 10.0 { ui.timeline_size.0 } else { 1200.0 };
-    let narrow = whole < 600.0;
-    let x = |at: u64| EDGE + (whole - 2.0 * EDGE) * lookahead.progress_at(at);
-    let (now, begins) = (session.now(), lookahead.start_time());
-    let slowest = lookahead.plan.stretches().iter().map(|part| part.speed).fold(f64::MAX, f64::min);
-    let mut reasons = Row(0.0);
-    let part = |part: &Stretch| {
-        let thick = match part.slow {
-            false => THICK[0],
-            true if part.speed > slowest * SLOWEST => THICK[1],
-            true => THICK[2],
+    let width = if ui.timeline_size.0 > 10.0 { ui.timeline_size.0 } else { 1200.0 };
+    let is_narrow = width < 600.0;
+    let x = |time: u64| PADDING + (width - 2.0 * PADDING) * lookahead.progress_at(time);
+    let now = session.now();
+    let start_time = lookahead.start_time();
+
+    let min_speed = lookahead.plan.segments().iter().map(|segment| segment.speed).fold(f64::MAX, f64::min);
+    let mut reason_row = LabelRow::default();
+    let segment_bar = |segment: &Segment| {
+        let thickness = match segment.slow {
+            false => NORMAL_THICKNESS,
+            true if segment.speed > min_speed * SLOWEST_TOLERANCE => SLOW_THICKNESS,
+            true => SLOWEST_THICKNESS,
         };
-        let (from, to) = (x(part.from.max(begins)), x(part.to));
-        let bar = |class: &'static str, to: f64| {
-            rect(class, from, MIDDLE - thick / 2.0, (to - from - 1.5).max(0.5), px(thick)).attr("rx", "2")
+        let (left, right) = (x(segment.from.max(start_time)), x(segment.to));
+        let bar = |class: &'static str, right: f64| {
+            rect(class, left, CENTER_Y - thickness / 2.0, (right - left - 1.5).max(0.5), px(thickness))
+                .attr("rx", "2")
         };
-        let here = (part.from..part.to).contains(&now);
-        let fits = to - from > estimate_text_width(&part.why);
-        let said = (fits && !narrow && reasons.takes(from, &part.why)).then(|| {
-            svg_text(if here { "ax on" } else { "ax" }, px(from), "14".to_owned()).child(part.why.clone())
+        let is_current = (segment.from..segment.to).contains(&now);
+        let fits = right - left > estimate_text_width(&segment.why);
+        let reason = (fits && !is_narrow && reason_row.try_place(left, &segment.why)).then(|| {
+            svg_text(if is_current { "ax on" } else { "ax" }, px(left), "14".to_owned())
+                .child(segment.why.clone())
         });
         fragment()
-            .child(bar("spart", to))
-            .child((now > part.from).then(|| bar("spart on", x(now.min(part.to)))))
-            .child(said)
+            .child(bar("spart", right))
+            .child((now > segment.from).then(|| bar("spart on", x(now.min(segment.to)))))
+            .child(reason)
     };
-    let parts: Vec<El> =
-        lookahead.plan.stretches().iter().filter(|part| part.to > begins).map(part).collect();
-    let mut labels = Row(0.0);
-    let moment = |(number, (index, at)): (usize, (usize, u64))| {
-        let (label, x) = (run.scenario.moments.get(index).map_or("", |moment| moment.label.as_str()), x(at));
-        let class = if at <= now { "smark on" } else { "smark" };
+    let segments: Vec<El> =
+        lookahead.plan.segments().iter().filter(|segment| segment.to > start_time).map(segment_bar).collect();
+
+    let mut label_row = LabelRow::default();
+    let moment_marker = |(position, (index, time)): (usize, (usize, u64))| {
+        let label = run.scenario.moments.get(index).map_or("", |moment| moment.label.as_str());
+        let x = x(time);
+        let class = if time <= now { "smark on" } else { "smark" };
         let left =
-            (x - estimate_text_width(label) / 2.0).clamp(0.0, (whole - estimate_text_width(label)).max(0.0));
-        let said = (!narrow && labels.takes(left, label)).then(|| {
-            let place = |y: &str| svg_text("ax", px(left), y.to_owned());
-            fragment().child(place("66").child(label.to_owned())).child(place("82").child(format::time(at)))
+            (x - estimate_text_width(label) / 2.0).clamp(0.0, (width - estimate_text_width(label)).max(0.0));
+        let caption = (!is_narrow && label_row.try_place(left, label)).then(|| {
+            let caption_line = |y: &str| svg_text("ax", px(left), y.to_owned());
+            fragment()
+                .child(caption_line("66").child(label.to_owned()))
+                .child(caption_line("82").child(format::time(time)))
         });
         el("g")
             .class(class)
-            .child(el("title").child(format!("{label}, {}", format::time(at))))
-            .child(el("circle").attr("cx", px(x)).attr("cy", px(MIDDLE)).attr("r", "9"))
-            .child(svg_text("", px(x), px(MIDDLE + 4.0)).child((number + 1).to_string()))
-            .child(said)
+            .child(el("title").child(format!("{label}, {}", format::time(time))))
+            .child(el("circle").attr("cx", px(x)).attr("cy", px(CENTER_Y)).attr("r", "9"))
+            .child(svg_text("", px(x), px(CENTER_Y + 4.0)).child((position + 1).to_string()))
+            .child(caption)
     };
-    let height = if narrow { HEIGHT.1 } else { HEIGHT.0 };
-    let drawing = time_slider(run, dispatch, session.duration())
-        .attr("viewBox", format!("0 0 {whole:.0} {height:.0}"))
+    let height = if is_narrow { NARROW_HEIGHT } else { HEIGHT };
+    let slider = time_slider(run, dispatch, session.duration())
+        .attr("viewBox", format!("0 0 {width:.0} {height:.0}"))
         .attr("preserveAspectRatio", "none")
-        .children(parts)
-        .children(lookahead.moments().enumerate().map(moment));
+        .children(segments)
+        .children(lookahead.moments().enumerate().map(moment_marker));
+
+    // Scrubbing maps a fraction of the width to a time, and snaps to the lead-in of a nearby moment.
     let plan = lookahead.plan.clone();
-    let seconds = plan.watched(begins, u64::MAX);
-    // A press on a moment leads to where it is told, just before it happens.
-    let marks: Vec<(f64, u64)> =
-        lookahead.moments().map(|(_, at)| lookahead.progress_at(at)).zip(lookahead.seek_targets()).collect();
-    let reach = MARK / (whole - 2.0 * EDGE);
-    let to = Rc::new(move |share: f64| {
-        let mark = marks.iter().find(|(mark, _)| (share - mark).abs() < reach);
-        mark.map_or_else(|| plan.after(begins, share * seconds), |(_, stop)| *stop)
+    let total_secs = plan.viewing_seconds(start_time, u64::MAX);
+    let snap_points: Vec<(f64, u64)> = lookahead
+        .moments()
+        .map(|(_, time)| lookahead.progress_at(time))
+        .zip(lookahead.seek_targets())
+        .collect();
+    let snap_distance = MARKER_HIT_RADIUS / (width - 2.0 * PADDING);
+    let time_at = Rc::new(move |share: f64| {
+        let snapped =
+            snap_points.iter().find(|(marker_share, _)| (share - marker_share).abs() < snap_distance);
+        snapped.map_or_else(|| plan.time_after(start_time, share * total_secs), |(_, target)| *target)
     });
-    let (down, moved) = scrub_handlers_with(refs, dispatch, (EDGE, EDGE), to);
-    let up = {
+    let (on_down, on_move) = scrub_handlers_with(refs, dispatch, (PADDING, PADDING), time_at);
+    let on_up = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: PointerEvent| dispatch.emit(PlaybackMsg::SetScrubbing(false).into()))
     };
@@ -121,32 +143,36 @@ pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>)
         .class("line-area sline")
         .node_ref(&refs.timeline)
         .attr("data-css", format!("--lanes-h:{height}px"))
-        .on_pointer(down, moved, up)
-        .child(drawing)
+        .on_pointer(on_down, on_move, on_up)
+        .child(slider)
         .child(el("div").class("head").node_ref(&refs.playhead).attr("aria-hidden", true))
 }
 
-/// The moments on the ruler of the workbench's time line.
+/// Draws a numbered marker for each moment on the ruler of the workbench's timeline.
 pub fn moment_markers(run: &Run, axis: &Axis) -> El {
     let Some((session, lookahead)) = session_and_lookahead(run) else { return fragment() };
     let now = session.now();
-    let mark = |(number, (index, at)): (usize, (usize, u64))| {
+    let marker = |(position, (index, time)): (usize, (usize, u64))| {
         let label = run.scenario.moments.get(index).map_or("", |moment| moment.label.as_str());
-        let name = say(
+        let tooltip = translate(
             "story-moment-at",
-            &[("number", (number + 1).to_string()), ("what", label.to_owned()), ("time", format::time(at))],
+            &[
+                ("number", (position + 1).to_string()),
+                ("what", label.to_owned()),
+                ("time", format::time(time)),
+            ],
         );
-        let x = axis.x(at);
+        let x = axis.x(time);
         el("g")
-            .class(if at <= now { "smark on" } else { "smark" })
-            .child(el("title").child(name))
+            .class(if time <= now { "smark on" } else { "smark" })
+            .child(el("title").child(tooltip))
             .child(path("", format!("M{:.1} 1.500h11v7l-5.500 5-5.500-5z", x - 5.5)))
-            .child(svg_text("", px(x), "9.5".to_owned()).child((number + 1).to_string()))
+            .child(svg_text("", px(x), "9.5".to_owned()).child((position + 1).to_string()))
     };
-    fragment().children(lookahead.moments().enumerate().map(mark))
+    fragment().children(lookahead.moments().enumerate().map(marker))
 }
 
-/// Where the playhead stands on the story's line (px), of a line so wide.
+/// Returns the x coordinate of the playhead on a story timeline of this width (px).
 pub fn playhead_x(lookahead: &Lookahead, now: u64, width: f64) -> f64 {
-    EDGE + (width - 2.0 * EDGE) * lookahead.progress_at(now)
+    PADDING + (width - 2.0 * PADDING) * lookahead.progress_at(now)
 }

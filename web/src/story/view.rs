@@ -1,7 +1,7 @@
 //! The story's narration and its playback controls.
 
-use netsplit_lab::story::span;
-use netsplit_lab::text::say;
+use netsplit_lab::check::client_impact::format_wait;
+use netsplit_lab::i18n::text::translate;
 use yew::prelude::*;
 
 use super::lookahead::{Lookahead, MomentCue};
@@ -13,106 +13,110 @@ use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// The run that is shown, and who knows what lies ahead of it.
+/// Returns the open session and its lookahead, if both exist.
 pub(super) fn session_and_lookahead(run: &Run) -> Option<(&Session, &Lookahead)> {
     let session = run.session.as_ref()?;
     Some((session, session.lookahead.as_ref()?))
 }
 
-/// What is about to happen or has happened, what comes next, and for how long nobody has been served.
+/// Renders the current moment's text, a teaser for the next one, and the duration of an ongoing outage.
 pub fn narration(run: &Run) -> El {
     let Some((session, lookahead)) = session_and_lookahead(run) else { return fragment() };
     let now = session.now();
-    let Some(MomentCue { index: at, upcoming: ahead }) = lookahead.current_moment(now) else {
+    let Some(MomentCue { index, upcoming }) = lookahead.current_moment(now) else {
         return fragment();
     };
-    let words = run.scenario.moments.get(at).map_or("", |moment| moment.text.as_str());
-    let time = lookahead.moments().find(|(moment, _)| *moment == at).map_or(0, |(_, time)| time);
-    let head = match ahead {
-        true => say("story-ahead", &[]),
-        false => say("story-past", &[("time", format::time(time))]),
+    let text = run.scenario.moments.get(index).map_or("", |moment| moment.text.as_str());
+    let heading = if upcoming {
+        translate("story-ahead", &[])
+    } else {
+        let time = lookahead.moments().find(|(other, _)| *other == index).map_or(0, |(_, time)| time);
+        translate("story-past", &[("time", format::time(time))])
     };
-    let then = lookahead.moments().find(|(_, time)| *time > now).filter(|_| !ahead);
-    let then = then
-        .and_then(|(next, _)| run.scenario.moments.get(next))
-        .map(|next| el("p").class("then").child(say("story-then", &[("what", next.label.clone())])));
-    let next = el("div")
-        .class(if ahead { "next ahead" } else { "next" })
-        .child(el("h2").child(head))
-        .child(el("p").attr("role", "status").child(words.to_owned()))
-        .child(then);
+    let next_moment = lookahead.moments().find(|(_, time)| *time > now).filter(|_| !upcoming);
+    let teaser = next_moment
+        .and_then(|(next_index, _)| run.scenario.moments.get(next_index))
+        .map(|next| el("p").class("then").child(translate("story-then", &[("what", next.label.clone())])));
+    let moment = el("div")
+        .class(if upcoming { "next ahead" } else { "next" })
+        .child(el("h2").child(heading))
+        .child(el("p").attr("role", "status").child(text.to_owned()))
+        .child(teaser);
     let outage =
-        lookahead.ending().and_then(|end| end.outage).filter(|(from, to)| (*from..*to).contains(&now));
-    let lived = outage.map(|(from, _)| {
-        let open = run.panels.operations.open;
+        lookahead.ending().and_then(|impact| impact.outage).filter(|(from, to)| (*from..*to).contains(&now));
+    let outage_counter = outage.map(|(from, _)| {
+        let pending_count = run.panels.operations.open;
         el("div")
             .class("lived")
-            .child(el("h2").child(say("story-unserved", &[])))
-            .child(el("b").child(span(now - from)))
-            .child(el("p").child(say("story-waiting", &[("count", open.to_string())])))
+            .child(el("h2").child(translate("story-unserved", &[])))
+            .child(el("b").child(format_wait(now - from)))
+            .child(el("p").child(translate("story-waiting", &[("count", pending_count.to_string())])))
     });
-    el("section").class("telling").attr("aria-label", say("story-name", &[])).child(next).child(lived)
+    el("section")
+        .class("telling")
+        .attr("aria-label", translate("story-name", &[]))
+        .child(moment)
+        .child(outage_counter)
 }
 
-/// How fast it is played, and why.
+/// Renders the playback speed and the reason for it. After the run, it shows the total viewing time.
 pub fn pace_label(run: &Run) -> El {
     let Some((session, lookahead)) = session_and_lookahead(run) else { return fragment() };
     let speed = if session.finished() {
-        let seconds = lookahead.plan.watched(lookahead.start_time(), u64::MAX).round();
-        say("pace-watched", &[("count", format!("{seconds:.0}"))])
+        let seconds = lookahead.plan.viewing_seconds(lookahead.start_time(), u64::MAX).round();
+        translate("pace-watched", &[("count", format!("{seconds:.0}"))])
     } else {
         format::relative_speed(session.playback.speed)
     };
-    let why = match lookahead.plan.at(session.now()) {
-        _ if session.finished() => say("pace-end", &[]),
-        _ if !session.playback.auto_speed => say("pace-by-hand", &[]),
-        Some(stretch) if stretch.why.is_empty() => String::new(),
-        Some(stretch) if stretch.slow => say("pace-slow", &[("why", stretch.why.clone())]),
-        Some(stretch) => say("pace-fast", &[("why", stretch.why.clone())]),
+    let reason = match lookahead.plan.segment_at(session.now()) {
+        _ if session.finished() => translate("pace-end", &[]),
+        _ if !session.playback.auto_speed => translate("pace-by-hand", &[]),
+        Some(segment) if segment.why.is_empty() => String::new(),
+        Some(segment) if segment.slow => translate("pace-slow", &[("why", segment.why.clone())]),
+        Some(segment) => translate("pace-fast", &[("why", segment.why.clone())]),
         None => String::new(),
     };
-    el("span").class("pacing").child(el("b").child(why)).child(" ").child(el("span").child(speed))
+    el("span").class("pacing").child(el("b").child(reason)).child(" ").child(el("span").child(speed))
 }
 
-/// Who sets the speed: the run, or a hand.
+/// Renders the switch between automatic and manual speed.
 pub fn pace_toggle(run: &Run, dispatch: &Callback<Msg>) -> El {
     let Some((session, _)) = session_and_lookahead(run) else { return fragment() };
-    let own = session.playback.auto_speed;
-    let theirs = if run.scenario.moments.is_empty() { "pace-runs" } else { "pace-storys" };
-    let choice = |id: &str, pressed: bool, auto: bool| {
+    let auto_label_id = if run.scenario.moments.is_empty() { "pace-runs" } else { "pace-storys" };
+    let button = |label_id: &str, auto_speed: bool| {
         el("button")
-            .attr("aria-pressed", pressed)
-            .emit_on_click(dispatch, PlaybackMsg::SetAutoSpeed(auto))
-            .child(say(id, &[]))
+            .attr("aria-pressed", auto_speed == session.playback.auto_speed)
+            .emit_on_click(dispatch, PlaybackMsg::SetAutoSpeed(auto_speed))
+            .child(translate(label_id, &[]))
     };
     el("div")
         .class("seg whose")
         .attr("role", "group")
-        .attr("aria-label", say("pace-whose", &[]))
-        .child(choice(theirs, own, true))
-        .child(choice("pace-mine", !own, false))
+        .attr("aria-label", translate("pace-whose", &[]))
+        .child(button(auto_label_id, true))
+        .child(button("pace-mine", false))
 }
 
-/// From one moment to the next; what lies ahead is counted as well.
+/// Renders "moment N of M" between buttons that jump to the previous and next moments.
 pub fn moment_stepper(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
     let (session, lookahead) = session_and_lookahead(run)?;
     let current = lookahead.current_moment(session.now())?.index;
-    let all = lookahead.moments().count();
-    let at = lookahead.moments().take_while(|(at, _)| *at <= current).count();
-    let button = |forward: bool, id: &str, name: &str| {
-        let name = say(name, &[]);
+    let total = lookahead.moments().count();
+    let number = lookahead.moments().take_while(|(index, _)| *index <= current).count();
+    let button = |msg: PlaybackMsg, icon_id: &str, label_id: &str| {
+        let label = translate(label_id, &[]);
         el("button")
             .class("btn sq")
-            .attr("aria-label", &name)
-            .attr("title", name)
-            .emit_on_click(dispatch, PlaybackMsg::JumpToMoment { forward })
-            .child(icon(id, "i16"))
+            .attr("aria-label", &label)
+            .attr("title", label)
+            .emit_on_click(dispatch, msg)
+            .child(icon(icon_id, "i16"))
     };
-    let words = say("story-moment", &[("number", at.to_string()), ("of", all.to_string())]);
+    let position = translate("story-moment", &[("number", number.to_string()), ("of", total.to_string())]);
     let row = el("span")
         .class("jump moments")
-        .child(button(false, "i-left", "story-previous"))
-        .child(el("span").child(words))
-        .child(button(true, "i-right", "story-next"));
+        .child(button(PlaybackMsg::JumpToMoment { forward: false }, "i-left", "story-previous"))
+        .child(el("span").child(position))
+        .child(button(PlaybackMsg::JumpToMoment { forward: true }, "i-right", "story-next"));
     Some(row)
 }

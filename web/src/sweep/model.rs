@@ -1,50 +1,47 @@
-//! A sweep over seeds that several hands share: which seeds are left, what the others came to, and how one result
-//! travels from a worker. Plain Rust.
+//! The state of a seed sweep: the queue of seeds that workers draw batches from, and the results so far.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use netsplit_lab::batch::sweep::{SeedResult, without_seed};
+use netsplit_lab::i18n::text::{lookup, translate};
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::sweep::{SeedResult, bare};
-use netsplit_lab::text::{known, say};
 
 use crate::util::format;
 
-/// Seeds that a hand takes at once: few, so that all are done at about the same time.
-const PART: u64 = 4;
-/// How many seeds can be asked for.
+/// The number of seeds in a batch. It is small so that all workers finish at about the same time.
+const BATCH_SIZE: u64 = 4;
+/// The sweep sizes that the user can choose from.
 pub const SEED_COUNTS: [u64; 5] = [50, 100, 200, 500, 1000];
 
-/// What a hand does to the sheet.
+/// A user action in the sweep sheet.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SweepMsg {
-    /// Begins, from the first seed.
+    /// Starts the sweep from the first seed.
     Start,
-    /// Stops; what is done stays.
+    /// Stops the sweep and keeps the results so far.
     Cancel,
-    /// So many seeds.
+    /// Sets the number of seeds for the next sweep.
     SetSeedCount(u64),
-    /// Shows this number.
+    /// Shows the metric with this id.
     SelectMetric(String),
-    /// As a table, or as bars.
+    /// Switches between charts and tables.
     ToggleTable,
     /// Opens the run with this seed.
     OpenSeed(u64),
-    /// Opens a scenario of the gallery and sweeps it.
+    /// Opens the gallery scenario with this id and sweeps it.
     SweepGalleryScenario(String),
 }
 
-/// How far it is.
+/// The stage of a sweep's life cycle.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum SweepStatus {
-    /// Not begun.
+    /// Not started yet.
     #[default]
     Idle,
-    /// Under way.
     Running,
-    /// Stopped before its end.
-    Cancelled,
-    /// All seeds are done.
+    Canceled,
+    /// Every seed has a result.
     Done,
 }
 
@@ -62,133 +59,125 @@ pub struct SweepProgress {
     pub total: u64,
 }
 
-/// The seeds of a scenario, those that are done and those that are not.
+/// A sweep over the seeds from 1 to `seed_count`.
 #[derive(Clone, Debug)]
 pub struct Sweep {
-    /// What runs, but for its seed.
+    /// The scenario to run, without a seed.
     pub scenario: Scenario,
-    /// How far it is.
     pub status: SweepStatus,
-    /// What is done, in the order of the seeds.
+    /// The results so far, sorted by seed.
     pub results: Vec<SeedResult>,
-    /// How many seeds there are: from 1 on.
-    count: u64,
-    next: u64,
-    /// Parts whose hand has failed.
-    back: Vec<SeedRange>,
+    seed_count: u64,
+    /// The first seed that has not been assigned to a worker.
+    next_seed: u64,
+    /// Seeds that failed workers did not finish.
+    returned_batches: Vec<SeedRange>,
 }
 
 impl Sweep {
-    /// Of this scenario, not yet begun.
+    /// Creates an idle sweep of `scenario`.
     pub fn new(scenario: &Scenario) -> Self {
-        let state = SweepStatus::Idle;
         Self {
-            scenario: bare(scenario),
-            status: state,
+            scenario: without_seed(scenario),
+            status: SweepStatus::Idle,
             results: Vec::new(),
-            count: 0,
-            next: 1,
-            back: Vec::new(),
+            seed_count: 0,
+            next_seed: 1,
+            returned_batches: Vec::new(),
         }
     }
 
-    /// Whether it is one of this scenario.
+    /// Returns whether this is a sweep of `scenario`, ignoring its seed and view.
     pub fn matches(&self, scenario: &Scenario) -> bool {
-        self.scenario == bare(scenario)
+        self.scenario == without_seed(scenario)
     }
 
-    /// Begins with so many seeds.
-    pub fn start(&mut self, count: u64) {
-        *self = Self { count, status: SweepStatus::Running, ..Self::new(&self.scenario) };
+    /// Discards any results and starts over with `seed_count` seeds.
+    pub fn start(&mut self, seed_count: u64) {
+        *self = Self { seed_count, status: SweepStatus::Running, ..Self::new(&self.scenario) };
     }
 
-    /// Stops where it is.
+    /// Stops a running sweep.
     pub fn cancel(&mut self) {
         if self.status == SweepStatus::Running {
-            self.status = SweepStatus::Cancelled;
+            self.status = SweepStatus::Canceled;
         }
     }
 
-    /// Seeds for a hand that has nothing to do: from the first to the last, which is not among them.
+    /// Takes the next batch of seeds for an idle worker. Returned seeds go first.
     pub fn take_batch(&mut self) -> Option<SeedRange> {
         if self.status != SweepStatus::Running {
             return None;
         }
-        if let Some(part) = self.back.pop() {
-            return Some(part);
+        if let Some(batch) = self.returned_batches.pop() {
+            return Some(batch);
         }
-        let (from, end) = (self.next, self.count + 1);
-        self.next = (from + PART).min(end);
-        (from < end).then_some(SeedRange { start: from, end: self.next })
+        let start = self.next_seed;
+        let end = self.seed_count + 1;
+        self.next_seed = (start + BATCH_SIZE).min(end);
+        (start < end).then_some(SeedRange { start, end: self.next_seed })
     }
 
-    /// A hand has failed at these seeds: those that it did not finish are for others.
+    /// Puts the unfinished seeds of a failed worker's batch back in the queue.
     pub fn return_batch(&mut self, seeds: SeedRange) {
-        let missing = (seeds.start..seeds.end).filter(|seed| self.place(*seed).is_err());
-        let singly: Vec<SeedRange> = missing.map(|seed| SeedRange { start: seed, end: seed + 1 }).collect();
-        self.back.extend(singly);
+        let missing = (seeds.start..seeds.end).filter(|seed| self.find_result(*seed).is_err());
+        let batches: Vec<SeedRange> = missing.map(|seed| SeedRange { start: seed, end: seed + 1 }).collect();
+        self.returned_batches.extend(batches);
     }
 
-    fn place(&self, seed: u64) -> Result<usize, usize> {
-        let at = self.results.partition_point(|known| known.seed < seed);
-        if self.results.get(at).is_some_and(|known| known.seed == seed) { Ok(at) } else { Err(at) }
+    /// Returns the index of the seed's result or, as the error, the index at which to insert it.
+    fn find_result(&self, seed: u64) -> Result<usize, usize> {
+        let index = self.results.partition_point(|other| other.seed < seed);
+        if self.results.get(index).is_some_and(|other| other.seed == seed) { Ok(index) } else { Err(index) }
     }
 
-    /// One seed is done. Where it stands depends on the seed alone, not on who was first.
+    /// Stores a result in seed order, so the outcome does not depend on which worker finishes first.
     pub fn add_result(&mut self, result: SeedResult) {
         if self.status != SweepStatus::Running {
             return;
         }
-        if let Err(at) = self.place(result.seed) {
-            self.results.insert(at, result);
+        if let Err(index) = self.find_result(result.seed) {
+            self.results.insert(index, result);
         }
-        if self.results.len() as u64 >= self.count {
+        if self.results.len() as u64 >= self.seed_count {
             self.status = SweepStatus::Done;
         }
     }
 
-    /// How many seeds are done, and how many there are.
     pub fn progress(&self) -> SweepProgress {
-        SweepProgress { done: self.results.len() as u64, total: self.count }
+        SweepProgress { done: self.results.len() as u64, total: self.seed_count }
     }
 }
 
-/// The sweep of the open scenario, as its sheet shows it.
+/// The state of the sweep sheet: a sweep and the settings for displaying it.
 pub struct SweepSheet {
-    /// What the hands share.
+    /// The sweep, which is shared with the worker pool.
     pub sweep: Rc<RefCell<Sweep>>,
-    /// Workers that have taken part.
+    /// The number of workers that took part, or 0 if the sweep ran on the main thread.
     pub worker_count: usize,
-    /// How many seeds are asked for.
+    /// The number of seeds for the next sweep.
     pub seed_count: u64,
-    /// The number that is shown; the first one's where it is empty.
+    /// The id of the selected metric. If it is empty, the sheet shows the [`default_metric`].
     pub metric: String,
-    /// It is shown as a table.
+    /// Whether to show tables instead of charts.
     pub as_table: bool,
-    /// The run that was opened last, by its seed.
+    /// The seed of the run that was last opened from the sheet.
     pub opened_seed: Option<u64>,
 }
 
 impl SweepSheet {
-    /// Of this scenario, not yet begun, with so many seeds to ask for.
-    pub fn new(scenario: &Scenario, count: u64) -> Self {
+    /// Creates a sheet with an idle sweep of `scenario`.
+    pub fn new(scenario: &Scenario, seed_count: u64) -> Self {
         let sweep = Rc::new(RefCell::new(Sweep::new(scenario)));
-        Self {
-            sweep,
-            worker_count: 0,
-            seed_count: count,
-            metric: String::new(),
-            as_table: false,
-            opened_seed: None,
-        }
+        Self { sweep, worker_count: 0, seed_count, metric: String::new(), as_table: false, opened_seed: None }
     }
 
-    /// What is known of it.
-    pub fn with_sweep<R>(&self, look: impl FnOnce(&Sweep) -> R) -> R {
-        look(&self.sweep.borrow())
+    /// Calls `read` with the borrowed sweep.
+    pub fn with_sweep<R>(&self, read: impl FnOnce(&Sweep) -> R) -> R {
+        read(&self.sweep.borrow())
     }
 
-    /// Does something to it. Whose seeds the hands take, and which run is opened, is the page's affair.
+    /// Updates the sheet's state. The app is responsible for starting workers and opening runs.
     pub fn update(&mut self, msg: SweepMsg) {
         match msg {
             SweepMsg::Start => {
@@ -205,31 +194,31 @@ impl SweepSheet {
     }
 }
 
-/// What a number is called; `own` are the algorithm's.
-pub fn metric_label(metric: &str, own: &[(String, String)]) -> String {
-    if let Some((_, name)) = own.iter().find(|(id, _)| id == metric) {
+/// Returns a metric's display name. `system_metrics` holds the ids and names of the system's own metrics.
+pub fn metric_label(metric: &str, system_metrics: &[(String, String)]) -> String {
+    if let Some((_, name)) = system_metrics.iter().find(|(id, _)| id == metric) {
         return name.clone();
     }
-    let latency = |id: &str, which: &str| say(id, &[("which", which.to_owned())]);
+    let latency = |id: &str, statistic: &str| translate(id, &[("which", statistic.to_owned())]);
     match metric.split_once('.') {
-        Some(("latency_ms", which)) => latency("measured-latency", which),
-        Some(("latency_from_intended_ms", which)) => latency("measured-latency-intended", which),
-        _ => known(&format!("measured-{}", metric.replace(['.', '_'], "-")))
+        Some(("latency_ms", statistic)) => latency("measured-latency", statistic),
+        Some(("latency_from_intended_ms", statistic)) => latency("measured-latency-intended", statistic),
+        _ => lookup(&format!("measured-{}", metric.replace(['.', '_'], "-")))
             .unwrap_or_else(|| format::sentence_case(metric)),
     }
 }
 
-/// The number that is shown first: one that the scenario's notes speak of, else the latency of the slowest.
+/// Picks the metric to show first: one that the scenario's notes mention, or else the p99 latency.
 pub fn default_metric(metrics: &[String], notes: &str) -> String {
-    let named = metrics.iter().find(|metric| notes.contains(metric.as_str()));
-    let slow = || metrics.iter().find(|metric| *metric == "latency_ms.p99");
-    named.or_else(slow).or(metrics.first()).cloned().unwrap_or_default()
+    let mentioned = metrics.iter().find(|metric| notes.contains(metric.as_str()));
+    let p99 = || metrics.iter().find(|metric| *metric == "latency_ms.p99");
+    mentioned.or_else(p99).or(metrics.first()).cloned().unwrap_or_default()
 }
 
 #[cfg(test)]
 mod tests {
+    use netsplit_lab::batch::sweep::{SweepRunner, run_seed, with_seed};
     use netsplit_lab::default_scenario;
-    use netsplit_lab::sweep::{Running, one, with_seed};
 
     use super::*;
     use crate::sweep::wire::{decode_result, encode_result};
@@ -241,43 +230,45 @@ mod tests {
     }
 
     #[test]
-    fn a_result_travels_bit_by_bit() {
-        let result_ = one(&scenario(), 7).expect("valid");
-        assert!(!result_.values.is_empty() && !result_.verdicts.is_empty());
-        assert_eq!(decode_result(&encode_result(&result_)), Some(result_.clone()));
-        for broken in ["", "7", "7\tx\t1\ta=b\t\t", "done", "7\tx\t1\ta\t\t"] {
-            assert_eq!(decode_result(broken), None, "{broken}");
+    fn results_round_trip_through_the_wire_format() {
+        let result = run_seed(&scenario(), 7).expect("valid");
+        assert!(!result.values.is_empty() && !result.verdicts.is_empty());
+        assert_eq!(decode_result(&encode_result(&result)), Some(result.clone()));
+        for malformed in ["", "7", "7\tx\t1\ta=b\t\t", "done", "7\tx\t1\ta\t\t"] {
+            assert_eq!(decode_result(malformed), None, "{malformed}");
         }
     }
 
-    /// Hands take parts in any order, some fail half way: what comes out is the same.
+    /// Simulates workers that take batches in a pseudorandom order and sometimes fail partway through one.
     #[test]
-    fn who_did_what_makes_no_difference() {
+    fn results_do_not_depend_on_scheduling_or_worker_failures() {
         let scenario = scenario();
         let count = 23;
-        let mut straight = Running::new(&scenario, 1, count + 1).expect("valid");
-        while !straight.advance(u64::MAX) {}
-        let known = straight.results().to_vec();
-        let of = |seed: u64| known[seed as usize - 1].clone();
+        let mut sequential = SweepRunner::new(&scenario, 1, count + 1).expect("valid");
+        while !sequential.advance(u64::MAX) {}
+        let expected = sequential.results().to_vec();
+        let result_for = |seed: u64| expected[seed as usize - 1].clone();
         for worker_count in 1..5usize {
             let mut sweep = Sweep::new(&scenario);
             assert_eq!(sweep.take_batch(), None);
             sweep.start(count);
-            let mut busy: Vec<Option<SeedRange>> = vec![None; worker_count];
+            let mut assigned: Vec<Option<SeedRange>> = vec![None; worker_count];
             let mut random = worker_count;
             while sweep.status == SweepStatus::Running {
                 random = (random * 7 + 3) % 101;
                 let worker = random % worker_count;
-                match busy[worker].take() {
-                    None => busy[worker] = sweep.take_batch(),
+                match assigned[worker].take() {
+                    None => assigned[worker] = sweep.take_batch(),
                     Some(seeds) if random % 5 == 0 => {
-                        sweep.add_result(of(seeds.start));
+                        sweep.add_result(result_for(seeds.start));
                         sweep.return_batch(seeds);
                     }
-                    Some(seeds) => (seeds.start..seeds.end).rev().for_each(|seed| sweep.add_result(of(seed))),
+                    Some(seeds) => {
+                        (seeds.start..seeds.end).rev().for_each(|seed| sweep.add_result(result_for(seed)))
+                    }
                 }
             }
-            assert_eq!((sweep.status, &sweep.results), (SweepStatus::Done, &known));
+            assert_eq!((sweep.status, &sweep.results), (SweepStatus::Done, &expected));
         }
     }
 
@@ -287,11 +278,11 @@ mod tests {
         sweep_sheet.update(SweepMsg::SetSeedCount(2));
         sweep_sheet.update(SweepMsg::Start);
         assert_eq!(sweep_sheet.sweep.borrow_mut().take_batch(), Some(SeedRange { start: 1, end: 3 }));
-        sweep_sheet.sweep.borrow_mut().add_result(one(&scenario(), 1).expect("valid"));
+        sweep_sheet.sweep.borrow_mut().add_result(run_seed(&scenario(), 1).expect("valid"));
         sweep_sheet.update(SweepMsg::Cancel);
         assert_eq!(
             sweep_sheet.with_sweep(|sweep| (sweep.status, sweep.progress())),
-            (SweepStatus::Cancelled, SweepProgress { done: 1, total: 2 })
+            (SweepStatus::Canceled, SweepProgress { done: 1, total: 2 })
         );
         sweep_sheet.update(SweepMsg::ToggleTable);
         sweep_sheet.update(SweepMsg::OpenSeed(1));
@@ -299,10 +290,10 @@ mod tests {
     }
 
     #[test]
-    fn it_is_of_the_scenario_whatever_the_seed_and_the_cursor() {
-        let own = scenario();
-        let sweep = Sweep::new(&own);
-        let mut other = with_seed(&own, 99);
+    fn matching_ignores_the_seed_and_the_view() {
+        let original = scenario();
+        let sweep = Sweep::new(&original);
+        let mut other = with_seed(&original, 99);
         other.view.speed = Some(3.0);
         assert!(sweep.matches(&other));
         other.system.nodes = Some(7);
@@ -310,8 +301,8 @@ mod tests {
         let metrics = ["latency_ms.p99", "without_leader"].map(str::to_owned);
         assert_eq!(default_metric(&metrics, "see without_leader"), "without_leader");
         assert_eq!(default_metric(&metrics, ""), "latency_ms.p99");
-        let named =
+        let labels =
             ["operations.timed_out", "latency_ms.p99", "without_leader"].map(|id| metric_label(id, &[]));
-        assert_eq!(named, ["Operations timed out", "Latency, p99 (ms)", "Without leader"]);
+        assert_eq!(labels, ["Operations timed out", "Latency, p99 (ms)", "Without leader"]);
     }
 }

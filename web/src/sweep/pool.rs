@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use netsplit_lab::batch::sweep::SweepRunner;
 use netsplit_lab::scenario::encode;
-use netsplit_lab::sweep::Running;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
@@ -13,184 +13,193 @@ use super::wire;
 use crate::browser;
 use crate::browser::Listener;
 
-/// Events between two looks at the clock, on the page's own thread.
-const SLICE: u64 = 400;
-/// A worker that has not answered after so long is not waited for (wall ms).
+/// The number of events to simulate on the main thread between checks of the time budget.
+const EVENTS_PER_SLICE: u64 = 400;
+/// If no worker is ready after this long, the main thread runs the seeds (wall-clock ms).
 const WORKER_TIMEOUT_MS: f64 = 4000.0;
-/// How often the sheet is made anew while it runs (wall ms).
-const SHOWN: f64 = 250.0;
-/// Most workers.
-const MOST: usize = 16;
+/// The minimum time between renders of the sheet during a sweep (wall-clock ms).
+const RENDER_INTERVAL_MS: f64 = 250.0;
+const MAX_WORKERS: usize = 16;
 
-/// A worker: whether it has answered, and the seeds it is at.
+/// A worker and its status.
 struct WorkerSlot {
     worker: Worker,
+    /// Whether the worker has finished loading.
     ready: bool,
-    part: Option<SeedRange>,
-    /// What it said last was that it has failed.
+    /// The seeds that it is running.
+    batch: Option<SeedRange>,
+    /// Whether it has reported an error. A failed worker is terminated and ignored.
     failed: bool,
 }
 
-/// What the listeners of the workers share with the page.
+impl WorkerSlot {
+    /// Sends the next batch to the worker, or leaves it idle if there is none.
+    fn assign_batch(&mut self, sweep: &RefCell<Sweep>, scenario_link: &str) {
+        self.batch = sweep.borrow_mut().take_batch();
+        if let Some(SeedRange { start, end }) = self.batch {
+            let _ = self.worker.post_message(&format!("{start} {end} {scenario_link}").into());
+        }
+    }
+}
+
+/// The state that the pool shares with the workers' event listeners.
 #[derive(Default)]
 struct PoolState {
     sweep: Option<Rc<RefCell<Sweep>>>,
-    link: String,
+    /// The scenario, encoded as a link for sending it to the workers.
+    scenario_link: String,
     slots: Vec<WorkerSlot>,
 }
 
 impl PoolState {
-    /// Seeds for a hand that has nothing to do.
-    fn take(&self) -> Option<SeedRange> {
-        self.sweep.as_ref()?.borrow_mut().take_batch()
-    }
-
-    /// A worker has said something.
-    fn on_message(&mut self, at: usize, text: &str) {
+    /// Handles a message from the worker in slot `index`. See `worker` for the protocol.
+    fn on_message(&mut self, index: usize, text: &str) {
         let Some(sweep) = self.sweep.clone() else { return };
-        let Some(slot) = self.slots.get_mut(at).filter(|slot| !slot.failed) else { return };
+        let Some(slot) = self.slots.get_mut(index).filter(|slot| !slot.failed) else { return };
         match text {
             "ready" | "done" => {
                 slot.ready = true;
-                slot.part = sweep.borrow_mut().take_batch();
-                if let Some(SeedRange { start: from, end: to }) = slot.part {
-                    let _ = slot.worker.post_message(&format!("{from} {to} {}", self.link).into());
-                }
+                slot.assign_batch(&sweep, &self.scenario_link);
             }
             line => match wire::decode_result(line) {
                 Some(result) => sweep.borrow_mut().add_result(result),
+                // Anything other than a result is an error.
                 None => {
                     slot.failed = true;
                     slot.worker.terminate();
-                    if let Some(part) = slot.part.take() {
-                        sweep.borrow_mut().return_batch(part);
+                    if let Some(batch) = slot.batch.take() {
+                        sweep.borrow_mut().return_batch(batch);
                     }
                 }
             },
         }
-        // One that had nothing left to do takes what another gave back.
-        if let Some((at, part)) = self.idle() {
-            self.slots[at].part = Some(part);
-            let text = format!("{} {} {}", part.start, part.end, self.link);
-            let _ = self.slots[at].worker.post_message(&text.into());
+        // If a failed worker returned its seeds, an idle one takes them over.
+        if let Some(idle) =
+            self.slots.iter_mut().find(|slot| slot.ready && !slot.failed && slot.batch.is_none())
+        {
+            idle.assign_batch(&sweep, &self.scenario_link);
         }
-    }
-
-    fn idle(&mut self) -> Option<(usize, SeedRange)> {
-        let at = self.slots.iter().position(|slot| slot.ready && !slot.failed && slot.part.is_none())?;
-        Some((at, self.take()?))
     }
 }
 
-/// Who runs the seeds of the open scenario's sweep.
+/// Runs the seeds of a sweep in parallel.
 #[derive(Default)]
 pub struct WorkerPool {
     shared: Rc<RefCell<PoolState>>,
     listeners: Vec<Listener>,
-    /// What the page's own thread is at.
-    own: Option<Running>,
-    /// When it began (wall ms).
-    began: f64,
-    shown_at: f64,
-    shown: (u64, SweepStatus),
+    /// The batch that the main thread is running, if workers are unavailable.
+    main_thread_runner: Option<SweepRunner>,
+    /// When the workers were spawned (wall-clock ms).
+    started_ms: f64,
+    /// When the sheet was last rendered (wall-clock ms), and the sweep's state at that time.
+    rendered_ms: f64,
+    rendered_result_count: usize,
+    rendered_status: SweepStatus,
 }
 
 impl WorkerPool {
-    /// Workers that have answered.
-    fn ready(&self) -> usize {
+    fn ready_worker_count(&self) -> usize {
         self.shared.borrow().slots.iter().filter(|slot| slot.ready && !slot.failed).count()
     }
 
-    /// Runs a sweep that has begun.
+    /// Spawns workers for a sweep that has just started, leaving one core for the main thread.
     pub(super) fn start(&mut self, sweep: &Rc<RefCell<Sweep>>) {
         self.stop();
         let mut shared = self.shared.borrow_mut();
-        shared.link = format!("#s={}", encode(&sweep.borrow().scenario));
+        shared.scenario_link = format!("#s={}", encode(&sweep.borrow().scenario));
         shared.sweep = Some(sweep.clone());
         let cores = browser::window().navigator().hardware_concurrency() as usize;
-        let many = cores.saturating_sub(1).clamp(1, MOST);
-        for at in 0..many {
+        let worker_count = cores.saturating_sub(1).clamp(1, MAX_WORKERS);
+        for index in 0..worker_count {
             let Some(worker) = spawn_worker() else { break };
             let state = self.shared.clone();
             self.listeners.push(Listener::new(&worker, "message", move |event| {
                 let text = event.dyn_into::<MessageEvent>().ok().and_then(|event| event.data().as_string());
-                state.borrow_mut().on_message(at, &text.unwrap_or_default());
+                state.borrow_mut().on_message(index, &text.unwrap_or_default());
             }));
-            let failed = self.shared.clone();
+            let state = self.shared.clone();
             self.listeners.push(Listener::new(&worker, "error", move |event| {
-                // Said here: it is no fault of the run, which goes on without this worker.
+                // Do not report this as a crash, because the sweep can continue without the worker.
                 event.prevent_default();
-                failed.borrow_mut().on_message(at, "trouble");
+                state.borrow_mut().on_message(index, "trouble");
             }));
-            shared.slots.push(WorkerSlot { worker, ready: false, part: None, failed: false });
+            shared.slots.push(WorkerSlot { worker, ready: false, batch: None, failed: false });
         }
-        self.began = browser::now_ms();
+        self.started_ms = browser::now_ms();
     }
 
-    /// Ends the workers and what the page's own thread is at.
+    /// Terminates the workers and abandons the main thread's batch.
     pub(super) fn stop(&mut self) {
-        self.own = None;
+        self.main_thread_runner = None;
         self.shared.borrow_mut().slots.drain(..).for_each(|slot| slot.worker.terminate());
         self.listeners.clear();
     }
 
-    /// Takes parts as a worker would, on the page's own thread, until then (wall ms).
-    fn run_on_main_thread(&mut self, sweep: &RefCell<Sweep>, end: f64) {
+    /// Runs batches on the main thread until the wall clock reaches `deadline_ms`.
+    fn run_on_main_thread(&mut self, sweep: &RefCell<Sweep>, deadline_ms: f64) {
         loop {
             let mut sweep = sweep.borrow_mut();
-            if self.own.is_none() {
-                let Some(part) = sweep.take_batch() else { return };
-                // What is open was valid.
-                let Ok(made) = Running::new(&sweep.scenario, part.start, part.end) else { return };
-                self.own = Some(made);
+            if self.main_thread_runner.is_none() {
+                let Some(batch) = sweep.take_batch() else { return };
+                // This cannot fail, because the scenario was validated when it was opened.
+                let Ok(runner) = SweepRunner::new(&sweep.scenario, batch.start, batch.end) else { return };
+                self.main_thread_runner = Some(runner);
             }
-            if let Some(own) = self.own.as_mut()
-                && own.advance(SLICE)
+            if let Some(runner) = self.main_thread_runner.as_mut()
+                && runner.advance(EVENTS_PER_SLICE)
             {
-                own.results().iter().for_each(|result| sweep.add_result(result.clone()));
-                self.own = None;
+                runner.results().iter().for_each(|result| sweep.add_result(result.clone()));
+                self.main_thread_runner = None;
             }
-            if browser::now_ms() >= end {
+            if browser::now_ms() >= deadline_ms {
                 return;
             }
         }
     }
 
-    /// Goes on with it on the page's own thread for so long (ms), where no worker does. True where there is something
-    /// new to show.
-    pub(super) fn poll(&mut self, sweep_sheet: &mut SweepSheet, budget: f64) -> bool {
-        let start = browser::now_ms();
-        let waits = start - self.began < WORKER_TIMEOUT_MS;
-        let has_workers = self.shared.borrow().slots.iter().any(|slot| !slot.failed && (slot.ready || waits));
-        let running = sweep_sheet.with_sweep(|sweep| sweep.status == SweepStatus::Running);
-        if running && !has_workers {
-            self.run_on_main_thread(&sweep_sheet.sweep, start + budget);
+    /// Runs seeds on the main thread for up to `budget_ms` if no worker is available. Returns whether the sheet
+    /// should be rendered again.
+    pub(super) fn poll(&mut self, sweep_sheet: &mut SweepSheet, budget_ms: f64) -> bool {
+        let now_ms = browser::now_ms();
+        let is_starting_up = now_ms - self.started_ms < WORKER_TIMEOUT_MS;
+        let has_workers =
+            self.shared.borrow().slots.iter().any(|slot| !slot.failed && (slot.ready || is_starting_up));
+        let is_running = sweep_sheet.with_sweep(|sweep| sweep.status == SweepStatus::Running);
+        if is_running && !has_workers {
+            self.run_on_main_thread(&sweep_sheet.sweep, now_ms + budget_ms);
         }
-        let now = sweep_sheet.with_sweep(|sweep| (sweep.results.len() as u64, sweep.status));
-        let new = now != self.shown && (start - self.shown_at >= SHOWN || now.1 != self.shown.1);
-        if new {
-            (self.shown, self.shown_at) = (now, start);
-            sweep_sheet.worker_count = sweep_sheet.worker_count.max(self.ready());
-            if now.1 == SweepStatus::Done {
+
+        // A new status is rendered immediately, but new results are rate-limited.
+        let (result_count, status) = sweep_sheet.with_sweep(|sweep| (sweep.results.len(), sweep.status));
+        let results_are_due =
+            result_count != self.rendered_result_count && now_ms - self.rendered_ms >= RENDER_INTERVAL_MS;
+        let needs_render = status != self.rendered_status || results_are_due;
+        if needs_render {
+            self.rendered_ms = now_ms;
+            self.rendered_result_count = result_count;
+            self.rendered_status = status;
+            sweep_sheet.worker_count = sweep_sheet.worker_count.max(self.ready_worker_count());
+            if status == SweepStatus::Done {
                 self.stop();
             }
         }
-        new
+        needs_render
     }
 }
 
-/// A worker with the program, if one can be had here.
+/// Starts a worker and sends it the compiled WebAssembly module and the current locale. Returns `None` if the
+/// browser does not allow that.
 fn spawn_worker() -> Option<Worker> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     let worker = Worker::new_with_options(&browser::asset_url("worker", "worker.js"), &options).ok()?;
     let message = js_sys::Object::new();
-    let put = |name: &str, value: &JsValue| js_sys::Reflect::set(&message, &name.into(), value).is_ok();
+    let set_field = |name: &str, value: &JsValue| js_sys::Reflect::set(&message, &name.into(), value).is_ok();
     let script = browser::absolute_url(&browser::asset_url("script", "netsplit-web.js"));
-    let whole = put("script", &script.into())
-        && put("module", &wasm_bindgen::module())
-        && put("words", &netsplit_lab::words::all().into());
-    if !whole || worker.post_message(&message).is_err() {
+    let is_complete = set_field("script", &script.into())
+        && set_field("module", &wasm_bindgen::module())
+        && set_field("words", &netsplit_lab::i18n::bundle::contents().into());
+    if !is_complete || worker.post_message(&message).is_err() {
         worker.terminate();
         return None;
     }

@@ -1,7 +1,7 @@
 //! Handles sweep messages and keeps the sweep in step with the open scenario.
 
-use netsplit_lab::sweep::with_seed;
-use netsplit_lab::text::say;
+use netsplit_lab::batch::sweep::with_seed;
+use netsplit_lab::i18n::text::translate;
 
 use super::model::{SweepMsg, SweepSheet};
 use crate::app::App;
@@ -10,13 +10,14 @@ use crate::navigation::request;
 use crate::sheets::model::Sheet;
 use crate::shell::model::Toast;
 
-/// How many seeds are asked for at first.
-const COUNT: u64 = 200;
+const DEFAULT_SEED_COUNT: u64 = 200;
 
 impl App {
+    /// Handles a sweep message.
     pub fn update_sweep(&mut self, msg: SweepMsg) {
         if let SweepMsg::SweepGalleryScenario(id) = msg {
             self.open_request(request::from_gallery(&id));
+            // An open dialog means that the scenario failed to load.
             if self.ui.dialog.is_none() {
                 browser::set_scenario_url(&id);
                 self.ui.toast = None;
@@ -44,8 +45,8 @@ impl App {
                     playback.filter(|playback| !playback.auto_speed).map(|playback| playback.speed);
                 if self.open_paused(scenario) {
                     self.clear_run_url();
-                    let words = say("anew-of-many", &[("seed", seed.to_string())]);
-                    self.show_toast(Toast::undoable(words, 6000.0));
+                    let text = translate("anew-of-many", &[("seed", seed.to_string())]);
+                    self.show_toast(Toast::undoable(text, 6000.0));
                     self.focus.pending_selector = Some(".play");
                 }
             }
@@ -53,22 +54,22 @@ impl App {
         }
     }
 
-    /// The sheet shows the open scenario's sweep.
+    /// Replaces the sweep with a new one if the open scenario has changed.
     pub fn refresh_sweep(&mut self) {
         let Some(session) = self.run.session.as_ref() else { return };
         let document = session.current_branch_document();
-        let known = |sweep_sheet: &SweepSheet| sweep_sheet.with_sweep(|sweep| sweep.matches(&document));
-        if !self.sweep.as_ref().is_some_and(known) {
-            let count = self.sweep.as_ref().map_or(COUNT, |old| old.seed_count);
+        let is_current = |sweep_sheet: &SweepSheet| sweep_sheet.with_sweep(|sweep| sweep.matches(&document));
+        if !self.sweep.as_ref().is_some_and(is_current) {
+            let seed_count = self.sweep.as_ref().map_or(DEFAULT_SEED_COUNT, |old| old.seed_count);
             self.workers.stop();
-            self.sweep = Some(SweepSheet::new(&document, count));
+            self.sweep = Some(SweepSheet::new(&document, seed_count));
         }
     }
 
-    /// Goes on with the sweep while its sheet is open. True where there is something new to show.
-    pub fn poll_sweep(&mut self, budget: f64) -> bool {
-        let shown = self.ui.sheet == Some(Sheet::Sweep);
-        let Some(sweep_sheet) = self.sweep.as_mut().filter(|_| shown) else { return false };
-        self.workers.poll(sweep_sheet, budget)
+    /// Advances the sweep while its sheet is open. Returns whether the sheet should be rendered again.
+    pub fn poll_sweep(&mut self, budget_ms: f64) -> bool {
+        let is_open = self.ui.sheet == Some(Sheet::Sweep);
+        let Some(sweep_sheet) = self.sweep.as_mut().filter(|_| is_open) else { return false };
+        self.workers.poll(sweep_sheet, budget_ms)
     }
 }

@@ -1,9 +1,11 @@
-//! A sweep over seeds: how a number is distributed, what became of each promise, and the runs behind every bar.
+//! The sweep sheet: a histogram of one metric across seeds, and each promise's grades. Every bar opens a run.
 
-use netsplit_lab::breakpoints::metrics as own_metrics;
-use netsplit_lab::sweep as lab;
-use netsplit_lab::sweep::{Histogram, SeedResult, Spread};
-use netsplit_lab::text::{counted, plain, say};
+use netsplit_lab::batch::sweep::{
+    Histogram, SeedResult, Spread, check_title, metric_names, round_histogram, seeds_by_verdict, spread_of,
+};
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::present::breakpoint_choices::metric_choices;
+use netsplit_lab::{Grade, StringId};
 use yew::prelude::*;
 
 use super::model::{
@@ -20,416 +22,483 @@ use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Bars of the histogram where there is room, and where there is little.
-const BARS: (usize, usize) = (24, 10);
-/// Seeds of a row of the table, or of a list, that can be opened.
-const SEEDS: usize = 12;
-/// How wide a bar is at most (px).
-const WIDEST: usize = 96;
-/// Labels below the bars.
-const TICKS: usize = 6;
+/// The approximate number of histogram bars in the normal and the compact layout.
+const BAR_COUNT: usize = 24;
+const COMPACT_BAR_COUNT: usize = 10;
+/// The maximum width of a bar (px).
+const MAX_BAR_WIDTH: usize = 96;
+/// The approximate number of labels on the histogram's axis.
+const TICK_COUNT: usize = 6;
+/// The maximum number of links in a list of seeds.
+const MAX_SEED_LINKS: usize = 12;
 
-/// What became of a promise: id, the id of its words, icon, and the class of its mark.
-const GRADES: [(&str, &str, &str, &str); 5] = [
-    ("kept", "grade-kept", "i-ok", "i16 c-ok"),
-    ("broken", "grade-broken", "i-bad", "i16 c-bad"),
-    ("never_promised", "grade-unpromised", "i-never", "i16"),
-    ("assumption_broken", "grade-excused", "i-warn", "i16 c-warn"),
-    ("undecided", "grade-undecided", "i-unsure", "i16"),
-];
-
-/// Sends what a hand does to the sweep.
-fn sends(button: El, dispatch: &Callback<Msg>, msg: SweepMsg) -> El {
-    button.emit_on_click(dispatch, msg)
+/// The label and icon of a grade.
+struct GradeStyle {
+    label_id: &'static str,
+    icon_id: &'static str,
+    icon_class: &'static str,
 }
 
-fn list(dispatch: &Callback<Msg>, label: &'static str, make: fn(String) -> SweepMsg, entries: Vec<El>) -> El {
+impl GradeStyle {
+    fn for_id(grade_id: &str) -> Self {
+        let (label_id, icon_id, icon_class) = match Grade::from_id(grade_id).unwrap_or(Grade::Undecided) {
+            Grade::Kept => ("grade-kept", "i-ok", "i16 c-ok"),
+            Grade::Broken => ("grade-broken", "i-bad", "i16 c-bad"),
+            Grade::NeverPromised => ("grade-unpromised", "i-never", "i16"),
+            Grade::AssumptionBroken => ("grade-excused", "i-warn", "i16 c-warn"),
+            Grade::Undecided => ("grade-undecided", "i-unsure", "i16"),
+        };
+        Self { label_id, icon_id, icon_class }
+    }
+}
+
+/// A histogram of the selected metric.
+struct MetricHistogram {
+    /// The metric's display name.
+    name: String,
+    histogram: Histogram,
+    /// Whether all values are integers.
+    is_integer: bool,
+}
+
+impl MetricHistogram {
+    /// Returns whether each bar stands for a single integer instead of a range.
+    fn has_one_value_per_bar(&self) -> bool {
+        self.is_integer && (self.histogram.width - 1.0).abs() < 1e-9
+    }
+
+    /// Returns the lower bound of a bar.
+    fn bar_start(&self, index: usize) -> f64 {
+        self.histogram.from + self.histogram.width * index as f64
+    }
+
+    /// Describes the value or range of values in a bar.
+    fn bar_label(&self, index: usize) -> String {
+        let start = self.bar_start(index);
+        if self.histogram.width > 0.0 && !self.has_one_value_per_bar() {
+            format_range(start, start + self.histogram.width)
+        } else {
+            format::number(start)
+        }
+    }
+}
+
+fn sweep_dropdown(
+    dispatch: &Callback<Msg>,
+    label_id: &'static str,
+    to_msg: fn(String) -> SweepMsg,
+    options: Vec<El>,
+) -> El {
     let dispatch = dispatch.clone();
-    let on_change = Callback::from(move |event: Event| dispatch.emit(make(input_value(&event)).into()));
+    let on_change = Callback::from(move |event: Event| dispatch.emit(to_msg(input_value(&event)).into()));
     dropdown(
         "pick",
         el("select")
             .class("select sm")
-            .attr("aria-label", plain(label))
+            .attr("aria-label", raw_message(label_id))
             .on_change(on_change)
-            .children(entries),
+            .children(options),
     )
 }
 
-/// The sheet in the stage's place.
+/// Renders the sheet that replaces the stage: the toolbar, the progress and the results.
 pub fn sweep_main(run: &Run, ui: &Ui, sweep_sheet: Option<&SweepSheet>, dispatch: &Callback<Msg>) -> El {
     let Some(sweep_sheet) = sweep_sheet.as_ref() else { return fragment() };
-    let (state, SweepProgress { done, total: all }) =
+    let (status, SweepProgress { done, total }) =
         sweep_sheet.with_sweep(|sweep| (sweep.status, sweep.progress()));
-    let counts = SEED_COUNTS.map(|count| {
-        option(count.to_string(), counted("count-seeds", count), count == sweep_sheet.seed_count)
+    let count_options = SEED_COUNTS.map(|count| {
+        option(count.to_string(), translate_count("count-seeds", count), count == sweep_sheet.seed_count)
     });
-    let go = match state {
-        SweepStatus::Running => sends(el("button").class("btn line sm sweepgo"), dispatch, SweepMsg::Cancel)
-            .child(plain("button-cancel")),
-        SweepStatus::Idle => sends(el("button").class("btn solid sm sweepgo"), dispatch, SweepMsg::Start)
-            .child(plain("sweep-run")),
-        _ => sends(el("button").class("btn line sm sweepgo"), dispatch, SweepMsg::Start)
-            .child(plain("sweep-again")),
+    let (class, msg, label) = match status {
+        SweepStatus::Idle => ("btn solid sm sweepgo", SweepMsg::Start, raw_message("sweep-run")),
+        SweepStatus::Running => ("btn line sm sweepgo", SweepMsg::Cancel, raw_message("button-cancel")),
+        SweepStatus::Canceled | SweepStatus::Done => {
+            ("btn line sm sweepgo", SweepMsg::Start, raw_message("sweep-again"))
+        }
     };
+    let start_button = el("button").class(class).emit_on_click(dispatch, msg).child(label);
     let executor = || match sweep_sheet.worker_count {
-        0 => plain("sweep-own-thread").to_owned(),
-        workers => counted("sweep-workers", workers as u64),
+        0 => raw_message("sweep-own-thread").to_owned(),
+        workers => translate_count("sweep-workers", workers as u64),
     };
-    let args = [("count", done.to_string()), ("all", all.to_string()), ("where", executor())];
-    let words = match state {
+    let args = [("count", done.to_string()), ("all", total.to_string()), ("where", executor())];
+    let status_text = match status {
         SweepStatus::Idle => String::new(),
-        SweepStatus::Running => say("sweep-running", &args),
-        SweepStatus::Cancelled => say("sweep-cancelled", &args),
-        SweepStatus::Done => say("sweep-done", &args),
+        SweepStatus::Running => translate("sweep-running", &args),
+        SweepStatus::Canceled => translate("sweep-cancelled", &args),
+        SweepStatus::Done => translate("sweep-done", &args),
     };
-    let head = sheet_toolbar(dispatch)
-        .child(el("h2").child(plain("sweep-title")))
-        .child(list(
+    let toolbar = sheet_toolbar(dispatch)
+        .child(el("h2").child(raw_message("sweep-title")))
+        .child(sweep_dropdown(
             dispatch,
             "sweep-count",
             |text| SweepMsg::SetSeedCount(text.parse().unwrap_or(200)),
-            counts.into(),
+            count_options.into(),
         ))
-        .child(go);
-    let status_line = el("p").class("told").attr("role", "status").child(words);
-    let progress = (state == SweepStatus::Running).then(|| {
+        .child(start_button);
+    let status_line = el("p").class("told").attr("role", "status").child(status_text);
+    let progress = (status == SweepStatus::Running).then(|| {
         el("progress")
             .class("sweepbar")
-            .attr("max", all.to_string())
+            .attr("max", total.to_string())
             .attr("value", done.to_string())
-            .attr("aria-label", plain("sweep-progress"))
+            .attr("aria-label", raw_message("sweep-progress"))
     });
     let body = match done {
-        0 => el("p").class("empty").child(match state {
-            SweepStatus::Idle => plain("sweep-about"),
-            _ => plain("sweep-first"),
+        0 => el("p").class("empty").child(match status {
+            SweepStatus::Idle => raw_message("sweep-about"),
+            _ => raw_message("sweep-first"),
         }),
-        _ => sweep_sheet.with_sweep(|sweep| results(run, ui, dispatch, sweep_sheet, &sweep.results)),
+        _ => sweep_sheet.with_sweep(|sweep| results_view(run, ui, dispatch, sweep_sheet, &sweep.results)),
     };
     let sheet = el("div")
         .class("ops sweep")
         .attr("tabindex", "0")
         .attr("role", "region")
-        .attr("aria-label", plain("sweep-name"));
-    fragment().child(head).child(sheet.child(progress).child(status_line).child(body))
+        .attr("aria-label", raw_message("sweep-name"));
+    fragment().child(toolbar).child(sheet.child(progress).child(status_line).child(body))
 }
 
-/// Ids of the numbers that can be shown, and the one that is.
-fn metric(run: &Run, sweep_sheet: &SweepSheet, results: &[SeedResult]) -> (Vec<String>, String) {
-    let metrics = lab::metrics(results);
-    let shown = match metrics.contains(&sweep_sheet.metric) {
-        true => sweep_sheet.metric.clone(),
-        false => default_metric(&metrics, &run.scenario.notes),
-    };
-    (metrics, shown)
+/// Returns the metric to display: the user's choice if the results include it, or else the default.
+fn selected_metric(run: &Run, sweep_sheet: &SweepSheet, metrics: &[String]) -> String {
+    if metrics.contains(&sweep_sheet.metric) {
+        sweep_sheet.metric.clone()
+    } else {
+        default_metric(metrics, &run.scenario.notes)
+    }
 }
 
-fn results(
+/// Renders the metric dropdown, the metric's statistics and histogram, and the grades of each promise.
+fn results_view(
     run: &Run,
     ui: &Ui,
     dispatch: &Callback<Msg>,
     sweep_sheet: &SweepSheet,
     results: &[SeedResult],
 ) -> El {
-    let own = run.session.as_ref().map_or_else(Vec::new, |session| own_metrics(session.experiment()));
-    let (metrics, shown) = metric(run, sweep_sheet, results);
-    let entry = |id: &String| option(id.clone(), metric_label(id, &own), *id == shown);
-    let name = metric_label(&shown, &own);
-    let table = sweep_sheet.as_table;
-    let as_table = sends(el("button").class("btn sm"), dispatch, SweepMsg::ToggleTable)
-        .attr("aria-pressed", table)
+    let system_metrics =
+        run.session.as_ref().map_or_else(Vec::new, |session| metric_choices(session.experiment()));
+    let metrics = metric_names(results);
+    let metric = selected_metric(run, sweep_sheet, &metrics);
+    let to_option = |id: &String| option(id.clone(), metric_label(id, &system_metrics), *id == metric);
+    let table_toggle = el("button")
+        .class("btn sm")
+        .emit_on_click(dispatch, SweepMsg::ToggleTable)
+        .attr("aria-pressed", sweep_sheet.as_table)
         .child(icon("i-list", "i16"))
-        .child(plain("button-table"));
-    let choose = el("div")
+        .child(raw_message("button-table"));
+    let header = el("div")
         .class("sweephead")
-        .child(list(dispatch, "label-metric", SweepMsg::SelectMetric, metrics.iter().map(entry).collect()))
-        .child(as_table);
-    let bars = lab::round_histogram(results, &shown, if ui.compact { BARS.1 } else { BARS.0 });
-    let Some(mut spread) = lab::spread_of(results, &shown) else { return choose };
-    let counts = results.iter().filter_map(|r| r.values.get(&shown)).all(|value| value.fract() == 0.0);
-    // Of an algorithm's own whole numbers, terms for one, nothing lies between two: they have no mean.
-    if counts && own.iter().any(|(id, _)| *id == shown) {
-        (spread.median, spread.mean) = (spread.median.floor(), f64::NAN);
+        .child(sweep_dropdown(
+            dispatch,
+            "label-metric",
+            SweepMsg::SelectMetric,
+            metrics.iter().map(to_option).collect(),
+        ))
+        .child(table_toggle);
+
+    let Some(mut spread) = spread_of(results, &metric) else { return header };
+    let data = MetricHistogram {
+        name: metric_label(&metric, &system_metrics),
+        histogram: round_histogram(results, &metric, if ui.compact { COMPACT_BAR_COUNT } else { BAR_COUNT }),
+        is_integer: results
+            .iter()
+            .filter_map(|result| result.values.get(&metric))
+            .all(|value| value.fract() == 0.0),
+    };
+    // A fraction makes no sense for a system's integer metric, such as a Raft term, so hide the mean.
+    if data.is_integer && system_metrics.iter().any(|(id, _)| *id == metric) {
+        spread.median = spread.median.floor();
+        spread.mean = f64::NAN;
     }
-    let drawing = match table {
-        true => rows(dispatch, &name, &bars, counts),
-        false => plot(dispatch, &name, (&bars, counts), &spread, results),
+    let distribution = if sweep_sheet.as_table {
+        histogram_table(dispatch, &data)
+    } else {
+        histogram_chart(dispatch, &data, &spread, results)
+    };
+
+    let promise_grades = |promise: &String| {
+        let title = run
+            .session
+            .as_ref()
+            .map_or_else(String::new, |session| check_title(session.experiment(), promise));
+        let title = format::sentence_case(&title);
+        let seeds_by_grade = seeds_by_verdict(results, promise);
+        if sweep_sheet.as_table {
+            grade_table(dispatch, title, &seeds_by_grade)
+        } else {
+            grade_bar(dispatch, title, &seeds_by_grade)
+        }
     };
     fragment()
-        .child(choose)
-        .child(figures(&spread))
-        .child(drawing)
-        .child(el("h3").child(plain("sweep-promises")))
-        .children(promises(results).iter().map(|promise| {
-            let title =
-                run.session.as_ref().map_or_else(String::new, |s| lab::title(s.experiment(), promise));
-            grades(dispatch, (promise, format::sentence_case(&title)), results, table)
-        }))
+        .child(header)
+        .child(statistics(&spread))
+        .child(distribution)
+        .child(el("h3").child(raw_message("sweep-promises")))
+        .children(checked_promises(results).iter().map(promise_grades))
 }
 
-/// From one number to another.
-fn range(from: f64, to: f64) -> String {
-    say("label-range", &[("from", format::number(from)), ("to", format::number(to))])
+fn format_range(from: f64, to: f64) -> String {
+    translate("label-range", &[("from", format::number(from)), ("to", format::number(to))])
 }
 
-/// The number's median, mean and so on, with the marks that they have in the histogram.
-fn figures(spread: &Spread) -> El {
-    let figure = |class: &'static str, name: &'static str, value: String| {
-        let mark = (!class.is_empty()).then(|| el("i").class(class));
-        el("div").child(el("dt").child(mark).child(plain(name))).child(el("dd").child(value))
+/// Lists the metric's summary statistics. Those that are marked in the histogram repeat their marker here.
+fn statistics(spread: &Spread) -> El {
+    let statistic = |marker_class: &'static str, label_id: &'static str, value: String| {
+        let marker = (!marker_class.is_empty()).then(|| el("i").class(marker_class));
+        el("div").child(el("dt").child(marker).child(raw_message(label_id))).child(el("dd").child(value))
     };
-    let (low, high) = spread.median_ci95;
+    let (ci_low, ci_high) = spread.median_ci95;
     el("dl")
         .class("figures")
-        .child(figure("m0", "sweep-median", format::number(spread.median)))
-        .child(spread.mean.is_finite().then(|| figure("m1", "sweep-mean", format::number(spread.mean))))
-        .child(figure("m2", "90 %", format::number(spread.p90)))
-        .child(figure("", "sweep-range", range(spread.min, spread.max)))
-        .child(figure("", "sweep-median-range", range(low, high)))
-        .child(figure("", "sweep-runs", format::count(spread.count)))
+        .child(statistic("m0", "sweep-median", format::number(spread.median)))
+        .child(spread.mean.is_finite().then(|| statistic("m1", "sweep-mean", format::number(spread.mean))))
+        .child(statistic("m2", "90 %", format::number(spread.p90)))
+        .child(statistic("", "sweep-range", format_range(spread.min, spread.max)))
+        .child(statistic("", "sweep-median-range", format_range(ci_low, ci_high)))
+        .child(statistic("", "sweep-runs", format::count(spread.count)))
 }
 
-/// Whether a bar stands for one number only.
-fn single(bars: &Histogram, whole: bool) -> bool {
-    whole && (bars.width - 1.0).abs() < 1e-9
-}
-
-/// From where to where a bar reaches.
-fn extent(bars: &Histogram, at: usize, whole: bool) -> String {
-    let from = bars.from + bars.width * at as f64;
-    match bars.width > 0.0 && !single(bars, whole) {
-        true => range(from, from + bars.width),
-        false => format::number(from),
-    }
-}
-
-fn plot(
+/// Draws the histogram. Each bar opens its first seed and highlights its runs that violate a promise.
+fn histogram_chart(
     dispatch: &Callback<Msg>,
-    name: &str,
-    (bars, counts): (&Histogram, bool),
+    data: &MetricHistogram,
     spread: &Spread,
     results: &[SeedResult],
 ) -> El {
-    let most = bars.bars.iter().map(Vec::len).max().unwrap_or(0).max(1);
-    let odd = |seed: &u64| {
-        let at = results.partition_point(|result| result.seed < *seed);
-        results.get(at).is_some_and(|result| !result.against.is_empty())
+    let histogram = &data.histogram;
+    let max_runs = histogram.bars.iter().map(Vec::len).max().unwrap_or(0).max(1);
+    let has_violation = |seed: &u64| {
+        let index = results.partition_point(|result| result.seed < *seed);
+        results.get(index).is_some_and(|result| !result.against.is_empty())
     };
-    let first = bars.bars.iter().position(|bar| !bar.is_empty()).unwrap_or(0);
-    let bar = |(at, seeds): (usize, &Vec<u64>)| {
+    let first_filled = histogram.bars.iter().position(|seeds| !seeds.is_empty()).unwrap_or(0);
+    let height_css = |runs: usize| format!("height:{:.1}%", runs as f64 / max_runs as f64 * 100.0);
+    let bar = |(index, seeds): (usize, &Vec<u64>)| {
         let Some(seed) = seeds.first().copied() else { return el("span").class("hbar") };
-        let against = seeds.iter().filter(|seed| odd(seed)).count();
-        let share = |count: usize| count as f64 / most as f64 * 100.0;
-        let words = say(
-            if against > 0 { "sweep-bar-against" } else { "sweep-bar" },
+        let violations = seeds.iter().filter(|seed| has_violation(seed)).count();
+        let description = translate(
+            if violations > 0 { "sweep-bar-against" } else { "sweep-bar" },
             &[
-                ("what", extent(bars, at, counts)),
-                ("runs", counted("count-runs", seeds.len() as u64)),
-                ("count", against.to_string()),
+                ("what", data.bar_label(index)),
+                ("runs", translate_count("count-runs", seeds.len() as u64)),
+                ("count", violations.to_string()),
                 ("seed", seed.to_string()),
             ],
         );
-        sends(el("button").class("hbar"), dispatch, SweepMsg::OpenSeed(seed))
-            .attr("tabindex", if at == first { "0" } else { "-1" })
-            .attr("aria-label", words.clone())
-            .attr("title", words)
-            .child(el("i").attr("data-css", format!("height:{:.1}%", share(seeds.len()))))
-            .child(
-                (against > 0)
-                    .then(|| el("i").class("odd").attr("data-css", format!("height:{:.1}%", share(against)))),
-            )
+        el("button")
+            .class("hbar")
+            .emit_on_click(dispatch, SweepMsg::OpenSeed(seed))
+            .attr("tabindex", if index == first_filled { "0" } else { "-1" })
+            .attr("aria-label", description.clone())
+            .attr("title", description)
+            .child(el("i").attr("data-css", height_css(seeds.len())))
+            .child((violations > 0).then(|| el("i").class("odd").attr("data-css", height_css(violations))))
     };
-    // Of what only counts, a bar one wide stands for its number: its middle is there.
-    let many = bars.bars.len();
-    let (whole, half) = (bars.width * many as f64, if single(bars, counts) { 0.5 } else { 0.0 });
-    let place = |value: f64| if whole > 0.0 { (value - bars.from + half) / whole * 100.0 } else { 50.0 };
-    let mark = |class: &'static str, value: f64| {
-        el("i").class(class).attr("data-css", format!("left:{:.2}%", place(value)))
-    };
-    // At edges of bars, which are round.
-    let step = many.div_ceil(TICKS).max(1);
-    let tick = |at: usize| {
-        let value = bars.from + bars.width * at as f64;
-        el("span").attr("data-css", format!("left:{:.1}%", place(value))).child(format::number(value))
-    };
-    let last = if half > 0.0 { many - 1 } else { many };
-    let ticks = (0..=if whole > 0.0 { last } else { 0 }).step_by(step);
-    let drawn = el("div")
+    let bars = el("div")
         .class("hbars")
         .attr("role", "toolbar")
-        .attr("aria-label", say("sweep-bars", &[("what", name.to_owned())]))
-        .children(bars.bars.iter().enumerate().map(bar));
+        .attr("aria-label", translate("sweep-bars", &[("what", data.name.clone())]))
+        .children(histogram.bars.iter().enumerate().map(bar));
+
+    // Ticks are at the edges of the bars, except that a bar for a single integer is labeled at its center.
+    let is_centered = data.has_one_value_per_bar();
+    let offset = if is_centered { 0.5 } else { 0.0 };
+    let bar_count = histogram.bars.len();
+    let axis_span = histogram.width * bar_count as f64;
+    let left_percent = |value: f64| {
+        if axis_span > 0.0 { (value - histogram.from + offset) / axis_span * 100.0 } else { 50.0 }
+    };
+    let marker = |class: &'static str, value: f64| {
+        el("i").class(class).attr("data-css", format!("left:{:.2}%", left_percent(value)))
+    };
+    let markers = el("div")
+        .class("hmarks")
+        .attr("aria-hidden", true)
+        .child(marker("m0", spread.median))
+        .child(spread.mean.is_finite().then(|| marker("m1", spread.mean)))
+        .child(marker("m2", spread.p90));
+    let tick = |index: usize| {
+        let value = data.bar_start(index);
+        el("span").attr("data-css", format!("left:{:.1}%", left_percent(value))).child(format::number(value))
+    };
+    let last_tick = if is_centered { bar_count - 1 } else { bar_count };
+    let tick_step = bar_count.div_ceil(TICK_COUNT).max(1);
+    let tick_indices = (0..=if axis_span > 0.0 { last_tick } else { 0 }).step_by(tick_step);
+
     el("div")
-        .class(if half > 0.0 || whole == 0.0 { "histogram middle" } else { "histogram" })
-        .attr("data-css", format!("max-width:{}px", many * WIDEST))
-        .child(el("span").class("hmost").attr("aria-hidden", true).child(counted("count-runs", most as u64)))
-        .child(drawn)
+        .class(if is_centered || axis_span == 0.0 { "histogram middle" } else { "histogram" })
+        .attr("data-css", format!("max-width:{}px", bar_count * MAX_BAR_WIDTH))
         .child(
-            el("div")
-                .class("hmarks")
+            el("span")
+                .class("hmost")
                 .attr("aria-hidden", true)
-                .child(mark("m0", spread.median))
-                .child(spread.mean.is_finite().then(|| mark("m1", spread.mean)))
-                .child(mark("m2", spread.p90)),
+                .child(translate_count("count-runs", max_runs as u64)),
         )
-        .child(el("div").class("hticks").attr("aria-hidden", true).children(ticks.map(tick)))
+        .child(bars)
+        .child(markers)
+        .child(el("div").class("hticks").attr("aria-hidden", true).children(tick_indices.map(tick)))
 }
 
-fn opens(seed: u64) -> String {
-    say("sweep-open", &[("seed", seed.to_string())])
+fn open_seed_label(seed: u64) -> String {
+    translate("sweep-open", &[("seed", seed.to_string())])
 }
 
-/// Buttons that open runs, and how many more there are.
-fn seeds(dispatch: &Callback<Msg>, seeds: &[u64]) -> El {
-    let open = |seed: &u64| {
-        sends(el("button").class("link"), dispatch, SweepMsg::OpenSeed(*seed))
-            .attr("aria-label", opens(*seed))
+/// Renders links to the first few seeds, followed by the number of remaining ones.
+fn seed_links(dispatch: &Callback<Msg>, seeds: &[u64]) -> El {
+    let link = |seed: &u64| {
+        el("button")
+            .class("link")
+            .emit_on_click(dispatch, SweepMsg::OpenSeed(*seed))
+            .attr("aria-label", open_seed_label(*seed))
             .child(seed.to_string())
     };
-    let more = seeds.len().saturating_sub(SEEDS);
-    let list = el("span").class("seeds").children(seeds.iter().take(SEEDS).map(open));
-    list.child((more > 0).then(|| el("small").child(counted("sweep-more", more as u64))))
+    let remaining = seeds.len().saturating_sub(MAX_SEED_LINKS);
+    let links = el("span").class("seeds").children(seeds.iter().take(MAX_SEED_LINKS).map(link));
+    links.child((remaining > 0).then(|| el("small").child(translate_count("sweep-more", remaining as u64))))
 }
 
-/// A table of how many runs there are of each kind, and which.
-fn table(caption: &str, first: &'static str, rows: impl Iterator<Item = (String, usize, El)>) -> El {
-    let column = |name: &'static str| el("th").attr("scope", "col").child(plain(name));
-    let row = |(name, count, seeds): (String, usize, El)| {
+/// Renders a table with a row for each group of seeds: its label, its number of runs and links to them.
+fn seed_table<'a>(
+    dispatch: &Callback<Msg>,
+    caption: &str,
+    first_heading_id: &'static str,
+    groups: impl Iterator<Item = (String, &'a Vec<u64>)>,
+) -> El {
+    let heading = |label_id: &'static str| el("th").attr("scope", "col").child(raw_message(label_id));
+    let row = |(label, seeds): (String, &Vec<u64>)| {
         el("tr")
-            .child(el("th").attr("scope", "row").child(name))
-            .child(el("td").child(format::count(count as u64)))
-            .child(el("td").child(seeds))
+            .child(el("th").attr("scope", "row").child(label))
+            .child(el("td").child(format::count(seeds.len() as u64)))
+            .child(el("td").child(seed_links(dispatch, seeds)))
     };
-    let head = el("tr").child(column(first)).child(column("sweep-runs")).child(column("sweep-seeds"));
+    let header =
+        el("tr").child(heading(first_heading_id)).child(heading("sweep-runs")).child(heading("sweep-seeds"));
     el("table")
         .class("sweeprows")
         .child(el("caption").class("sr").child(caption.to_owned()))
-        .child(el("thead").child(head))
-        .child(el("tbody").children(rows.map(row)))
+        .child(el("thead").child(header))
+        .child(el("tbody").children(groups.map(row)))
 }
 
-fn rows(dispatch: &Callback<Msg>, name: &str, bars: &Histogram, counts: bool) -> El {
-    let filled = bars.bars.iter().enumerate().filter(|(_, bar)| !bar.is_empty());
-    table(
-        name,
-        "sweep-part",
-        filled.map(|(at, bar)| (extent(bars, at, counts), bar.len(), seeds(dispatch, bar))),
-    )
+fn histogram_table(dispatch: &Callback<Msg>, data: &MetricHistogram) -> El {
+    let filled_bars = data.histogram.bars.iter().enumerate().filter(|(_, seeds)| !seeds.is_empty());
+    let groups = filled_bars.map(|(index, seeds)| (data.bar_label(index), seeds));
+    seed_table(dispatch, &data.name, "sweep-part", groups)
 }
 
-/// The promises that runs were judged by.
-fn promises(results: &[SeedResult]) -> Vec<String> {
-    let mut all: Vec<String> = Vec::new();
+/// Returns the ids of the promises that were checked in any run, in order of first appearance.
+fn checked_promises(results: &[SeedResult]) -> Vec<String> {
+    let mut promises: Vec<String> = Vec::new();
     for promise in results.iter().flat_map(|result| result.verdicts.keys()) {
-        if !all.contains(promise) {
-            all.push(promise.clone());
+        if !promises.contains(promise) {
+            promises.push(promise.clone());
         }
     }
-    all
+    promises
 }
 
-/// What became of a promise, as a bar in parts or as a table.
-fn grades(
-    dispatch: &Callback<Msg>,
-    (promise, title): (&str, String),
-    results: &[SeedResult],
-    as_table: bool,
-) -> El {
-    let found = lab::verdicts(results, promise);
-    let known = |grade: &str| GRADES.iter().find(|row| row.0 == grade).unwrap_or(&GRADES[4]);
-    if as_table {
-        let row = |(grade, list): &(String, Vec<u64>)| {
-            (plain(known(grade).1).to_owned(), list.len(), seeds(dispatch, list))
-        };
-        let body = table(&title, "label-verdict", found.iter().map(row));
-        return fragment().child(el("h4").child(title)).child(body);
-    }
-    let part = |(at, (grade, list)): (usize, &(String, Vec<u64>))| {
-        let (_, words, id, class) = known(grade);
-        let seed = list.first().copied().unwrap_or(0);
-        let part = format!("{} {}", format::count(list.len() as u64), plain(words));
-        let args = [("what", title.clone()), ("runs", part.clone()), ("seed", seed.to_string())];
-        let said = say("sweep-bar", &args);
-        sends(el("button"), dispatch, SweepMsg::OpenSeed(seed))
-            .attr("tabindex", if at == 0 { "0" } else { "-1" })
-            .attr("data-css", format!("flex-grow:{}", list.len()))
-            .attr("aria-label", said.clone())
-            .attr("title", said)
-            .child(icon(id, class))
-            .child(part)
+/// Renders one promise's grades as a table.
+fn grade_table(dispatch: &Callback<Msg>, title: String, seeds_by_grade: &[(String, Vec<u64>)]) -> El {
+    let groups = seeds_by_grade
+        .iter()
+        .map(|(grade_id, seeds)| (raw_message(GradeStyle::for_id(grade_id).label_id).to_owned(), seeds));
+    let table = seed_table(dispatch, &title, "label-verdict", groups);
+    fragment().child(el("h4").child(title)).child(table)
+}
+
+/// Renders one promise's grades as a stacked bar. Each segment opens its first seed.
+fn grade_bar(dispatch: &Callback<Msg>, title: String, seeds_by_grade: &[(String, Vec<u64>)]) -> El {
+    let segment = |(index, (grade_id, seeds)): (usize, &(String, Vec<u64>))| {
+        let style = GradeStyle::for_id(grade_id);
+        let seed = seeds.first().copied().unwrap_or(0);
+        let label = format!("{} {}", format::count(seeds.len() as u64), raw_message(style.label_id));
+        let args = [("what", title.clone()), ("runs", label.clone()), ("seed", seed.to_string())];
+        let description = translate("sweep-bar", &args);
+        el("button")
+            .emit_on_click(dispatch, SweepMsg::OpenSeed(seed))
+            .attr("tabindex", if index == 0 { "0" } else { "-1" })
+            .attr("data-css", format!("flex-grow:{}", seeds.len()))
+            .attr("aria-label", description.clone())
+            .attr("title", description)
+            .child(icon(style.icon_id, style.icon_class))
+            .child(label)
     };
-    let parts = el("div").class("gparts").attr("role", "toolbar").attr("aria-label", title.clone());
-    let parts = parts.children(found.iter().enumerate().map(part));
-    el("div").class("grow-row").child(el("span").child(title)).child(parts)
+    let bar = el("div")
+        .class("gparts")
+        .attr("role", "toolbar")
+        .attr("aria-label", title.clone())
+        .children(seeds_by_grade.iter().enumerate().map(segment));
+    el("div").class("grow-row").child(el("span").child(title)).child(bar)
 }
 
-/// What stands in the right panel's place: the scenario, and the runs that stand out.
+/// Renders the side panel of the sheet: the scenario's description and links to notable runs.
 pub fn sweep_side(run: &Run, sweep_sheet: Option<&SweepSheet>, dispatch: &Callback<Msg>) -> El {
-    let RunTitle { title, subtitle: sub } = top_bar::run_title(run);
+    let RunTitle { title, subtitle } = top_bar::run_title(run);
     let notes = &run.scenario.notes;
     let about = el("section")
         .class("pad")
         .child(el("h3").child(title))
-        .child(el("p").class("muted").child(sub))
+        .child(el("p").class("muted").child(subtitle))
         .child((!notes.is_empty()).then(|| el("p").class("muted").child(notes)));
     let panel = el("div")
         .class("panel sweepside")
         .attr("role", "region")
         .attr("tabindex", "0")
-        .attr("aria-label", plain("sweep-side"));
-    let Some(sweep_sheet) = sweep_sheet.as_ref() else { return panel };
-    let found = sweep_sheet.with_sweep(|sweep| {
-        let (_, shown) = metric(run, sweep_sheet, &sweep.results);
-        let spread = lab::spread_of(&sweep.results, &shown);
-        let near = |value: f64| {
-            let far =
-                |result: &&SeedResult| (result.values.get(&shown).copied().unwrap_or(f64::NAN) - value).abs();
-            let with = sweep.results.iter().filter(|result| result.values.contains_key(&shown));
-            let found = with.min_by(|a, b| far(a).total_cmp(&far(b)))?;
-            Some((found.seed, *found.values.get(&shown)?))
-        };
-        let named = |spread: Spread| [near(spread.min), near(spread.median), near(spread.max)];
-        let against: Vec<u64> =
-            sweep.results.iter().filter(|r| !r.against.is_empty()).map(|r| r.seed).collect();
-        (spread.map(named), against)
+        .attr("aria-label", raw_message("sweep-side"));
+    let Some(sweep_sheet) = sweep_sheet else { return panel };
+    let sweep = sweep_sheet.sweep.borrow();
+    let metric = selected_metric(run, sweep_sheet, &metric_names(&sweep.results));
+    let opened_note = sweep_sheet.opened_seed.map(|seed| {
+        el("p").class("muted pad").child(translate("sweep-opened", &[("seed", seed.to_string())]))
     });
-    let (named, against) = found;
-    let run = |(name, at): (&'static str, Option<(u64, f64)>)| {
-        at.map(|(seed, value)| {
-            let words = format!("{name}, {}", format::number(value));
-            let open = sends(el("button").class("btn line sm"), dispatch, SweepMsg::OpenSeed(seed));
-            el("div").class("kv").child(el("span").child(words)).child(open.child(opens(seed)))
-        })
-    };
-    let stands_out = |named: [Option<(u64, f64)>; 3]| {
-        el("section").class("pad").child(el("h3").child(plain("sweep-notable"))).children(
-            [plain("sweep-least"), plain("sweep-middle"), plain("sweep-most")]
-                .into_iter()
-                .zip(named)
-                .filter_map(run),
-        )
-    };
-    let odd = || {
-        el("section")
-            .class("pad")
-            .child(el("h3").child(counted("sweep-against", against.len() as u64)))
-            .child(seeds(dispatch, &against))
-    };
-    let opened = sweep_sheet
-        .opened_seed
-        .map(|seed| el("p").class("muted pad").child(say("sweep-opened", &[("seed", seed.to_string())])));
-    let body =
-        panel.child(about).child(named.map(stands_out)).child((!against.is_empty()).then(odd)).child(opened);
-    fragment().child(side_header(dispatch, plain("sweep-scenario"))).child(body)
+    let body = panel
+        .child(about)
+        .child(notable_runs(dispatch, &sweep.results, &metric))
+        .child(violating_runs(dispatch, &sweep.results))
+        .child(opened_note);
+    fragment().child(side_header(dispatch, raw_message("sweep-scenario"))).child(body)
 }
 
-/// The way to it, beside the seed.
+/// Renders buttons that open the runs closest to the metric's minimum, median and maximum.
+fn notable_runs(dispatch: &Callback<Msg>, results: &[SeedResult], metric: &str) -> Option<El> {
+    let spread = spread_of(results, metric)?;
+    let closest_run = |(label, target): (&'static str, f64)| {
+        let measured = results.iter().filter_map(|result| Some((result.seed, *result.values.get(metric)?)));
+        let (seed, value) =
+            measured.min_by(|(_, a), (_, b)| (a - target).abs().total_cmp(&(b - target).abs()))?;
+        let text = format!("{label}, {}", format::number(value));
+        let button = el("button").class("btn line sm").emit_on_click(dispatch, SweepMsg::OpenSeed(seed));
+        Some(el("div").class("kv").child(el("span").child(text)).child(button.child(open_seed_label(seed))))
+    };
+    let targets = [
+        (raw_message("sweep-least"), spread.min),
+        (raw_message("sweep-middle"), spread.median),
+        (raw_message("sweep-most"), spread.max),
+    ];
+    let section = el("section").class("pad").child(el("h3").child(raw_message("sweep-notable")));
+    Some(section.children(targets.into_iter().filter_map(closest_run)))
+}
+
+/// Renders links to the runs that violate a promise, if there are any.
+fn violating_runs(dispatch: &Callback<Msg>, results: &[SeedResult]) -> Option<El> {
+    let seeds: Vec<u64> =
+        results.iter().filter(|result| !result.against.is_empty()).map(|result| result.seed).collect();
+    (!seeds.is_empty()).then(|| {
+        el("section")
+            .class("pad")
+            .child(el("h3").child(translate_count("sweep-against", seeds.len() as u64)))
+            .child(seed_links(dispatch, &seeds))
+    })
+}
+
+/// Renders the button next to the seed field that opens the sweep sheet.
 pub fn sweep_button(dispatch: &Callback<Msg>) -> El {
     el("button")
         .class("btn line sq")
-        .attr("aria-label", plain("gallery-seeds"))
-        .attr("title", plain("sweep-entry"))
+        .attr("aria-label", raw_message("gallery-seeds"))
+        .attr("title", raw_message("sweep-entry"))
         .emit_on_click(dispatch, SheetMsg::Open(Some(Sheet::Sweep)))
         .child(icon("i-seeds", ""))
 }

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_lab::sweep::SeedResult;
+use netsplit_lab::batch::sweep::SeedResult;
 
-/// A result as a line. Numbers travel bit by bit.
+/// Encodes a result as six tab-separated fields: seed, trace hash, event count, metrics, verdicts and violated
+/// promises. The last three are comma-separated lists. Metrics are sent as their bits, so no precision is lost.
 pub fn encode_result(result: &SeedResult) -> String {
     let values: Vec<String> =
         result.values.iter().map(|(name, value)| format!("{name}={}", value.to_bits())).collect();
@@ -21,24 +22,24 @@ pub fn encode_result(result: &SeedResult) -> String {
     )
 }
 
-/// What such a line says; nothing where it is none.
+/// Decodes the output of [`encode_result`]. Returns `None` if the line is malformed.
 pub fn decode_result(line: &str) -> Option<SeedResult> {
-    let mut parts = line.split('\t');
-    let seed = parts.next()?.parse().ok()?;
-    let trace_hash = parts.next()?.to_owned();
-    let events = parts.next()?.parse().ok()?;
-    let list = |text: &str| -> Vec<String> {
+    let mut fields = line.split('\t');
+    let seed = fields.next()?.parse().ok()?;
+    let trace_hash = fields.next()?.to_owned();
+    let events = fields.next()?.parse().ok()?;
+    let split_list = |text: &str| -> Vec<String> {
         text.split(',').filter(|item| !item.is_empty()).map(str::to_owned).collect()
     };
     let mut values = BTreeMap::new();
-    for item in list(parts.next()?) {
+    for item in split_list(fields.next()?) {
         let (name, bits) = item.split_once('=')?;
         values.insert(name.to_owned(), f64::from_bits(bits.parse().ok()?));
     }
     let mut verdicts = BTreeMap::new();
-    for item in list(parts.next()?) {
+    for item in split_list(fields.next()?) {
         let (promise, grade) = item.split_once('=')?;
         verdicts.insert(promise.to_owned(), grade.to_owned());
     }
-    Some(SeedResult { seed, trace_hash, events, values, verdicts, against: list(parts.next()?) })
+    Some(SeedResult { seed, trace_hash, events, values, verdicts, against: split_list(fields.next()?) })
 }

@@ -1,39 +1,45 @@
-//! What the program does in a worker: it runs the seeds that the page asks for, and says what each came to.
+//! The code that runs inside a Web Worker, which simulates the seeds that the page sends it.
 //!
-//! A message is a text: first seed, the seed after the last, and the scenario as a link. The answers are a line for each
-//! seed (see `wire::encode_result`), and "done". A worker that is not wanted any more is ended by the page.
+//! All messages are strings:
+//!
+//! 1. The worker sends `ready`.
+//! 2. The page sends `START END LINK`: a half-open range of seeds, and the scenario encoded as a link.
+//! 3. The worker sends one line per seed (see `wire`) and then `done`, or an error that starts with `trouble`.
+//!
+//! Steps 2 and 3 repeat until the page terminates the worker.
 
+use netsplit_lab::batch::sweep::SweepRunner;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::sweep::Running;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
+use super::model::SeedRange;
 use super::wire;
 use crate::language;
 use crate::loading::systems;
 use crate::navigation::request::{self, OpenRequest};
 
-/// Events between two looks at what is done.
-const SLICE: u64 = 100_000;
+/// The number of events to simulate between checks for finished seeds.
+const EVENTS_PER_SLICE: u64 = 100_000;
 
-/// Whether the program is in a worker.
+/// Returns whether this code is running in a worker, which has no `window`.
 pub fn is_worker_thread() -> bool {
     web_sys::window().is_none()
 }
 
-/// Serves for as long as the page wants it.
+/// Installs the worker's message handler and tells the page that it is ready.
 pub fn serve() {
-    // Measured numbers are named in words.
-    let words = js_sys::Reflect::get(&js_sys::global(), &"netsplitWords".into());
-    if let Some(words) = words.ok().and_then(|words| words.as_string()) {
-        language::install_locale(words);
+    // Results include translated names, so the worker needs the page's locale.
+    let locale = js_sys::Reflect::get(&js_sys::global(), &"netsplitWords".into());
+    if let Some(locale) = locale.ok().and_then(|locale| locale.as_string()) {
+        language::install_locale(locale);
     }
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
-    let own = scope.clone();
+    let reply_scope = scope.clone();
     let on_message: Closure<dyn FnMut(MessageEvent)> = Closure::new(move |event: MessageEvent| {
         if let Some(text) = event.data().as_string() {
-            handle_request(&text, own.clone());
+            handle_request(&text, reply_scope.clone());
         }
     });
     scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
@@ -41,28 +47,33 @@ pub fn serve() {
     let _ = scope.post_message(&"ready".into());
 }
 
-fn handle_request(text: &str, own: DedicatedWorkerGlobalScope) {
-    let say = move |line: &str| drop(own.post_message(&line.into()));
-    let mut words = text.splitn(3, ' ');
-    let mut number = || words.next().and_then(|word| word.parse::<u64>().ok());
-    let (Some(from), Some(to)) = (number(), number()) else { return say("trouble part") };
-    let OpenRequest::Scenario(scenario) = request::from_url(words.next().unwrap_or_default()) else {
-        return say("trouble scenario");
+fn handle_request(text: &str, scope: DedicatedWorkerGlobalScope) {
+    let send = move |line: &str| drop(scope.post_message(&line.into()));
+    let mut fields = text.splitn(3, ' ');
+    let mut next_seed = || fields.next().and_then(|field| field.parse::<u64>().ok());
+    let (Some(start), Some(end)) = (next_seed(), next_seed()) else { return send("trouble part") };
+    let OpenRequest::Scenario(scenario) = request::from_url(fields.next().unwrap_or_default()) else {
+        return send("trouble scenario");
     };
-    systems::load_all(&systems::for_scenario(&scenario), move |_| run_seeds(&scenario, (from, to), say));
+    systems::load_all(&systems::for_scenario(&scenario), move |_| {
+        run_seeds(&scenario, SeedRange { start, end }, send)
+    });
 }
 
-fn run_seeds(scenario: &Scenario, (from, to): (u64, u64), say: impl Fn(&str)) {
-    let Ok(mut running) = Running::new(scenario, from, to) else { return say("trouble scenario") };
-    let mut said = 0;
+/// Runs the seeds and sends each result as soon as it is available.
+fn run_seeds(scenario: &Scenario, seeds: SeedRange, send: impl Fn(&str)) {
+    let Ok(mut runner) = SweepRunner::new(scenario, seeds.start, seeds.end) else {
+        return send("trouble scenario");
+    };
+    let mut sent_count = 0;
     loop {
-        let done = running.advance(SLICE);
-        for result in &running.results()[said..] {
-            say(&wire::encode_result(result));
+        let done = runner.advance(EVENTS_PER_SLICE);
+        for result in &runner.results()[sent_count..] {
+            send(&wire::encode_result(result));
         }
-        said = running.results().len();
+        sent_count = runner.results().len();
         if done {
-            return say("done");
+            return send("done");
         }
     }
 }

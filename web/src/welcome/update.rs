@@ -1,6 +1,6 @@
-//! First screens, and the page as a part of another one.
+//! Enters and leaves the welcome screen, and runs its suggested action.
 
-use netsplit_lab::first::First;
+use netsplit_lab::teach::first_screen::FirstScreen;
 use web_sys::Element;
 
 use super::scenarios;
@@ -15,21 +15,21 @@ use crate::shell::model::{Selection, ShellMsg};
 use crate::stage::model::StageMsg;
 
 impl App {
-    /// Takes the entry page's own first picture away. Where `first.js` has it shown, it lies over the page until the
-    /// stage is drawn.
+    /// Removes the prerendered welcome screen. If `first.js` made it visible, it has covered the app until the
+    /// stage was first drawn.
     pub fn remove_placeholder(&mut self) {
-        if let Some(still) = self.surfaces.placeholder.take() {
-            still.remove();
+        if let Some(placeholder) = self.surfaces.placeholder.take() {
+            placeholder.remove();
         }
     }
 
-    /// What a first screen has itself leaves it as it is: time, its one button, other patterns. Whatever else a person does
-    /// opens the workbench around the same run.
+    /// Opens the workbench around the current run, unless `msg` comes from one of the welcome screen's own
+    /// controls, such as playback, the suggested action or the pattern tabs.
     pub fn leave_welcome_if_needed(&mut self, msg: &Msg) {
-        let stays = match msg {
+        let stays_on_welcome = match msg {
             Msg::Browser(_) | Msg::Playback(_) | Msg::Setup(SetupMsg::ChooseAlgorithm { .. }) => true,
             Msg::Stage(StageMsg::Zoom(_)) => true,
-            // A click beside everything is none.
+            // A click that selects nothing does not count.
             Msg::Stage(StageMsg::Pointer(_)) => self.ui.selection == Selection::None,
             Msg::Shell(msg) => !matches!(
                 msg,
@@ -41,19 +41,19 @@ impl App {
             ),
             _ => false,
         };
-        if !stays && self.ui.mode == Mode::Welcome {
+        if !stays_on_welcome && self.ui.mode == Mode::Welcome {
             self.leave_welcome();
-            // Somebody who has found the workbench comes back to it.
+            // From now on, this visitor starts in the workbench.
             browser::storage_set("netsplit-known", "1");
         }
     }
 
-    /// The workbench opens, where it is not open yet. Somebody who works in it stays there whatever pattern comes next: what
-    /// was set, opened and arranged is at hand, and a screen that takes it away would be in the way.
+    /// Switches from the welcome screen to the workbench. Choosing another pattern later does not switch back,
+    /// because that would hide the panels that the user has arranged.
     pub fn leave_welcome(&mut self) {
         if self.ui.mode == Mode::Welcome {
-            // The button goes away with the first screen: the focus leaves it before the page is made anew.
-            if browser::focused_element().is_some_and(|has| browser::is_inside(&has, ".todo,.time")) {
+            // The focused button is about to be removed, so move the focus first.
+            if browser::focused_element().is_some_and(|element| browser::is_inside(&element, ".todo,.time")) {
                 browser::focus(".play");
             }
             self.ui.mode = Mode::Workbench;
@@ -61,7 +61,7 @@ impl App {
         }
     }
 
-    /// Back to the first screen of all.
+    /// Returns to the welcome screen that a first visit shows.
     pub fn return_to_welcome(&mut self) {
         browser::save_cursor();
         self.history_id = browser::new_history_id();
@@ -69,7 +69,7 @@ impl App {
         self.open_welcome_scenario(scenarios::first_visit().0);
     }
 
-    /// The first screen of another pattern.
+    /// Opens and plays the welcome scenario of a pattern.
     pub fn open_welcome_scenario(&mut self, pattern: &str) {
         match request::from_gallery(scenarios::for_pattern(pattern)) {
             OpenRequest::Scenario(scenario) => {
@@ -81,27 +81,33 @@ impl App {
         }
     }
 
-    /// Does what a first screen offers to do, and lets time go on.
+    /// Injects the fault that the welcome screen suggests and resumes playback.
     pub fn run_welcome_action(&mut self) {
-        let Some(first) = First::of(&self.run.scenario) else { return };
-        self.update_run(RunMsg::InjectFault(first.fault), None);
+        let Some(screen) = FirstScreen::from_scenario(&self.run.scenario) else { return };
+        self.update_run(RunMsg::InjectFault(screen.fault), None);
         if let Some(session) = self.run.session.as_mut() {
-            // What follows is worth watching: the run slows down where something is decided.
+            // Slow down automatically for the interesting events that follow.
             session.playback.auto_speed = true;
             session.playback.set_playing(true);
         }
     }
 
-    /// The button of a first screen is tied to the node that it acts on.
+    /// Points the line from the suggested action's button at the node that it affects.
     pub fn position_welcome_pointer(&self) {
-        // On the page's root the two properties would have every element's style computed anew.
+        // Set the CSS variables on `.todo`. On the root, they would make the browser restyle every element.
         let root = self.refs.root.cast::<Element>().filter(|_| self.ui.mode == Mode::Welcome);
-        let Some(todo) = root.and_then(|root| root.query_selector(".todo").ok().flatten()) else { return };
-        let first = First::of(&self.run.scenario);
-        let node = first.as_ref().and_then(First::node).and_then(|name| self.run.node_id(name));
-        let place = node.and_then(|node| self.stage.renderer.layout.position_of(node));
-        let css = |value: Option<f64>| value.map_or_else(String::new, |value| format!("{value:.1}px"));
-        browser::set_style(&todo, "--tie-x", &css(place.map(|place| place.x + place.radius)));
-        browser::set_style(&todo, "--tie-y", &css(place.map(|place| place.y)));
+        let Some(action_box) = root.and_then(|root| root.query_selector(".todo").ok().flatten()) else {
+            return;
+        };
+        let screen = FirstScreen::from_scenario(&self.run.scenario);
+        let node = screen.as_ref().and_then(FirstScreen::node).and_then(|name| self.run.node_id(name));
+        let position = node.and_then(|node| self.stage.renderer.layout.position_of(node));
+        let to_px = |value: Option<f64>| value.map_or_else(String::new, |value| format!("{value:.1}px"));
+        browser::set_style(
+            &action_box,
+            "--tie-x",
+            &to_px(position.map(|position| position.x + position.radius)),
+        );
+        browser::set_style(&action_box, "--tie-y", &to_px(position.map(|position| position.y)));
     }
 }
