@@ -1,16 +1,18 @@
-//! Puts the English words beside the program's code: [`netsplit_words`] gathers them.
+//! Compiles the English language bundle and the systems' string literals into `OUT_DIR`, so that the crate
+//! can embed them.
 
 use std::path::PathBuf;
 use std::{env, fs};
 
 fn main() {
     let root = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("set by cargo")).join("../..");
-    let out = PathBuf::from(env::var("OUT_DIR").expect("set by cargo"));
+    let out_dir = PathBuf::from(env::var("OUT_DIR").expect("set by cargo"));
     for source in ["crates/protocols", "crates/lab/lessons", "static/locales"] {
         println!("cargo:rerun-if-changed={}", root.join(source).display());
     }
-    let words = netsplit_words::gather(&root, netsplit_words::ENGLISH).unwrap_or_else(|why| panic!("{why}"));
-    fs::write(out.join("words.txt"), words.text()).expect("OUT_DIR is writable");
-    let literals = netsplit_words::literals::gather(&root).unwrap_or_else(|why| panic!("{why}"));
-    fs::write(out.join("literals.txt"), literals).expect("OUT_DIR is writable");
+    let english =
+        netsplit_words::load(&root, netsplit_words::ENGLISH).unwrap_or_else(|error| panic!("{error}"));
+    fs::write(out_dir.join("words.txt"), english.bundle()).expect("OUT_DIR is writable");
+    let literals = netsplit_words::literals::collect(&root).unwrap_or_else(|error| panic!("{error}"));
+    fs::write(out_dir.join("literals.txt"), literals).expect("OUT_DIR is writable");
 }

@@ -1,7 +1,7 @@
 //! Runs netsplit scenarios, grades the results, and turns them into data that a frontend can display.
 //!
-//! Start with [`Experiment`], which opens a scenario, advances and rewinds it, and injects faults. Its documentation has an
-//! example. [`gallery()`] lists ready-made scenarios.
+//! Start with [`Experiment`], which opens a scenario, advances and rewinds it, and injects faults. Its
+//! documentation has an example. [`gallery()`] lists ready-made scenarios.
 //!
 //! # Layers
 //!
@@ -15,14 +15,15 @@
 //! 6. [`batch`]: analyses that take several runs.
 //! 7. [`teach`]: first screens, stories and lessons.
 //!
-//! Later layers add methods to [`Experiment`], such as [`Experiment::checks`] and [`Experiment::frame`]. One call goes the other
-//! way: a breakpoint on a promise asks `check` for the promise's grade.
+//! Later layers add methods to [`Experiment`], such as [`Experiment::checks`] and [`Experiment::frame`]. One
+//! call goes the other way: a breakpoint on a promise asks `check` for the promise's grade.
 //!
 //! # Features
 //!
-//! - `gallery` (default): embeds the English messages, the gallery and the lessons. Without it, [`gallery()`] is empty and
-//!   messages appear as their ids until the program passes a language bundle to [`i18n::bundle::install`]. The web page turns
-//!   the feature off and downloads the bundle of the reader's language instead.
+//! - `gallery` (default): embeds the English messages, the gallery and the lessons. Without it, [`gallery()`]
+//!   is empty and messages appear as their ids until the program passes a language bundle to
+//!   [`i18n::bundle::install`]. The web page turns the feature off and downloads the bundle of the reader's
+//!   language instead.
 
 pub mod batch;
 pub mod catalog;

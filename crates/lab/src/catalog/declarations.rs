@@ -1,5 +1,7 @@
-//! What there is to choose from: the tables of the engine and of the algorithms, joined into the catalogue that
-//! documents are validated against.
+//! Builds the catalog of patterns, algorithms, parameters and faults that documents are validated against.
+//!
+//! The simulator and the systems declare these in static tables. This module converts the tables to the
+//! scenario crate's types, and adds translated labels.
 
 use std::sync::OnceLock;
 
@@ -22,59 +24,63 @@ use crate::i18n::{labels, text};
 
 pub use netsplit_protocols::registry::{ASKED, folder};
 
-/// The engine's semantics number: raised whenever the trace of an unchanged scenario changes.
+/// The version of the simulator's behavior. Increment it whenever the trace of an unchanged scenario changes.
 pub const ENGINE_SEMANTICS: u32 = 5;
 
-/// Everything that there is to choose from.
+/// An owned copy of [`catalog`].
 #[must_use]
 pub fn owned_catalog() -> Catalogue {
     catalog().clone()
 }
 
-/// The same, made once.
+/// The catalog, which is built on first use. Each algorithm's details are built only when they are needed.
 #[must_use]
 pub fn catalog() -> &'static Catalogue {
-    static CATALOGUE: OnceLock<Catalogue> = OnceLock::new();
-    CATALOGUE.get_or_init(|| Catalogue {
+    static CATALOG: OnceLock<Catalogue> = OnceLock::new();
+    CATALOG.get_or_init(|| Catalogue {
         engine: ENGINE_SEMANTICS,
         patterns: registry::PATTERNS
             .iter()
             .map(|pattern| PatternDecl {
                 id: pattern.id.to_owned(),
                 label: labels::pattern(pattern.id),
-                algorithms: netsplit_protocols::registry::algorithms_of(pattern)
-                    .map(|known| {
-                        LazyAlgorithm::new(known.id, || algorithm(known)).with_names(|| product_names(known))
-                    })
-                    .collect(),
+                algorithms: registry::algorithms_of(pattern).map(lazy_algorithm).collect(),
             })
             .collect(),
-        network: worded_alike("network", declarations::network()),
-        workload: worded_alike("workload", declarations::workload()),
-        faults: FAULTS
-            .iter()
-            .map(|fault| FaultDecl {
-                kind: fault.id.to_owned(),
-                label: labels::fault(fault.id),
-                help: text::translate(&format!("fault-{}.help", fault.id.replace('_', "-")), &[]),
-                target: match fault.target {
-                    Target::Node => TargetKind::Node,
-                    Target::Link => TargetKind::Link,
-                    Target::Groups => TargetKind::Groups,
-                    Target::Message => TargetKind::Message,
-                    Target::Traffic => TargetKind::None,
-                },
-                has_duration: fault.lasts,
-                params: worded_alike(
-                    &format!("fault-{}", fault.id),
-                    fault.params.iter().map(declare_param).collect(),
-                ),
-            })
-            .collect(),
+        network: localize_common_params("network", declarations::network()),
+        workload: localize_common_params("workload", declarations::workload()),
+        faults: declare_faults(),
     })
 }
 
-fn algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
+fn declare_faults() -> Vec<FaultDecl> {
+    FAULTS
+        .iter()
+        .map(|fault| FaultDecl {
+            kind: fault.id.to_owned(),
+            label: labels::fault(fault.id),
+            help: text::translate(&format!("fault-{}.help", fault.id.replace('_', "-")), &[]),
+            target: match fault.target {
+                Target::Node => TargetKind::Node,
+                Target::Link => TargetKind::Link,
+                Target::Groups => TargetKind::Groups,
+                Target::Message => TargetKind::Message,
+                Target::Traffic => TargetKind::None,
+            },
+            has_duration: fault.lasts,
+            params: localize_common_params(
+                &format!("fault-{}", fault.id),
+                fault.params.iter().map(declare_param).collect(),
+            ),
+        })
+        .collect()
+}
+
+fn lazy_algorithm(algorithm: &'static Algorithm) -> LazyAlgorithm {
+    LazyAlgorithm::new(algorithm.id, || declare_algorithm(algorithm)).with_names(|| product_names(algorithm))
+}
+
+fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
     let (min, max, default) = algorithm.nodes;
     AlgorithmDecl {
         id: algorithm.id.to_owned(),
@@ -84,14 +90,14 @@ fn algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
         semantics: algorithm.semantics,
         nodes: NodeCount { min, max, default },
         transport: default_transport(algorithm),
-        params: algorithm.params.iter().map(|it| worded(algorithm, it)).collect(),
+        params: algorithm.params.iter().map(|param| localized_param(algorithm, param)).collect(),
         presets: algorithm
             .presets
             .iter()
-            .map(|said| of_its_own(preset(algorithm, said), algorithm))
+            .map(|preset| without_unknown_params(declare_preset(algorithm, preset), algorithm))
             .collect(),
         messages: message_labels(algorithm).into_iter().map(str::to_owned).collect(),
-        former: algorithm.former.iter().map(|(before, _)| (*before).to_owned()).collect(),
+        former: algorithm.former.iter().map(|(old_name, _)| (*old_name).to_owned()).collect(),
         actions: algorithm
             .actions
             .iter()
@@ -107,12 +113,18 @@ fn algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
                 params: Vec::new(),
             })
             .collect(),
-        operations: operations(algorithm),
+        operations: manual_operations(algorithm),
         promises: promise_ids(algorithm),
-        roles: algorithm.roles.iter().filter(|role| !role.client).map(|r| role(algorithm, r)).collect(),
+        roles: algorithm
+            .roles
+            .iter()
+            .filter(|role| !role.client)
+            .map(|role| declare_role(algorithm, role))
+            .collect(),
     }
 }
 
+/// The real products that an algorithm models, and their names for its parameters.
 fn product_names(algorithm: &Algorithm) -> ProductNames {
     let product = |(name, preset): &(&str, &str)| ProductDecl {
         name: (*name).to_owned(),
@@ -131,7 +143,7 @@ fn product_names(algorithm: &Algorithm) -> ProductNames {
     }
 }
 
-/// What its kinds of message are called, each name once.
+/// The distinct labels of an algorithm's message kinds.
 pub(crate) fn message_labels(algorithm: &Algorithm) -> Vec<&'static str> {
     let mut names: Vec<&'static str> = Vec::new();
     for kind in algorithm.messages {
@@ -142,40 +154,42 @@ pub(crate) fn message_labels(algorithm: &Algorithm) -> Vec<&'static str> {
     names
 }
 
-/// What a person can have clients ask; nothing where that is what [`netsplit_scenario::catalogue::OPERATIONS`] has.
-fn operations(algorithm: &Algorithm) -> Vec<String> {
-    let offered = |object: &&Object| !object.aside;
-    let own = |object: &'static Object| {
+/// The ids of the operations that a user can issue. An empty list means the default, [`OPERATIONS`].
+fn manual_operations(algorithm: &Algorithm) -> Vec<String> {
+    let client_objects = || algorithm.operations.iter().filter(|object| !object.aside);
+    let extra_ids = |object: &'static Object| {
         let ids = object.functions.iter().map(|(function, _)| function.id());
         ids.filter(|id| object.is_special() || !OPERATIONS.contains(id))
     };
-    let mut all: Vec<String> =
-        algorithm.operations.iter().filter(offered).flat_map(own).map(str::to_owned).collect();
-    if !all.is_empty() && algorithm.operations.iter().filter(offered).any(|object| !object.is_special()) {
-        all.extend(OPERATIONS.map(str::to_owned));
+    let mut ids: Vec<String> = client_objects().flat_map(extra_ids).map(str::to_owned).collect();
+    if !ids.is_empty() && client_objects().any(|object| !object.is_special()) {
+        ids.extend(OPERATIONS.map(str::to_owned));
     }
-    all
+    ids
 }
 
-/// The action that brings an absent node in.
+/// The id of the action that starts a spare node.
 pub(crate) const ADD_NODE: &str = "add_node";
 
-/// A role is as numerous as the algorithm's parameter named after it ("balancers"); otherwise the role of the
-/// servers is as numerous as the system's nodes, and any other exists once.
-fn role(algorithm: &Algorithm, role: &NodeRole) -> RoleDecl {
-    let counted = |role: &NodeRole| {
+/// Declares a role and works out how many nodes have it.
+///
+/// A parameter named after the role's plural, such as `balancers`, sets the count. Among the other roles, the
+/// one in the highest tier has `system.nodes` nodes, and the rest have one each.
+fn declare_role(algorithm: &Algorithm, role: &NodeRole) -> RoleDecl {
+    let count_param = |role: &NodeRole| {
         let plural = format!("{}s", role.id);
         algorithm.params.iter().find(|param| param.id == plural)
     };
-    let rest = algorithm.roles.iter().filter(|r| !r.client && counted(r).is_none());
-    let servers = rest.max_by_key(|r| r.tier).map(|r| r.id);
+    let roles_without_param =
+        algorithm.roles.iter().filter(|role| !role.client && count_param(role).is_none());
+    let main_role = roles_without_param.max_by_key(|role| role.tier).map(|role| role.id);
     RoleDecl {
         id: role.id.to_owned(),
         label: role.id.to_owned(),
         prefix: role.prefix.to_owned(),
-        count: if let Some(param) = counted(role) {
+        count: if let Some(param) = count_param(role) {
             RoleCount::Param(param.id.to_owned())
-        } else if Some(role.id) == servers {
+        } else if Some(role.id) == main_role {
             RoleCount::Nodes
         } else {
             RoleCount::Fixed(1)
@@ -183,42 +197,44 @@ fn role(algorithm: &Algorithm, role: &NodeRole) -> RoleDecl {
     }
 }
 
-fn worded_alike(of: &str, params: Vec<ParamDecl>) -> Vec<ParamDecl> {
-    params.into_iter().map(|decl| labels::localize_common_param(of, decl)).collect()
+/// Translates parameters that all systems share. `section` is the prefix of their message ids.
+fn localize_common_params(section: &str, params: Vec<ParamDecl>) -> Vec<ParamDecl> {
+    params.into_iter().map(|decl| labels::localize_common_param(section, decl)).collect()
 }
 
-/// A parameter with what its system calls it.
-fn worded(algorithm: &Algorithm, declared: &Param) -> ParamDecl {
-    let mut decl = declare_param(declared);
-    decl.label = labels::param(algorithm, declared);
-    decl.help = labels::param_help(algorithm, declared);
-    decl.unit = labels::param_unit(algorithm, declared);
-    decl.group = labels::param_group(algorithm, declared);
-    if let (ParamKind::Choice { options }, Kind::Choice(known)) = (&mut decl.kind, declared.kind) {
-        for (option, known) in options.iter_mut().zip(known) {
-            option.1 = labels::param_option(algorithm, declared, *known);
+/// Declares a parameter with the algorithm's translated texts.
+fn localized_param(algorithm: &Algorithm, param: &Param) -> ParamDecl {
+    let mut decl = declare_param(param);
+    decl.label = labels::param(algorithm, param);
+    decl.help = labels::param_help(algorithm, param);
+    decl.unit = labels::param_unit(algorithm, param);
+    decl.group = labels::param_group(algorithm, param);
+    if let (ParamKind::Choice { options }, Kind::Choice(declared_options)) = (&mut decl.kind, param.kind) {
+        for ((_, label), option) in options.iter_mut().zip(declared_options) {
+            *label = labels::param_option(algorithm, param, *option);
         }
     }
     decl
 }
 
-/// A preset without values for parameters that only other algorithms have.
-fn of_its_own(mut preset: PresetDecl, algorithm: &Algorithm) -> PresetDecl {
+/// Removes the values for parameters that the algorithm lacks. They occur because algorithms can share a
+/// preset.
+fn without_unknown_params(mut preset: PresetDecl, algorithm: &Algorithm) -> PresetDecl {
     preset.values.retain(|value| algorithm.params.iter().any(|param| param.id == value.param));
     preset
 }
 
-fn preset(algorithm: &Algorithm, preset: &Preset) -> PresetDecl {
-    let value = |said: &PresetValue| PresetValueDecl {
-        param: said.param.to_owned(),
-        value: value_to_json(&said.value),
-        source: said.source.to_owned(),
+fn declare_preset(algorithm: &Algorithm, preset: &Preset) -> PresetDecl {
+    let declare_value = |value: &PresetValue| PresetValueDecl {
+        param: value.param.to_owned(),
+        value: value_to_json(&value.value),
+        source: value.source.to_owned(),
     };
     PresetDecl {
         id: preset.id.to_owned(),
         label: labels::preset(algorithm, preset),
         summary: labels::preset_summary(algorithm, preset),
-        values: preset.values.iter().map(value).collect(),
+        values: preset.values.iter().map(declare_value).collect(),
     }
 }
 
@@ -226,31 +242,30 @@ fn preset(algorithm: &Algorithm, preset: &Preset) -> PresetDecl {
 mod tests {
     use super::*;
     use netsplit_sim::declare::Value;
-    use netsplit_sim::distribution::Distribution as Law;
+    use netsplit_sim::distribution::Distribution;
 
     #[test]
-    fn the_catalogue_is_sound() {
+    fn the_catalog_is_valid() {
         let problems = netsplit_scenario::validate::catalogue_problems(catalog());
         assert!(problems.is_empty(), "{problems}");
     }
 
     #[test]
-    fn presets_speak_of_parameters_that_some_algorithm_has() {
+    fn presets_set_only_declared_parameters() {
         for pattern in &registry::PATTERNS {
-            let has = |id| {
-                netsplit_protocols::registry::algorithms_of(pattern)
-                    .any(|a| a.params.iter().any(|param| param.id == id))
+            let is_declared = |id| {
+                registry::algorithms_of(pattern)
+                    .any(|algorithm| algorithm.params.iter().any(|param| param.id == id))
             };
-            let presets =
-                netsplit_protocols::registry::algorithms_of(pattern).flat_map(|algorithm| algorithm.presets);
+            let presets = registry::algorithms_of(pattern).flat_map(|algorithm| algorithm.presets);
             for value in presets.flat_map(|preset| preset.values) {
-                assert!(has(value.param), "{}: {}", pattern.id, value.param);
+                assert!(is_declared(value.param), "{}: {}", pattern.id, value.param);
             }
         }
     }
 
     #[test]
-    fn presets_say_their_values_as_documents_do() {
+    fn preset_values_use_the_document_format() {
         let value = |param, value| PresetValue { param, value, source: "x_timeout, https://example.org/x" };
         let values = [
             value("a", Value::Bool(true)),
@@ -258,16 +273,17 @@ mod tests {
             value("c", Value::Real(0.5)),
             value("d", Value::Duration(1_500_000_000)),
             value("e", Value::Choice("best")),
-            value("f", Value::Law(Law::Exponential { mean: 2_000_000 })),
+            value("f", Value::Law(Distribution::Exponential { mean: 2_000_000 })),
         ];
         let values: &'static [PresetValue] = Box::leak(Box::new(values));
-        let of = registry::find("load_balancing", "round_robin").expect("registered");
-        let made = preset(of, &Preset { id: "nginx", values });
-        assert_eq!((made.id.as_str(), made.label.split(' ').next()), ("nginx", Some("NGINX")));
-        assert!(made.summary.ends_with('.'), "{}", made.summary);
-        let said: Vec<String> = made.values.iter().map(|v| format!("{} {}", v.param, v.value)).collect();
-        let law = r#"f {"kind":"exponential","mean":"2ms"}"#;
-        assert_eq!(said, ["a true", "b -3", "c 0.5", r#"d "1500ms""#, r#"e "best""#, law]);
-        assert_eq!(made.values[0].source, "x_timeout, https://example.org/x");
+        let algorithm = registry::find("load_balancing", "round_robin").expect("registered");
+        let decl = declare_preset(algorithm, &Preset { id: "nginx", values });
+        assert_eq!((decl.id.as_str(), decl.label.split(' ').next()), ("nginx", Some("NGINX")));
+        assert!(decl.summary.ends_with('.'), "{}", decl.summary);
+        let formatted: Vec<String> =
+            decl.values.iter().map(|value| format!("{} {}", value.param, value.value)).collect();
+        let distribution = r#"f {"kind":"exponential","mean":"2ms"}"#;
+        assert_eq!(formatted, ["a true", "b -3", "c 0.5", r#"d "1500ms""#, r#"e "best""#, distribution]);
+        assert_eq!(decl.values[0].source, "x_timeout, https://example.org/x");
     }
 }

@@ -2,15 +2,16 @@
 
 use netsplit_protocols::registry::{self, Algorithm, Hues};
 use netsplit_scenario::{Distribution, Duration, Mode, Scenario, Transport};
-use netsplit_sim::network::Transport as Links;
+use netsplit_sim::network;
 
 use crate::catalog::params::value_to_json;
 
-/// A scenario to begin with: the system's own defaults under a load that shows something.
+/// A starter scenario for an algorithm, with its default settings and a workload that shows it in action.
 #[must_use]
 pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
     let mut scenario = Scenario::new(pattern, algorithm);
-    let start = registry::find(pattern, algorithm).map_or(Algorithm::PLAIN.start, |known| known.start);
+    let start =
+        registry::find(pattern, algorithm).map_or(Algorithm::DEFAULTS.start, |algorithm| algorithm.start);
     for (param, value) in start.params {
         scenario.system.params.insert((*param).to_owned(), value_to_json(value));
     }
@@ -27,14 +28,14 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
 #[must_use]
 pub fn default_transport(algorithm: &Algorithm) -> Transport {
     match algorithm.transport {
-        Links::Datagram => Transport::Datagram,
-        Links::Stream => Transport::Stream,
+        network::Transport::Datagram => Transport::Datagram,
+        network::Transport::Stream => Transport::Stream,
     }
 }
 
-/// Whether hues tell shards apart in a run of this scenario, and not terms.
+/// Whether node colors identify shards in this scenario, instead of terms.
 #[must_use]
 pub fn hues_are_shards(scenario: &Scenario) -> bool {
     let system = &scenario.system;
-    registry::find(&system.pattern, &system.algorithm).is_some_and(|known| known.hues == Hues::Shards)
+    registry::find(&system.pattern, &system.algorithm).is_some_and(|algorithm| algorithm.hues == Hues::Shards)
 }

@@ -1,4 +1,7 @@
-//! The scenarios that ship with netsplit, once its [`bundle`] are there.
+//! The scenarios, lessons and challenges that ship with netsplit.
+//!
+//! They are read from the language [`bundle`], which has one line for each: the id, a tab, and the JSON
+//! document. All lists are empty until a bundle is available.
 
 use std::sync::OnceLock;
 
@@ -11,33 +14,39 @@ use serde_json::Value;
 pub use crate::compat::gallery::*;
 use crate::i18n::bundle;
 
-/// A scenario of the gallery.
+/// A scenario, lesson or challenge that ships with netsplit.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct GalleryEntry {
-    /// Name in links ("no-quorum").
+    /// The id used in links, such as `"no-quorum"`.
     pub id: &'static str,
-    /// What one will see.
+    /// The translated title.
     pub title: &'static str,
-    /// Two or three sentences.
+    /// A translated description of two or three sentences.
     pub notes: &'static str,
-    /// Its pattern.
+    /// The id of the pattern.
     pub pattern: &'static str,
-    /// Its algorithm.
+    /// The id of the algorithm.
     pub algorithm: &'static str,
-    /// The scenario.
+    /// The scenario document.
     pub json: &'static str,
 }
 
 static GALLERY: OnceLock<Vec<GalleryEntry>> = OnceLock::new();
 static LESSONS: OnceLock<Vec<GalleryEntry>> = OnceLock::new();
 
-/// What the names of lessons and of challenges begin with. They are in the same file, and are no scenarios of the gallery.
-const LESSON: [&str; 2] = ["lesson-", "challenge-"];
+/// The id prefixes that distinguish lessons and challenges from gallery scenarios.
+const LESSON_PREFIXES: [&str; 2] = ["lesson-", "challenge-"];
 
-fn entry(line: &'static str) -> Option<GalleryEntry> {
+/// The gallery section of the language bundle.
+fn gallery_text() -> &'static str {
+    let (_messages, gallery) = bundle::sections();
+    gallery
+}
+
+fn parse_entry(line: &'static str) -> Option<GalleryEntry> {
     let (id, json) = line.split_once('\t')?;
     let document = json::parse(json).ok()?;
-    // They live as long as the program.
+    // Leaking is fine, because each entry is parsed once and kept until the program ends.
     let text = |value: Option<&Value>| -> &'static str {
         let text = value.and_then(Value::as_str).unwrap_or_default();
         Box::leak(text.to_owned().into_boxed_str())
@@ -52,17 +61,17 @@ fn entry(line: &'static str) -> Option<GalleryEntry> {
     })
 }
 
-/// All scenarios of the gallery, in the order of the patterns. They are read when somebody first asks for all of them.
+/// All gallery scenarios, ordered by pattern. They are parsed on first use.
 #[must_use]
 pub fn gallery() -> &'static [GalleryEntry] {
-    // Nothing is kept of a gallery that has not come yet.
-    let text = bundle::sections().1;
+    let text = gallery_text();
+    // Do not cache an empty list, because a bundle may be installed later.
     if text.is_empty() {
         return &[];
     }
     GALLERY.get_or_init(|| {
         let mut entries: Vec<GalleryEntry> =
-            text.lines().filter(|line| !is_lesson(line)).filter_map(entry).collect();
+            text.lines().filter(|line| !is_lesson(line)).filter_map(parse_entry).collect();
         small::sort_by_key(&mut entries, |entry| {
             PATTERNS.iter().position(|pattern| pattern.id == entry.pattern).unwrap_or(PATTERNS.len()) as u64
         });
@@ -73,61 +82,67 @@ pub fn gallery() -> &'static [GalleryEntry] {
 /// Whether this is the id of a lesson or a challenge, or a line that begins with one.
 #[must_use]
 pub fn is_lesson(id: &str) -> bool {
-    LESSON.iter().any(|prefix| id.starts_with(prefix))
+    LESSON_PREFIXES.iter().any(|prefix| id.starts_with(prefix))
 }
 
-/// All lessons and challenges that ship with netsplit, by their ids.
+/// All lessons and challenges, ordered by id.
 #[must_use]
 pub fn lessons() -> &'static [GalleryEntry] {
-    let text = bundle::sections().1;
+    let text = gallery_text();
     if text.is_empty() {
         return &[];
     }
-    LESSONS.get_or_init(|| text.lines().filter(|line| is_lesson(line)).filter_map(entry).collect())
+    LESSONS.get_or_init(|| text.lines().filter(|line| is_lesson(line)).filter_map(parse_entry).collect())
 }
 
-/// The document of this id, without a look at any other.
+/// The JSON document with this id. Unlike [`find`], this parses no entries.
 #[must_use]
 pub fn document(id: &str) -> Option<&'static str> {
-    bundle::sections()
-        .1
+    gallery_text()
         .lines()
         .filter_map(|line| line.split_once('\t'))
-        .find(|(known, _)| *known == id)
+        .find(|(line_id, _)| *line_id == id)
         .map(|(_, json)| json)
 }
 
-/// Says a run of the gallery's in the words that are spoken here: its document has those of whoever made it.
-pub fn localize(run: &mut Scenario) {
-    let text = run.view.story.as_deref().and_then(document);
-    let Some(told) = text.and_then(|text| from_value::<Scenario>(&json::parse(text).ok()?).ok()) else {
+/// Translates the texts of a scenario that came from the gallery, because a link has them in its author's
+/// language.
+///
+/// Does nothing if the scenario's moments or lesson steps no longer match the gallery's.
+pub fn localize(scenario: &mut Scenario) {
+    let text = scenario.view.story.as_deref().and_then(document);
+    let Some(translated) = text.and_then(|text| from_value::<Scenario>(&json::parse(text).ok()?).ok()) else {
         return;
     };
-    // What this version tells may be another story by now.
-    let same = |(old, new): (&Moment, &Moment)| (old.at, &old.when) == (new.at, &new.when);
-    let steps =
-        |lesson: &Option<Value>| lesson.as_ref().and_then(|it| Some(it.get("steps")?.as_array()?.len()));
-    if run.moments.len() != told.moments.len()
-        || !run.moments.iter().zip(&told.moments).all(same)
-        || steps(&run.lesson) != steps(&told.lesson)
+    // The story may have changed since the link was created.
+    let same_trigger = |(old, new): (&Moment, &Moment)| (old.at, &old.when) == (new.at, &new.when);
+    let step_count = |lesson: &Option<Value>| Some(lesson.as_ref()?.get("steps")?.as_array()?.len());
+    if scenario.moments.len() != translated.moments.len()
+        || !scenario.moments.iter().zip(&translated.moments).all(same_trigger)
+        || step_count(&scenario.lesson) != step_count(&translated.lesson)
     {
         return;
     }
-    (run.title, run.notes, run.moments) = (told.title, told.notes, told.moments);
-    run.lesson = run.lesson.take().and(told.lesson);
-    if let Some((run, told)) = run.compare.as_mut().zip(told.compare) {
-        run.title = told.title;
+    scenario.title = translated.title;
+    scenario.notes = translated.notes;
+    scenario.moments = translated.moments;
+    if scenario.lesson.is_some() {
+        scenario.lesson = translated.lesson;
+    }
+    if let Some((compare, translated_compare)) = scenario.compare.as_mut().zip(translated.compare) {
+        compare.title = translated_compare.title;
     }
 }
 
-/// Whether a run has the texts of the gallery's scenario that it names, as they are said here.
-pub(crate) fn has_gallery_texts(run: &Scenario) -> bool {
-    let mut told = run.clone();
-    localize(&mut told);
-    told == *run
+/// Whether [`localize`] would leave the scenario unchanged, which means that it would not overwrite the
+/// user's own texts.
+pub(crate) fn has_gallery_texts(scenario: &Scenario) -> bool {
+    let mut localized = scenario.clone();
+    localize(&mut localized);
+    localized == *scenario
 }
 
-/// The scenario or the lesson of this id.
+/// The scenario, lesson or challenge with this id.
 #[must_use]
 pub fn find(id: &str) -> Option<&'static GalleryEntry> {
     gallery().iter().chain(lessons()).find(|entry| entry.id == id)

@@ -1,11 +1,11 @@
 //! Enums for the string ids in frames, reports and documents.
 //!
-//! Serialized data names things with strings such as `"partition"`. Rust code should match on enums instead, and [`StringId`]
-//! converts between the two. Each string is declared once, next to its variant.
+//! Serialized data names things with strings such as `"partition"`. Rust code should match on enums instead,
+//! and [`StringId`] converts between the two. Each string is declared once, next to its variant.
 
 pub use netsplit_sim::declare::{Aspect, Layout, Role, Shape};
 pub use netsplit_sim::trace::Kind as EventKind;
-pub use netsplit_sim::view::{Body, Dot, Form, Mark};
+pub use netsplit_sim::view::{Body, Dot, IntervalStyle, Mark};
 
 /// An enum whose variants appear as fixed strings in serialized data.
 pub trait StringId: Copy {
@@ -16,7 +16,8 @@ pub trait StringId: Copy {
     fn from_id(id: &str) -> Option<Self>;
 }
 
-/// Implements [`StringId`] for an existing enum. A variant with a field names the value that `from_id` gives it.
+/// Implements [`StringId`] for an existing enum. A variant with a field names the value that `from_id` gives
+/// it.
 macro_rules! impl_string_id {
     ($name:ty { $($variant:ident $(($field:expr))? = $id:literal),* $(,)? }) => {
         impl $crate::catalog::ids::StringId for $name {
@@ -111,7 +112,7 @@ string_id_enum! {
 impl_string_id!(Aspect { Consistency = "consistency", Durability = "durability", Liveness = "liveness" });
 impl_string_id!(Body { Ring = "ring", Client = "client", Balancer = "balancer", Backend = "backend" });
 impl_string_id!(Dot { Full = "", Faint = "faint", Fresh = "fresh", Ring = "ring" });
-impl_string_id!(Form { Lease = "lease", Lock = "lock", Wait = "wait" });
+impl_string_id!(IntervalStyle { Lease = "lease", Lock = "lock", Wait = "wait" });
 impl_string_id!(Layout { Tiers = "tiers", Ring = "ring", Circle = "circle", Graph = "graph" });
 
 impl_string_id!(EventKind {

@@ -1,8 +1,9 @@
-//! What a scenario can be built from, and what can be said about a scenario without running it.
+//! The building blocks of a scenario, and the checks that need no simulation.
 //!
-//! [`declarations`] lists the systems, parameters and faults, [`params`] and [`defaults`] supply their values, and [`gallery`]
-//! holds ready-made scenarios. [`advice`] and [`no_op_faults`] point out settings and faults that are unlikely to do what the
-//! user wants. [`ids`] maps the string ids in frames and reports to enums.
+//! [`declarations`] lists the systems, parameters and faults, [`params`] and [`defaults`] supply their
+//! values, and [`gallery`] holds ready-made scenarios. [`advice`] and [`no_op_faults`] point out settings and
+//! faults that are unlikely to do what the user wants. [`ids`] maps the string ids in frames and reports to
+//! enums.
 
 pub mod advice;
 pub mod declarations;

@@ -1,4 +1,5 @@
-//! Faults that do nothing in a given run: known before they are injected, and said wherever they are offered.
+//! Predicts which faults would have no effect in a scenario, so that a frontend can warn the user before
+//! injecting them.
 
 use netsplit_protocols::registry;
 use netsplit_scenario::catalogue::AlgorithmDecl;
@@ -9,39 +10,40 @@ use crate::catalog::defaults::default_transport;
 use crate::catalog::params::resolve_settings;
 use crate::i18n::text;
 
-/// Why a fault of this kind does nothing in a run of this scenario; nothing where it does something.
+/// A translated explanation of why a fault of this kind has no effect in the scenario, or `None` if it can
+/// have one.
 #[must_use]
 pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
     let system = &scenario.system;
     let algorithm = registry::find(&system.pattern, &system.algorithm)?;
     let uses = (algorithm.uses)(&resolve_settings(algorithm.params, &[&system.params]));
-    let streams = || {
-        let auto = || default_transport(algorithm);
-        let stream = |said: Transport| match said {
-            Transport::Auto => auto() == Transport::Stream,
-            said => said == Transport::Stream,
+    // A stream transport hides duplicated and reordered messages.
+    let all_links_are_streams = || {
+        let is_stream = |transport: Transport| match transport {
+            Transport::Auto => default_transport(algorithm) == Transport::Stream,
+            explicit => explicit == Transport::Stream,
         };
         let links = &scenario.topology.links;
-        stream(scenario.network.transport) && links.iter().all(|link| link.transport.is_none_or(stream))
+        is_stream(scenario.network.transport) && links.iter().all(|link| link.transport.is_none_or(is_stream))
     };
-    let asks = scenario.workload.clients > 0 && uses.clients;
-    let why = match kind {
-        "traffic_spike" | "hot_key" if !asks => "clients",
+    let has_requests = scenario.workload.clients > 0 && uses.clients;
+    let reason = match kind {
+        "traffic_spike" | "hot_key" if !has_requests => "clients",
         "traffic_spike" if scenario.workload.mode != Mode::Open => "closed",
         "hot_key" if !uses.keys => "keys",
         "slow" if !uses.work => "work",
         "disk_stalled" | "disk_full" if !uses.disk => "disk",
         "clock_offset" | "clock_jump" if !uses.clock => "clock",
-        "duplicate" | "reorder" | "duplicate_message" if streams() => "streams",
+        "duplicate" | "reorder" | "duplicate_message" if all_links_are_streams() => "streams",
         _ => return None,
     };
-    Some(text::translate(&format!("idle-{why}"), &[]))
+    Some(text::translate(&format!("idle-{reason}"), &[]))
 }
 
-/// Whether servers come and go in a run of this algorithm by its own protocol; or else why not.
+/// Checks that the algorithm supports adding servers during a run.
 ///
 /// # Errors
-/// The reason, in a sentence.
+/// Returns a translated explanation if it does not.
 pub fn check_membership_changes(algorithm: &AlgorithmDecl) -> Result<(), String> {
     if algorithm.actions.iter().any(|action| action.kind == ADD_NODE) {
         return Ok(());

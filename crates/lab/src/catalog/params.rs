@@ -1,11 +1,13 @@
-//! Converts parameter values and distributions between their form in documents and their form in the simulator.
+//! Converts parameter values and distributions between their form in documents and their form in the
+//! simulator.
 
 use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_scenario::{Distribution, Duration, ParamValue, to_value};
 use netsplit_sim::declare::{Kind, Param, Settings, Value};
-use netsplit_sim::distribution::Distribution as Law;
+use netsplit_sim::distribution::Distribution as SimDistribution;
 use serde_json::Value as Json;
 
+/// Converts a parameter to its catalog form, with untranslated texts and a suitable input control.
 pub(super) fn declare_param(param: &Param) -> ParamDecl {
     let (kind, default, control) = match param.kind {
         Kind::Bool(default) => (ParamKind::Bool, Json::from(default), Control::Switch),
@@ -25,11 +27,12 @@ pub(super) fn declare_param(param: &Param) -> ParamDecl {
         Kind::Choice(options) => {
             let owned = options.iter().map(|(id, label)| ((*id).to_owned(), (*label).to_owned())).collect();
             let control = if options.len() <= 3 { Control::Segmented } else { Control::Select };
-            (ParamKind::Choice { options: owned }, Json::from(options.first().map_or("", |o| o.0)), control)
+            let default = options.first().map_or("", |(id, _)| *id);
+            (ParamKind::Choice { options: owned }, Json::from(default), control)
         }
-        Kind::Law(law, max) => {
-            let law = spread(&law.distribution());
-            (ParamKind::Distribution { max: Duration(max) }, law, Control::Distribution)
+        Kind::Law(default, max) => {
+            let default = distribution_to_json(&default.distribution());
+            (ParamKind::Distribution { max: Duration(max) }, default, Control::Distribution)
         }
     };
     ParamDecl {
@@ -44,37 +47,39 @@ pub(super) fn declare_param(param: &Param) -> ParamDecl {
     }
 }
 
-/// A value as a document says it.
+/// Converts a parameter value to its document form.
 pub(super) fn value_to_json(value: &Value) -> Json {
     match value {
         Value::Bool(value) => Json::from(*value),
         Value::Int(value) => Json::from(*value),
         Value::Real(value) => Json::from(*value),
-        Value::Duration(span) => to_value(&Duration(*span)),
+        Value::Duration(duration) => to_value(&Duration(*duration)),
         Value::Choice(id) => Json::from(*id),
-        Value::Law(law) => spread(law),
+        Value::Law(distribution) => distribution_to_json(distribution),
     }
 }
 
-/// Settings by a table: the declared defaults, then what each of `layers` says.
+/// The settings for `params`: their defaults, overridden by each of `layers` in turn. Ignores values that
+/// cannot be read.
 #[must_use]
-pub fn resolve_settings(table: &[Param], layers: &[&netsplit_scenario::Params]) -> Settings {
-    let mut settings = Settings::defaults(table);
-    for declared in table {
-        let decl = declare_param(declared);
+pub fn resolve_settings(params: &[Param], layers: &[&netsplit_scenario::Params]) -> Settings {
+    let mut settings = Settings::defaults(params);
+    for param in params {
+        let decl = declare_param(param);
         for layer in layers {
-            let Some(read) = layer.get(declared.id).and_then(|value| decl.read(value)) else { continue };
-            if let Some(value) = value(declared, read) {
-                // The id is from the table that the settings were made of.
-                let _ = settings.set(declared.id, value);
+            let Some(parsed) = layer.get(param.id).and_then(|value| decl.read(value)) else { continue };
+            if let Some(value) = to_sim_value(param, parsed) {
+                // This cannot fail, because the settings were created from the same parameters.
+                let _ = settings.set(param.id, value);
             }
         }
     }
     settings
 }
 
-fn value(declared: &Param, read: ParamValue) -> Option<Value> {
-    Some(match (read, declared.kind) {
+/// Converts a parsed value and clamps it to the parameter's range. Returns `None` if its type is wrong.
+fn to_sim_value(param: &Param, parsed: ParamValue) -> Option<Value> {
+    Some(match (parsed, param.kind) {
         (ParamValue::Bool(value), Kind::Bool(_)) => Value::Bool(value),
         (ParamValue::Int(value), Kind::Int(_, min, max)) => Value::Int(value.clamp(min, max)),
         (ParamValue::Real(value), Kind::Real(_, min, max)) => Value::Real(value.clamp(min, max)),
@@ -84,49 +89,59 @@ fn value(declared: &Param, read: ParamValue) -> Option<Value> {
         (ParamValue::Text(text), Kind::Choice(options)) => {
             Value::Choice(options.iter().find(|(id, _)| *id == text)?.0)
         }
-        (ParamValue::Distribution(law), Kind::Law(..)) => Value::Law(to_sim_distribution(&law)),
+        (ParamValue::Distribution(distribution), Kind::Law(..)) => {
+            Value::Law(to_sim_distribution(&distribution))
+        }
         _ => return None,
     })
 }
 
-/// The laws that a declaration can hold, as a document says them. Any other is null, which the check of the catalogue
-/// refuses.
-fn spread(law: &Law) -> Json {
-    to_value(&match law {
-        Law::Constant(span) => Distribution::Constant(Duration(*span)),
-        Law::Uniform { min, max } => Distribution::Uniform { min: Duration(*min), max: Duration(*max) },
-        Law::Exponential { mean } => Distribution::Exponential { mean: Duration(*mean) },
-        Law::LogNormal { median, sigma } => {
+/// Converts a distribution to its document form. Kinds that declarations cannot use become null, which
+/// catalog validation rejects.
+fn distribution_to_json(distribution: &SimDistribution) -> Json {
+    to_value(&match distribution {
+        SimDistribution::Constant(duration) => Distribution::Constant(Duration(*duration)),
+        SimDistribution::Uniform { min, max } => {
+            Distribution::Uniform { min: Duration(*min), max: Duration(*max) }
+        }
+        SimDistribution::Exponential { mean } => Distribution::Exponential { mean: Duration(*mean) },
+        SimDistribution::LogNormal { median, sigma } => {
             Distribution::LogNormal { median: Duration(*median), sigma: *sigma }
         }
         _ => return Json::Null,
     })
 }
 
-/// A document's distribution as the engine's.
+/// Converts a document's distribution to the simulator's.
 #[must_use]
-pub fn to_sim_distribution(law: &Distribution) -> Law {
-    match law {
-        Distribution::Constant(span) => Law::Constant(span.0),
-        Distribution::Uniform { min, max } => Law::Uniform { min: min.0, max: max.0 },
-        Distribution::Normal { mean, sd } => Law::Normal { mean: mean.0, sd: sd.0 },
-        Distribution::LogNormal { median, sigma } => Law::LogNormal { median: median.0, sigma: *sigma },
-        Distribution::Exponential { mean } => Law::Exponential { mean: mean.0 },
-        Distribution::Pareto { scale, shape } => Law::Pareto { scale: scale.0, shape: *shape },
-        Distribution::Mixture { parts } => {
-            Law::Mixture(parts.iter().map(|part| (part.weight, to_sim_distribution(&part.of))).collect())
+pub fn to_sim_distribution(distribution: &Distribution) -> SimDistribution {
+    match distribution {
+        Distribution::Constant(duration) => SimDistribution::Constant(duration.0),
+        Distribution::Uniform { min, max } => SimDistribution::Uniform { min: min.0, max: max.0 },
+        Distribution::Normal { mean, sd } => SimDistribution::Normal { mean: mean.0, sd: sd.0 },
+        Distribution::LogNormal { median, sigma } => {
+            SimDistribution::LogNormal { median: median.0, sigma: *sigma }
         }
-        Distribution::Empirical { quantiles } => Law::Empirical(quantiles.iter().map(|q| q.0).collect()),
+        Distribution::Exponential { mean } => SimDistribution::Exponential { mean: mean.0 },
+        Distribution::Pareto { scale, shape } => SimDistribution::Pareto { scale: scale.0, shape: *shape },
+        Distribution::Mixture { parts } => SimDistribution::Mixture(
+            parts.iter().map(|part| (part.weight, to_sim_distribution(&part.of))).collect(),
+        ),
+        Distribution::Empirical { quantiles } => {
+            SimDistribution::Empirical(quantiles.iter().map(|quantile| quantile.0).collect())
+        }
     }
 }
 
-/// Spans (ns) that stand for a law, at equal steps of probability, the shortest first.
+/// 1,000 durations (ns) that represent a distribution, in ascending order. They are sampled at evenly spaced
+/// random inputs.
 #[must_use]
-pub fn quantiles(law: &Distribution) -> Vec<u64> {
+pub fn quantiles(distribution: &Distribution) -> Vec<u64> {
     const STEPS: u64 = 1000;
-    let law = to_sim_distribution(law);
-    let word = |step: u64| (u64::MAX / STEPS) * step + u64::MAX / (2 * STEPS);
-    let mut spans: Vec<u64> = (0..STEPS).map(|step| law.sample(word(step))).collect();
-    netsplit_sim::small::sort_by_key(&mut spans, |span| *span);
-    spans
+    let distribution = to_sim_distribution(distribution);
+    // The midpoint of each of `STEPS` equal parts of the `u64` range.
+    let draw = |step: u64| (u64::MAX / STEPS) * step + u64::MAX / (2 * STEPS);
+    let mut durations: Vec<u64> = (0..STEPS).map(|step| distribution.sample(draw(step))).collect();
+    netsplit_sim::small::sort_by_key(&mut durations, |duration| *duration);
+    durations
 }

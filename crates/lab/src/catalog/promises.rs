@@ -1,20 +1,23 @@
-//! What documents may expect of a system: every promise that it speaks of under some settings.
+//! Lists every promise that an algorithm can make under any settings. A document's `expect` field may name
+//! only these.
 
 use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::declare::Settings;
 
-/// The ids of its promises, each once: those under the defaults, then those that other settings add. An invariant judges each of
-/// these, so that its record names it.
+/// The distinct ids of the promises under the default settings, followed by those that other settings add.
+///
+/// The additional promises are found through the algorithm's invariants, because each of them is checked by
+/// one.
 pub(crate) fn promise_ids(algorithm: &Algorithm) -> Vec<String> {
-    let usual = (algorithm.promises)(&Settings::defaults(algorithm.params));
-    let more = algorithm.invariants.iter().map(|invariant| invariant.promise);
-    let mut all: Vec<String> = Vec::new();
-    for id in usual.iter().map(|promise| promise.id).chain(more) {
-        if all.iter().all(|known| known != id) {
-            all.push(id.to_owned());
+    let default_promises = (algorithm.promises)(&Settings::defaults(algorithm.params));
+    let invariant_promises = algorithm.invariants.iter().map(|invariant| invariant.promise);
+    let mut ids: Vec<String> = Vec::new();
+    for id in default_promises.iter().map(|promise| promise.id).chain(invariant_promises) {
+        if ids.iter().all(|listed| listed != id) {
+            ids.push(id.to_owned());
         }
     }
-    all
+    ids
 }
 
 #[cfg(test)]
@@ -27,41 +30,41 @@ mod tests {
     use super::*;
     use crate::catalog::declarations::catalog;
 
-    /// Any value that a parameter can have; of numbers the least, the greatest or the default.
-    fn any(param: &Param, word: u64) -> Value {
-        let one = |all: [i64; 3]| all[(word % 3) as usize];
+    /// A random value for a parameter. Integers and durations take their default, minimum or maximum.
+    fn random_value(param: &Param, random: u64) -> Value {
+        let pick = |choices: [i64; 3]| choices[(random % 3) as usize];
         match param.kind {
-            Kind::Bool(_) => Value::Bool(word & 1 == 1),
-            Kind::Choice(options) => Value::Choice(options[(word % options.len() as u64) as usize].0),
-            Kind::Int(usual, least, most) => Value::Int(one([usual, least, most])),
-            Kind::Duration(usual, least, most) => {
-                Value::Duration(one([usual as i64, least as i64, most as i64]) as u64)
+            Kind::Bool(_) => Value::Bool(random & 1 == 1),
+            Kind::Choice(options) => Value::Choice(options[(random % options.len() as u64) as usize].0),
+            Kind::Int(default, min, max) => Value::Int(pick([default, min, max])),
+            Kind::Duration(default, min, max) => {
+                Value::Duration(pick([default as i64, min as i64, max as i64]) as u64)
             }
             Kind::Real(..) | Kind::Law(..) => param.kind.default(),
         }
     }
 
     #[test]
-    fn every_promise_under_any_settings_can_be_expected_and_no_other() {
-        let mut wrong = Vec::new();
+    fn promise_ids_lists_exactly_the_possible_promises() {
+        let mut errors = Vec::new();
         for algorithm in registry::algorithms() {
-            let known = promise_ids(algorithm);
-            let mut seen: Vec<&str> = Vec::new();
+            let listed = promise_ids(algorithm);
+            let mut promised: Vec<&str> = Vec::new();
             for round in 0..200 {
                 let mut settings = Settings::defaults(algorithm.params);
-                for (at, param) in (0..).zip(algorithm.params) {
-                    let value = any(param, draw::word(draw::mix(round), at));
+                for (index, param) in (0..).zip(algorithm.params) {
+                    let value = random_value(param, draw::keyed(draw::mix(round), index));
                     settings.set(param.id, value).expect("declared");
                 }
-                seen.extend((algorithm.promises)(&settings).iter().map(|promise| promise.id));
+                promised.extend((algorithm.promises)(&settings).iter().map(|promise| promise.id));
             }
-            let missing = seen.iter().filter(|id| !known.iter().any(|known| known == *id));
-            wrong.extend(missing.map(|id| format!("{}: {id} cannot be expected", algorithm.id)));
-            let unknown = known.iter().filter(|known| !seen.contains(&known.as_str()));
-            wrong.extend(unknown.map(|id| format!("{}: {id} is no promise", algorithm.id)));
+            let missing = promised.iter().filter(|id| !listed.iter().any(|listed| listed == *id));
+            errors.extend(missing.map(|id| format!("{}: {id} cannot be expected", algorithm.id)));
+            let unknown = listed.iter().filter(|listed| !promised.contains(&listed.as_str()));
+            errors.extend(unknown.map(|id| format!("{}: {id} is no promise", algorithm.id)));
         }
-        wrong.dedup();
-        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        errors.dedup();
+        assert!(errors.is_empty(), "{}", errors.join("\n"));
         let mut scenario = Scenario::new("replication", "kafka");
         scenario.expect = ["exactly_once", "read_committed", "all_at_once"].map(str::to_owned).to_vec();
         assert!(netsplit_scenario::validate(netsplit_scenario::to_value(&scenario), catalog()).is_ok());

@@ -96,7 +96,8 @@ impl Instance {
         self.checker.feed(&self.history, steps)
     }
 
-    /// Cuts the history back to `history_len` records, and forgets whatever was found after event number `event`.
+    /// Cuts the history back to `history_len` records, and forgets whatever was found after event number
+    /// `event`.
     pub(super) fn rewind(&mut self, history_len: usize, event: u64) {
         self.history.truncate(history_len);
         self.checker.truncate(self.history.records().len());

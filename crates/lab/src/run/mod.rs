@@ -1,8 +1,8 @@
 //! Runs a scenario: builds the simulation, moves it forward and backward in time, and records what happens.
 //!
-//! Start with [`experiment`]. An experiment simulates one [`instance`] of a system, feeds it faults from the [`timeline`], and
-//! keeps a [`recording`] that the online [`checker`] and the [`monitors`] examine. [`breakpoints`] stop a run, and [`branches`]
-//! keeps several runs that share a common past.
+//! Start with [`experiment`]. An experiment simulates one [`instance`] of a system, feeds it faults from the
+//! [`timeline`], and keeps a [`recording`] that the online [`checker`] and the [`monitors`] examine.
+//! [`breakpoints`] stop a run, and [`branches`] keeps several runs that share a common past.
 
 pub mod branches;
 pub mod breakpoints;

@@ -1,28 +1,28 @@
-//! From a scenario to a world at time 0: settings, network, zones, workload.
+//! Builds the initial simulation from a validated scenario: parameters, workload, network and zones.
 
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
 use netsplit_protocols::registry::{self, Algorithm, Setup};
-use netsplit_scenario::document::Messages;
-use netsplit_scenario::{Distribution, Mode, Problem, Problems, Scenario, Sentence, System, Transport};
+use netsplit_scenario::document::MessageLatencies;
+use netsplit_scenario::{Distribution, Mode, Problem, ProblemMessage, Problems, Scenario, System, Transport};
 use netsplit_sim::declare::{MessageKind, Settings};
-use netsplit_sim::network::{self, Network, Own, Profile};
+use netsplit_sim::network::{self, LatencyOverride, Network, Profile};
 use netsplit_sim::small::Map;
 use netsplit_sim::{NodeId, Simulation};
 
 use crate::catalog::defaults::default_transport;
 use crate::catalog::params::{resolve_settings, to_sim_distribution};
 
-/// A world at time 0 and what was needed to make it.
+/// A simulation at time 0, and the resolved parameters of its algorithm.
 pub(crate) struct BuiltSystem {
     pub settings: Settings,
     pub simulation: Box<dyn Simulation>,
 }
 
-/// The algorithm of a scenario.
+/// Looks up the scenario's algorithm in the registry.
 pub(crate) fn find_algorithm(scenario: &Scenario) -> Result<&'static Algorithm, Problems> {
     let system = &scenario.system;
     registry::find(&system.pattern, &system.algorithm).ok_or_else(|| {
-        let message = Sentence::new(
+        let message = ProblemMessage::new(
             "problem-no-algorithm",
             &[("name", &system.algorithm), ("pattern", &system.pattern)],
         );
@@ -30,38 +30,41 @@ pub(crate) fn find_algorithm(scenario: &Scenario) -> Result<&'static Algorithm, 
     })
 }
 
-/// The setup of a validated scenario. Its network does not include the overrides for single links yet.
+/// The inputs for [`Algorithm::build`]. The network lacks the overrides for single links, which [`build`]
+/// adds.
 pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -> Setup {
     let system = &scenario.system;
     let settings = resolve_settings(algorithm.params, &[&system.params]);
     let overrides = system
         .overrides
         .iter()
-        .map(|(node, own)| (node.clone(), resolve_settings(algorithm.params, &[&system.params, own])))
+        .map(|(node, params)| (node.clone(), resolve_settings(algorithm.params, &[&system.params, params])))
         .collect();
+    let (_, _, default_nodes) = algorithm.nodes;
     let zones = scenario.topology.zones.iter().enumerate();
     Setup {
         seed: scenario.seed.value(),
-        nodes: system.nodes.unwrap_or(algorithm.nodes.2),
+        nodes: system.nodes.unwrap_or(default_nodes),
         spares: algorithm.spares,
         settings,
         overrides,
-        network: network(scenario, &|_| None),
+        network: build_network(scenario, &|_| None),
+        // Zone 0 is for the nodes that the scenario assigns to no zone.
         zones: zones
             .flat_map(|(index, zone)| zone.nodes.iter().map(move |node| (node.clone(), index as u16 + 1)))
             .collect(),
-        workload: workload(scenario),
+        workload: build_workload(scenario),
     }
 }
 
-/// Builds the world of a scenario that has been validated.
+/// Builds the simulation for a validated scenario.
 pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> BuiltSystem {
     let setup = system_setup(scenario, algorithm);
     let settings = setup.settings.clone();
     let mut simulation = (algorithm.build)(&setup);
     if !scenario.topology.links.is_empty() {
-        // Links are kept by number, and numbers are known once the world has been built.
-        let network = network(scenario, &|name| node_index(simulation.as_ref(), name));
+        // Link overrides need node indices, which only a built simulation knows, so build it a second time.
+        let network = build_network(scenario, &|name| node_index(simulation.as_ref(), name));
         simulation = (algorithm.build)(&Setup { network, ..setup });
     }
     for node in (0..simulation.core().meta.len() as u32).map(NodeId) {
@@ -73,124 +76,143 @@ pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> Built
     BuiltSystem { settings, simulation }
 }
 
-/// The number of the node with this name.
+/// The index of the node with this name.
 pub(crate) fn node_index(simulation: &dyn Simulation, name: &str) -> Option<u32> {
-    simulation.core().meta.iter().position(|meta| meta.name == name).map(|at| at as u32)
+    simulation.core().meta.iter().position(|meta| meta.name == name).map(|index| index as u32)
 }
 
-fn workload(scenario: &Scenario) -> Workload {
-    let said = &scenario.workload;
+fn build_workload(scenario: &Scenario) -> Workload {
+    let config = &scenario.workload;
     Workload {
-        clients: said.clients,
-        arrivals: match said.mode {
+        clients: config.clients,
+        arrivals: match config.mode {
             Mode::Open => Arrivals::Open,
             Mode::Closed => Arrivals::Closed,
             Mode::Paced => Arrivals::Paced,
         },
-        rate: said.rate,
-        think: to_sim_distribution(&said.think),
-        read_share: said.read_share,
-        keys: u64::from(said.keys),
-        skew: said.skew,
-        timeout: said.timeout.0,
-        retries: said.retries,
-        backoff: said.backoff.0,
-        // The least budget that is not "no limit" is one retry in a thousand requests.
-        retry_permille: if said.retry_budget > 0.0 {
-            (said.retry_budget * 1000.0).round().max(1.0) as u32
+        rate: config.rate,
+        think: to_sim_distribution(&config.think),
+        read_share: config.read_share,
+        keys: u64::from(config.keys),
+        skew: config.skew,
+        timeout: config.timeout.0,
+        retries: config.retries,
+        backoff: config.backoff.0,
+        // Zero means unlimited, so a tiny positive budget must not round down to it.
+        retry_permille: if config.retry_budget > 0.0 {
+            (config.retry_budget * 1000.0).round().max(1.0) as u32
         } else {
             0
         },
-        client_skew: said.client_skew,
-        start: said.start.0,
-        stop: said.stop.map_or(u64::MAX, |stop| stop.0),
+        client_skew: config.client_skew,
+        start: config.start.0,
+        stop: config.stop.map_or(u64::MAX, |stop| stop.0),
         ..Workload::default()
     }
 }
 
-fn transport(said: Transport, system: &System) -> network::Transport {
-    let assumed = registry::find(&system.pattern, &system.algorithm).map(default_transport);
-    match (said, assumed.unwrap_or_default()) {
+/// The simulator's transport for a document's. `auto` selects the algorithm's default.
+fn resolve_transport(transport: Transport, system: &System) -> network::Transport {
+    let default = registry::find(&system.pattern, &system.algorithm).map(default_transport);
+    match (transport, default.unwrap_or_default()) {
         (Transport::Datagram, _) | (Transport::Auto, Transport::Datagram) => network::Transport::Datagram,
         _ => network::Transport::Stream,
     }
 }
 
-/// What is said of single kinds of message.
-fn own(said: &Messages, system: &System) -> Vec<Own> {
-    let algorithm = registry::find(&system.pattern, &system.algorithm);
-    let kinds = (0..).zip(algorithm.map_or(&[][..], |known| known.messages));
-    let former = algorithm.map_or(&[][..], |known| known.former);
-    let law = |(kind, about): (u8, &MessageKind)| {
-        let before =
-            || former.iter().find(|(_, now)| *now == about.label).and_then(|(before, _)| said.get(*before));
-        let law = said.get(about.label).or_else(before)?;
-        Some(Own { kind, latency: to_sim_distribution(law), adds: false })
+/// Resolves the latencies that a document sets for individual message kinds, under their current or former
+/// names.
+fn latency_overrides(latencies: &MessageLatencies, system: &System) -> Vec<LatencyOverride> {
+    let Some(algorithm) = registry::find(&system.pattern, &system.algorithm) else { return Vec::new() };
+    let override_for = |(kind, message): (u8, &MessageKind)| {
+        let by_former_name = || {
+            let (old_name, _) = algorithm.former.iter().find(|(_, new_name)| *new_name == message.label)?;
+            latencies.get(*old_name)
+        };
+        let latency = latencies.get(message.label).or_else(by_former_name)?;
+        Some(LatencyOverride { kind, latency: to_sim_distribution(latency), adds: false })
     };
-    kinds.filter_map(law).collect()
+    (0..).zip(algorithm.messages).filter_map(override_for).collect()
 }
 
-fn network(scenario: &Scenario, number: &dyn Fn(&str) -> Option<u32>) -> Network {
-    let (said, topology) = (&scenario.network, &scenario.topology);
+/// Builds the network in three layers: a base profile, profiles for pairs of zones, and profiles for single
+/// links.
+fn build_network(scenario: &Scenario, node_index: &dyn Fn(&str) -> Option<u32>) -> Network {
+    let config = &scenario.network;
+    let transport = resolve_transport(config.transport, &scenario.system);
     let base = Profile {
-        own: own(&said.messages, &scenario.system),
-        loss: said.loss,
-        duplicate: said.duplicate,
-        reorder: said.reorder,
-        bandwidth: said.bandwidth,
-        ..Profile::new(to_sim_distribution(&said.latency), transport(said.transport, &scenario.system))
+        own: latency_overrides(&config.messages, &scenario.system),
+        loss: config.loss,
+        duplicate: config.duplicate,
+        reorder: config.reorder,
+        bandwidth: config.bandwidth,
+        ..Profile::new(to_sim_distribution(&config.latency), transport)
     };
     let mut network = Network::uniform(base.clone());
-    // Zone 0 holds the nodes that the scenario puts in none.
-    let count = topology.zones.len() + 1;
-    let zone = |name: &str| topology.zones.iter().position(|zone| zone.name == name).map(|at| at + 1);
-    if count > 1 {
-        network.zones = count as u16;
-        network.by_zone = vec![0; count * count];
-        for entry in &topology.zone_latency {
-            let (Some(from), Some(to)) = (zone(&entry.from), zone(&entry.to)) else { continue };
-            let mut profile = base.clone();
-            further(&mut profile, &entry.latency);
-            network.profiles.push(profile);
-            let index = network.profiles.len() as u16 - 1;
-            network.by_zone[from * count + to] = index;
-            if !entry.one_way {
-                network.by_zone[to * count + from] = index;
-            }
+    add_zone_profiles(&mut network, scenario, &base);
+    add_link_profiles(&mut network, scenario, node_index);
+    network
+}
+
+fn add_zone_profiles(network: &mut Network, scenario: &Scenario, base: &Profile) {
+    let zones = &scenario.topology.zones;
+    if zones.is_empty() {
+        return;
+    }
+    // The scenario's zones are numbered from 1. Zone 0 holds all other nodes.
+    let zone_count = zones.len() + 1;
+    let zone_number = |name: &str| zones.iter().position(|zone| zone.name == name).map(|index| index + 1);
+    network.zones = zone_count as u16;
+    network.by_zone = vec![0; zone_count * zone_count];
+    for entry in &scenario.topology.zone_latency {
+        let (Some(from), Some(to)) = (zone_number(&entry.from), zone_number(&entry.to)) else { continue };
+        let mut profile = base.clone();
+        set_route_latency(&mut profile, &entry.latency);
+        network.profiles.push(profile);
+        let profile_index = network.profiles.len() as u16 - 1;
+        network.by_zone[from * zone_count + to] = profile_index;
+        if !entry.one_way {
+            network.by_zone[to * zone_count + from] = profile_index;
         }
     }
-    let home = |node: &str| {
-        topology.zones.iter().position(|zone| zone.nodes.iter().any(|n| n == node)).map_or(0, |at| at + 1)
+}
+
+/// Adds a profile for each direction of each overridden link. It starts as a copy of the profile between the
+/// two zones.
+fn add_link_profiles(network: &mut Network, scenario: &Scenario, node_index: &dyn Fn(&str) -> Option<u32>) {
+    let zone_of = |node: &str| {
+        let mut zones = scenario.topology.zones.iter();
+        zones.position(|zone| zone.nodes.iter().any(|name| name == node)).map_or(0, |index| index as u16 + 1)
     };
     let mut by_link = Map::new();
-    for link in &topology.links {
-        let (Some(a), Some(b)) = (number(&link.from), number(&link.to)) else { continue };
-        let ways = [(a, b, &link.from, &link.to), (b, a, &link.to, &link.from)];
-        for (from, to, from_name, to_name) in ways.into_iter().take(if link.one_way { 1 } else { 2 }) {
-            let mut profile = network.profile(from, to, home(from_name) as u16, home(to_name) as u16).clone();
+    for link in &scenario.topology.links {
+        let directions = [(&link.from, &link.to), (&link.to, &link.from)];
+        for (from_name, to_name) in directions.into_iter().take(if link.one_way { 1 } else { 2 }) {
+            let (Some(from), Some(to)) = (node_index(from_name), node_index(to_name)) else { continue };
+            let mut profile = network.profile(from, to, zone_of(from_name), zone_of(to_name)).clone();
             if let Some(latency) = &link.latency {
-                further(&mut profile, latency);
+                set_route_latency(&mut profile, latency);
             }
-            let special = own(&link.messages, &scenario.system);
-            profile.own.retain(|own| special.iter().all(|other| other.kind != own.kind));
-            profile.own.extend(special);
+            let overrides = latency_overrides(&link.messages, &scenario.system);
+            profile.own.retain(|inherited| overrides.iter().all(|new| new.kind != inherited.kind));
+            profile.own.extend(overrides);
             profile.loss = link.loss.unwrap_or(profile.loss);
             profile.bandwidth = link.bandwidth.unwrap_or(profile.bandwidth);
-            if let Some(said) = link.transport {
-                profile.transport = transport(said, &scenario.system);
+            if let Some(transport) = link.transport {
+                profile.transport = resolve_transport(transport, &scenario.system);
             }
             network.profiles.push(profile);
             by_link.insert((from, to), network.profiles.len() as u16 - 1);
         }
     }
     network.by_link = by_link;
-    network
 }
 
-/// Gives zones or a link a latency of their own: kinds of message that have one as well take both.
-fn further(profile: &mut Profile, latency: &Distribution) {
+/// Sets the latency of a zone pair or a link. Inherited latencies of message kinds then add to it instead of
+/// replacing it.
+fn set_route_latency(profile: &mut Profile, latency: &Distribution) {
     profile.latency = to_sim_distribution(latency);
-    profile.own.iter_mut().for_each(|own| own.adds = true);
+    profile.own.iter_mut().for_each(|inherited| inherited.adds = true);
 }
 
 #[cfg(test)]
@@ -202,7 +224,7 @@ mod tests {
     use netsplit_scenario::{Duration, Fault, Scenario, Target};
 
     #[test]
-    fn kinds_of_message_take_their_own_time_on_each_link() {
+    fn message_latencies_combine_with_zone_and_link_latencies() {
         let document = serde_json::json!({
             "version": 1,
             "duration": "3s",
@@ -215,24 +237,26 @@ mod tests {
             },
         });
         let scenario = netsplit_scenario::validate(document, catalog()).expect("valid");
-        let mut x = Experiment::open(&scenario).expect("valid");
-        x.seek(scenario.duration.0);
-        let names: Vec<&str> = x.instance().algorithm().messages.iter().map(|kind| kind.label).collect();
-        let arrived = x
+        let mut experiment = Experiment::open(&scenario).expect("valid");
+        experiment.seek(scenario.duration.0);
+        let names: Vec<&str> =
+            experiment.instance().algorithm().messages.iter().map(|kind| kind.label).collect();
+        let arrived = experiment
             .simulation
             .core()
             .trace
             .iter()
             .filter(|record| record.kind == netsplit_sim::trace::Kind::Arrive);
-        let mut took: Vec<(u32, u32, &str, u64)> = arrived
+        // (sender's number, receiver's number, message, latency in ms)
+        let mut latencies: Vec<(u32, u32, &str, u64)> = arrived
             .filter(|record| ["Update", "Ack"].contains(&names[usize::from(record.label)]))
             .map(|record| {
-                let took = (record.time - record.sent) / 1_000_000;
-                (record.peer + 1, record.node + 1, names[usize::from(record.label)], took)
+                let millis = (record.time - record.sent) / 1_000_000;
+                (record.peer + 1, record.node + 1, names[usize::from(record.label)], millis)
             })
             .collect();
-        took.sort_unstable();
-        took.dedup();
+        latencies.sort_unstable();
+        latencies.dedup();
         let expected = [
             (1, 2, "Update", 70),
             (2, 1, "Ack", 10),
@@ -241,20 +265,20 @@ mod tests {
             (3, 4, "Update", 20),
             (4, 3, "Ack", 10),
         ];
-        assert_eq!(took, expected);
+        assert_eq!(latencies, expected);
     }
 
     #[test]
-    fn a_budget_above_nothing_is_never_no_limit() {
+    fn a_tiny_retry_budget_does_not_round_to_unlimited() {
         let mut scenario = Scenario::new("load_balancing", "round_robin");
-        for (said, permille) in [(0.0, 0), (0.0001, 1), (0.2, 200), (1.0, 1000)] {
-            scenario.workload.retry_budget = said;
-            assert_eq!(workload(&scenario).retry_permille, permille, "{said}");
+        for (budget, permille) in [(0.0, 0), (0.0001, 1), (0.2, 200), (1.0, 1000)] {
+            scenario.workload.retry_budget = budget;
+            assert_eq!(build_workload(&scenario).retry_permille, permille, "{budget}");
         }
     }
 
     #[test]
-    fn clients_share_the_traffic_by_their_skew_and_a_spike_alike() {
+    fn client_skew_applies_to_normal_traffic_and_to_spikes() {
         let mut scenario = Scenario::new("load_balancing", "round_robin");
         scenario.duration = Duration::from_secs(120);
         scenario.workload.mode = Mode::Open;
@@ -265,29 +289,31 @@ mod tests {
         spike.params.insert("factor".to_owned(), serde_json::json!(2.0));
         for spike in [None, Some(spike)] {
             scenario.faults.extend(spike);
-            let doubled = scenario.faults.len() as f64 * 0.5 + 1.0;
+            // The spike doubles the rate for half of the run.
+            let traffic_factor = scenario.faults.len() as f64 * 0.5 + 1.0;
             let mut experiment = Experiment::open(&scenario).expect("valid");
             let mut counts = [0.0; 3];
-            // The world tells who asks; the lab keeps no more than it needs.
+            // Drive the simulation directly, because the recorder does not keep these requests.
             experiment.simulation.listen(true);
-            for item in &experiment.timeline.entries {
-                if let EntryKind::Fault(fault) = &item.kind {
+            for entry in &experiment.timeline.entries {
+                if let EntryKind::Fault(fault) = &entry.kind {
                     experiment.simulation.schedule_fault(fault.clone());
                 }
             }
-            let mut seen = Vec::new();
+            let mut observations = Vec::new();
             experiment.simulation.run(scenario.duration.0, u64::MAX);
-            experiment.simulation.drain(&mut seen);
-            for asked in
-                seen.iter().filter(|seen| matches!(seen.what, netsplit_sim::history::What::Invoke(..)))
-            {
-                let name = experiment.node_name(asked.node.0);
+            experiment.simulation.drain(&mut observations);
+            let invocations = observations.iter().filter(|observation| {
+                matches!(observation.what, netsplit_sim::history::ObservationKind::Invoke(..))
+            });
+            for invocation in invocations {
+                let name = experiment.node_name(invocation.node.0);
                 counts[usize::from(name.as_bytes()[1] - b'1')] += 1.0;
             }
-            // 55 a second for 120 s, in the ratio 6 : 3 : 2; three standard deviations are below 5 %.
+            // 55 requests per second, split 6:3:2. Three standard deviations are less than 5%.
             for (count, share) in counts.into_iter().zip([30.0, 15.0, 10.0]) {
-                let expected = share * 120.0 * doubled;
-                assert!((count / expected - 1.0).abs() < 0.1, "{counts:?}, {doubled}");
+                let expected = share * 120.0 * traffic_factor;
+                assert!((count / expected - 1.0).abs() < 0.1, "{counts:?}, {traffic_factor}");
             }
         }
     }

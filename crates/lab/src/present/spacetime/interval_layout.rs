@@ -2,7 +2,7 @@
 
 use netsplit_sim::small;
 
-use crate::catalog::ids::Form;
+use crate::catalog::ids::IntervalStyle;
 use crate::catalog::ids::StringId;
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
@@ -59,8 +59,8 @@ pub struct IntervalBar {
 impl IntervalBar {
     /// The `form` field as an enum.
     #[must_use]
-    pub fn form(&self) -> Form {
-        Form::from_id(self.form).unwrap_or(Form::Lease)
+    pub fn form(&self) -> IntervalStyle {
+        IntervalStyle::from_id(self.form).unwrap_or(IntervalStyle::Lease)
     }
 }
 

@@ -1,4 +1,5 @@
-//! How one run's time line differs from another's: from when on, in words, and as a branch of a document.
+//! Compares the timelines of two scenarios: finds the first difference, describes the differences, and
+//! encodes them as a [`Branch`].
 
 use netsplit_scenario::{Action, Branch, Duration, Fault, Operation, Scenario};
 use netsplit_sim::small;
@@ -7,11 +8,11 @@ use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::run::timeline::faults::fault_label;
 
-/// What has an instant on a time line.
+/// A fault, action or operation in a scenario.
 trait Entry: PartialEq + Clone {
     fn at(&self) -> u64;
-    /// From when on a run with one of them may differ from a run with the other.
-    fn first(&self, other: &Self) -> u64 {
+    /// The earliest time at which replacing `self` with `other` can change the run.
+    fn diverges_at(&self, other: &Self) -> u64 {
         self.at().min(other.at())
     }
     fn label(&self) -> String;
@@ -21,10 +22,15 @@ impl Entry for Fault {
     fn at(&self) -> u64 {
         self.at.0
     }
-    fn first(&self, other: &Self) -> u64 {
-        let end = |fault: &Self| fault.lasts.map_or(u64::MAX, |lasts| fault.at.0.saturating_add(lasts.0));
-        let same = Self { lasts: other.lasts, ..self.clone() } == *other;
-        if same && self.chaos().is_none() { end(self).min(end(other)) } else { self.at.0.min(other.at.0) }
+    fn diverges_at(&self, other: &Self) -> u64 {
+        let end =
+            |fault: &Self| fault.lasts.map_or(u64::MAX, |duration| fault.at.0.saturating_add(duration.0));
+        let only_duration_differs = Self { lasts: other.lasts, ..self.clone() } == *other;
+        if only_duration_differs && self.chaos().is_none() {
+            end(self).min(end(other))
+        } else {
+            self.at.0.min(other.at.0)
+        }
     }
     fn label(&self) -> String {
         let mut label = fault_label(self);
@@ -53,43 +59,50 @@ impl Entry for Operation {
     }
 }
 
-/// The entries that only one or only the other list has, in order; what both have is taken out once each.
-fn only<'a, E: Entry>(a: &'a [E], b: &'a [E]) -> (Vec<&'a E>, Vec<&'a E>) {
-    let mut right: Vec<&E> = b.iter().collect();
-    let mut left: Vec<&E> = Vec::new();
-    for entry in a {
-        match right.iter().position(|other| *other == entry) {
-            Some(at) => drop(right.remove(at)),
-            None => left.push(entry),
+/// The multiset difference of two lists, in their original order.
+struct Changes<'a, E> {
+    removed: Vec<&'a E>,
+    added: Vec<&'a E>,
+}
+
+fn changes<'a, E: Entry>(old: &'a [E], new: &'a [E]) -> Changes<'a, E> {
+    let mut added: Vec<&E> = new.iter().collect();
+    let mut removed = Vec::new();
+    for entry in old {
+        match added.iter().position(|other| *other == entry) {
+            Some(index) => drop(added.remove(index)),
+            None => removed.push(entry),
         }
     }
-    (left, right)
+    Changes { removed, added }
 }
 
-fn first_of<E: Entry>(a: &[E], b: &[E]) -> Option<u64> {
-    let (left, right) = only(a, b);
-    // An entry that was changed stands in both; where something else was changed as well, the earlier one counts.
-    match (&left[..], &right[..]) {
-        ([one], [other]) => Some(one.first(other)),
-        _ => left.iter().chain(&right).map(|entry| entry.at()).min(),
+fn first_list_difference<E: Entry>(old: &[E], new: &[E]) -> Option<u64> {
+    let Changes { removed, added } = changes(old, new);
+    match (&removed[..], &added[..]) {
+        // One removal and one addition are probably an edit, whose effect may begin later than the entry
+        // does.
+        ([old_entry], [new_entry]) => Some(old_entry.diverges_at(new_entry)),
+        _ => removed.iter().chain(&added).map(|entry| entry.at()).min(),
     }
 }
 
-/// The first instant at which the two runs may differ; nothing where their time lines are the same.
+/// The earliest time at which the two runs can differ, or `None` if their timelines are the same.
 pub(crate) fn first_difference(a: &Scenario, b: &Scenario) -> Option<u64> {
-    let faults = first_of(&a.faults, &b.faults);
-    // Chaos entries draw by their place among each other.
-    let chaos =
-        |s: &Scenario| s.faults.iter().filter(|fault| fault.chaos().is_some()).cloned().collect::<Vec<_>>();
-    let (left, right) = (chaos(a), chaos(b));
-    let first_chaos = || left.iter().chain(&right).map(|fault| fault.at.0).min();
-    let chaos = if left == right { None } else { first_chaos() };
-    let actions = first_of(&a.actions, &b.actions);
-    let operations = first_of(&a.operations, &b.operations);
+    let faults = first_list_difference(&a.faults, &b.faults);
+    // A chaos entry's random draws depend on its position among the chaos entries, so changing one can affect
+    // them all.
+    let chaos_entries = |scenario: &Scenario| -> Vec<Fault> {
+        scenario.faults.iter().filter(|fault| fault.chaos().is_some()).cloned().collect()
+    };
+    let (chaos_a, chaos_b) = (chaos_entries(a), chaos_entries(b));
+    let chaos = if chaos_a == chaos_b { None } else { chaos_a.iter().chain(&chaos_b).map(Entry::at).min() };
+    let actions = first_list_difference(&a.actions, &b.actions);
+    let operations = first_list_difference(&a.operations, &b.operations);
     [faults, chaos, actions, operations].into_iter().flatten().min()
 }
 
-/// Whether two runs are the same but for what happens to them.
+/// Whether two runs are the same apart from their faults, actions and operations.
 pub(crate) fn same_setup(a: &Scenario, b: &Scenario) -> bool {
     a.system == b.system
         && a.seed == b.seed
@@ -99,154 +112,173 @@ pub(crate) fn same_setup(a: &Scenario, b: &Scenario) -> bool {
         && a.duration == b.duration
 }
 
-/// Says each entry that is gone, changed or new by these sentences.
-fn say_only<E: Entry>(parent: &[E], own: &[E], by: [&str; 3], out: &mut Vec<String>) {
-    let (mut gone, mut new) = only(parent, own);
-    let what = |entry: &E| format!("{} ({})", entry.label(), format_time(entry.at()));
-    // One that was changed is said once.
-    gone.retain(|entry| {
-        let same = new.iter().position(|other| what(other) == what(entry));
-        if let Some(at) = same {
-            out.push(translate(by[1], &[("what", what(new.remove(at)))]));
+/// The ids of the messages that describe a removed, a changed and an added entry.
+struct Wording {
+    removed: &'static str,
+    changed: &'static str,
+    added: &'static str,
+}
+
+const BRANCH_WORDING: Wording =
+    Wording { removed: "branch-without", changed: "branch-changed", added: "branch-with" };
+const EDIT_WORDING: Wording = Wording { removed: "step-out", changed: "branch-changed", added: "step-in" };
+
+/// Appends a phrase for each entry that was changed, removed or added.
+fn describe_list_changes<E: Entry>(old: &[E], new: &[E], wording: &Wording, phrases: &mut Vec<String>) {
+    let Changes { mut removed, mut added } = changes(old, new);
+    let name = |entry: &E| format!("{} ({})", entry.label(), format_time(entry.at()));
+    // A removal and an addition with the same label and time count as one change.
+    removed.retain(|entry| {
+        let replacement = added.iter().position(|other| name(other) == name(entry));
+        if let Some(index) = replacement {
+            phrases.push(translate(wording.changed, &[("what", name(added.remove(index)))]));
         }
-        same.is_none()
+        replacement.is_none()
     });
-    out.extend(gone.into_iter().map(|entry| translate(by[0], &[("what", what(entry))])));
-    out.extend(new.into_iter().map(|entry| translate(by[2], &[("what", what(entry))])));
+    phrases.extend(removed.into_iter().map(|entry| translate(wording.removed, &[("what", name(entry))])));
+    phrases.extend(added.into_iter().map(|entry| translate(wording.added, &[("what", name(entry))])));
 }
 
-/// The same of all that a time line has.
-fn say_time_line(parent: &Scenario, own: &Scenario, by: [&str; 3], out: &mut Vec<String>) {
-    say_only(&parent.faults, &own.faults, by, out);
-    say_only(&parent.actions, &own.actions, by, out);
-    say_only(&parent.operations, &own.operations, by, out);
+fn describe_timeline_changes(old: &Scenario, new: &Scenario, wording: &Wording, phrases: &mut Vec<String>) {
+    describe_list_changes(&old.faults, &new.faults, wording, phrases);
+    describe_list_changes(&old.actions, &new.actions, wording, phrases);
+    describe_list_changes(&old.operations, &new.operations, wording, phrases);
 }
 
-/// How a run differs from its parent: "without crash n1 (5.000 s), with slow n2 (6.000 s)".
-pub(crate) fn describe_difference(parent: &Scenario, own: &Scenario) -> String {
-    let mut all = Vec::new();
-    say_time_line(parent, own, ["branch-without", "branch-changed", "branch-with"], &mut all);
-    all.join(", ")
+/// Describes how a branch differs from its parent, such as "without crash n1 (5.000 s), with slow n2 (6.000
+/// s)".
+pub(crate) fn describe_difference(parent: &Scenario, child: &Scenario) -> String {
+    let mut phrases = Vec::new();
+    describe_timeline_changes(parent, child, &BRANCH_WORDING, &mut phrases);
+    phrases.join(", ")
 }
 
-/// What was done between two documents, in few words: "crash n2 (1.200 s)". Empty where nothing is known.
+/// A short label for an edit in the undo history, such as "crash n2 (1.200 s)". Empty if no relevant
+/// difference is found.
 #[must_use]
 pub fn describe_edit(before: &Scenario, after: &Scenario) -> String {
-    let mut done = Vec::new();
+    let mut phrases = Vec::new();
     if before.system.algorithm != after.system.algorithm {
-        done.push(translate("step-algorithm", &[]));
+        phrases.push(translate("step-algorithm", &[]));
     } else if !same_setup(&Scenario { seed: after.seed.clone(), ..before.clone() }, after) {
-        done.push(translate("step-setup", &[]));
+        phrases.push(translate("step-setup", &[]));
     } else if before.seed != after.seed {
-        done.push(translate("step-seed", &[]));
+        phrases.push(translate("step-seed", &[]));
     }
-    say_time_line(before, after, ["step-out", "branch-changed", "step-in"], &mut done);
-    if done.is_empty() && before.branches != after.branches {
-        say_branches(before, after, &mut done);
+    describe_timeline_changes(before, after, &EDIT_WORDING, &mut phrases);
+    if phrases.is_empty() && before.branches != after.branches {
+        describe_branch_changes(before, after, &mut phrases);
     }
-    if done.is_empty() && before.compare != after.compare {
-        done.push(translate("step-compare", &[]));
+    if phrases.is_empty() && before.compare != after.compare {
+        phrases.push(translate("step-compare", &[]));
     }
-    // A list is no name: of several, the first and that there are more.
-    match &done[..] {
+    // Keep the label short by naming only the first change and counting the rest.
+    match &phrases[..] {
         [] => String::new(),
-        [one] => one.clone(),
+        [only] => only.clone(),
         [first, rest @ ..] => {
             translate("step-more", &[("what", first.clone()), ("count", rest.len().to_string())])
         }
     }
 }
 
-/// The main line of a document and its branches, each with the place of the line that it leaves, and its scenario.
-fn lines(document: &Scenario) -> Vec<(usize, Scenario)> {
-    let mut all = vec![(0, Scenario { branches: Vec::new(), ..document.clone() })];
+/// The full scenario of every branch in a document, each with its parent's index in the result. The main
+/// branch comes first.
+fn expand_branches(document: &Scenario) -> Vec<(usize, Scenario)> {
+    let mut expanded = vec![(0, Scenario { branches: Vec::new(), ..document.clone() })];
     for branch in &document.branches {
-        let of = document.branches.iter().position(|other| Some(&other.name) == branch.of.as_ref());
-        let of = of.map_or(0, |at| at + 1).min(all.len() - 1);
-        let own = apply_branch(&all[of].1, branch);
-        all.push((of, own));
+        let parent = document.branches.iter().position(|other| Some(&other.name) == branch.of.as_ref());
+        let parent = parent.map_or(0, |index| index + 1).min(expanded.len() - 1);
+        let scenario = apply_branch(&expanded[parent].1, branch);
+        expanded.push((parent, scenario));
     }
-    all
+    expanded
 }
 
-/// What was done to branches: what happens in them, that they are new or gone, or have another name.
-fn say_branches(before: &Scenario, after: &Scenario, out: &mut Vec<String>) {
-    let by = ["step-out", "branch-changed", "step-in"];
-    let (old, new) = (lines(before), lines(after));
-    // A branch may be called after what happens in it: where none is new or gone, they are known by their places.
-    let alike = old.len() == new.len();
-    let place = |of: &[Branch], at: usize, name: &str| match alike {
-        true => Some(at),
-        false => of.iter().position(|other| other.name == name),
+/// Appends phrases for the branches that were edited, added, removed or renamed.
+fn describe_branch_changes(before: &Scenario, after: &Scenario, phrases: &mut Vec<String>) {
+    let (old, new) = (expand_branches(before), expand_branches(after));
+    // Editing a branch can change its generated name, so match branches by position unless their number has
+    // changed.
+    let same_count = old.len() == new.len();
+    let counterpart = |branches: &[Branch], index: usize, name: &str| {
+        if same_count { Some(index) } else { branches.iter().position(|other| other.name == name) }
     };
-    for (at, branch) in after.branches.iter().enumerate() {
-        let (of, own) = &new[at + 1];
-        match place(&before.branches, at, &branch.name) {
-            Some(at) => say_time_line(&old[at + 1].1, own, by, out),
-            None => {
-                let said = out.len();
-                say_time_line(&new[*of].1, own, by, out);
-                if out.len() == said {
-                    out.push(translate("step-in", &[("what", branch.name.clone())]));
-                }
+    for (index, branch) in after.branches.iter().enumerate() {
+        let (parent, scenario) = &new[index + 1];
+        if let Some(old_index) = counterpart(&before.branches, index, &branch.name) {
+            describe_timeline_changes(&old[old_index + 1].1, scenario, &EDIT_WORDING, phrases);
+        } else {
+            // Describe a new branch by how it differs from its parent, or else by its name.
+            let len_before = phrases.len();
+            describe_timeline_changes(&new[*parent].1, scenario, &EDIT_WORDING, phrases);
+            if phrases.len() == len_before {
+                phrases.push(translate(EDIT_WORDING.added, &[("what", branch.name.clone())]));
             }
         }
     }
-    for (at, branch) in before.branches.iter().enumerate() {
-        if place(&after.branches, at, &branch.name).is_none() {
-            out.push(translate("step-out", &[("what", branch.name.clone())]));
+    for (index, branch) in before.branches.iter().enumerate() {
+        if counterpart(&after.branches, index, &branch.name).is_none() {
+            phrases.push(translate(EDIT_WORDING.removed, &[("what", branch.name.clone())]));
         }
     }
-    if out.is_empty() {
-        out.push(translate("step-branch", &[]));
+    if phrases.is_empty() {
+        phrases.push(translate("step-branch", &[]));
     }
 }
 
-/// The scenario of a branch.
+/// The full scenario of a branch: the entries that it inherits from `parent`, followed by its own.
 pub(crate) fn apply_branch(parent: &Scenario, branch: &Branch) -> Scenario {
-    fn joined<E: Entry>(parent: &[E], branch: &Branch, own: &[E]) -> Vec<E> {
-        let kept = parent.iter().filter(|entry| branch.keep || entry.at() < branch.from.0);
-        kept.chain(own).cloned().collect()
+    fn merge<E: Entry>(parent_entries: &[E], branch: &Branch, branch_entries: &[E]) -> Vec<E> {
+        let inherited = parent_entries.iter().filter(|entry| branch.keep || entry.at() < branch.from.0);
+        inherited.chain(branch_entries).cloned().collect()
     }
     Scenario {
-        faults: joined(&parent.faults, branch, &branch.faults),
-        actions: joined(&parent.actions, branch, &branch.actions),
-        operations: joined(&parent.operations, branch, &branch.operations),
+        faults: merge(&parent.faults, branch, &branch.faults),
+        actions: merge(&parent.actions, branch, &branch.actions),
+        operations: merge(&parent.operations, branch, &branch.operations),
         branches: Vec::new(),
         ..parent.clone()
     }
 }
 
-/// The branch of a document, without its name, that makes the one run of the other. It leaves at `from`, or earlier
-/// where the difference concerns something that had begun before.
-pub(crate) fn to_branch(parent: &Scenario, own: &Scenario, from: u64) -> Branch {
-    fn rest<E: Entry>(parent: &[E], own: &[E], from: u64, keep: bool) -> Vec<E> {
-        let skip = if keep { parent.len() } else { parent.iter().filter(|entry| entry.at() < from).count() };
-        own.iter().skip(skip).filter(|entry| entry.at() >= from).cloned().collect()
+/// The inverse of [`apply_branch`]: an unnamed branch that turns `parent` into `child`.
+///
+/// The branch starts at `from` if possible. It starts earlier if an entry that began before `from` has
+/// changed.
+pub(crate) fn to_branch(parent: &Scenario, child: &Scenario, from: u64) -> Branch {
+    fn uninherited<E: Entry>(parent: &[E], child: &[E], from: u64, keep: bool) -> Vec<E> {
+        let inherited =
+            if keep { parent.len() } else { parent.iter().filter(|entry| entry.at() < from).count() };
+        child.iter().skip(inherited).filter(|entry| entry.at() >= from).cloned().collect()
     }
-    let attempt = |from: u64, keep: bool| Branch {
+    let candidate = |from: u64, keep: bool| Branch {
         from: Duration(from),
         keep,
-        faults: rest(&parent.faults, &own.faults, from, keep),
-        actions: rest(&parent.actions, &own.actions, from, keep),
-        operations: rest(&parent.operations, &own.operations, from, keep),
+        faults: uninherited(&parent.faults, &child.faults, from, keep),
+        actions: uninherited(&parent.actions, &child.actions, from, keep),
+        operations: uninherited(&parent.operations, &child.operations, from, keep),
         ..Branch::default()
     };
-    let right = |branch: &Branch| {
-        let made = apply_branch(parent, branch);
-        made.faults == own.faults && made.actions == own.actions && made.operations == own.operations
+    let reproduces_child = |branch: &Branch| {
+        let result = apply_branch(parent, branch);
+        result.faults == child.faults
+            && result.actions == child.actions
+            && result.operations == child.operations
     };
-    let ats = |s: &Scenario| -> Vec<u64> {
-        let faults = s.faults.iter().map(Entry::at);
-        faults.chain(s.actions.iter().map(Entry::at)).chain(s.operations.iter().map(Entry::at)).collect()
+    let entry_times = |scenario: &Scenario| -> Vec<u64> {
+        let faults = scenario.faults.iter().map(Entry::at);
+        let actions = scenario.actions.iter().map(Entry::at);
+        faults.chain(actions).chain(scenario.operations.iter().map(Entry::at)).collect()
     };
-    let mut starts = [ats(parent), ats(own), vec![from]].concat();
-    starts.retain(|at| *at <= from);
+    let mut starts = [entry_times(parent), entry_times(child), vec![from]].concat();
+    starts.retain(|start| *start <= from);
     small::sort(&mut starts);
-    let attempts = starts.into_iter().rev().flat_map(|from| [(from, true), (from, false)]);
-    let found = attempts.map(|(from, keep)| attempt(from, keep)).find(right);
-    // From the very start, everything is the branch's own.
-    found.unwrap_or_else(|| attempt(0, false))
+    // Prefer the latest start, and then a branch that keeps the parent's later entries.
+    let options = starts.into_iter().rev().flat_map(|start| [(start, true), (start, false)]);
+    let best = options.map(|(start, keep)| candidate(start, keep)).find(reproduces_child);
+    // A branch that starts at time 0 and inherits nothing always works.
+    best.unwrap_or_else(|| candidate(0, false))
 }
 
 #[cfg(test)]
@@ -262,12 +294,12 @@ mod tests {
         fault
     }
 
-    fn with(faults: &[Fault]) -> Scenario {
+    fn with_faults(faults: &[Fault]) -> Scenario {
         Scenario { faults: faults.to_vec(), ..Scenario::new("leader_election", "raft") }
     }
 
     #[test]
-    fn a_branch_makes_the_run_that_it_was_made_of() {
+    fn to_branch_and_apply_branch_round_trip() {
         let (a, b) = (fault(2, "crash", "n1", Some(5)), fault(4, "pause", "n2", None));
         let (c, d) = (fault(6, "slow", "n3", Some(1)), fault(3, "cut", "n1", None));
         let lists = [
@@ -282,39 +314,48 @@ mod tests {
             vec![fault(5, "chaos", "n1", Some(3)), fault(1, "chaos", "n1", Some(3))],
         ];
         let second = 1_000_000_000;
-        for (parent, own) in lists.iter().flat_map(|p| lists.iter().map(move |o| (with(p), with(o)))) {
-            let from = first_difference(&parent, &own).unwrap_or(5 * second);
-            assert!(parent != own || first_difference(&parent, &own).is_none());
-            let branch = to_branch(&parent, &own, from);
+        for (parent, child) in lists
+            .iter()
+            .flat_map(|parent| lists.iter().map(move |child| (with_faults(parent), with_faults(child))))
+        {
+            let from = first_difference(&parent, &child).unwrap_or(5 * second);
+            assert!(parent != child || first_difference(&parent, &child).is_none());
+            let branch = to_branch(&parent, &child, from);
             assert!(branch.faults.iter().all(|fault| fault.at >= branch.from) && branch.from.0 <= from);
-            assert_eq!(apply_branch(&parent, &branch).faults, own.faults);
+            assert_eq!(apply_branch(&parent, &branch).faults, child.faults);
         }
-        // A crash that ends sooner differs from then on; a fault that is added says so from its beginning on.
+        // Shortening a crash matters only from its new end. Adding a fault matters from its start.
         assert_eq!(
-            first_difference(&with(&lists[1]), &with(&[fault(2, "crash", "n1", Some(3))])),
+            first_difference(&with_faults(&lists[1]), &with_faults(&[fault(2, "crash", "n1", Some(3))])),
             Some(5 * second)
         );
-        assert_eq!(first_difference(&with(&lists[1]), &with(&lists[2])), Some(4 * second));
-        let kept = to_branch(&with(&lists[1]), &with(&lists[2]), 4 * second);
+        assert_eq!(first_difference(&with_faults(&lists[1]), &with_faults(&lists[2])), Some(4 * second));
+        let kept = to_branch(&with_faults(&lists[1]), &with_faults(&lists[2]), 4 * second);
         assert!(kept.keep && kept.faults == [b]);
         assert_eq!(
-            describe_difference(&with(&lists[1]), &with(&[c])),
+            describe_difference(&with_faults(&lists[1]), &with_faults(&[c])),
             "without crash n1 (2.000 s), with slow n3 (6.000 s)"
         );
     }
 
     #[test]
-    fn a_step_in_a_branch_is_named_by_what_was_done_there() {
+    fn edits_to_branches_are_described() {
         let (a, b) = (fault(2, "crash", "n1", Some(5)), fault(4, "pause", "n2", None));
-        let main = with(std::slice::from_ref(&a));
-        // A document with branches, each with its name, that of the line that it leaves, and its faults.
-        let branched = |all: &[(&str, Option<&str>, &[Fault])]| {
+        let main = with_faults(std::slice::from_ref(&a));
+        // Builds a document from the `(name, parent's name, faults)` of each branch.
+        let branched = |branches: &[(&str, Option<&str>, &[Fault])]| {
             let mut document = main.clone();
-            for (name, of, faults) in all {
-                let (own, known) = (with(faults), lines(&document));
-                let place = document.branches.iter().position(|other| Some(other.name.as_str()) == *of);
-                let made = to_branch(&known[place.map_or(0, |at| at + 1)].1, &own, 0);
-                document.branches.push(Branch { name: (*name).into(), of: of.map(Into::into), ..made });
+            for (name, parent, faults) in branches {
+                let child = with_faults(faults);
+                let expanded = expand_branches(&document);
+                let parent_index =
+                    document.branches.iter().position(|other| Some(other.name.as_str()) == *parent);
+                let encoded = to_branch(&expanded[parent_index.map_or(0, |index| index + 1)].1, &child, 0);
+                document.branches.push(Branch {
+                    name: (*name).into(),
+                    of: parent.map(Into::into),
+                    ..encoded
+                });
             }
             document
         };
@@ -325,26 +366,27 @@ mod tests {
         assert_eq!(describe_edit(&main, &paused), "pause n2 (4.000 s)");
         assert_eq!(describe_edit(&fork, &paused), "pause n2 (4.000 s)");
         assert_eq!(describe_edit(&paused, &main), "fork taken out");
-        // What is shaped may give its branch another name.
-        let shaped = branched(&[("shaped", None, &[a.clone(), fault(4, "pause", "n2", Some(1))])]);
-        assert_eq!(describe_edit(&paused, &shaped), "pause n2 (4.000 s) changed");
+        // Amending a branch can also change its generated name.
+        let amended = branched(&[("shaped", None, &[a.clone(), fault(4, "pause", "n2", Some(1))])]);
+        assert_eq!(describe_edit(&paused, &amended), "pause n2 (4.000 s) changed");
         assert_eq!(describe_edit(&paused, &branched(&[("mine", None, &both)])), "another name of a branch");
-        // A branch of a branch differs by what it has of its own.
+        // A nested branch is compared with its own parent.
         let two = branched(&[("fork", None, &both), ("second", Some("fork"), std::slice::from_ref(&b))]);
         assert_eq!(describe_edit(&paused, &two), "crash n1 (2.000 s) taken out");
-        // Whoever left a branch that is gone leaves its parent now, and is what it was.
-        let left = branched(&[("second", None, std::slice::from_ref(&b))]);
-        assert_eq!(describe_edit(&two, &left), "fork taken out");
+        // Deleting a branch reparents its children without changing their scenarios.
+        let reparented = branched(&[("second", None, std::slice::from_ref(&b))]);
+        assert_eq!(describe_edit(&two, &reparented), "fork taken out");
     }
 
     #[test]
-    fn a_step_is_named_by_what_was_done() {
+    fn edits_are_described() {
         let (a, b) = (fault(2, "crash", "n1", Some(5)), fault(4, "pause", "n2", None));
-        let (none, one, two) = (with(&[]), with(std::slice::from_ref(&a)), with(&[a, b]));
+        let (none, one, two) =
+            (with_faults(&[]), with_faults(std::slice::from_ref(&a)), with_faults(&[a, b]));
         assert_eq!(describe_edit(&none, &one), "crash n1 (2.000 s)");
         assert_eq!(describe_edit(&one, &none), "crash n1 (2.000 s) taken out");
         assert_eq!(
-            describe_edit(&one, &with(&[fault(2, "crash", "n1", None)])),
+            describe_edit(&one, &with_faults(&[fault(2, "crash", "n1", None)])),
             "crash n1 (2.000 s) changed"
         );
         assert_eq!(describe_edit(&none, &two), "crash n1 (2.000 s), and 1 more");

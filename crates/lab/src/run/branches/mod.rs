@@ -1,9 +1,12 @@
-//! Courses of events that share their beginning. What a hand changes in the past makes a new one and keeps the old
-//! one; they travel in the document's `branches`.
+//! Alternative versions of a run that share a common past.
 //!
-//! Each line has the whole document of its own run; what the document says of a branch is how it differs from its
-//! parent's ([`diff`]). Lines share copies of the world and log up to where they left each other. Lines that are not
-//! shown keep their history as long as it fits into the budget; otherwise it is made again from a relative's.
+//! An edit to the part of a run that has already been simulated creates a new branch and keeps the old one.
+//! In memory, each branch has a full scenario. In a document, it is stored as its difference from its parent
+//! (see [`diff`]).
+//!
+//! Branches share their snapshots and event log up to the point where they diverge. An inactive branch keeps
+//! its experiment while the memory budget allows. After that it is evicted, and rebuilt from the most similar
+//! branch when it is needed.
 
 pub mod diff;
 
@@ -17,502 +20,563 @@ use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::snapshots::MEMORY_BUDGET;
 
-/// What lines that are not shown may keep (bytes).
-const PARKED: usize = MEMORY_BUDGET / 2;
+/// The memory that all inactive branches may use together (bytes).
+const INACTIVE_BUDGET: usize = MEMORY_BUDGET / 2;
+/// The length to which generated branch names are cut.
+const MAX_GENERATED_NAME_CHARS: usize = 60;
 
-/// A line, as a face shows it.
+/// A summary of one branch, for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BranchFrame {
-    /// Stays the same as long as the line is there.
+    /// An id that stays the same for the lifetime of the branch.
     pub id: u32,
-    /// Its name; the main line's is empty.
+    /// The name, which is empty for the main branch.
     pub name: String,
-    /// The line that it left.
+    /// The id of the parent, or `None` for the main branch.
     pub parent: Option<u32>,
-    /// The first instant that may differ (ns).
+    /// The earliest time at which the branch can differ from its parent (ns).
     pub from: u64,
-    /// How far it was simulated (ns).
+    /// The furthest time that has been simulated (ns).
     pub reached: u64,
-    /// It is the one that is shown.
+    /// Whether this is the current branch.
     pub current: bool,
-    /// How it differs from its parent, in words.
+    /// A description of how the branch differs from its parent.
     pub differs: String,
 }
 
-struct Line {
+/// One branch in memory.
+struct BranchState {
     id: u32,
     name: String,
     parent: Option<u32>,
+    /// The earliest time at which the branch can differ from its parent (ns).
     from: u64,
-    /// Its document, without branches; an experiment's own one counts where there is one.
+    /// The full scenario. It is up to date only while `experiment` is `None`, so use [`Self::document`].
     scenario: Scenario,
+    /// `None` if the branch has been evicted or has never been opened.
     experiment: Option<Experiment>,
-    /// Where its cursor was, and its frontier.
-    left: (u64, u64),
-    /// When it was last shown.
-    shown: u64,
+    /// The cursor's time when the branch was last deactivated (ns).
+    saved_cursor: u64,
+    /// The frontier's time at that point (ns).
+    saved_frontier: u64,
+    /// The value of [`Branches::use_counter`] at that point, for evicting the least recently used branch.
+    last_used: u64,
 }
 
-impl Line {
+impl BranchState {
     fn document(&self) -> &Scenario {
         self.experiment.as_ref().map_or(&self.scenario, Experiment::document)
     }
+
+    /// Drops the experiment and keeps only its scenario.
+    fn evict(&mut self) {
+        if let Some(experiment) = self.experiment.take() {
+            self.scenario = experiment.document().clone();
+        }
+    }
 }
 
-/// A main line and its branches, one of which is shown. The first line is the main one.
+/// A tree of branches, one of which is current.
 pub struct Branches {
-    lines: Vec<Line>,
+    /// The main branch comes first, and every parent comes before its children.
+    branches: Vec<BranchState>,
+    /// The index of the current branch, which always has an experiment.
     current: usize,
-    next: u32,
-    turn: u64,
-    /// What the document compares.
+    next_id: u32,
+    /// A logical clock that orders the uses of branches.
+    use_counter: u64,
     compare: Option<Compare>,
 }
 
 impl Branches {
-    /// Opens a scenario with its branches; the line that its view names is shown, its cursor at 0.
+    /// Opens a scenario with all its branches. The branch named in its view becomes current, with the cursor
+    /// at time 0.
     ///
     /// # Errors
-    /// Every problem of the scenario.
+    /// Returns every problem in the scenario.
     pub fn open(scenario: &Scenario) -> Result<Self, Problems> {
-        let shown = scenario.view.branch.clone();
+        let current_name = scenario.view.branch.clone();
         let mut main = scenario.clone();
         let branches = std::mem::take(&mut main.branches);
         let compare = main.compare.take();
-        if shown.is_some() {
+        if current_name.is_some() {
             main.view = View::default();
         }
-        let mut all = Self::from_experiment(Experiment::open(&main)?);
-        all.compare = compare;
+        let mut tree = Self::from_experiment(Experiment::open(&main)?);
+        tree.compare = compare;
         for branch in &branches {
-            let of = branch.of.as_ref().and_then(|of| all.lines.iter().position(|line| line.name == *of));
-            let parent = &all.lines[of.unwrap_or(0)];
-            let mut own = diff::apply_branch(parent.document(), branch);
-            own.view = View::default();
-            if shown.as_ref() == Some(&branch.name) {
-                own.view = View { branch: None, ..scenario.view.clone() };
+            let parent_index = branch.of.as_ref().and_then(|name| tree.index_by_name(name));
+            let parent = &tree.branches[parent_index.unwrap_or(0)];
+            let mut child = diff::apply_branch(parent.document(), branch);
+            child.view = View::default();
+            if current_name.as_ref() == Some(&branch.name) {
+                child.view = View { branch: None, ..scenario.view.clone() };
             }
-            let parent = Some(parent.id);
-            all.add(branch.name.clone(), parent, branch.from.0, own, None);
+            let parent_id = Some(parent.id);
+            tree.add(branch.name.clone(), parent_id, branch.from.0, child, None);
         }
-        if let Some(at) = shown.and_then(|name| all.lines.iter().position(|line| line.name == name)) {
-            all.show(at)?;
+        if let Some(index) = current_name.and_then(|name| tree.index_by_name(&name)) {
+            tree.activate(index)?;
         }
-        Ok(all)
+        Ok(tree)
     }
 
-    /// A main line without branches.
+    /// Wraps an experiment as the main branch.
     #[must_use]
     pub fn from_experiment(experiment: Experiment) -> Self {
-        let mut all = Self { lines: Vec::new(), current: 0, next: 0, turn: 0, compare: None };
-        all.add(String::new(), None, 0, experiment.document().clone(), Some(experiment));
-        all
+        let mut tree = Self { branches: Vec::new(), current: 0, next_id: 0, use_counter: 0, compare: None };
+        tree.add(String::new(), None, 0, experiment.document().clone(), Some(experiment));
+        tree
     }
 
-    fn add(&mut self, name: String, parent: Option<u32>, from: u64, own: Scenario, x: Option<Experiment>) {
-        let id = self.next;
-        self.next += 1;
-        self.turn += 1;
-        let line =
-            Line { id, name, parent, from, scenario: own, experiment: x, left: (0, 0), shown: self.turn };
-        self.lines.push(line);
+    fn add(
+        &mut self,
+        name: String,
+        parent: Option<u32>,
+        from: u64,
+        scenario: Scenario,
+        experiment: Option<Experiment>,
+    ) {
+        let id = self.next_id;
+        self.next_id += 1;
+        self.use_counter += 1;
+        self.branches.push(BranchState {
+            id,
+            name,
+            parent,
+            from,
+            scenario,
+            experiment,
+            saved_cursor: 0,
+            saved_frontier: 0,
+            last_used: self.use_counter,
+        });
     }
 
-    /// The line that is shown.
+    fn index_by_id(&self, id: u32) -> Option<usize> {
+        self.branches.iter().position(|branch| branch.id == id)
+    }
+
+    fn index_by_name(&self, name: &str) -> Option<usize> {
+        self.branches.iter().position(|branch| branch.name == name)
+    }
+
+    /// The experiment of the current branch.
     #[must_use]
     pub fn current(&self) -> &Experiment {
-        // The line that is shown always has its experiment.
-        self.lines[self.current].experiment.as_ref().unwrap_or_else(|| unreachable!())
+        self.branches[self.current].experiment.as_ref().unwrap_or_else(|| unreachable!())
     }
 
-    /// The line that is shown, to move it. What changes its course of events goes through [`Branches::edit`].
+    /// The experiment of the current branch, for moving its cursor. Use [`Self::edit`] to change its
+    /// scenario.
     pub fn current_mut(&mut self) -> &mut Experiment {
-        self.lines[self.current].experiment.as_mut().unwrap_or_else(|| unreachable!())
+        self.branches[self.current].experiment.as_mut().unwrap_or_else(|| unreachable!())
     }
 
-    /// The number of the line that is shown.
+    /// The id of the current branch.
     #[must_use]
     pub fn current_id(&self) -> u32 {
-        self.lines[self.current].id
+        self.branches[self.current].id
     }
 
-    /// All lines, the main one first.
+    /// A summary of each branch, starting with the main one.
     #[must_use]
     pub fn list(&self) -> Vec<BranchFrame> {
-        let frame = |(at, line): (usize, &Line)| BranchFrame {
-            id: line.id,
-            name: line.name.clone(),
-            parent: line.parent,
-            from: line.from,
-            reached: line.experiment.as_ref().map_or(line.left.1, Experiment::frontier),
-            current: at == self.current,
-            differs: self.parent(line).map_or_else(String::new, |parent| {
-                let words = diff::describe_difference(parent.document(), line.document());
-                if words.is_empty() { translate("branch-same", &[]) } else { words }
+        let frame = |(index, branch): (usize, &BranchState)| BranchFrame {
+            id: branch.id,
+            name: branch.name.clone(),
+            parent: branch.parent,
+            from: branch.from,
+            reached: branch.experiment.as_ref().map_or(branch.saved_frontier, Experiment::frontier),
+            current: index == self.current,
+            differs: self.parent(branch).map_or_else(String::new, |parent| {
+                let description = diff::describe_difference(parent.document(), branch.document());
+                if description.is_empty() { translate("branch-same", &[]) } else { description }
             }),
         };
-        self.lines.iter().enumerate().map(frame).collect()
+        self.branches.iter().enumerate().map(frame).collect()
     }
 
-    fn parent(&self, line: &Line) -> Option<&Line> {
-        self.lines.iter().find(|other| Some(other.id) == line.parent)
+    fn parent(&self, branch: &BranchState) -> Option<&BranchState> {
+        self.branches.iter().find(|other| Some(other.id) == branch.parent)
     }
 
-    /// Changes the run that is shown. Where that alters what was simulated already, the old course of events is kept
-    /// and the changed one is a new line, which is shown from now on; gives its number then.
+    /// Applies `change` to the current experiment, and returns its result with the id of the new branch, if
+    /// one was created.
+    ///
+    /// If the change affects what has already been simulated, the old run is kept and the changed one becomes
+    /// a new, current branch.
     ///
     /// # Errors
-    /// What the change says; then nothing changes.
+    /// Fails without changing anything if `change` fails, or if there are too many branches.
     pub fn edit<R>(
         &mut self,
         change: impl FnOnce(&mut Experiment) -> Result<R, Problems>,
     ) -> Result<(R, Option<u32>), Problems> {
         let old = self.current();
         let mut changed = old.fork();
-        let answer = change(&mut changed)?;
+        let result = change(&mut changed)?;
         let from = diff::first_difference(old.document(), changed.document());
         let Some(from) = from.filter(|from| *from <= old.frontier()) else {
             *self.current_mut() = changed;
-            return Ok((answer, None));
+            return Ok((result, None));
         };
-        let words = diff::describe_difference(old.document(), changed.document());
-        Ok((answer, Some(self.leave(&words, from, changed)?)))
+        let description = diff::describe_difference(old.document(), changed.document());
+        Ok((result, Some(self.branch_off(&description, from, changed)?)))
     }
 
-    /// Changes the line that is shown in place: what a hand is still shaping makes no line for each of its steps.
-    /// A line that others left is not changed so: then it is as with [`Branches::edit`].
+    /// Like [`Self::edit`], but changes the current branch in place, so that a gesture such as dragging a
+    /// fault does not create a branch at each step. Falls back to [`Self::edit`] for the main branch and for
+    /// a branch with children.
     ///
     /// # Errors
-    /// What the change says; then nothing changes.
+    /// Fails without changing anything under the same conditions as [`Self::edit`].
     pub fn amend<R>(
         &mut self,
         change: impl FnOnce(&mut Experiment) -> Result<R, Problems>,
     ) -> Result<R, Problems> {
-        let line = &self.lines[self.current];
-        let has_children = self.lines.iter().any(|other| other.parent == Some(line.id));
-        let Some(parent) = self.parent(line).filter(|_| !has_children) else {
+        let branch = &self.branches[self.current];
+        let has_children = self.branches.iter().any(|other| other.parent == Some(branch.id));
+        let Some(parent) = self.parent(branch).filter(|_| !has_children) else {
             return Ok(self.edit(change)?.0);
         };
         let mut changed = self.current().fork();
-        let answer = change(&mut changed)?;
-        let before = short(&diff::describe_difference(parent.document(), self.current().document()));
-        let words = diff::describe_difference(parent.document(), changed.document());
-        let from = diff::first_difference(parent.document(), changed.document()).unwrap_or(line.from);
-        let name = (line.name == before).then(|| self.free_name(&words));
-        let line = &mut self.lines[self.current];
-        line.from = from;
-        line.experiment = Some(changed);
+        let result = change(&mut changed)?;
+        let old_generated_name =
+            truncate_name(&diff::describe_difference(parent.document(), self.current().document()));
+        let description = diff::describe_difference(parent.document(), changed.document());
+        let from = diff::first_difference(parent.document(), changed.document()).unwrap_or(branch.from);
+        // Update a generated name, but keep one that the user chose.
+        let name = (branch.name == old_generated_name).then(|| self.unique_name(&description));
+        let branch = &mut self.branches[self.current];
+        branch.from = from;
+        branch.experiment = Some(changed);
         if let Some(name) = name.filter(|name| !name.is_empty()) {
-            self.call(self.current, name);
+            self.set_name(self.current, name);
         }
-        Ok(answer)
+        Ok(result)
     }
 
-    /// Gives up what was simulated beyond the cursor: nobody has seen it, so that it is not worth a line of its own.
+    /// Discards what was simulated beyond the cursor, so that the next edit does not preserve it as a branch.
     pub fn discard_future(&mut self) {
         self.current_mut().discard_future();
     }
 
-    /// Another line that leaves this one at the cursor and does not differ yet; it is shown from now on.
+    /// Creates an unchanged branch at the cursor, makes it current, and returns its id.
     ///
     /// # Errors
-    /// Where there are as many as a document may have.
+    /// Fails if there are already [`limits::BRANCHES`] branches.
     pub fn fork(&mut self) -> Result<u32, Problems> {
-        let old = self.current();
-        let (from, mut fork) = (old.now() + 1, old.fork());
+        let now = self.current().now();
+        let mut fork = self.current().fork();
         fork.discard_future();
-        self.leave(&translate("branch-fork", &[("at", format_time(from - 1))]), from, fork)
+        self.branch_off(&translate("branch-fork", &[("at", format_time(now))]), now + 1, fork)
     }
 
-    /// Adds a line that left the current one, and shows it.
-    fn leave(&mut self, name: &str, from: u64, x: Experiment) -> Result<u32, Problems> {
-        if self.lines.len() > limits::BRANCHES {
+    /// Adds a child of the current branch, makes it current, and returns its id.
+    fn branch_off(&mut self, name: &str, from: u64, experiment: Experiment) -> Result<u32, Problems> {
+        if self.branches.len() > limits::BRANCHES {
             let accepted = format!("at most {} branches", limits::BRANCHES);
             let problem = Problem::new("out_of_range", "branches", "problem-branches", accepted);
             return Err(Problems::one(problem));
         }
-        self.park();
-        let (name, parent) = (self.free_name(name), self.lines[self.current].id);
-        self.add(name, Some(parent), from, x.document().clone(), Some(x));
-        self.current = self.lines.len() - 1;
-        self.fit();
+        self.deactivate_current();
+        let name = self.unique_name(name);
+        self.add(name, Some(self.current_id()), from, experiment.document().clone(), Some(experiment));
+        self.current = self.branches.len() - 1;
+        self.enforce_memory_budget();
         Ok(self.current_id())
     }
 
-    fn park(&mut self) {
-        self.turn += 1;
-        let turn = self.turn;
-        let line = &mut self.lines[self.current];
-        if let Some(x) = &line.experiment {
-            (line.left, line.shown) = ((x.now(), x.frontier()), turn);
+    /// Remembers the current branch's position before another branch takes over.
+    fn deactivate_current(&mut self) {
+        self.use_counter += 1;
+        let branch = &mut self.branches[self.current];
+        if let Some(experiment) = &branch.experiment {
+            branch.saved_cursor = experiment.now();
+            branch.saved_frontier = experiment.frontier();
+            branch.last_used = self.use_counter;
         }
     }
 
-    /// Shows another line; false where there is none of this number. Its cursor stands where it was, unless its history
-    /// had to be given up: then it stands before that, and the answer is where it should go.
+    /// Makes another branch current. Returns the time at which its cursor belongs (ns), or `None` if the id
+    /// is unknown.
+    ///
+    /// The cursor of an evicted branch may be earlier than that time, and the caller should then advance it.
     ///
     /// # Errors
-    /// What is wrong with a branch that a document brought along.
+    /// Fails if the branch came from a document and its scenario is invalid.
     pub fn switch(&mut self, id: u32) -> Result<Option<u64>, Problems> {
-        let Some(at) = self.lines.iter().position(|line| line.id == id) else { return Ok(None) };
-        if at != self.current {
-            self.park();
-            self.show(at)?;
+        let Some(index) = self.index_by_id(id) else { return Ok(None) };
+        if index != self.current {
+            self.deactivate_current();
+            self.activate(index)?;
         }
-        Ok(Some(self.lines[at].left.0.max(self.current().now())))
+        Ok(Some(self.branches[index].saved_cursor.max(self.current().now())))
     }
 
-    fn show(&mut self, at: usize) -> Result<(), Problems> {
-        if self.lines[at].experiment.is_none() {
-            let line = &self.lines[at];
-            // The relative that it shares most with.
-            let alive = self.lines.iter().filter_map(|other| other.experiment.as_ref());
-            let common =
-                |x: &Experiment| diff::first_difference(x.document(), &line.scenario).unwrap_or(u64::MAX);
-            let shares = |x: &Experiment| common(x).min(x.frontier());
-            let near = alive.max_by_key(|x| shares(x)).unwrap_or_else(|| unreachable!());
-            let x = near.fork_with_scenario(&line.scenario, common(near))?;
-            self.lines[at].experiment = Some(x);
+    /// Makes a branch current. If it has no experiment, forks the one that shares the most simulated time
+    /// with it.
+    fn activate(&mut self, index: usize) -> Result<(), Problems> {
+        if self.branches[index].experiment.is_none() {
+            let scenario = &self.branches[index].scenario;
+            let diverges_at =
+                |other: &Experiment| diff::first_difference(other.document(), scenario).unwrap_or(u64::MAX);
+            let loaded = self.branches.iter().filter_map(|branch| branch.experiment.as_ref());
+            let closest = loaded
+                .max_by_key(|other| diverges_at(other).min(other.frontier()))
+                .unwrap_or_else(|| unreachable!());
+            let experiment = closest.fork_with_scenario(scenario, diverges_at(closest))?;
+            self.branches[index].experiment = Some(experiment);
         }
-        self.current = at;
-        self.fit();
+        self.current = index;
+        self.enforce_memory_budget();
         Ok(())
     }
 
-    /// Gives a line another name; false where another one has it, or where it is none.
+    /// Renames a branch. Returns false for the main branch, for an unknown id, or if the name is empty, too
+    /// long or taken.
     pub fn rename(&mut self, id: u32, name: &str) -> bool {
         let name = name.trim();
-        let taken = self.lines.iter().any(|line| line.id != id && line.name == name);
-        let fits = !name.is_empty() && name.chars().count() <= limits::NAME_CHARS;
-        let branch = self.lines.iter().skip(1).position(|line| line.id == id);
-        match branch.filter(|_| fits && !taken) {
-            Some(at) => {
-                self.call(at + 1, name.to_owned());
+        let is_taken = self.branches.iter().any(|branch| branch.id != id && branch.name == name);
+        let is_valid = !name.is_empty() && name.chars().count() <= limits::NAME_CHARS;
+        match self.index_by_id(id) {
+            Some(index) if index > 0 && is_valid && !is_taken => {
+                self.set_name(index, name.to_owned());
                 true
             }
-            None => false,
+            _ => false,
         }
     }
 
-    /// A line has this name from now on, also where it is compared.
-    fn call(&mut self, at: usize, name: String) {
-        let old = std::mem::replace(&mut self.lines[at].name, name.clone());
+    /// Sets a branch's name, and updates the comparison if it refers to that branch.
+    fn set_name(&mut self, index: usize, name: String) {
+        let old_name = std::mem::replace(&mut self.branches[index].name, name.clone());
         if let Some(compared) = self.compare.as_mut().and_then(|compare| compare.branch.as_mut())
-            && *compared == old
+            && *compared == old_name
         {
             *compared = name;
         }
     }
 
-    /// Takes a branch out; those that left it leave its parent now, and nothing is compared with it any more. False for
-    /// the main line. Where it is shown, its parent is shown instead.
+    /// Deletes a branch and any comparison with it. Its parent adopts its children, and becomes current if
+    /// the branch was. Returns false for the main branch or an unknown id.
     ///
     /// # Errors
-    /// What is wrong with a parent that a document brought along.
+    /// Fails if the parent came from a document and its scenario is invalid.
     pub fn delete(&mut self, id: u32) -> Result<bool, Problems> {
-        let Some(at) = self.lines.iter().position(|line| line.id == id).filter(|at| *at > 0) else {
+        let Some(index) = self.index_by_id(id).filter(|index| *index > 0) else {
             return Ok(false);
         };
-        let parent = self.lines[at].parent;
-        if at == self.current {
-            let to = self.lines.iter().position(|line| Some(line.id) == parent).unwrap_or(0);
-            self.show(to)?;
+        let parent = self.branches[index].parent;
+        if index == self.current {
+            self.activate(parent.and_then(|id| self.index_by_id(id)).unwrap_or(0))?;
         }
-        let line = self.lines.remove(at);
-        self.current -= usize::from(self.current > at);
-        self.compare.take_if(|compare| compare.branch.as_ref() == Some(&line.name));
-        for child in self.lines.iter_mut().filter(|child| child.parent == Some(id)) {
+        let branch = self.branches.remove(index);
+        self.current -= usize::from(self.current > index);
+        self.compare.take_if(|compare| compare.branch.as_ref() == Some(&branch.name));
+        for child in self.branches.iter_mut().filter(|child| child.parent == Some(id)) {
             child.parent = parent;
-            child.from = child.from.min(line.from);
+            child.from = child.from.min(branch.from);
         }
         Ok(true)
     }
 
-    /// The document with all branches, the view on the line that is shown.
+    /// The document with all branches and the current cursor, like [`Experiment::scenario`].
     #[must_use]
     pub fn scenario(&self) -> Scenario {
-        self.seen_as(&self.current().scenario())
+        self.document_with_view(&self.current().scenario())
     }
 
-    /// The same without the cursor of this moment, as [`Experiment::document`].
+    /// The document with all branches but without the current cursor, like [`Experiment::document`].
     #[must_use]
     pub fn document(&self) -> Scenario {
-        self.seen_as(self.current().document())
+        self.document_with_view(self.current().document())
     }
 
-    /// The document with all branches, with the view of another one.
-    fn seen_as(&self, shown: &Scenario) -> Scenario {
-        let mut scenario = self.lines[0].document().clone();
+    /// The document with all branches, using the view and semantics of `current`.
+    fn document_with_view(&self, current: &Scenario) -> Scenario {
+        let mut scenario = self.branches[0].document().clone();
         scenario.compare.clone_from(&self.compare);
-        scenario.semantics = shown.semantics;
-        scenario.view.clone_from(&shown.view);
-        let name = |line: &Line| (line.parent.is_some()).then(|| line.name.clone());
-        scenario.view.branch = name(&self.lines[self.current]);
-        // A line is listed after its parent: it came later.
+        scenario.semantics = current.semantics;
+        scenario.view.clone_from(&current.view);
+        let name = |branch: &BranchState| (branch.parent.is_some()).then(|| branch.name.clone());
+        scenario.view.branch = name(&self.branches[self.current]);
+        // A document must list each parent before its children, which is the order of `self.branches`.
         scenario.branches = self
-            .lines
+            .branches
             .iter()
             .skip(1)
-            .filter_map(|line| {
-                let parent = self.parent(line)?;
-                let mut branch = diff::to_branch(parent.document(), line.document(), line.from);
-                (branch.name, branch.of) = (line.name.clone(), name(parent));
-                Some(branch)
+            .filter_map(|branch| {
+                let parent = self.parent(branch)?;
+                let mut encoded = diff::to_branch(parent.document(), branch.document(), branch.from);
+                encoded.name.clone_from(&branch.name);
+                encoded.of = name(parent);
+                Some(encoded)
             })
             .collect();
         scenario
     }
 
-    /// About how many bytes all lines keep.
+    /// The approximate memory use of all branches, counting shared data once.
     #[must_use]
     pub fn memory_bytes(&self) -> usize {
-        (0..self.lines.len()).map(|at| self.own(at)).sum()
+        (0..self.branches.len()).map(|index| self.unshared_bytes(index)).sum()
     }
 
-    /// What a line keeps that those before it do not share.
-    fn own(&self, at: usize) -> usize {
-        let others = self.lines[..at].iter().filter_map(|line| line.experiment.as_ref());
-        self.lines[at].experiment.as_ref().map_or(0, |x| x.unshared_memory_bytes(others))
+    /// The memory that a branch does not share with the branches before it.
+    fn unshared_bytes(&self, index: usize) -> usize {
+        let others = self.branches[..index].iter().filter_map(|branch| branch.experiment.as_ref());
+        self.branches[index]
+            .experiment
+            .as_ref()
+            .map_or(0, |experiment| experiment.unshared_memory_bytes(others))
     }
 
-    /// Gives up what does not fit: copies of the world of the lines that are not shown, then the history of those that
-    /// were not shown for longest.
-    fn fit(&mut self) {
-        let mut thinned = false;
+    /// Shrinks the inactive branches to fit [`INACTIVE_BUDGET`], and gives the rest of the memory to the
+    /// current branch.
+    ///
+    /// It first drops snapshots of inactive branches. If that is not enough, it evicts them, least recently
+    /// used first.
+    fn enforce_memory_budget(&mut self) {
+        let current = self.current;
+        let mut has_dropped_snapshots = false;
         loop {
-            let hidden = |at: &usize| *at != self.current;
-            let parked: usize = (0..self.lines.len()).filter(hidden).map(|at| self.own(at)).sum();
-            if parked <= PARKED {
-                return self.current_mut().set_memory_budget(MEMORY_BUDGET.saturating_sub(parked));
+            let inactive_indices = (0..self.branches.len()).filter(|index| *index != current);
+            let inactive_bytes: usize = inactive_indices.map(|index| self.unshared_bytes(index)).sum();
+            if inactive_bytes <= INACTIVE_BUDGET {
+                return self.current_mut().set_memory_budget(MEMORY_BUDGET.saturating_sub(inactive_bytes));
             }
-            let current = self.current;
-            let lines = self
-                .lines
+            let inactive: Vec<&mut BranchState> = self
+                .branches
                 .iter_mut()
                 .enumerate()
-                .filter(|(at, line)| *at != current && line.experiment.is_some());
-            let mut lines: Vec<&mut Line> = lines.map(|(_, line)| line).collect();
-            if thinned {
-                let Some(line) = lines.into_iter().min_by_key(|line| line.shown) else { return };
-                if let Some(x) = line.experiment.take() {
-                    line.scenario = x.document().clone();
-                }
+                .filter(|(index, branch)| *index != current && branch.experiment.is_some())
+                .map(|(_, branch)| branch)
+                .collect();
+            if has_dropped_snapshots {
+                let Some(oldest) = inactive.into_iter().min_by_key(|branch| branch.last_used) else { return };
+                oldest.evict();
             } else {
-                thinned = true;
-                let each = PARKED / lines.len().max(1);
-                lines
-                    .iter_mut()
-                    .filter_map(|line| line.experiment.as_mut())
-                    .for_each(|x| x.set_memory_budget(each));
+                let budget_each = INACTIVE_BUDGET / inactive.len().max(1);
+                for experiment in inactive.into_iter().filter_map(|branch| branch.experiment.as_mut()) {
+                    experiment.set_memory_budget(budget_each);
+                }
+                has_dropped_snapshots = true;
             }
         }
     }
 
-    /// The run of the document's `compare`, beside the line that is shown; it begins with what it shares with `near`,
-    /// the one before, where that differs in its time line only.
+    /// Opens the run that the current branch is compared with.
+    ///
+    /// Pass the previous result as `previous` to save work: if only the timeline differs, their common past
+    /// is reused.
     ///
     /// # Errors
-    /// Where it compares nothing, or something impossible.
-    pub fn compared_experiment(&self, near: Option<&Experiment>) -> Result<Experiment, Problems> {
-        let mut own = self.current().document().clone();
-        own.compare.clone_from(&self.compare);
-        let branch = self.compare.as_ref().and_then(|compare| compare.branch.as_ref());
-        let line = branch.and_then(|name| self.lines.iter().find(|line| line.name == *name));
-        // A branch has its whole document here.
-        let mut other = match (line, &mut own.compare) {
-            (Some(line), Some(compare)) => {
-                compare.branch = None;
-                Scenario { compare: own.compare, ..line.document().clone() }
+    /// Fails if no comparison is set, or if the resulting scenario is invalid.
+    pub fn compared_experiment(&self, previous: Option<&Experiment>) -> Result<Experiment, Problems> {
+        let mut compare = self.compare.clone();
+        let mut base_index = self.current;
+        // A branch in memory already has its full scenario, so resolve the name here.
+        if let Some(compare) = &mut compare
+            && let Some(index) = compare.branch.as_ref().and_then(|name| self.index_by_name(name))
+        {
+            compare.branch = None;
+            base_index = index;
+        }
+        let base =
+            Scenario { compare, view: View::default(), ..self.branches[base_index].document().clone() };
+        let mut scenario = compared_scenario(&base)?;
+        scenario.semantics = None;
+        match previous.filter(|previous| diff::same_setup(previous.document(), &scenario)) {
+            Some(previous) => {
+                let from = diff::first_difference(previous.document(), &scenario).unwrap_or(u64::MAX);
+                previous.fork_with_scenario(&scenario, from)
             }
-            _ => own,
-        };
-        other.view = View::default();
-        let mut other = compared_scenario(&other)?;
-        other.semantics = None;
-        match near.filter(|near| diff::same_setup(near.document(), &other)) {
-            Some(near) => near.fork_with_scenario(
-                &other,
-                diff::first_difference(near.document(), &other).unwrap_or(u64::MAX),
-            ),
-            None => Experiment::open(&other),
+            None => Experiment::open(&scenario),
         }
     }
 
-    /// What the document compares the line that is shown with.
+    /// The comparison for the current branch, if one is set.
     #[must_use]
     pub fn compare(&self) -> Option<&Compare> {
         self.compare.as_ref()
     }
 
-    /// Compares the line that is shown with something else, or no longer.
+    /// Sets or clears the comparison.
     pub fn set_compare(&mut self, compare: Option<Compare>) {
         self.compare = compare;
     }
 
-    fn free_name(&self, wish: &str) -> String {
-        let short = short(wish);
-        let taken = |name: &str| self.lines.iter().any(|line| line.name == name);
-        let numbered = (2..).map(|number| format!("{short} {number}"));
-        let name = std::iter::once(short.clone()).chain(numbered).find(|name| !taken(name));
-        name.unwrap_or_default()
+    /// The truncated name, with a number appended if it is taken.
+    fn unique_name(&self, preferred: &str) -> String {
+        let base = truncate_name(preferred);
+        let numbered = (2..).map(|number| format!("{base} {number}"));
+        let mut candidates = std::iter::once(base.clone()).chain(numbered);
+        candidates.find(|name| self.index_by_name(name).is_none()).unwrap_or_default()
     }
 }
 
-/// As much of a name as is kept.
-fn short(wish: &str) -> String {
-    wish.chars().take(60).collect()
+fn truncate_name(name: &str) -> String {
+    name.chars().take(MAX_GENERATED_NAME_CHARS).collect()
 }
 
-/// A branch of a document as a scenario of its own; nothing where there is none of this name.
+/// A document's branch as a standalone scenario. Returns `None` if the branch or one of its ancestors does
+/// not exist.
 #[must_use]
 pub fn branch_scenario(scenario: &Scenario, name: &str) -> Option<Scenario> {
-    let branch = |name: &str| scenario.branches.iter().find(|branch| branch.name == name);
-    // From the branch down to the main line.
-    let mut chain: Vec<&Branch> = vec![branch(name)?];
-    while let Some(of) = chain.last().and_then(|last| last.of.as_deref()) {
-        chain.push(branch(of).filter(|_| chain.len() <= scenario.branches.len())?);
+    let find_branch = |name: &str| scenario.branches.iter().find(|branch| branch.name == name);
+    // Walk up to the main branch. The length check stops at a cycle.
+    let mut ancestry: Vec<&Branch> = vec![find_branch(name)?];
+    while let Some(parent) = ancestry.last().and_then(|branch| branch.of.as_deref()) {
+        ancestry.push(find_branch(parent).filter(|_| ancestry.len() <= scenario.branches.len())?);
     }
-    let mut own = scenario.clone();
-    own.branches.clear();
-    Some(chain.iter().rev().fold(own, |parent, branch| diff::apply_branch(&parent, branch)))
+    let mut main = scenario.clone();
+    main.branches.clear();
+    Some(ancestry.iter().rev().fold(main, |parent, branch| diff::apply_branch(&parent, branch)))
 }
 
-/// The second run of a document: what its `compare` says.
+/// The scenario of the second run in a document's comparison.
 ///
 /// # Errors
-/// Where it says nothing, or something impossible.
+/// Fails if the document has no `compare` field, or if that names an unknown branch.
 pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
     let problem = |path: &str, message: &'static str, accepted: &str| {
         Problems::one(Problem::new("missing", path, message, accepted))
     };
-    let Some(said) = &scenario.compare else {
+    let Some(compare) = &scenario.compare else {
         return Err(problem("compare", "problem-no-compare", "an object with what differs"));
     };
-    let mut other = match &said.branch {
+    let mut compared = match &compare.branch {
         Some(name) => branch_scenario(scenario, name)
             .ok_or_else(|| problem("compare.branch", "problem-no-branch", "the name of a branch"))?,
         None => scenario.clone(),
     };
-    other.branches.clear();
-    other.compare = None;
-    let system = &mut other.system;
-    let first = registry::find(&system.pattern, &system.algorithm);
-    if let Some(algorithm) = &said.algorithm {
+    compared.branches.clear();
+    compared.compare = None;
+
+    let system = &mut compared.system;
+    let old_algorithm = registry::find(&system.pattern, &system.algorithm);
+    if let Some(algorithm) = &compare.algorithm {
         system.algorithm.clone_from(algorithm);
     }
-    let second = registry::find(&system.pattern, &system.algorithm);
-    // What is not said is the same, also where it is not said because it is the default: another algorithm has its own.
-    let same = system.nodes.or(first.map(|found| found.nodes.2));
-    let fits = |nodes: u32| second.map_or(nodes, |found| nodes.clamp(found.nodes.0, found.nodes.1));
-    system.nodes = said.nodes.or(same.map(fits));
-    // What the other algorithm does not know of, it does without.
-    let declared = second.map_or(&[][..], |found| found.params);
-    let known = |id: &String| declared.iter().any(|param| param.id == *id);
-    system.params.retain(|id, _| known(id));
-    system.overrides.values_mut().for_each(|own| own.retain(|id, _| known(id)));
-    system.params.extend(said.params.clone());
-    other.keep_messages(&second.map(message_labels).unwrap_or_default());
-    Ok(other)
+    let new_algorithm = registry::find(&system.pattern, &system.algorithm);
+
+    // Keep the first run's node count even if it was a default, because the other algorithm's default may
+    // differ.
+    let old_nodes =
+        system.nodes.or(old_algorithm.map(|algorithm| algorithm.nodes).map(|(_, _, default)| default));
+    let (min_nodes, max_nodes, _) = new_algorithm.map_or((0, u32::MAX, 0), |algorithm| algorithm.nodes);
+    system.nodes = compare.nodes.or(old_nodes.map(|nodes| nodes.clamp(min_nodes, max_nodes)));
+
+    // Drop the parameters and message latencies that the other algorithm does not have.
+    let params = new_algorithm.map_or(&[][..], |algorithm| algorithm.params);
+    let is_declared = |id: &String| params.iter().any(|param| param.id == *id);
+    system.params.retain(|id, _| is_declared(id));
+    system.overrides.values_mut().for_each(|node_params| node_params.retain(|id, _| is_declared(id)));
+    system.params.extend(compare.params.clone());
+    compared.retain_message_latencies(&new_algorithm.map(message_labels).unwrap_or_default());
+    Ok(compared)
 }
 
 #[cfg(test)]
@@ -523,87 +587,86 @@ mod tests {
     use netsplit_scenario::{Duration, Fault, Target};
 
     #[test]
-    fn a_line_whose_history_was_given_up_is_made_again() {
+    fn an_evicted_branch_is_rebuilt_identically() {
         let mut scenario = default_scenario("leader_election", "raft");
         scenario.duration = Duration::from_secs(10);
-        let mut all = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
-        all.current_mut().seek(8_000_000_000);
-        let main = all.current().trace_hash();
-        all.current_mut().seek(4_000_000_000);
+        let mut tree = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
+        tree.current_mut().seek(8_000_000_000);
+        let main_hash = tree.current().trace_hash();
+        tree.current_mut().seek(4_000_000_000);
         let mut crash = Fault::new(Duration::default(), "crash");
         crash.target = Target::Role("server".to_owned());
-        let (_, id) = all.edit(|x| x.inject(crash)).expect("valid");
+        let (_, id) = tree.edit(|experiment| experiment.inject(crash)).expect("valid");
         assert!(id.is_some());
-        all.current_mut().seek(8_000_000_000);
-        let branch = all.current().trace_hash();
-        assert_ne!(main, branch);
-        for (at, hash) in [(0, &main), (1, &branch), (0, &main)] {
-            for line in &mut all.lines {
-                if let (true, Some(x)) = (line.id != all.current as u32, &line.experiment) {
-                    line.scenario = x.document().clone();
-                    line.experiment = None;
-                }
-            }
-            let goal = all.switch(at).expect("valid").expect("there is one");
-            assert!(all.current().frontier() < 4_000_000_001 && goal <= 8_000_000_000);
-            all.current_mut().seek(8_000_000_000);
-            assert_eq!(all.current().trace_hash(), *hash);
+        tree.current_mut().seek(8_000_000_000);
+        let branch_hash = tree.current().trace_hash();
+        assert_ne!(main_hash, branch_hash);
+        for (id, hash) in [(0, &main_hash), (1, &branch_hash), (0, &main_hash)] {
+            let current_id = tree.current_id();
+            tree.branches.iter_mut().filter(|branch| branch.id != current_id).for_each(BranchState::evict);
+            let cursor = tree.switch(id).expect("valid").expect("the branch exists");
+            assert!(tree.current().frontier() < 4_000_000_001 && cursor <= 8_000_000_000);
+            tree.current_mut().seek(8_000_000_000);
+            assert_eq!(tree.current().trace_hash(), *hash);
         }
-        assert_eq!(all.switch(7), Ok(None));
+        assert_eq!(tree.switch(7), Ok(None));
     }
 
     #[test]
-    fn what_is_compared_follows_a_branch_to_its_name_and_goes_with_it() {
+    fn a_comparison_follows_a_rename_and_ends_with_a_delete() {
         let scenario = default_scenario("leader_election", "raft");
-        let mut all = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
-        all.current_mut().seek(1_000_000_000);
-        let id = all.fork().expect("there is room");
-        let name = all.list()[1].name.clone();
-        all.set_compare(Some(Compare { branch: Some(name), ..Compare::default() }));
-        assert!(all.rename(id, "what if"));
-        let document = all.scenario();
-        assert_eq!(document.compare.as_ref().and_then(|c| c.branch.as_deref()), Some("what if"));
-        assert!(Branches::open(&document).is_ok(), "a link to it opens");
-        assert_eq!(all.delete(id), Ok(true));
-        assert_eq!(all.compare(), None);
-        assert!(Branches::open(&all.scenario()).is_ok());
+        let mut tree = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
+        tree.current_mut().seek(1_000_000_000);
+        let id = tree.fork().expect("below the branch limit");
+        let name = tree.list()[1].name.clone();
+        tree.set_compare(Some(Compare { branch: Some(name), ..Compare::default() }));
+        assert!(tree.rename(id, "what if"));
+        let document = tree.scenario();
+        assert_eq!(document.compare.as_ref().and_then(|compare| compare.branch.as_deref()), Some("what if"));
+        assert!(Branches::open(&document).is_ok(), "the document must still open");
+        assert_eq!(tree.delete(id), Ok(true));
+        assert_eq!(tree.compare(), None);
+        assert!(Branches::open(&tree.scenario()).is_ok());
     }
 
     #[test]
     fn a_fork_at_the_very_end_can_be_opened_again() {
         let mut scenario = default_scenario("leader_election", "raft");
         scenario.duration = Duration::from_secs(2);
-        let mut all = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
-        all.current_mut().seek(2_000_000_000);
-        all.fork().expect("there is room");
-        let document = all.scenario();
-        let read = netsplit_scenario::validate(netsplit_scenario::to_value(&document), catalog());
-        assert!(read.is_ok(), "{read:?}");
-        let again = Branches::open(&read.unwrap_or(document)).expect("it opens");
-        assert_eq!(again.list().len(), 2);
+        let mut tree = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
+        tree.current_mut().seek(2_000_000_000);
+        tree.fork().expect("below the branch limit");
+        let document = tree.scenario();
+        let validated = netsplit_scenario::validate(netsplit_scenario::to_value(&document), catalog());
+        assert!(validated.is_ok(), "{validated:?}");
+        let reopened = Branches::open(&validated.unwrap_or(document)).expect("the document opens");
+        assert_eq!(reopened.list().len(), 2);
     }
 
     #[test]
-    fn lines_share_their_past_and_keep_to_the_budget() {
+    fn branches_share_their_past_and_stay_within_the_budget() {
         let mut scenario = default_scenario("load_balancing", "two_choices");
         scenario.duration = Duration::from_secs(600);
         (scenario.workload.mode, scenario.workload.rate) = (netsplit_scenario::Mode::Open, 300.0);
-        let mut all = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
-        all.current_mut().run_to_event(400_000);
-        let alone = all.memory_bytes();
-        let end = all.current().now();
-        all.current_mut().seek(end / 2);
-        all.fork().expect("there is room");
-        // Most copies of the world that it can go back to are those of its parent.
-        let (parent, fork) = (all.own(0), all.own(1));
-        assert!(fork < all.current().memory_bytes() / 3 * 2, "{fork} of {}", all.current().memory_bytes());
-        assert!(parent <= PARKED && parent <= alone, "{parent} and {fork}, was {alone}");
+        let mut tree = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
+        tree.current_mut().run_to_event(400_000);
+        let bytes_before_fork = tree.memory_bytes();
+        let end = tree.current().now();
+        tree.current_mut().seek(end / 2);
+        tree.fork().expect("below the branch limit");
+        // The fork shares most of its snapshots with its parent.
+        let (parent, fork) = (tree.unshared_bytes(0), tree.unshared_bytes(1));
+        assert!(fork < tree.current().memory_bytes() / 3 * 2, "{fork} of {}", tree.current().memory_bytes());
+        assert!(
+            parent <= INACTIVE_BUDGET && parent <= bytes_before_fork,
+            "{parent} and {fork}, was {bytes_before_fork}"
+        );
         for _ in 0..12 {
-            all.current_mut().run_to_event(400_000);
-            all.current_mut().seek(end / 2);
-            all.fork().expect("there is room");
+            tree.current_mut().run_to_event(400_000);
+            tree.current_mut().seek(end / 2);
+            tree.fork().expect("below the branch limit");
         }
-        assert_eq!(all.lines.len(), 14);
-        assert!(all.memory_bytes() <= MEMORY_BUDGET, "{}", all.memory_bytes());
+        assert_eq!(tree.branches.len(), 14);
+        assert!(tree.memory_bytes() <= MEMORY_BUDGET, "{}", tree.memory_bytes());
     }
 }

@@ -1,7 +1,12 @@
 //! Evaluates stop conditions against a running experiment.
+//!
+//! A condition is either an *occurrence*, such as the arrival of a message, or a *state*, such as a metric
+//! above a threshold. [`has_occurred`] detects occurrences and [`condition_holds`] tests states. Testing a
+//! state is expensive, so it is done only when [`may_have_changed`] returns true.
 
 use netsplit_sim::NodeId;
-use netsplit_sim::history::{Observation, Outcome, What};
+use netsplit_sim::history::{Observation, ObservationKind, Outcome};
+use netsplit_sim::trace::{Kind, Record};
 use netsplit_sim::view::{Detail, Item};
 
 use crate::catalog::ids::StringId;
@@ -10,29 +15,31 @@ use crate::run::breakpoints::{Breakpoint, StopCondition};
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::{self, LOST_WRITES_SERIES};
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
+use crate::run::time_travel::Position;
 
-/// Steps that a promise may take each time that it is looked at.
-const STEPS: u64 = 100_000;
-/// With more servers than this nobody counts who reaches whom.
-const COUNTED: usize = 256;
+/// The checker's step budget for each evaluation of a promise.
+const PROMISE_CHECK_STEPS: u64 = 100_000;
+/// The `together` metric takes quadratic time, so it is undefined for more servers than this.
+const MAX_SERVERS_FOR_REACHABILITY: usize = 256;
 
-/// What a fact's label or "state" or "caption" says now, all in English.
-pub(crate) fn fact_value(x: &Experiment, node: u32, label: &str) -> Option<String> {
-    if node as usize >= x.node_names.len() {
+/// The current value of a node's fact, by its English label. The labels `"state"` and `"caption"` select
+/// those parts of its view.
+pub(crate) fn fact_value(experiment: &Experiment, node: u32, label: &str) -> Option<String> {
+    if node as usize >= experiment.node_names.len() {
         return None;
     }
-    let core = x.simulation.core();
+    let core = experiment.simulation.core();
     let state = &core.nodes[node as usize];
     if label == "state" && !state.up {
         return Some("crashed".to_owned());
     }
-    // It is asked after each of the node's events.
-    let view = |detail| x.simulation.observe(NodeId(node), detail);
+    // This runs after each of the node's events, so request no more detail than needed.
+    let view = |detail| experiment.simulation.observe(NodeId(node), detail);
     match label {
         "state" => Some(text::english_label(view(Detail::Dot).role)),
         "caption" => Some(text::render_localized_in_english(view(Detail::Full).caption)),
         _ => view(Detail::Full).items.into_iter().find_map(|item| match item {
-            Item::Fact(known, value) if text::english_label(known) == label => {
+            Item::Fact(name, value) if text::english_label(name) == label => {
                 Some(text::render_localized_in_english(value))
             }
             _ => None,
@@ -40,118 +47,132 @@ pub(crate) fn fact_value(x: &Experiment, node: u32, label: &str) -> Option<Strin
     }
 }
 
-/// The servers that run.
-fn servers(x: &Experiment) -> Vec<NodeId> {
-    let core = x.simulation.core();
-    let client = |at: usize| {
-        let role = x.instance().algorithm().roles.get(usize::from(core.meta[at].role));
+fn running_servers(experiment: &Experiment) -> Vec<NodeId> {
+    let core = experiment.simulation.core();
+    let is_client = |index: usize| {
+        let role = experiment.instance().algorithm().roles.get(usize::from(core.meta[index].role));
         role.is_some_and(|role| role.client)
     };
-    let runs = |at: &usize| core.nodes[*at].up && !core.nodes[*at].absent && !client(*at);
-    (0..core.nodes.len()).filter(runs).map(|at| NodeId(at as u32)).collect()
+    let is_running =
+        |index: &usize| core.nodes[*index].up && !core.nodes[*index].absent && !is_client(*index);
+    (0..core.nodes.len()).filter(is_running).map(|index| NodeId(index as u32)).collect()
 }
 
-/// The most servers that one of them and those that it reaches come to, each way.
-fn together(x: &Experiment) -> Option<usize> {
-    let (core, servers) = (x.simulation.core(), servers(x));
-    let reaches = |a: NodeId, b: NodeId| !core.is_cut(a, b) && !core.is_cut(b, a);
-    let around = |a: &NodeId| servers.iter().filter(|b| reaches(*a, **b)).count();
-    (servers.len() <= COUNTED).then(|| servers.iter().map(around).max().unwrap_or(0))
+/// The largest number of running servers that one of them can exchange messages with, counting itself.
+fn max_reachable_servers(experiment: &Experiment) -> Option<usize> {
+    let core = experiment.simulation.core();
+    let servers = running_servers(experiment);
+    let are_connected = |a: NodeId, b: NodeId| !core.is_cut(a, b) && !core.is_cut(b, a);
+    let reachable_from =
+        |server: &NodeId| servers.iter().filter(|peer| are_connected(*server, **peer)).count();
+    (servers.len() <= MAX_SERVERS_FOR_REACHABILITY)
+        .then(|| servers.iter().map(reachable_from).max().unwrap_or(0))
 }
 
-fn metric(x: &Experiment, id: &str) -> Option<f64> {
-    let core = x.simulation.core();
+/// The current value of one of the [`COMMON_METRICS`](super::COMMON_METRICS) or of the algorithm's series.
+fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
+    let core = experiment.simulation.core();
     match id {
         "ok" => Some(core.tally.ok as f64),
         "failed" => Some(core.tally.failed as f64),
         "waiting" => Some(core.nodes.iter().map(|node| u64::from(node.queued)).sum::<u64>() as f64),
-        "up" => Some(servers(x).len() as f64),
-        "together" => together(x).map(|count| count as f64),
-        LOST_WRITES_SERIES if x.instance().algorithm().series.iter().any(|series| series.id == id) => {
-            lost_writes::count_at_cursor(x).map(|count| count as f64)
+        "up" => Some(running_servers(experiment).len() as f64),
+        "together" => max_reachable_servers(experiment).map(|count| count as f64),
+        LOST_WRITES_SERIES
+            if experiment.instance().algorithm().series.iter().any(|series| series.id == id) =>
+        {
+            lost_writes::count_at_cursor(experiment).map(|count| count as f64)
         }
-        _ => {
-            x.simulation.overview().values.into_iter().find(|(known, _)| *known == id).map(|(_, value)| value)
-        }
+        _ => experiment
+            .simulation
+            .overview()
+            .values
+            .into_iter()
+            .find(|(name, _)| *name == id)
+            .map(|(_, value)| value),
     }
 }
 
-/// Whether a condition holds; false for what is no condition.
-pub(super) fn condition_holds(x: &Experiment, at: &StopCondition) -> bool {
-    match at {
-        StopCondition::Metric(id, above, limit) => {
-            metric(x, id).is_some_and(|value| if *above { value > *limit } else { value < *limit })
-        }
+/// Whether a state condition holds at the cursor. Always false for an occurrence.
+pub(super) fn condition_holds(experiment: &Experiment, condition: &StopCondition) -> bool {
+    match condition {
+        StopCondition::Metric(id, above, threshold) => metric_value(experiment, id)
+            .is_some_and(|value| if *above { value > *threshold } else { value < *threshold }),
         StopCondition::Fact(node, label, value) => {
-            fact_value(x, *node, label).is_some_and(|now| now == *value)
+            fact_value(experiment, *node, label).is_some_and(|actual| actual == *value)
         }
-        StopCondition::Promise(id, wanted) => x.promise_has_grade(id, wanted, STEPS),
+        StopCondition::Promise(id, grade) => experiment.promise_has_grade(id, grade, PROMISE_CHECK_STEPS),
         StopCondition::Answered(share, within) => {
-            x.share_answered_within(*within).is_some_and(|now| now >= *share)
+            experiment.share_answered_within(*within).is_some_and(|actual| actual >= *share)
         }
         StopCondition::At(_) | StopCondition::Event(..) | StopCondition::Message(_) => false,
     }
 }
 
-/// Before the run goes on from somewhere else: what holds already stops nothing.
-pub(crate) fn arm(x: &Experiment, breaks: &mut [Breakpoint]) {
-    for point in breaks.iter_mut().filter(|point| point.on) {
-        point.was_true = condition_holds(x, &point.at);
+/// Records which breakpoints already hold at the cursor, so that they do not fire immediately.
+pub(crate) fn arm(experiment: &Experiment, breakpoints: &mut [Breakpoint]) {
+    for breakpoint in breakpoints.iter_mut().filter(|breakpoint| breakpoint.on) {
+        breakpoint.was_true = condition_holds(experiment, &breakpoint.at);
     }
 }
 
-/// The next instant at which a breakpoint stops the run by itself, or looks at a number.
-pub(crate) fn next_check_time(x: &Experiment, breaks: &[Breakpoint]) -> u64 {
-    let on = breaks.iter().filter(|point| point.on);
-    on.map(|point| due_time(x, &point.at)).min().unwrap_or(u64::MAX)
+/// The earliest [`due_time`] of all enabled breakpoints.
+pub(crate) fn next_check_time(experiment: &Experiment, breakpoints: &[Breakpoint]) -> u64 {
+    let enabled = breakpoints.iter().filter(|breakpoint| breakpoint.on);
+    enabled.map(|breakpoint| due_time(experiment, &breakpoint.at)).min().unwrap_or(u64::MAX)
 }
 
-/// The same of one condition.
-pub(super) fn due_time(x: &Experiment, at: &StopCondition) -> u64 {
-    match (at, poll_interval(x, at)) {
-        (StopCondition::At(at), _) if *at > x.now() => *at,
-        (_, Some(pause)) => (x.now() / pause + 1) * pause,
+/// The next time at which a condition must be evaluated even if no event happens (ns), or `u64::MAX` if there
+/// is none.
+pub(super) fn due_time(experiment: &Experiment, condition: &StopCondition) -> u64 {
+    match (condition, poll_interval(experiment, condition)) {
+        (StopCondition::At(time), _) if *time > experiment.now() => *time,
+        (_, Some(interval)) => (experiment.now() / interval + 1) * interval,
         _ => u64::MAX,
     }
 }
 
-/// The time between two looks at a condition that is looked at now and then (ns).
-fn poll_interval(x: &Experiment, at: &StopCondition) -> Option<u64> {
-    let tick = x.recorder.sample_interval.max(1);
-    match at {
-        StopCondition::Metric(..) => Some(tick),
-        StopCondition::Promise(..) | StopCondition::Answered(..) => Some(tick * SAMPLES_PER_BUCKET),
+/// The time between evaluations of a polled condition (ns), or `None` if the condition is not polled.
+fn poll_interval(experiment: &Experiment, condition: &StopCondition) -> Option<u64> {
+    let sample_interval = experiment.recorder.sample_interval.max(1);
+    match condition {
+        StopCondition::Metric(..) => Some(sample_interval),
+        StopCondition::Promise(..) | StopCondition::Answered(..) => {
+            Some(sample_interval * SAMPLES_PER_BUCKET)
+        }
         _ => None,
     }
 }
 
-/// Whether something has just happened that is over with that.
+/// Whether an occurrence happened in the step that began at `before` and produced `observations`. Always
+/// false for a state.
 pub(super) fn has_occurred(
-    x: &Experiment,
-    at: &StopCondition,
-    before: (u64, u64),
-    heard: &[Observation],
+    experiment: &Experiment,
+    condition: &StopCondition,
+    before: Position,
+    observations: &[Observation],
 ) -> bool {
-    let core = x.simulation.core();
-    let new = || core.trace.iter().rev().take_while(|record| record.event > before.0);
-    let here = |node: u32, wanted: &Option<u32>| wanted.is_none_or(|wanted| wanted == node);
-    match at {
-        StopCondition::At(at) => before.1 < *at && *at <= x.now(),
+    match condition {
+        StopCondition::At(time) => before.now < *time && *time <= experiment.now(),
         StopCondition::Message(kind) => {
-            new().any(|r| r.kind == netsplit_sim::trace::Kind::Arrive && r.label == *kind)
+            trace_since(experiment, before).any(|record| record.kind == Kind::Arrive && record.label == *kind)
         }
-        StopCondition::Event(kind, node) => match kind.as_str() {
-            "notable" => {
-                heard.iter().any(|seen| matches!(seen.what, What::Note(_, true)) && here(seen.node.0, node))
+        StopCondition::Event(kind, node_filter) => {
+            let matches_node = |node: u32| node_filter.is_none_or(|wanted| wanted == node);
+            let mut observed = observations
+                .iter()
+                .filter(|observation| matches_node(observation.node.0))
+                .map(|observation| &observation.what);
+            match kind.as_str() {
+                "notable" => observed.any(|kind| matches!(kind, ObservationKind::Note(_, true))),
+                "failed" => observed.any(|kind| {
+                    matches!(kind, ObservationKind::Complete(_, Outcome::Fail(_) | Outcome::Unknown(_), _))
+                }),
+                "lost" => observed.any(|kind| matches!(kind, ObservationKind::Lost(..))),
+                id => trace_since(experiment, before)
+                    .any(|record| record.kind.id() == id && matches_node(record.node)),
             }
-            "failed" => heard.iter().any(|seen| {
-                let failed =
-                    matches!(seen.what, What::Complete(_, Outcome::Fail(_) | Outcome::Unknown(_), _));
-                failed && here(seen.node.0, node)
-            }),
-            "lost" => heard.iter().any(|seen| matches!(seen.what, What::Lost(..)) && here(seen.node.0, node)),
-            kind => new().any(|record| record.kind.id() == kind && here(record.node, node)),
-        },
+        }
         StopCondition::Metric(..)
         | StopCondition::Fact(..)
         | StopCondition::Promise(..)
@@ -159,36 +180,40 @@ pub(super) fn has_occurred(
     }
 }
 
-/// Whether a condition that lasts may have changed since.
-pub(super) fn may_have_changed(x: &Experiment, at: &StopCondition, before: (u64, u64)) -> bool {
-    match (at, poll_interval(x, at)) {
+/// Whether a state condition needs to be tested again after the step that began at `before`.
+pub(super) fn may_have_changed(experiment: &Experiment, condition: &StopCondition, before: Position) -> bool {
+    match (condition, poll_interval(experiment, condition)) {
+        // A record without a node, such as a fault's, has `u32::MAX` and may affect any node.
         (StopCondition::Fact(node, ..), _) => {
-            let trace = x.simulation.core().trace.iter().rev();
-            let mut new = trace.take_while(|record| record.event > before.0);
-            new.any(|record| record.node == *node || record.node == u32::MAX)
+            trace_since(experiment, before).any(|record| record.node == *node || record.node == u32::MAX)
         }
-        (_, Some(pause)) => before.1 / pause != x.now() / pause,
+        (_, Some(interval)) => before.now / interval != experiment.now() / interval,
         _ => false,
     }
 }
 
-/// After an event, or at an instant: the breakpoint that stops the run here. `before` is the number of events and the
-/// instant where it was looked at last, `heard` what was observed since.
+/// The trace records after `position`, newest first.
+fn trace_since(experiment: &Experiment, position: Position) -> impl Iterator<Item = &Record> {
+    experiment.simulation.core().trace.iter().rev().take_while(move |record| record.event > position.events)
+}
+
+/// Updates all enabled breakpoints after the step that began at `before`, and returns the index of the first
+/// that fires.
 pub(crate) fn find_hit(
-    x: &Experiment,
-    breaks: &mut [Breakpoint],
-    before: (u64, u64),
-    heard: &[Observation],
+    experiment: &Experiment,
+    breakpoints: &mut [Breakpoint],
+    before: Position,
+    observations: &[Observation],
 ) -> Option<usize> {
-    let mut found = None;
-    for (index, point) in breaks.iter_mut().enumerate().filter(|(_, point)| point.on) {
-        let mut stops = has_occurred(x, &point.at, before, heard);
-        if may_have_changed(x, &point.at, before) {
-            let now = condition_holds(x, &point.at);
-            stops = now && !point.was_true;
-            point.was_true = now;
+    let mut first_hit = None;
+    for (index, breakpoint) in breakpoints.iter_mut().enumerate().filter(|(_, breakpoint)| breakpoint.on) {
+        let mut fires = has_occurred(experiment, &breakpoint.at, before, observations);
+        if may_have_changed(experiment, &breakpoint.at, before) {
+            let is_true = condition_holds(experiment, &breakpoint.at);
+            fires = is_true && !breakpoint.was_true;
+            breakpoint.was_true = is_true;
         }
-        found = found.or(stops.then_some(index));
+        first_hit = first_hit.or(fires.then_some(index));
     }
-    found
+    first_hit
 }

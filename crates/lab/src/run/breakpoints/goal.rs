@@ -7,85 +7,97 @@ use crate::run::breakpoints::StopCondition;
 use crate::run::breakpoints::evaluate::{condition_holds, due_time, has_occurred, may_have_changed};
 use crate::run::breakpoints::spec::from_specs;
 use crate::run::experiment::Experiment;
+use crate::run::time_travel::Position;
 
-/// Conditions that are waited for together: the run stops once all of them hold at the same instant. What is over as soon as it
-/// has happened has happened from then on.
+/// Tracks progress toward a goal. An occurrence, such as the arrival of a message, counts as true once it has
+/// happened.
 #[derive(Clone, Debug)]
 pub(crate) struct GoalTracker {
-    all: Vec<StopCondition>,
-    /// Since when each of them holds (ns).
-    since: Vec<Option<u64>>,
-    /// When all of them did, for the first time (ns).
+    conditions: Vec<StopCondition>,
+    /// For each condition, the time since which it has been true (ns), or `None` if it is false.
+    true_since: Vec<Option<u64>>,
+    /// The time at which all conditions first held together (ns).
     pub met_at: Option<u64>,
 }
 
 impl GoalTracker {
-    pub(crate) fn new(all: Vec<StopCondition>) -> Self {
-        Self { since: vec![None; all.len()], all, met_at: None }
+    pub(crate) fn new(conditions: Vec<StopCondition>) -> Self {
+        Self { true_since: vec![None; conditions.len()], conditions, met_at: None }
     }
 
-    /// They are still waited for.
     pub(crate) fn is_pending(&self) -> bool {
         self.met_at.is_none()
     }
 
-    /// Which of them hold.
+    /// Whether each condition holds.
     pub(crate) fn progress(&self) -> impl Iterator<Item = bool> {
-        self.since.iter().map(Option::is_some)
+        self.true_since.iter().map(Option::is_some)
     }
 
-    /// What was so after an instant (ns) is none any more: the run goes on otherwise from there.
-    pub(crate) fn rewind(&mut self, to: u64) {
-        self.since.iter_mut().chain([&mut self.met_at]).for_each(|at| *at = at.filter(|at| *at <= to));
+    /// Forgets any progress that was made after `time` (ns).
+    pub(crate) fn rewind(&mut self, time: u64) {
+        for since in self.true_since.iter_mut().chain([&mut self.met_at]) {
+            *since = since.filter(|since| *since <= time);
+        }
     }
 
-    /// Before the run goes on from somewhere else; true where all hold.
-    pub(crate) fn arm(&mut self, x: &Experiment) -> bool {
-        let now = x.now();
-        for (at, since) in self.all.iter().zip(&mut self.since) {
-            *since = match at {
+    /// Reevaluates all conditions after the cursor has jumped. Returns whether that meets the goal.
+    pub(crate) fn arm(&mut self, experiment: &Experiment) -> bool {
+        let now = experiment.now();
+        for (condition, since) in self.conditions.iter().zip(&mut self.true_since) {
+            *since = match condition {
                 StopCondition::Event(..) | StopCondition::Message(_) => since.filter(|since| *since <= now),
-                StopCondition::At(at) => (*at <= now).then_some(*at),
-                _ => condition_holds(x, at).then(|| since.map_or(now, |since| since.min(now))),
+                StopCondition::At(time) => (*time <= now).then_some(*time),
+                _ => {
+                    condition_holds(experiment, condition).then(|| since.map_or(now, |since| since.min(now)))
+                }
             };
         }
-        self.settle(now)
+        self.mark_if_met(now)
     }
 
-    /// After an event, or at an instant, as [`find_hit`](crate::run::breakpoints::evaluate::find_hit); true where all of them hold now.
-    pub(crate) fn update(&mut self, x: &Experiment, before: (u64, u64), heard: &[Observation]) -> bool {
-        for (at, since) in self.all.iter().zip(&mut self.since) {
-            if may_have_changed(x, at, before) {
-                *since = condition_holds(x, at).then(|| since.unwrap_or(x.now()));
-            } else if since.is_none() && has_occurred(x, at, before, heard) {
-                *since = Some(x.now());
+    /// Updates the conditions after the step that began at `before`. Returns whether that meets the goal.
+    pub(crate) fn update(
+        &mut self,
+        experiment: &Experiment,
+        before: Position,
+        observations: &[Observation],
+    ) -> bool {
+        let now = experiment.now();
+        for (condition, since) in self.conditions.iter().zip(&mut self.true_since) {
+            if may_have_changed(experiment, condition, before) {
+                *since = condition_holds(experiment, condition).then(|| since.unwrap_or(now));
+            } else if since.is_none() && has_occurred(experiment, condition, before, observations) {
+                *since = Some(now);
             }
         }
-        self.settle(x.now())
+        self.mark_if_met(now)
     }
 
-    fn settle(&mut self, now: u64) -> bool {
-        let met = self.met_at.is_none() && self.since.iter().all(Option::is_some);
-        if met {
+    fn mark_if_met(&mut self, now: u64) -> bool {
+        let is_newly_met = self.is_pending() && self.true_since.iter().all(Option::is_some);
+        if is_newly_met {
             self.met_at = Some(now);
         }
-        met
+        is_newly_met
     }
 
-    /// The next instant at which one of them is to be looked at.
-    pub(crate) fn next_check_time(&self, x: &Experiment) -> u64 {
-        self.all.iter().map(|at| due_time(x, at)).min().unwrap_or(u64::MAX)
+    /// The next time at which a condition must be evaluated even if no event happens (ns).
+    pub(crate) fn next_check_time(&self, experiment: &Experiment) -> u64 {
+        self.conditions.iter().map(|condition| due_time(experiment, condition)).min().unwrap_or(u64::MAX)
     }
 }
 
 impl Experiment {
-    /// Has [`Experiment::advance`] stop once all of this holds at the same instant; nothing where it is about something that the
-    /// run does not have.
-    pub fn set_goal(&mut self, all: &[BreakpointSpec]) -> Option<()> {
-        let found = from_specs(self, all);
-        let whole = found.len() == all.len() && !all.is_empty();
-        self.stop_conditions.goal =
-            whole.then(|| GoalTracker::new(found.into_iter().map(|point| point.at).collect()));
-        whole.then_some(())
+    /// Makes [`Experiment::advance`] stop the first time that all of `conditions` hold together.
+    ///
+    /// Clears the goal and returns `None` if the list is empty, or if it names a node or message that the run
+    /// does not have.
+    pub fn set_goal(&mut self, conditions: &[BreakpointSpec]) -> Option<()> {
+        let resolved = from_specs(self, conditions);
+        let is_valid = resolved.len() == conditions.len() && !conditions.is_empty();
+        self.stop_conditions.goal = is_valid
+            .then(|| GoalTracker::new(resolved.into_iter().map(|breakpoint| breakpoint.at).collect()));
+        is_valid.then_some(())
     }
 }

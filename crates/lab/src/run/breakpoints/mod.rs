@@ -1,4 +1,7 @@
-//! Breakpoints: where a run that goes on stops by itself. A condition stops it when it comes true, not while it is.
+//! Breakpoints and goals, which make [`Experiment::advance`] stop early.
+//!
+//! A breakpoint is edge-triggered: it fires when its condition becomes true, and not again while it stays
+//! true. A goal is a set of conditions that stops the run once, when all of them hold together.
 
 pub(crate) mod evaluate;
 pub(crate) mod goal;
@@ -11,47 +14,54 @@ use crate::run::time_travel::Position;
 use goal::GoalTracker;
 pub use spec::{from_specs, to_spec};
 
-/// Numbers that every system has: operations that were answered and that failed so far, work that waits at servers, servers that
-/// run, and the most of them that one server and those that it reaches come to.
+/// The ids of the metrics that every system has:
+///
+/// - `ok` and `failed`: the numbers of operations that have succeeded and failed so far.
+/// - `waiting`: the number of work items queued at all nodes.
+/// - `up`: the number of running servers.
+/// - `together`: the largest number of running servers that one of them can reach in both directions,
+///   counting itself.
 pub const COMMON_METRICS: [&str; 5] = ["ok", "failed", "waiting", "up", "together"];
 
-/// Where to stop.
+/// The condition of a breakpoint, or one part of a goal.
 #[derive(Clone, Debug, PartialEq)]
 pub enum StopCondition {
-    /// At an instant (ns).
+    /// The run reaches this time (ns).
     At(u64),
-    /// After an event of this kind: "start", "arrive", "served", "timer", "synced", "broken", "fault", "lost", or
-    /// "notable" (what a node calls worth a stop), "failed" (an operation that fails); at this node, or at any.
+    /// `(kind, node)`: an event happens at the node, or at any node if it is `None`. The kind is the id of an
+    /// [`EventKind`](crate::catalog::ids::EventKind), `"notable"` for a note that a node marks as important,
+    /// or `"failed"` for a failed operation.
     Event(String, Option<u32>),
-    /// When a message of this kind (index in the legend) arrives.
+    /// A message arrives whose kind has this index in the legend.
     Message(u8),
-    /// When a number passes a limit: one of the algorithm's series or of [`COMMON_METRICS`]; upwards, or downwards. Looked at as often
-    /// as the charts are.
+    /// `(id, above, threshold)`: a metric rises above the threshold, or falls below it if `above` is false.
+    /// The id names one of the algorithm's series or of [`COMMON_METRICS`]. Polled at every sample.
     Metric(String, bool, f64),
-    /// When a fact, the state or the caption of a node becomes this text; its label, "state" or "caption". Both in English, as
-    /// documents have them, whatever the page speaks.
+    /// `(node, label, value)`: a fact of the node takes this value. The labels `"state"` and `"caption"`
+    /// select those parts of its view. As in documents, both strings are in English regardless of the display
+    /// language.
     Fact(u32, String, String),
-    /// When this becomes of a promise, by its id: the id of a grade, or "violated", which is any grade that says that it does
-    /// not hold. Looked at for each bar of the charts.
+    /// `(promise id, grade id)`: the promise gets this grade. `"violated"` matches every grade that means it
+    /// does not hold. Polled once per chart bucket.
     Promise(String, String),
-    /// When at least this share of all requests was answered within so long (ns). Those that began during the warm-up do not
-    /// count. Looked at for each bar of the charts.
+    /// `(fraction, latency)`: at least this fraction of the requests after the warm-up were answered within
+    /// the latency (ns). Polled once per chart bucket.
     Answered(f64, u64),
 }
 
-/// A breakpoint.
+/// A condition that stops the run whenever it becomes true.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Breakpoint {
-    /// Where to stop.
+    /// The condition.
     pub at: StopCondition,
-    /// Only then.
+    /// Whether the breakpoint is enabled.
     pub on: bool,
-    /// The condition holds already.
+    /// Whether the condition held when it was last evaluated.
     was_true: bool,
 }
 
 impl Breakpoint {
-    /// One that is on.
+    /// Creates an enabled breakpoint.
     #[must_use]
     pub fn new(at: StopCondition) -> Self {
         Self { at, on: true, was_true: false }
@@ -128,10 +138,11 @@ impl StopConditions {
         }
     }
 
-    /// Notes which conditions already hold, if the cursor has moved since they were last evaluated. Returns whether that meets
-    /// the goal.
+    /// Notes which conditions already hold, if the cursor has moved since they were last evaluated. Returns
+    /// whether that meets the goal.
     ///
-    /// If the cursor has not moved, nothing is reset: a polled condition that became true since its last poll must still fire.
+    /// If the cursor has not moved, nothing is reset: a polled condition that became true since its last poll
+    /// must still fire.
     pub(super) fn arm(&mut self, experiment: &Experiment) -> bool {
         if self.evaluated_at == Some(experiment.cursor()) {
             return false;
@@ -147,11 +158,11 @@ impl StopConditions {
         goal_time.min(evaluate::next_check_time(experiment, &self.breakpoints))
     }
 
-    /// Evaluates the conditions after a step that began at `before`, an (event count, time) pair. Returns whether to stop.
+    /// Evaluates the conditions after a step that began at `before`. Returns whether to stop.
     pub(super) fn update(
         &mut self,
         experiment: &Experiment,
-        before: (u64, u64),
+        before: Position,
         observations: &[Observation],
     ) -> bool {
         self.hit = evaluate::find_hit(experiment, &mut self.breakpoints, before, observations);

@@ -5,69 +5,85 @@ use netsplit_scenario::{BreakpointSpec, Duration, limits};
 use crate::run::breakpoints::{Breakpoint, StopCondition};
 use crate::run::experiment::Experiment;
 
-/// As a document says it. Nothing where it is about what the run does not have, or too large for a document.
+/// Converts a breakpoint to its document form.
+///
+/// Returns `None` if it refers to a node or message that the run does not have, or exceeds the limits for
+/// documents.
 #[must_use]
-pub fn to_spec(x: &Experiment, point: &Breakpoint) -> Option<BreakpointSpec> {
-    let short = |text: &String, most: usize| {
-        let fits = !text.is_empty() && text.chars().count() <= most;
-        fits.then(|| Some(text.clone()))
+pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<BreakpointSpec> {
+    let checked_text = |text: &String, max_chars: usize| {
+        let fits = !text.is_empty() && text.chars().count() <= max_chars;
+        fits.then(|| text.clone())
     };
-    let named = |text: &String| short(text, limits::NAME_CHARS);
-    let node = |node: u32| x.node_names.get(node as usize).cloned();
-    let mut spec = BreakpointSpec { off: !point.on, ..BreakpointSpec::default() };
-    match &point.at {
-        StopCondition::At(at) => {
-            spec.at = Some(Duration(*at)).filter(|at| at.0 > 0 && *at <= limits::DURATION)
+    let checked_name = |name: &String| checked_text(name, limits::NAME_CHARS);
+    let node_name = |node: u32| experiment.node_names.get(node as usize).cloned();
+    let mut spec = BreakpointSpec { off: !breakpoint.on, ..BreakpointSpec::default() };
+    match &breakpoint.at {
+        StopCondition::At(time) => {
+            if *time == 0 || Duration(*time) > limits::DURATION {
+                return None;
+            }
+            spec.at = Some(Duration(*time));
         }
-        StopCondition::Event(kind, at) => {
+        StopCondition::Event(kind, node) => {
             spec.event = Some(kind.clone());
-            if let Some(at) = at {
-                spec.node = Some(node(*at)?);
+            if let Some(node) = node {
+                spec.node = Some(node_name(*node)?);
             }
         }
         StopCondition::Message(kind) => {
-            spec.message =
-                x.instance().algorithm().messages.get(usize::from(*kind)).map(|kind| kind.label.to_owned());
+            let message = experiment.instance().algorithm().messages.get(usize::from(*kind))?;
+            spec.message = Some(message.label.to_owned());
         }
-        StopCondition::Metric(id, above, limit) => {
-            spec.metric = named(id)?;
-            let limit = Some(*limit).filter(|limit| limit.abs() <= limits::BREAK_LIMIT)?;
-            *(if *above { &mut spec.above } else { &mut spec.below }) = Some(limit);
+        StopCondition::Metric(id, above, threshold) => {
+            spec.metric = Some(checked_name(id)?);
+            let threshold = Some(*threshold).filter(|value| value.abs() <= limits::BREAKPOINT_THRESHOLD)?;
+            if *above {
+                spec.above = Some(threshold);
+            } else {
+                spec.below = Some(threshold);
+            }
         }
-        StopCondition::Fact(at, label, value) => {
-            (spec.node, spec.fact) = (Some(node(*at)?), named(label)?);
-            spec.becomes = short(value, limits::TEXT_CHARS)?;
+        StopCondition::Fact(node, label, value) => {
+            spec.node = Some(node_name(*node)?);
+            spec.fact = Some(checked_name(label)?);
+            spec.becomes = Some(checked_text(value, limits::TEXT_CHARS)?);
         }
-        StopCondition::Promise(id, grade) => (spec.promise, spec.is) = (named(id)?, named(grade)?),
+        StopCondition::Promise(id, grade) => {
+            spec.promise = Some(checked_name(id)?);
+            spec.is = Some(checked_name(grade)?);
+        }
         StopCondition::Answered(share, within) => {
-            (spec.answered, spec.within) = (Some(*share), Some(Duration(*within)));
+            spec.answered = Some(*share);
+            spec.within = Some(Duration(*within));
         }
     }
-    let places = [&spec.event, &spec.message, &spec.metric, &spec.fact, &spec.promise];
-    let place = places.into_iter().any(Option::is_some);
-    (place || spec.at.is_some() || spec.answered.is_some()).then_some(spec)
+    Some(spec)
 }
 
-/// What a document says, but for what is about something that the run does not have.
+/// Converts a document's breakpoints. Skips those that refer to a node or message that the run does not have.
 #[must_use]
-pub fn from_specs(x: &Experiment, all: &[BreakpointSpec]) -> Vec<Breakpoint> {
-    all.iter().filter_map(|spec| from_spec(x, spec)).collect()
+pub fn from_specs(experiment: &Experiment, specs: &[BreakpointSpec]) -> Vec<Breakpoint> {
+    specs.iter().filter_map(|spec| from_spec(experiment, spec)).collect()
 }
 
-fn from_spec(x: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoint> {
-    let node = |name: &String| x.node_names.iter().position(|known| known == name).map(|at| at as u32);
-    let at = if let Some(at) = spec.at {
-        StopCondition::At(at.0)
+fn from_spec(experiment: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoint> {
+    let node_index = |name: &String| {
+        experiment.node_names.iter().position(|other| other == name).map(|index| index as u32)
+    };
+    let condition = if let Some(time) = spec.at {
+        StopCondition::At(time.0)
     } else if let Some(kind) = &spec.event {
-        let at = match &spec.node {
-            Some(name) => Some(node(name)?),
+        let node = match &spec.node {
+            Some(name) => Some(node_index(name)?),
             None => None,
         };
-        StopCondition::Event(kind.clone(), at)
+        StopCondition::Event(kind.clone(), node)
     } else if let Some(name) = &spec.message {
-        let former = x.instance().algorithm().former.iter().find(|(before, _)| before == name);
-        let name = former.map_or(name.as_str(), |(_, now)| now);
-        let kind = x.instance().algorithm().messages.iter().position(|kind| kind.label == name)?;
+        let algorithm = experiment.instance().algorithm();
+        let renamed = algorithm.former.iter().find(|(old_name, _)| old_name == name);
+        let name = renamed.map_or(name.as_str(), |(_, new_name)| new_name);
+        let kind = algorithm.messages.iter().position(|kind| kind.label == name)?;
         StopCondition::Message(u8::try_from(kind).ok()?)
     } else if let Some(id) = &spec.metric {
         StopCondition::Metric(id.clone(), spec.above.is_some(), spec.above.or(spec.below)?)
@@ -76,7 +92,7 @@ fn from_spec(x: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoint> {
     } else if let Some(share) = spec.answered {
         StopCondition::Answered(share, spec.within?.0)
     } else {
-        StopCondition::Fact(node(spec.node.as_ref()?)?, spec.fact.clone()?, spec.becomes.clone()?)
+        StopCondition::Fact(node_index(spec.node.as_ref()?)?, spec.fact.clone()?, spec.becomes.clone()?)
     };
-    Some(Breakpoint { on: !spec.off, ..Breakpoint::new(at) })
+    Some(Breakpoint { on: !spec.off, ..Breakpoint::new(condition) })
 }

@@ -1,33 +1,35 @@
-//! The explanation of a consistency violation, as plain data. The `check` layer builds it, and the experiment caches it.
+//! The explanation of a consistency violation, as plain data. The `check` layer builds it, and the experiment
+//! caches it.
 
 use crate::catalog::ids::StringId;
 use crate::catalog::ids::string_id_enum;
 use serde::Serialize;
 
-/// An operation that nothing explains.
+/// A consistency violation, explained by a witness: a minimal set of operations that contradict each other.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Finding {
-    /// Number of the event with which it was answered.
+    /// The number of the event that completed the violating operation.
     pub event: u64,
-    /// When (ns).
+    /// The time of that event (ns).
     pub time: u64,
-    /// "stale_read", "unwritten_value", "no_order"; of locks "two_holders", of transactions "anomaly".
+    /// The id of a [`FindingKind`], such as `"stale_read"`.
     pub kind: &'static str,
-    /// In a few words.
+    /// A short heading.
     pub title: String,
-    /// In a sentence.
+    /// A one-sentence description.
     pub sentence: String,
-    /// The operations that show it, as few as there can be, by their beginnings.
+    /// The witness operations, ordered by start time, or along the cycle for transactions.
     pub shown: Vec<WitnessOperation>,
-    /// The one that contradicts the last of them: its index there.
+    /// The index in `shown` of the operation that directly contradicts the violating one, if any.
     pub clash: Option<usize>,
-    /// How real time orders these two, and how their values do; empty where no two contradict each other.
+    /// Descriptions of `(real-time order, value order)` for those two operations. Both are empty if there is
+    /// no such pair.
     pub order: (String, String),
-    /// Which of them must have come before which, each with its reason; of transactions that form a cycle.
+    /// The edges of the dependency cycle, if the witness is a cycle of transactions.
     pub links: Vec<Dependency>,
-    /// Why no order explains them.
+    /// Why no order of the operations is valid.
     pub because: String,
-    /// That they are as few as can be, and how many operations were checked.
+    /// A note that the witness is minimal, with the number of operations checked.
     pub proof: String,
 }
 
@@ -39,16 +41,16 @@ impl Finding {
     }
 }
 
-/// One of the operations shown must have come before another.
+/// An ordering constraint between two transactions of a witness.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Dependency {
-    /// The first one: its index in [`Finding::shown`].
+    /// The index in [`Finding::shown`] of the transaction that must come first.
     pub from: usize,
-    /// The one after it.
+    /// The index of the transaction that must come second.
     pub to: usize,
-    /// Elle's name for the reason: "wr", "ww", "rw", "process" or "realtime".
+    /// The id of a [`DependencyKind`], such as `"wr"`.
     pub kind: &'static str,
-    /// The reason in a sentence, which calls the operations by their numbers from 1.
+    /// A one-sentence explanation, which numbers the transactions from 1.
     pub sentence: String,
 }
 
@@ -60,22 +62,22 @@ impl Dependency {
     }
 }
 
-/// An operation as a person sees it.
+/// One operation of a witness, formatted for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct WitnessOperation {
-    /// The client.
+    /// The client's name.
     pub client: String,
-    /// When it asked (ns).
+    /// The time of the invocation (ns).
     pub from: u64,
-    /// When it was answered (ns); nothing if it was not.
+    /// The time of the response (ns), or `None` if there was none.
     pub to: Option<u64>,
-    /// Whether it wrote.
+    /// Whether the operation is a write.
     pub write: bool,
-    /// Key and value ("x = 7").
+    /// A short label with the key and value, such as "x = 7".
     pub words: String,
-    /// What it did, in a sentence.
+    /// A one-sentence description.
     pub sentence: String,
-    /// Whether it is the one that nothing explains.
+    /// Whether this is the violating operation.
     pub odd: bool,
 }
 

@@ -1,19 +1,14 @@
-//! What is judged while a run goes on: keys with values by the checker's own fast way, all other objects that the system
-//! offers by `objects`.
+//! Checks the history of client operations for consistency violations while the run is in progress.
 //!
-//! # One verdict
+//! 1. The recorder appends each invocation and completion to a [`History`].
+//! 2. [`Experiment::run_checker`](crate::Experiment::run_checker) processes new records in bounded slices, so
+//!    a frontend can call it once per frame. Registers (keys that hold one value) have a fast checker: a key
+//!    whose writes are all distinct takes constant time per record, and other keys need a search. Queues,
+//!    sets, locks and transactions go to `objects`.
+//! 3. The [`check`](crate::check) layer grades the violations against the system's promises, and explains
+//!    each as a [`Finding`].
 //!
-//! 1. `recorder` keeps what clients asked and were answered as a `checker::History`. Work without data is only counted.
-//! 2. `Experiment::judge` feeds that to this module, a bounded number of steps for each picture. Each kind of object answers for
-//!    the promise that its `Object` names. A key whose writes all have different values costs constant time for each record;
-//!    any other key is searched anew, with a budget in steps.
-//! 3. `Experiment::consistency` asks for the verdict as of the cursor. `consistency` grades it by the system's promises and by
-//!    the faults that break their conditions. `registers` explains a violation by the checker's own witness.
-//! 4. The page stops the playback at the first violation of each kind and at the first breach of each invariant, unless nobody
-//!    promised it.
-//!
-//! Going back needs no special care: each copy of the world carries the recorder's position, and the run from there is
-//! recorded and judged anew.
+//! When an edit truncates the history, the checker starts over.
 
 pub(crate) mod finding;
 pub(crate) mod objects;
@@ -21,7 +16,7 @@ mod specifications;
 mod transactions;
 
 use netsplit_checker::History;
-use netsplit_checker::live::{Live, Violation};
+use netsplit_checker::live::{LiveChecker, Violation};
 use netsplit_protocols::operations::{Model, Object};
 use netsplit_protocols::registry::Algorithm;
 
@@ -29,138 +24,144 @@ use objects::{ObjectCheckers, has_special_objects};
 
 pub use finding::{Dependency, DependencyKind, Finding, FindingKind, WitnessOperation};
 
-/// The end of an operation that nothing explains.
+/// The position of a violation: the first completion that no valid order can explain.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ViolationMark {
-    /// The record of the history that ends it.
+    /// The index of the completion in the history.
     pub record: usize,
-    /// The run's event that caused this record.
+    /// The number of the event that produced the completion.
     pub event: u64,
-    /// When (ns).
+    /// The time of that event (ns).
     pub time: u64,
-    /// The kind of object; nothing for a key with a value.
+    /// The index of the object in [`ObjectCheckers`], or `None` for a register.
     pub object_index: Option<usize>,
 }
 
-/// What is known of the objects of one kind up to an event.
+impl ViolationMark {
+    fn for_register(violation: &Violation) -> Self {
+        Self { record: violation.record, event: violation.event, time: violation.time, object_index: None }
+    }
+}
+
+/// The checker's results for one kind of object, up to some event.
 #[derive(Clone, Debug)]
 pub(crate) struct ObjectSummary {
-    /// The promise that a violation breaks.
+    /// The id of the promise that covers these objects.
     pub promise: &'static str,
-    /// Operations that were answered.
+    /// The number of operations that were answered.
     pub operations: usize,
-    /// Operations that ended without anyone knowing how.
+    /// The number of operations whose outcome is unknown.
     pub unknown: usize,
     /// The first violation.
     pub first: Option<ViolationMark>,
-    /// Violations.
+    /// The number of violations.
     pub violations: usize,
-    /// Not everything is judged yet, or the steps did not do.
+    /// Whether the checker has not caught up yet, or gave up on a search.
     pub undecided: bool,
 }
 
-/// The judge of a run.
+/// The incremental consistency checker for all objects of one system.
 #[derive(Clone)]
 pub(crate) struct OnlineChecker {
     algorithm: &'static Algorithm,
-    keys: Live,
-    others: Option<ObjectCheckers>,
-    /// How many records there were when it was fed last.
-    seen: usize,
-    found: Vec<ViolationMark>,
+    registers: LiveChecker,
+    /// Created on first use, and only if the system has objects other than registers.
+    objects: Option<ObjectCheckers>,
+    /// The length of the history at the last call of [`Self::feed`].
+    history_len: usize,
+    violations: Vec<ViolationMark>,
 }
 
 impl OnlineChecker {
-    /// One that was fed nothing.
     pub(crate) fn new(algorithm: &'static Algorithm) -> Self {
-        Self { algorithm, keys: Live::new(), others: None, seen: 0, found: Vec::new() }
+        Self {
+            algorithm,
+            registers: LiveChecker::new(),
+            objects: None,
+            history_len: 0,
+            violations: Vec::new(),
+        }
     }
 
-    /// Goes on with what was recorded since, in about so many steps; whether it has caught up.
+    /// Checks new history records for about `steps` steps. Returns whether the checker has caught up.
     pub(crate) fn feed(&mut self, history: &History, steps: u64) -> bool {
-        self.seen = history.records().len();
-        let mut done = self.keys.feed(history, steps);
+        self.history_len = history.records().len();
+        let mut done = self.registers.feed(history, steps);
         if has_special_objects(self.algorithm) {
-            let others = self.others.get_or_insert_with(|| ObjectCheckers::new(self.algorithm));
-            done &= others.feed(history, steps);
+            let objects = self.objects.get_or_insert_with(|| ObjectCheckers::new(self.algorithm));
+            done &= objects.feed(history, steps);
         }
-        self.join();
+        self.merge_violations();
         done
     }
 
-    /// Puts all violations into one order.
-    fn join(&mut self) {
-        let others = self.others.as_ref().map_or(&[][..], |others| others.violations());
-        if self.found.len() == self.keys.violations().len() + others.len() {
+    /// Merges the sorted violations of both checkers into `violations`.
+    fn merge_violations(&mut self) {
+        let object_marks = self.objects.as_ref().map_or(&[][..], ObjectCheckers::violations);
+        if self.violations.len() == self.registers.violations().len() + object_marks.len() {
             return;
         }
-        let keys = self.keys.violations().iter();
-        let mut keys = keys
-            .map(|of| ViolationMark { record: of.record, event: of.event, time: of.time, object_index: None })
-            .peekable();
-        self.found.clear();
-        for other in others {
-            while let Some(key) = keys.next_if(|key| key.record < other.record) {
-                self.found.push(key);
+        let mut register_marks =
+            self.registers.violations().iter().map(ViolationMark::for_register).peekable();
+        self.violations.clear();
+        for object_mark in object_marks {
+            while let Some(mark) = register_marks.next_if(|mark| mark.record < object_mark.record) {
+                self.violations.push(mark);
             }
-            self.found.push(*other);
+            self.violations.push(*object_mark);
         }
-        self.found.extend(keys);
+        self.violations.extend(register_marks);
     }
 
-    /// The history was cut to so many records. Everything is taken in anew, by [`OnlineChecker::feed`].
-    pub(crate) fn truncate(&mut self, records: usize) {
-        if records < self.seen {
+    /// Resets the checker if truncating the history to `len` records removed any that it may have processed.
+    pub(crate) fn truncate(&mut self, len: usize) {
+        if len < self.history_len {
             *self = Self::new(self.algorithm);
         }
     }
 
-    /// All violations found, by record.
+    /// All violations found so far, in history order.
     pub(crate) fn violations(&self) -> &[ViolationMark] {
-        &self.found
+        &self.violations
     }
 
-    /// The judge of keys with values.
-    pub(crate) fn registers(&self) -> &Live {
-        &self.keys
+    pub(crate) fn registers(&self) -> &LiveChecker {
+        &self.registers
     }
 
-    /// The judge of all other objects, where there are any.
+    /// The checkers for objects other than registers, if there are any.
     pub(crate) fn objects(&self) -> Option<&ObjectCheckers> {
-        self.others.as_ref()
+        self.objects.as_ref()
     }
 
-    /// The violation of a key with a value.
-    pub(crate) fn register_violation(&self, found: &ViolationMark) -> Option<&Violation> {
-        let all = self.keys.violations();
-        let at = all.partition_point(|other| other.record < found.record);
-        all.get(at).filter(|_| found.object_index.is_none())
+    /// The register checker's details for a violation, or `None` if it concerns another kind of object.
+    pub(crate) fn register_violation(&self, mark: &ViolationMark) -> Option<&Violation> {
+        let violations = self.registers.violations();
+        let index = violations.partition_point(|violation| violation.record < mark.record);
+        violations.get(index).filter(|_| mark.object_index.is_none())
     }
 
-    /// What is known up to an event: of keys with values, with no kind, then of all other objects, by their kinds.
+    /// The results up to event number `event`, each with its [`ViolationMark::object_index`]. Registers come
+    /// first.
     pub(crate) fn summaries(&self, history: &History, event: u64) -> Vec<(Option<usize>, ObjectSummary)> {
-        let keys = |object: &&Object| object.model == Model::Registers;
-        let keys = self.algorithm.operations.iter().find(keys).map(|object| {
-            let of = self.keys.as_of(event);
-            let first = |of: Violation| ViolationMark {
-                record: of.record,
-                event: of.event,
-                time: of.time,
-                object_index: None,
-            };
-            let known = ObjectSummary {
-                promise: object.promise,
-                operations: of.operations,
-                unknown: of.unknown,
-                first: of.first.map(first),
-                violations: of.violations,
-                undecided: of.undecided > 0 || history.prefix(event).len() > self.keys.fed(),
-            };
-            (None, known)
-        });
-        let others = self.others.as_ref().map(|others| others.summaries(history, event)).unwrap_or_default();
-        keys.into_iter()
-            .chain(others.into_iter().enumerate().map(|(kind, known)| (Some(kind), known)))
-            .collect()
+        let register_object =
+            self.algorithm.operations.iter().find(|object| object.model == Model::Registers);
+        let registers = register_object.map(|object| (None, self.register_summary(object, history, event)));
+        let objects =
+            self.objects.as_ref().map(|objects| objects.summaries(history, event)).unwrap_or_default();
+        let objects = objects.into_iter().enumerate().map(|(index, summary)| (Some(index), summary));
+        registers.into_iter().chain(objects).collect()
+    }
+
+    fn register_summary(&self, object: &Object, history: &History, event: u64) -> ObjectSummary {
+        let prefix = self.registers.as_of(event);
+        ObjectSummary {
+            promise: object.promise,
+            operations: prefix.operations,
+            unknown: prefix.unknown,
+            first: prefix.first.as_ref().map(ViolationMark::for_register),
+            violations: prefix.violations,
+            undecided: prefix.undecided > 0 || history.prefix(event).len() > self.registers.records_fed(),
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! Online checking of objects other than registers, such as queues, sets, locks and transactions on lists.
 
-use netsplit_checker::{Asked, Call, Event, History, Outcome};
+use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
 use netsplit_protocols::operations::{Model, Object};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::history::Function;
@@ -11,39 +11,39 @@ use crate::run::checker::transactions::{TransactionChecker, check_weaker_levels}
 use crate::run::checker::{ObjectSummary, ViolationMark};
 use crate::run::experiment::Experiment;
 
-/// What is kept of the objects of one kind.
+/// An incremental checker for one kind of object. All `record` arguments are indices into the history.
 pub(super) trait ObjectChecker {
-    /// The operation that this record begins.
-    fn begin(&mut self, history: &History, record: usize);
-    /// The operation that this record ends.
-    fn end(&mut self, history: &History, record: usize, invoke: usize, outcome: Outcome);
-    /// Goes on in about so many steps; whether everything is judged.
-    fn work(&mut self, history: &History, steps: u64) -> bool;
-    /// The records with whose ends the history became inexplicable, in order.
+    /// Adds the invocation at `record`.
+    fn invoke(&mut self, history: &History, record: usize);
+    /// Adds the completion at `record`, which belongs to the invocation at `invoke`.
+    fn complete(&mut self, history: &History, record: usize, invoke: usize, outcome: Outcome);
+    /// Checks for about `steps` steps. Returns whether all added operations have been checked.
+    fn run(&mut self, history: &History, steps: u64) -> bool;
+    /// The completions at which violations became certain, in history order.
     fn violations(&self) -> Vec<usize>;
-    /// Whether the steps did not do up to a record.
+    /// Whether the checker could not decide the history before `record`.
     fn is_undecided(&self, record: usize) -> bool;
-    /// Why nothing explains one of these records.
+    /// The witness for one of the [`Self::violations`].
     fn counterexample(&self, history: &History, record: usize) -> Counterexample;
-    /// A copy.
     fn boxed_clone(&self) -> Box<dyn ObjectChecker>;
 }
 
-/// Why nothing explains an operation.
+/// A minimal set of operations that proves a violation.
 #[derive(Default)]
 pub(crate) struct Counterexample {
-    /// The operations that show it, as few as there can be: the records that begin them.
+    /// The history indices of the operations' invocations.
     pub(crate) operations: Vec<usize>,
-    /// The place of the odd one among them.
+    /// The index in `operations` of the violating operation.
     pub(crate) culprit: usize,
-    /// How many operations there are on the same object.
+    /// The total number of operations on the same object.
     pub(crate) object_operations: usize,
-    /// What kind it is ([`Finding::kind`](crate::run::checker::finding::Finding::kind)), and why in a sentence, where these operations need one of their own.
+    /// The id of a [`FindingKind`](super::FindingKind). Empty if the generic explanation applies.
     pub(crate) kind: &'static str,
+    /// A one-sentence explanation. Empty if the generic one applies.
     pub(crate) reason: String,
-    /// Which of them must have come before which ([`Finding::links`](crate::run::checker::finding::Finding::links)).
+    /// The edges of the dependency cycle, for transactions.
     pub(crate) dependencies: Vec<Dependency>,
-    /// The place of one without which the others contradict each other as well, though less plainly.
+    /// The index in `operations` of one that the proof does not need, but that makes it easier to follow.
     pub(crate) redundant: Option<usize>,
 }
 
@@ -53,131 +53,160 @@ impl Clone for Box<dyn ObjectChecker> {
     }
 }
 
-/// Objects that are alike.
+/// One kind of object that the system offers, with its checker.
 #[derive(Clone)]
 struct CheckedObject {
     object: &'static Object,
     checker: Box<dyn ObjectChecker>,
 }
 
-/// The judge of all objects of a run that are no keys with values.
+/// An operation that completed and did not definitely fail.
 #[derive(Clone)]
-pub(crate) struct ObjectCheckers {
-    fed: usize,
-    objects: Vec<CheckedObject>,
-    found: Vec<ViolationMark>,
-    /// Events at which operations were answered, and at which they ended in doubt, for each kind.
-    completions: Vec<(usize, u64, bool)>,
+struct CompletedOperation {
+    object_index: usize,
+    event: u64,
+    /// False if the outcome is unknown.
+    answered: bool,
 }
 
-/// Whether a system has any.
+/// The checkers for all of a system's objects other than registers.
+#[derive(Clone)]
+pub(crate) struct ObjectCheckers {
+    records_fed: usize,
+    objects: Vec<CheckedObject>,
+    violations: Vec<ViolationMark>,
+    completions: Vec<CompletedOperation>,
+}
+
+/// Whether the algorithm offers objects that hold data and are not registers.
 pub(crate) fn has_special_objects(algorithm: &Algorithm) -> bool {
     algorithm.operations.iter().any(Object::is_special)
 }
 
-/// What a run's transactions say about one consistency model.
+/// The result of checking a run's transactions against one isolation level.
 pub(crate) struct IsolationResult {
-    /// The model's name ("snapshot-isolation").
+    /// The id of the level, such as `"snapshot-isolation"`.
     pub(crate) model: &'static str,
-    /// How many contradictions there are, and what they are called.
+    /// The number of anomalies that the level forbids.
     pub(crate) count: u64,
+    /// The names of those anomalies, separated by commas.
     pub(crate) anomaly_names: String,
-    /// One of them: the records that begin its transactions, and the one that ends the last of these.
+    /// The history indices of the invocations in one anomaly's witness.
     pub(crate) witness: Vec<usize>,
+    /// The history index of the last completion in that witness.
     pub(crate) last: Option<usize>,
-    /// The steps did not do.
+    /// Whether the search ran out of steps, or the history cannot be checked.
     pub(crate) undecided: bool,
 }
 
-/// What transactions say about the models that are weaker than what is promised of them, up to the cursor.
-pub(crate) fn weaker_isolation_results(x: &Experiment) -> Vec<IsolationResult> {
-    let lists = x.instance().algorithm().operations.iter().any(|object| object.model == Model::Lists);
-    if const { is_compiled_in(Model::Lists) } && lists { check_weaker_levels(x) } else { Vec::new() }
+/// Checks the transactions up to the cursor against the weaker isolation levels. Empty if the system has no
+/// transactions.
+pub(crate) fn weaker_isolation_results(experiment: &Experiment) -> Vec<IsolationResult> {
+    let has_transactions =
+        experiment.instance().algorithm().operations.iter().any(|object| object.model == Model::Lists);
+    if const { is_compiled_in(Model::Lists) } && has_transactions {
+        check_weaker_levels(experiment)
+    } else {
+        Vec::new()
+    }
 }
 
 impl ObjectCheckers {
-    /// Of a system's objects, fed nothing.
     pub(crate) fn new(algorithm: &'static Algorithm) -> Self {
-        let kinds = algorithm.operations.iter().filter_map(|object| {
-            let kept: Box<dyn ObjectChecker> = match object.model {
+        let objects = algorithm.operations.iter().filter_map(|object| {
+            let checker: Box<dyn ObjectChecker> = match object.model {
                 Model::Lists if const { is_compiled_in(Model::Lists) } => {
                     Box::new(TransactionChecker::new(object.promise))
                 }
                 model => checker_for(model)?,
             };
-            Some(CheckedObject { object, checker: kept })
+            Some(CheckedObject { object, checker })
         });
-        Self { fed: 0, objects: kinds.collect(), found: Vec::new(), completions: Vec::new() }
+        Self { records_fed: 0, objects: objects.collect(), violations: Vec::new(), completions: Vec::new() }
     }
 
-    /// The kind of object that a call is about.
-    fn kind(&self, call: &Call) -> Option<usize> {
-        let Call::Other(asked) = call else { return None };
-        let function = function_of(asked);
-        self.objects.iter().position(|kind| kind.object.functions.iter().any(|(known, _)| *known == function))
+    /// The index of the object that offers this call's function.
+    fn object_index(&self, call: &Call) -> Option<usize> {
+        let Call::Other(call) = call else { return None };
+        let function = function_of(call);
+        self.objects.iter().position(|checked| checked.object.offers(function))
     }
 
-    /// Takes in what was recorded since, in about so many steps; whether it has caught up.
+    /// Checks new history records for about `steps` steps. Returns whether all checkers have caught up.
     pub(crate) fn feed(&mut self, history: &History, steps: u64) -> bool {
         let records = history.records();
-        let mut left = steps.max(1);
-        while let Some(record) = records.get(self.fed).filter(|_| left > 0) {
-            let call = history.call(record);
-            if let Some(kind) = call.and_then(|call| self.kind(call)) {
-                match &record.what {
-                    Event::Invoke(_) => self.objects[kind].checker.begin(history, self.fed),
-                    Event::Complete { invoke, outcome } => {
-                        self.objects[kind].checker.end(history, self.fed, *invoke, *outcome);
-                        if !matches!(outcome, Outcome::Fail(_)) {
-                            self.completions.push((kind, record.event, matches!(outcome, Outcome::Ok(_))));
-                        }
-                    }
-                }
-            }
-            self.fed += 1;
-            left -= 1;
+        let mut remaining = steps.max(1);
+        while remaining > 0 && self.records_fed < records.len() {
+            self.add_record(history, self.records_fed);
+            self.records_fed += 1;
+            remaining -= 1;
         }
-        let mut done = self.fed >= records.len();
-        for kind in &mut self.objects {
-            done &= kind.checker.work(history, left);
+        let mut done = self.records_fed >= records.len();
+        for checked in &mut self.objects {
+            done &= checked.checker.run(history, remaining);
         }
-        let marks = |(at, kind): (usize, &CheckedObject)| {
-            let mark = move |record: usize| {
-                let Some(seen) = records.get(record) else { return ViolationMark::default() };
-                ViolationMark { record, event: seen.event, time: seen.time, object_index: Some(at) }
-            };
-            kind.checker.violations().into_iter().map(mark)
-        };
-        self.found = self.objects.iter().enumerate().flat_map(marks).collect();
-        netsplit_sim::small::sort_by_key(&mut self.found, |found| found.record as u64);
+        self.collect_violations(history);
         done
     }
 
-    /// All violations found, by record.
-    pub(crate) fn violations(&self) -> &[ViolationMark] {
-        &self.found
+    /// Passes the history record at `index` to its object's checker.
+    fn add_record(&mut self, history: &History, index: usize) {
+        let record = &history.records()[index];
+        let Some(object_index) = history.call(record).and_then(|call| self.object_index(call)) else {
+            return;
+        };
+        let checker = &mut self.objects[object_index].checker;
+        match &record.what {
+            Event::Invoke(_) => checker.invoke(history, index),
+            Event::Complete { invoke, outcome } => {
+                checker.complete(history, index, *invoke, *outcome);
+                if !matches!(outcome, Outcome::Fail(_)) {
+                    let answered = matches!(outcome, Outcome::Ok(_));
+                    self.completions.push(CompletedOperation { object_index, event: record.event, answered });
+                }
+            }
+        }
     }
 
-    /// What is known of each kind up to an event.
+    fn collect_violations(&mut self, history: &History) {
+        self.violations.clear();
+        for (object_index, checked) in self.objects.iter().enumerate() {
+            for record in checked.checker.violations() {
+                let mark = history.records().get(record).map(|completion| ViolationMark {
+                    record,
+                    event: completion.event,
+                    time: completion.time,
+                    object_index: Some(object_index),
+                });
+                self.violations.push(mark.unwrap_or_default());
+            }
+        }
+        netsplit_sim::small::sort_by_key(&mut self.violations, |mark| mark.record as u64);
+    }
+
+    /// All violations found so far, in history order.
+    pub(crate) fn violations(&self) -> &[ViolationMark] {
+        &self.violations
+    }
+
+    /// The results for each object up to event number `event`.
     pub(crate) fn summaries(&self, history: &History, event: u64) -> Vec<ObjectSummary> {
-        let until = history.prefix(event).len();
-        let one = |(at, kind): (usize, &CheckedObject)| {
-            let ended = self.completions.iter().filter(|(of, when, _)| *of == at && *when <= event);
-            let of: Vec<&ViolationMark> = self
-                .found
-                .iter()
-                .filter(|found| found.object_index == Some(at) && found.event <= event)
-                .collect();
+        let prefix_len = history.prefix(event).len();
+        let summarize = |(index, checked): (usize, &CheckedObject)| {
+            let completed =
+                self.completions.iter().filter(|op| op.object_index == index && op.event <= event);
+            let violations =
+                self.violations.iter().filter(|mark| mark.object_index == Some(index) && mark.event <= event);
             ObjectSummary {
-                promise: kind.object.promise,
-                operations: ended.clone().filter(|(.., answered)| *answered).count(),
-                unknown: ended.filter(|(.., answered)| !*answered).count(),
-                first: of.first().map(|found| **found),
-                violations: of.len(),
-                undecided: until > self.fed || kind.checker.is_undecided(until),
+                promise: checked.object.promise,
+                operations: completed.clone().filter(|op| op.answered).count(),
+                unknown: completed.filter(|op| !op.answered).count(),
+                first: violations.clone().next().copied(),
+                violations: violations.count(),
+                undecided: prefix_len > self.records_fed || checked.checker.is_undecided(prefix_len),
             }
         };
-        self.objects.iter().enumerate().map(one).collect()
+        self.objects.iter().enumerate().map(summarize).collect()
     }
 
     /// The object on which a violation happened.
@@ -192,11 +221,11 @@ impl ObjectCheckers {
 
     /// The number of operations that were answered up to and including event number `last_event`.
     pub(crate) fn answered_count(&self, last_event: u64) -> usize {
-        self.completions.iter().filter(|(_, event, answered)| *answered && *event <= last_event).count()
+        self.completions.iter().filter(|op| op.answered && op.event <= last_event).count()
     }
 }
 
-/// The function that a call asks for.
-pub(crate) fn function_of(asked: &Asked) -> Function {
-    Function::ALL.get(usize::from(asked.function)).copied().unwrap_or(Function::Call)
+/// Decodes a call's function, which the history stores as a number.
+pub(crate) fn function_of(call: &ObjectCall) -> Function {
+    Function::ALL.get(usize::from(call.function)).copied().unwrap_or(Function::Call)
 }

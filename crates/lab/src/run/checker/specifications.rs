@@ -1,215 +1,268 @@
-//! Operations as the checker's specifications have them.
+//! Adapts the history to the checker crate's sequential specifications: queue, log, set, counter, lock and
+//! accounts.
+//!
+//! Each specification has a function here that converts a call and its response to the specification's action
+//! type.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use netsplit_checker::linear::End;
-use netsplit_checker::spec::live::{Live, Place, Violation};
+use netsplit_checker::spec::live::{CallId, LiveChecker, Violation};
 use netsplit_checker::spec::{Specification, accounts, counter, log, mutex, queue, set, witness};
-use netsplit_checker::{Asked, Call, Event, History, Outcome};
+use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
 use netsplit_protocols::operations::Model;
 use netsplit_sim::history::Function;
 
 use crate::run::checker::objects::{Counterexample, ObjectChecker, function_of};
 
-/// Steps for each of the checks that a witness takes.
-const STEPS: u64 = 100_000;
-/// More operations than that explain nothing to anybody: then the odd one stands alone.
-const MOST: usize = 12;
+/// The step budget for each check while minimizing a witness.
+const WITNESS_STEPS: u64 = 100_000;
+/// A longer witness is too hard to follow, so only the violating operation is reported instead.
+const MAX_WITNESS_OPERATIONS: usize = 12;
 
-/// An answer: its word, and its list if it has one.
-type Answer<'a> = (Option<u64>, &'a [u64]);
+/// The response to a successful call.
+#[derive(Clone, Copy, Default)]
+struct Response<'a> {
+    value: Option<u64>,
+    /// Empty unless the function returns a list.
+    list: &'a [u64],
+}
 
-/// Elements by the numbers that the checker knows them by.
+/// Maps `u64` values to the dense `u32` ids that the checker crate works with.
 #[derive(Clone, Default)]
-struct Numbers(BTreeMap<u64, u32>);
+pub(super) struct Interner(BTreeMap<u64, u32>);
 
-impl Numbers {
-    fn of(&mut self, element: u64) -> u32 {
-        let next = self.0.len() as u32;
-        *self.0.entry(element).or_insert(next)
+impl Interner {
+    /// The id of `value`, which is assigned on first use.
+    pub(super) fn intern(&mut self, value: u64) -> u32 {
+        let next_id = self.0.len() as u32;
+        *self.0.entry(value).or_insert(next_id)
     }
 
-    fn all(&mut self, elements: &[u64]) -> Vec<u32> {
-        elements.iter().map(|element| self.of(*element)).collect()
+    pub(super) fn intern_all(&mut self, values: &[u64]) -> Vec<u32> {
+        values.iter().map(|value| self.intern(*value)).collect()
+    }
+
+    /// The id of `value`, if it has one.
+    pub(super) fn id(&self, value: u64) -> Option<u32> {
+        self.0.get(&value).copied()
+    }
+
+    /// The value with this id, or 0 if there is none. Takes linear time.
+    pub(super) fn value(&self, id: u32) -> u64 {
+        self.0.iter().find(|(_, candidate)| **candidate == id).map_or(0, |(value, _)| *value)
     }
 }
 
-/// How an operation looks to a specification, with its answer if that is known.
-type Action<S> = fn(&mut Numbers, &Asked, u64, Option<Answer<'_>>) -> <S as Specification>::Action;
+/// Converts a call, its process and its response, if known, to a specification's action.
+type ToAction<S> = fn(&mut Interner, &ObjectCall, u64, Option<Response<'_>>) -> <S as Specification>::Action;
 
+/// Checks that the operations on one kind of object are linearizable with respect to `S`.
 struct SpecificationChecker<S: Specification> {
-    live: Live<S>,
-    action: Action<S>,
-    numbers: Numbers,
-    /// Operations that have not ended, by the records that begin them.
-    open: BTreeMap<usize, Place>,
+    checker: LiveChecker<S>,
+    to_action: ToAction<S>,
+    elements: Interner,
+    /// The open calls, by the history index of their invocation.
+    open: BTreeMap<usize, CallId>,
 }
 
-/// Whether this program can judge such objects. The page has to be fetched, and so has only what some system offers.
+/// Whether this build includes the checker for `model`. To keep the download small, the page omits those that
+/// no system uses.
 pub(super) const fn is_compiled_in(model: Model) -> bool {
     !cfg!(target_arch = "wasm32") || netsplit_protocols::operations::is_offered(model)
 }
 
-/// What is kept of the objects of this model.
+/// A new checker for `model`, or `None` if it has no specification in this build.
 pub(super) fn checker_for(model: Model) -> Option<Box<dyn ObjectChecker>> {
     Some(match model {
         Model::Queue if const { is_compiled_in(Model::Queue) } => {
-            form(queue::Queue { ordered: true }, queue_action)
+            new_checker(queue::Queue { ordered: true }, queue_action)
         }
-        Model::Log if const { is_compiled_in(Model::Log) } => form(log::Log, log_action),
-        Model::Set if const { is_compiled_in(Model::Set) } => form(set::Set, set_action),
-        Model::Counter if const { is_compiled_in(Model::Counter) } => form(counter::Counter, counter_action),
-        Model::Lock if const { is_compiled_in(Model::Lock) } => form(mutex::Mutex, mutex_action),
+        Model::Log if const { is_compiled_in(Model::Log) } => new_checker(log::Log, log_action),
+        Model::Set if const { is_compiled_in(Model::Set) } => new_checker(set::Set, set_action),
+        Model::Counter if const { is_compiled_in(Model::Counter) } => {
+            new_checker(counter::Counter, counter_action)
+        }
+        Model::Lock if const { is_compiled_in(Model::Lock) } => new_checker(mutex::Mutex, mutex_action),
         Model::Accounts(each) if const { is_compiled_in(Model::Accounts(0)) } => {
-            form(accounts::Accounts { each }, accounts_action)
+            new_checker(accounts::Accounts { each }, accounts_action)
         }
         _ => return None,
     })
 }
 
-fn form<S: Specification + Clone + 'static>(spec: S, action: Action<S>) -> Box<dyn ObjectChecker> {
+fn new_checker<S: Specification + Clone + 'static>(
+    spec: S,
+    to_action: ToAction<S>,
+) -> Box<dyn ObjectChecker> {
     Box::new(SpecificationChecker {
-        live: Live::new(spec),
-        action,
-        numbers: Numbers::default(),
+        checker: LiveChecker::new(spec),
+        to_action,
+        elements: Interner::default(),
         open: BTreeMap::new(),
     })
 }
 
-fn queue_action(numbers: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> queue::Action {
-    match (function_of(asked), answer) {
-        (Function::Enqueue, _) => queue::Action::Enqueue(numbers.of(asked.value)),
+fn queue_action(
+    elements: &mut Interner,
+    call: &ObjectCall,
+    _: u64,
+    response: Option<Response<'_>>,
+) -> queue::Action {
+    match (function_of(call), response.map(|response| response.value)) {
+        (Function::Enqueue, _) => queue::Action::Enqueue(elements.intern(call.value)),
         (_, None) => queue::Action::Take,
-        (_, Some((None, _))) => queue::Action::Empty,
-        (_, Some((Some(element), _))) => queue::Action::Took(numbers.of(element)),
+        (_, Some(None)) => queue::Action::Empty,
+        (_, Some(Some(element))) => queue::Action::Took(elements.intern(element)),
     }
 }
 
-fn log_action(numbers: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> log::Action {
-    match function_of(asked) {
-        Function::Append => log::Action::Append(numbers.of(asked.value)),
-        _ => log::Action::Poll(numbers.all(answer.unwrap_or_default().1).into()),
+fn log_action(
+    elements: &mut Interner,
+    call: &ObjectCall,
+    _: u64,
+    response: Option<Response<'_>>,
+) -> log::Action {
+    match function_of(call) {
+        Function::Append => log::Action::Append(elements.intern(call.value)),
+        _ => log::Action::Poll(elements.intern_all(response.unwrap_or_default().list).into()),
     }
 }
 
-fn set_action(numbers: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> set::Action {
-    match function_of(asked) {
-        Function::Add => return set::Action::Add(numbers.of(asked.value)),
-        Function::Remove => return set::Action::Remove(numbers.of(asked.value)),
+fn set_action(
+    elements: &mut Interner,
+    call: &ObjectCall,
+    _: u64,
+    response: Option<Response<'_>>,
+) -> set::Action {
+    match function_of(call) {
+        Function::Add => return set::Action::Add(elements.intern(call.value)),
+        Function::Remove => return set::Action::Remove(elements.intern(call.value)),
         _ => {}
     }
-    let mut seen = numbers.all(answer.unwrap_or_default().1);
-    seen.sort_unstable();
-    set::Action::Read(seen.into())
+    let mut members = elements.intern_all(response.unwrap_or_default().list);
+    members.sort_unstable();
+    set::Action::Read(members.into())
 }
 
-fn counter_action(_: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> counter::Action {
-    match function_of(asked) {
-        Function::Add => counter::Action::Add(asked.value as i64),
-        _ => counter::Action::Read(answer.and_then(|(sum, _)| sum).unwrap_or(0) as i64),
+fn counter_action(
+    _: &mut Interner,
+    call: &ObjectCall,
+    _: u64,
+    response: Option<Response<'_>>,
+) -> counter::Action {
+    match function_of(call) {
+        Function::Add => counter::Action::Add(call.value as i64),
+        _ => counter::Action::Read(response.and_then(|response| response.value).unwrap_or(0) as i64),
     }
 }
 
-/// The owner of a lock is the process: the recorder sees to it that who releases is who acquired.
-fn mutex_action(_: &mut Numbers, asked: &Asked, process: u64, _: Option<Answer<'_>>) -> mutex::Action {
-    match function_of(asked) {
+/// The process identifies the lock's owner. The recorder assigns a release to the process that acquired the
+/// lock.
+fn mutex_action(_: &mut Interner, call: &ObjectCall, process: u64, _: Option<Response<'_>>) -> mutex::Action {
+    match function_of(call) {
         Function::Release => mutex::Action::Release(process),
         _ => mutex::Action::Acquire(process),
     }
 }
 
-fn accounts_action(_: &mut Numbers, asked: &Asked, _: u64, answer: Option<Answer<'_>>) -> accounts::Action {
-    if function_of(asked) == Function::Transfer {
-        let done = answer.map(|(done, _)| done == Some(1));
-        let amount = i64::try_from(asked.value).unwrap_or(i64::MAX);
-        return accounts::Action::Transfer { from: asked.key, to: asked.other, amount, done };
+fn accounts_action(
+    _: &mut Interner,
+    call: &ObjectCall,
+    _: u64,
+    response: Option<Response<'_>>,
+) -> accounts::Action {
+    if function_of(call) == Function::Transfer {
+        let done = response.map(|response| response.value == Some(1));
+        let amount = i64::try_from(call.value).unwrap_or(i64::MAX);
+        return accounts::Action::Transfer { from: call.key, to: call.other, amount, done };
     }
-    let seen = answer.unwrap_or_default().1.chunks_exact(2);
-    let all: Arc<[(u64, i64)]> = seen.map(|pair| (pair[0], pair[1] as i64)).collect();
-    accounts::Action::Read(all)
+    // The response alternates between an account and its balance.
+    let pairs = response.unwrap_or_default().list.chunks_exact(2);
+    let balances: Arc<[(u64, i64)]> = pairs.map(|pair| (pair[0], pair[1] as i64)).collect();
+    accounts::Action::Read(balances)
 }
 
-/// Positions begin above 0.
-fn at(record: usize) -> u32 {
+/// The checker's position for a history index. Positions start at 1.
+fn to_position(record: usize) -> u32 {
     record as u32 + 1
 }
 
-impl<S: Specification> SpecificationChecker<S> {
-    fn asked(history: &History, record: usize) -> Option<&Asked> {
-        match &history.records().get(record)?.what {
-            Event::Invoke(Call::Other(asked)) => Some(asked),
-            _ => None,
-        }
-    }
+fn to_record(position: u32) -> usize {
+    position as usize - 1
+}
 
-    fn violation(&self, record: usize) -> Option<&Violation> {
-        self.live.found().iter().find(|found| found.at == at(record))
+/// The call that is invoked at history index `record`.
+fn call_at(history: &History, record: usize) -> Option<&ObjectCall> {
+    match &history.records().get(record)?.what {
+        Event::Invoke(Call::Other(call)) => Some(call),
+        _ => None,
     }
 }
 
 impl<S: Specification + Clone + 'static> ObjectChecker for SpecificationChecker<S> {
-    fn begin(&mut self, history: &History, record: usize) {
-        let Some(asked) = Self::asked(history, record) else { return };
+    fn invoke(&mut self, history: &History, record: usize) {
+        let Some(call) = call_at(history, record) else { return };
         let process = history.records()[record].process;
-        let action = (self.action)(&mut self.numbers, asked, process, None);
-        // Accounts are one object, whichever of them somebody names.
+        let action = (self.to_action)(&mut self.elements, call, process, None);
+        // A transfer touches two accounts, so all accounts are checked as a single object.
         let key =
-            if matches!(function_of(asked), Function::Transfer | Function::Balances) { 0 } else { asked.key };
-        self.open.insert(record, self.live.begin(key, process, at(record), action));
+            if matches!(function_of(call), Function::Transfer | Function::Balances) { 0 } else { call.key };
+        self.open.insert(record, self.checker.begin(key, process, to_position(record), action));
     }
 
-    fn end(&mut self, history: &History, record: usize, invoke: usize, outcome: Outcome) {
-        let (Some(place), Some(asked)) = (self.open.remove(&invoke), Self::asked(history, invoke)) else {
-            return;
-        };
+    fn complete(&mut self, history: &History, record: usize, invoke: usize, outcome: Outcome) {
+        let Some(call_id) = self.open.remove(&invoke) else { return };
+        let Some(call) = call_at(history, invoke) else { return };
         let process = history.records()[record].process;
-        let answer = if let Outcome::Ok(word) = outcome { Some((word, history.list(record))) } else { None };
-        let action = (self.action)(&mut self.numbers, asked, process, answer);
-        let end = match outcome {
-            Outcome::Ok(_) => End::Done(at(record)),
-            Outcome::Fail(_) => End::Failed(at(record)),
-            Outcome::Unknown(_) => End::Unknown,
+        let (end, response) = match outcome {
+            Outcome::Ok(value) => {
+                (End::Done(to_position(record)), Some(Response { value, list: history.list(record) }))
+            }
+            Outcome::Fail(_) => (End::Failed(to_position(record)), None),
+            Outcome::Unknown(_) => (End::Unknown, None),
         };
-        self.live.end(place, end, action);
+        let action = (self.to_action)(&mut self.elements, call, process, response);
+        self.checker.end(call_id, end, action);
     }
 
-    fn work(&mut self, _: &History, steps: u64) -> bool {
-        self.live.work(steps)
+    fn run(&mut self, _: &History, steps: u64) -> bool {
+        self.checker.work(steps)
     }
 
     fn violations(&self) -> Vec<usize> {
-        self.live.found().iter().map(|found| found.at as usize - 1).collect()
+        self.checker.violations().iter().map(|violation| to_record(violation.at)).collect()
     }
 
     fn is_undecided(&self, record: usize) -> bool {
-        self.live.undecided(at(record))
+        self.checker.undecided(to_position(record))
     }
 
     fn counterexample(&self, _: &History, record: usize) -> Counterexample {
-        let Some(violation) = self.violation(record) else { return Counterexample::default() };
-        let calls = self.live.calls(violation);
-        let begin = |call: usize| calls[call].begin as usize - 1;
-        let own = calls.iter().filter(|call| call.end.at().is_some_and(|end| end <= violation.at)).count();
-        let found = witness::witness(self.live.spec(), &calls, violation.call, STEPS);
-        let few = found.filter(|found| found.calls.len() <= MOST);
-        let (shown, odd) = few.map_or_else(
-            || (vec![begin(violation.call)], 0),
-            |found| (found.calls.iter().map(|call| begin(*call)).collect(), found.last),
-        );
-        Counterexample {
-            operations: shown,
-            culprit: odd,
-            object_operations: own,
-            ..Counterexample::default()
-        }
+        let is_at_record = |violation: &&Violation| violation.at == to_position(record);
+        let Some(violation) = self.checker.violations().iter().find(is_at_record) else {
+            return Counterexample::default();
+        };
+        let calls = self.checker.calls(violation);
+        let invocation_of = |call: usize| to_record(calls[call].begin);
+        let object_operations =
+            calls.iter().filter(|call| call.end.position().is_some_and(|end| end <= violation.at)).count();
+        let (operations, culprit) =
+            match witness::witness(self.checker.spec(), &calls, violation.call, WITNESS_STEPS) {
+                Some(witness) if witness.calls.len() <= MAX_WITNESS_OPERATIONS => {
+                    (witness.calls.iter().map(|call| invocation_of(*call)).collect(), witness.last)
+                }
+                _ => (vec![invocation_of(violation.call)], 0),
+            };
+        Counterexample { operations, culprit, object_operations, ..Counterexample::default() }
     }
 
     fn boxed_clone(&self) -> Box<dyn ObjectChecker> {
         Box::new(Self {
-            live: self.live.clone(),
-            action: self.action,
-            numbers: self.numbers.clone(),
+            checker: self.checker.clone(),
+            to_action: self.to_action,
+            elements: self.elements.clone(),
             open: self.open.clone(),
         })
     }

@@ -1,179 +1,34 @@
-//! Transactions on lists, and the consistency that was promised of them.
+//! Checks transactions against the promised isolation level.
+//!
+//! Transactions read and append to lists, as in the Elle checker. Each element is appended only once, so a
+//! read reveals the order of all earlier appends, and a violation usually shows up as a cycle of dependencies
+//! between transactions.
 
 use std::collections::BTreeMap;
 
 use netsplit_checker::transactions::{
-    Anomaly, Cases, Found, Keys, Level, Link as Before, Live, Object, Outcome as Ended, Ruled, Steps,
-    Why as Because, Witness,
+    self, Anomaly, Cases, Dependency as LinkReason, KeyAssumption, Level, Link, LiveChecker, Object,
+    RuledOut, Steps, Witness,
 };
-use netsplit_checker::{Asked, Call, Event, History, Outcome, Record};
-use netsplit_protocols::parts::words;
+use netsplit_checker::{Call, Event, History, Outcome, Record};
+use netsplit_protocols::parts::names;
 use netsplit_sim::history::{Function, Step};
 
 use crate::catalog::ids::StringId;
 use crate::i18n::labels::value_list;
 use crate::i18n::text::translate;
-use crate::run::checker::finding::Dependency;
-use crate::run::checker::finding::DependencyKind;
-use crate::run::checker::finding::FindingKind;
+use crate::run::checker::finding::{Dependency, DependencyKind, FindingKind};
 use crate::run::checker::objects::{Counterexample, IsolationResult, ObjectChecker, function_of};
+use crate::run::checker::specifications::Interner;
 use crate::run::experiment::Experiment;
 
-/// Steps of the searches for the shortest cycles.
-const STEPS: u64 = 1_000_000;
-/// What a record costs for each look at everything, in steps.
-const EACH: u64 = 50;
+/// The step budget for finding the shortest cycles.
+const CYCLE_SEARCH_STEPS: u64 = 1_000_000;
+/// The estimated cost of one full check, in steps per history record.
+const STEPS_PER_RECORD: u64 = 50;
 
-/// Lists and elements by the numbers that the checker knows them by.
-#[derive(Clone, Default)]
-struct Numbers(BTreeMap<u64, u32>);
-
-impl Numbers {
-    fn of(&mut self, word: u64) -> u32 {
-        let next = self.0.len() as u32;
-        *self.0.entry(word).or_insert(next)
-    }
-
-    fn word(&self, number: u32) -> u64 {
-        self.0.iter().find(|(_, known)| **known == number).map_or(0, |(word, _)| *word)
-    }
-}
-
-/// The history of the transactions as the checker has it.
-#[derive(Clone)]
-struct TransactionHistory {
-    live: Live,
-    keys: Numbers,
-    elements: Numbers,
-    /// Transactions by the records that begin them.
-    places: BTreeMap<usize, u32>,
-    /// An element was appended twice: nobody can tell any more who saw what.
-    spoilt: bool,
-}
-
-impl TransactionHistory {
-    fn new() -> Self {
-        Self {
-            live: Live::new(Object::List, Keys::Unknown, STEPS),
-            keys: Numbers::default(),
-            elements: Numbers::default(),
-            places: BTreeMap::new(),
-            spoilt: false,
-        }
-    }
-
-    fn steps(&mut self, history: &History, invoke: usize, answer: Option<&[u64]>) -> Steps {
-        let mut reads = answer.map(Step::seen).unwrap_or_default().into_iter();
-        let mut steps = Steps::default();
-        for step in Step::of(history.list(invoke)) {
-            let key = self.keys.of(step.key);
-            if step.append > 0 {
-                steps.write(key, self.elements.of(step.append));
-            } else if let Some(seen) = reads.next() {
-                let seen: Vec<u32> = seen.iter().map(|element| self.elements.of(*element)).collect();
-                steps.read(key, seen);
-            }
-        }
-        steps
-    }
-
-    /// Why one transaction came before another; `shown` has the records that begin those that are told.
-    fn link(&self, link: &Before, shown: &[usize]) -> Option<Dependency> {
-        let place =
-            |transaction: u32| shown.iter().position(|begin| self.places.get(begin) == Some(&transaction));
-        let (from, to) = (place(link.from)?, place(link.to)?);
-        let key = |key: u32| ("key", words::key(self.keys.word(key)));
-        let value = |name, value: u32| (name, words::value(self.elements.word(value)));
-        let (kind, mut args) = match &link.why {
-            Because::Read { key: of, value: read } => {
-                (DependencyKind::WriteRead.id(), vec![key(*of), value("value", *read)])
-            }
-            Because::Over { key: of, before, after } => (
-                DependencyKind::WriteWrite.id(),
-                vec![key(*of), value("before", *before), value("after", *after)],
-            ),
-            Because::Missed { key: of, saw, after } => {
-                let saw: Vec<u64> = saw.iter().map(|element| self.elements.word(*element)).collect();
-                (
-                    DependencyKind::ReadWrite.id(),
-                    vec![key(*of), ("saw", value_list(&saw)), value("after", *after)],
-                )
-            }
-            Because::Session => (DependencyKind::Process.id(), Vec::new()),
-            Because::RealTime => (DependencyKind::RealTime.id(), Vec::new()),
-        };
-        args.extend([("from", (from + 1).to_string()), ("to", (to + 1).to_string())]);
-        Some(Dependency { from, to, kind, sentence: translate(&format!("before-{kind}"), &args) })
-    }
-
-    fn take(&mut self, history: &History, record: usize) {
-        let seen = &history.records()[record];
-        let line = record as u64 + 1;
-        match &seen.what {
-            Event::Invoke(_) => {
-                let steps = self.steps(history, record, None);
-                match self.live.begin(Some(seen.process), &steps, line) {
-                    Ok(place) => drop(self.places.insert(record, place)),
-                    Err(_) => self.spoilt = true,
-                }
-            }
-            Event::Complete { invoke, outcome } => {
-                let Some(place) = self.places.get(invoke).copied() else { return };
-                let (ended, did) = match outcome {
-                    Outcome::Ok(_) => {
-                        (Ended::Done, Some(self.steps(history, *invoke, Some(history.list(record)))))
-                    }
-                    Outcome::Fail(_) => (Ended::Failed, None),
-                    Outcome::Unknown(_) => (Ended::Unknown, None),
-                };
-                self.spoilt |= self.live.end(place, ended, did.as_ref(), line).is_err();
-            }
-        }
-    }
-}
-
-/// The record that ends what another one begins.
-fn end(history: &History, begin: usize) -> Option<usize> {
-    let records = history.records().iter().enumerate().skip(begin);
-    let ends = |record: &Record| matches!(record.what, Event::Complete { invoke, .. } if invoke == begin);
-    records.into_iter().find(|(_, record)| ends(record)).map(|(at, _)| at)
-}
-
-impl TransactionHistory {
-    fn begin(&self, transaction: u32) -> Option<usize> {
-        self.places.iter().find(|(_, place)| **place == transaction).map(|(record, _)| *record)
-    }
-
-    /// Who missed a write that was there for long has often seen a later one, and that tells more than the time does: the write
-    /// that was missed, the later one, and who saw only that.
-    fn with_later(&self, links: &[Before], history: &History) -> Option<Vec<Before>> {
-        let missed = links.iter().find(|link| matches!(link.why, Because::Missed { .. }))?;
-        if links.len() != 2 || !links.iter().any(|link| link.why == Because::RealTime) {
-            return None;
-        }
-        let (reader, writer) = (missed.from, missed.to);
-        let (answered, asked) = (end(history, self.begin(writer)?)?, self.begin(reader)?);
-        let reads = Step::of(history.list(asked)).filter(|step| step.append == 0);
-        let seen: Vec<(Step, &[u64])> = reads.zip(Step::seen(history.list(end(history, asked)?))).collect();
-        let was_seen = |step: &Step| {
-            step.append > 0
-                && seen.iter().any(|(read, list)| read.key == step.key && list.contains(&step.append))
-        };
-        let later = self.places.range(answered..).filter(|(_, place)| **place != reader);
-        let (later, step) = later.into_iter().find_map(|(record, place)| {
-            Step::of(history.list(*record)).find(was_seen).map(|step| (*place, step))
-        })?;
-        let (key, value) = (*self.keys.0.get(&step.key)?, *self.elements.0.get(&step.append)?);
-        Some(vec![
-            Before { from: writer, to: later, why: Because::RealTime },
-            Before { from: later, to: reader, why: Because::Read { key, value } },
-            missed.clone(),
-        ])
-    }
-}
-
-/// The models that are asked about beside the promised one, the strongest first.
-const WEAKER: [Level; 6] = [
+/// The levels that are reported in addition to the promised one, strongest first.
+const WEAKER_LEVELS: [Level; 6] = [
     Level::StrongSnapshotIsolation,
     Level::Serializable,
     Level::SnapshotIsolation,
@@ -182,166 +37,330 @@ const WEAKER: [Level; 6] = [
     Level::ReadUncommitted,
 ];
 
-/// What the transactions up to the cursor say about each of them.
-pub(super) fn check_weaker_levels(x: &Experiment) -> Vec<IsolationResult> {
-    let history = x.instance().history();
-    let mut told = TransactionHistory::new();
-    for (at, record) in history.prefix(x.events()).iter().enumerate() {
-        let Some(Call::Other(asked)) = history.call(record) else { continue };
-        if function_of(asked) == Function::Transact {
-            told.take(history, at);
-        }
-    }
-    let (spoilt, found) = (told.spoilt, told.live.found().clone());
-    let one = |level: Level| {
-        let against = |(anomaly, _): &(&Anomaly, &Cases)| !Ruled::by(anomaly.rules_out()).allows(level);
-        let all: Vec<(&Anomaly, &Cases)> = found.anomalies.iter().filter(against).collect();
-        let transactions =
-            all.iter().find_map(|(_, cases)| cases.witnesses.first()).map(Witness::transactions);
-        let shown: Vec<usize> = transactions.iter().flatten().filter_map(|one| told.begin(*one)).collect();
-        IsolationResult {
-            model: level.id(),
-            count: all.iter().map(|(_, cases)| cases.count).sum(),
-            anomaly_names: all.iter().map(|(anomaly, _)| anomaly.id()).collect::<Vec<_>>().join(", "),
-            last: shown.iter().filter_map(|begin| end(history, *begin)).max(),
-            witness: shown,
-            undecided: spoilt || found.spent && found.ruled.allows(level),
-        }
-    };
-    WEAKER.into_iter().map(one).collect()
+/// The checker crate's view of the transactions, with the mappings back to the history.
+#[derive(Clone)]
+struct TransactionHistory {
+    checker: LiveChecker,
+    keys: Interner,
+    elements: Interner,
+    /// The checker's id for each transaction, by the history index of its invocation.
+    ids: BTreeMap<usize, u32>,
+    /// Whether an element was appended twice, which makes it impossible to tell which write a read saw.
+    is_ambiguous: bool,
 }
 
-/// All transactions of a run.
+impl TransactionHistory {
+    fn new() -> Self {
+        Self {
+            checker: LiveChecker::new(Object::List, KeyAssumption::Unknown, CYCLE_SEARCH_STEPS),
+            keys: Interner::default(),
+            elements: Interner::default(),
+            ids: BTreeMap::new(),
+            is_ambiguous: false,
+        }
+    }
+
+    /// Adds the invocation or completion at history index `index`.
+    fn add_record(&mut self, history: &History, index: usize) {
+        let record = &history.records()[index];
+        let position = index as u64 + 1;
+        match &record.what {
+            Event::Invoke(_) => {
+                let steps = self.steps(history, index, None);
+                match self.checker.begin(Some(record.process), &steps, position) {
+                    Ok(id) => drop(self.ids.insert(index, id)),
+                    Err(_) => self.is_ambiguous = true,
+                }
+            }
+            Event::Complete { invoke, outcome } => {
+                let Some(id) = self.ids.get(invoke).copied() else { return };
+                let (outcome, steps) = match outcome {
+                    Outcome::Ok(_) => {
+                        let steps = self.steps(history, *invoke, Some(history.list(index)));
+                        (transactions::Outcome::Done, Some(steps))
+                    }
+                    Outcome::Fail(_) => (transactions::Outcome::Failed, None),
+                    Outcome::Unknown(_) => (transactions::Outcome::Unknown, None),
+                };
+                self.is_ambiguous |= self.checker.end(id, outcome, steps.as_ref(), position).is_err();
+            }
+        }
+    }
+
+    /// The steps of the transaction invoked at `invoke`. Reads are omitted if there is no `response`.
+    fn steps(&mut self, history: &History, invoke: usize, response: Option<&[u64]>) -> Steps {
+        let mut reads = response.map(Step::decode_reads).unwrap_or_default().into_iter();
+        let mut steps = Steps::default();
+        for step in Step::decode(history.list(invoke)) {
+            let key = self.keys.intern(step.key);
+            if step.append > 0 {
+                steps.write(key, self.elements.intern(step.append));
+            } else if let Some(list) = reads.next() {
+                steps.read(key, self.elements.intern_all(list));
+            }
+        }
+        steps
+    }
+
+    /// The history index at which the transaction with this id was invoked.
+    fn invocation_of(&self, transaction: u32) -> Option<usize> {
+        self.ids.iter().find(|(_, id)| **id == transaction).map(|(invoke, _)| *invoke)
+    }
+
+    /// The history indices at which a witness's transactions were invoked.
+    fn invocations(&self, witness: &Witness) -> Vec<usize> {
+        witness.transactions().iter().filter_map(|id| self.invocation_of(*id)).collect()
+    }
+
+    /// Explains one edge of a cycle. `invocations` lists the cycle's transactions in display order.
+    fn describe_link(&self, link: &Link, invocations: &[usize]) -> Option<Dependency> {
+        let index_of = |id: u32| invocations.iter().position(|invoke| self.ids.get(invoke) == Some(&id));
+        let from = index_of(link.from)?;
+        let to = index_of(link.to)?;
+        let key_arg = |key: u32| ("key", names::format_key(self.keys.value(key)));
+        let element_arg = |name, element: u32| (name, names::format_value(self.elements.value(element)));
+        let (kind, mut args) = match &link.why {
+            LinkReason::Read { key, value } => {
+                (DependencyKind::WriteRead, vec![key_arg(*key), element_arg("value", *value)])
+            }
+            LinkReason::Over { key, before, after } => (
+                DependencyKind::WriteWrite,
+                vec![key_arg(*key), element_arg("before", *before), element_arg("after", *after)],
+            ),
+            LinkReason::Missed { key, saw, after } => {
+                let list: Vec<u64> = saw.iter().map(|element| self.elements.value(*element)).collect();
+                let args = vec![key_arg(*key), ("saw", value_list(&list)), element_arg("after", *after)];
+                (DependencyKind::ReadWrite, args)
+            }
+            LinkReason::Session => (DependencyKind::Process, Vec::new()),
+            LinkReason::RealTime => (DependencyKind::RealTime, Vec::new()),
+        };
+        args.extend([("from", (from + 1).to_string()), ("to", (to + 1).to_string())]);
+        let kind = kind.id();
+        Some(Dependency { from, to, kind, sentence: translate(&format!("before-{kind}"), &args) })
+    }
+
+    /// Extends the two-transaction cycle of a stale read with a later write that the reader did see, if there
+    /// is one.
+    ///
+    /// "It saw B but missed the earlier A" is more convincing than timing alone. The new cycle leads from the
+    /// missed write through the later write to the reader.
+    fn extend_with_later_write(&self, cycle: &[Link], history: &History) -> Option<Vec<Link>> {
+        let missed = cycle.iter().find(|link| matches!(link.why, LinkReason::Missed { .. }))?;
+        if cycle.len() != 2 || !has_real_time_link(cycle) {
+            return None;
+        }
+        let (reader, writer) = (missed.from, missed.to);
+        let writer_completion = completion_of(history, self.invocation_of(writer)?)?;
+        let reader_invocation = self.invocation_of(reader)?;
+        let read_steps = Step::decode(history.list(reader_invocation)).filter(|step| step.append == 0);
+        let read_results = Step::decode_reads(history.list(completion_of(history, reader_invocation)?));
+        let reads: Vec<(Step, &[u64])> = read_steps.zip(read_results).collect();
+        let is_observed_append = |step: &Step| {
+            step.append > 0
+                && reads.iter().any(|(read, list)| read.key == step.key && list.contains(&step.append))
+        };
+        let mut later_transactions = self.ids.range(writer_completion..).filter(|(_, id)| **id != reader);
+        let (later_writer, append) = later_transactions.find_map(|(invoke, id)| {
+            Step::decode(history.list(*invoke)).find(is_observed_append).map(|step| (*id, step))
+        })?;
+        let read =
+            LinkReason::Read { key: self.keys.id(append.key)?, value: self.elements.id(append.append)? };
+        Some(vec![
+            Link { from: writer, to: later_writer, why: LinkReason::RealTime },
+            Link { from: later_writer, to: reader, why: read },
+            missed.clone(),
+        ])
+    }
+}
+
+fn is_completion_of(record: &Record, invocation: usize) -> bool {
+    matches!(record.what, Event::Complete { invoke, .. } if invoke == invocation)
+}
+
+/// The history index of the completion that belongs to the invocation at `invocation`.
+fn completion_of(history: &History, invocation: usize) -> Option<usize> {
+    let mut later_records = history.records().iter().enumerate().skip(invocation);
+    later_records.find(|(_, record)| is_completion_of(record, invocation)).map(|(index, _)| index)
+}
+
+fn has_real_time_link(cycle: &[Link]) -> bool {
+    cycle.iter().any(|link| link.why == LinkReason::RealTime)
+}
+
+fn forbids(level: Level, anomaly: Anomaly) -> bool {
+    !RuledOut::from_levels(anomaly.rules_out()).allows(level)
+}
+
+/// The last part of the id of the message that explains a witness.
+fn message_suffix(witness: &Witness) -> &'static str {
+    match witness {
+        Witness::Cycle(cycle) if has_real_time_link(cycle) => "cycle-in-real-time",
+        Witness::Cycle(_) | Witness::Versions { .. } => "cycle",
+        Witness::Failed { .. } | Witness::Dirty { .. } => "failed",
+        Witness::Intermediate { .. } | Witness::Garbage { .. } | Witness::Future { .. } => "garbage",
+        Witness::Duplicate { .. } => "duplicate",
+        Witness::Internal { .. } => "internal",
+        Witness::Orders { .. } => "orders",
+        Witness::Lost { .. } => "lost",
+    }
+}
+
+/// Checks the transactions up to the cursor against each of [`WEAKER_LEVELS`].
+pub(super) fn check_weaker_levels(experiment: &Experiment) -> Vec<IsolationResult> {
+    let history = experiment.instance().history();
+    let mut transactions = TransactionHistory::new();
+    for (index, record) in history.prefix(experiment.events()).iter().enumerate() {
+        let Some(Call::Other(call)) = history.call(record) else { continue };
+        if function_of(call) == Function::Transact {
+            transactions.add_record(history, index);
+        }
+    }
+    let report = transactions.checker.report().clone();
+    let check_level = |level: Level| {
+        let forbidden: Vec<(&Anomaly, &Cases)> =
+            report.anomalies.iter().filter(|(anomaly, _)| forbids(level, **anomaly)).collect();
+        let witness = forbidden.iter().find_map(|(_, cases)| cases.witnesses.first());
+        let invocations = witness.map(|witness| transactions.invocations(witness)).unwrap_or_default();
+        let ran_out_of_steps = report.spent && report.ruled.allows(level);
+        IsolationResult {
+            model: level.id(),
+            count: forbidden.iter().map(|(_, cases)| cases.count).sum(),
+            anomaly_names: forbidden.iter().map(|(anomaly, _)| anomaly.id()).collect::<Vec<_>>().join(", "),
+            last: invocations.iter().filter_map(|invoke| completion_of(history, *invoke)).max(),
+            witness: invocations,
+            undecided: transactions.is_ambiguous || ran_out_of_steps,
+        }
+    };
+    WEAKER_LEVELS.into_iter().map(check_level).collect()
+}
+
+/// Checks all transactions of a run against one isolation level. It reports only the first violation.
 #[derive(Clone)]
 pub(super) struct TransactionChecker {
     level: Level,
-    told: TransactionHistory,
-    /// The records that it was told of.
+    transactions: TransactionHistory,
+    /// The history indices of all records added so far.
     records: Vec<usize>,
-    stale: bool,
-    saved: u64,
-    /// The record with whose end the promise was broken.
-    violated: Option<usize>,
-}
-
-fn is_one(call: Option<&Call>) -> bool {
-    matches!(call, Some(Call::Other(Asked { .. })))
+    /// Whether a transaction has completed since the last check.
+    needs_check: bool,
+    /// Unspent steps. A check cannot be paused, so it waits until enough steps have accumulated.
+    saved_steps: u64,
+    /// The history index of the completion that first violated the level.
+    first_violation: Option<usize>,
 }
 
 impl TransactionChecker {
-    /// What is promised of them is the model of this name.
+    /// A checker for the level that the promise with this id names, or for strict serializability if it names
+    /// none.
     pub(super) fn new(promise: &str) -> Self {
         let level = Level::all().find(|level| level.id().replace('-', "_") == promise);
         Self {
             level: level.unwrap_or(Level::StrictSerializable),
-            told: TransactionHistory::new(),
+            transactions: TransactionHistory::new(),
             records: Vec::new(),
-            stale: false,
-            saved: 0,
-            violated: None,
+            needs_check: false,
+            saved_steps: 0,
+            first_violation: None,
         }
     }
 
-    /// What is wrong with the first so many records.
-    fn judged(&self, history: &History, records: usize) -> (TransactionHistory, Found) {
-        let mut told = TransactionHistory::new();
-        self.records[..records].iter().for_each(|record| told.take(history, *record));
-        let found = told.live.found().clone();
-        (told, found)
+    /// The transactions as they were after the first `len` of `self.records`.
+    fn prefix(&self, history: &History, len: usize) -> TransactionHistory {
+        let mut prefix = TransactionHistory::new();
+        self.records[..len].iter().for_each(|record| prefix.add_record(history, *record));
+        prefix
     }
 
-    /// How many records it takes to break the promise.
-    fn first(&self, history: &History) -> usize {
-        let (mut fine, mut broken) = (0, self.records.len());
-        while fine + 1 < broken {
-            let middle = usize::midpoint(fine, broken);
-            let allows = self.judged(history, middle).1.ruled.allows(self.level);
-            *(if allows { &mut fine } else { &mut broken }) = middle;
+    /// The length of the shortest prefix of `self.records` that violates the level, found by binary search.
+    fn shortest_violating_prefix(&self, history: &History) -> usize {
+        let mut valid_len = 0;
+        let mut violating_len = self.records.len();
+        while valid_len + 1 < violating_len {
+            let middle = usize::midpoint(valid_len, violating_len);
+            if self.prefix(history, middle).checker.report().ruled.allows(self.level) {
+                valid_len = middle;
+            } else {
+                violating_len = middle;
+            }
         }
-        broken
+        violating_len
     }
 }
 
 impl ObjectChecker for TransactionChecker {
-    fn begin(&mut self, history: &History, record: usize) {
-        assert!(is_one(history.call(&history.records()[record])));
-        self.told.take(history, record);
+    fn invoke(&mut self, history: &History, record: usize) {
+        assert!(matches!(history.call(&history.records()[record]), Some(Call::Other(_))));
+        self.transactions.add_record(history, record);
         self.records.push(record);
     }
 
-    fn end(&mut self, history: &History, record: usize, _: usize, _: Outcome) {
-        self.told.take(history, record);
+    fn complete(&mut self, history: &History, record: usize, _: usize, _: Outcome) {
+        self.transactions.add_record(history, record);
         self.records.push(record);
-        self.stale = true;
+        self.needs_check = true;
     }
 
-    fn work(&mut self, history: &History, steps: u64) -> bool {
-        if !self.stale || self.violated.is_some() {
+    fn run(&mut self, history: &History, steps: u64) -> bool {
+        if !self.needs_check || self.first_violation.is_some() {
             return true;
         }
-        self.saved = self.saved.saturating_add(steps);
-        let Some(left) = self.saved.checked_sub(EACH * self.records.len() as u64) else { return false };
-        (self.saved, self.stale) = (left, false);
-        if !self.told.live.found().ruled.allows(self.level) {
-            let count = self.first(history);
-            self.violated = count.checked_sub(1).map(|last| self.records[last]);
+        self.saved_steps = self.saved_steps.saturating_add(steps);
+        let cost = STEPS_PER_RECORD * self.records.len() as u64;
+        if self.saved_steps < cost {
+            return false;
+        }
+        self.saved_steps -= cost;
+        self.needs_check = false;
+        if !self.transactions.checker.report().ruled.allows(self.level) {
+            let len = self.shortest_violating_prefix(history);
+            self.first_violation = len.checked_sub(1).map(|last| self.records[last]);
         }
         true
     }
 
     fn violations(&self) -> Vec<usize> {
-        self.violated.into_iter().collect()
+        self.first_violation.into_iter().collect()
     }
 
     fn is_undecided(&self, _: usize) -> bool {
-        self.told.spoilt
+        self.transactions.is_ambiguous
     }
 
     fn counterexample(&self, history: &History, record: usize) -> Counterexample {
-        let count = self.records.partition_point(|other| *other <= record);
-        let (told, found) = self.judged(history, count);
-        let mut all = found.anomalies.iter();
-        let against = all.find(|(anomaly, _)| !Ruled::by(anomaly.rules_out()).allows(self.level));
-        let witness = against.and_then(|(anomaly, cases)| Some((*anomaly, cases.witnesses.first()?)));
-        let Some((anomaly, witness)) = witness else { return Counterexample::default() };
-        let with_later = match witness {
-            Witness::Cycle(links) => told.with_later(links, history).map(Witness::Cycle),
+        let mut prefix = self.prefix(history, self.records.partition_point(|other| *other <= record));
+        let report = prefix.checker.report().clone();
+        let forbidden = report.anomalies.iter().find(|(anomaly, _)| forbids(self.level, **anomaly));
+        let Some((anomaly, cases)) = forbidden else { return Counterexample::default() };
+        let Some(minimal_witness) = cases.witnesses.first() else { return Counterexample::default() };
+        let extended_witness = match minimal_witness {
+            Witness::Cycle(cycle) => prefix.extend_with_later_write(cycle, history).map(Witness::Cycle),
             _ => None,
         };
-        let beside = with_later.is_some().then_some(1);
-        let witness = with_later.as_ref().unwrap_or(witness);
-        let mut shown: Vec<usize> =
-            witness.transactions().iter().filter_map(|one| told.begin(*one)).collect();
-        let odd = shown.iter().position(|begin| {
-            let ends = &history.records()[record].what;
-            matches!(ends, Event::Complete { invoke, .. } if invoke == begin)
-        });
-        if shown.is_empty() {
-            shown.push(record);
+        let witness = extended_witness.as_ref().unwrap_or(minimal_witness);
+
+        let mut operations = prefix.invocations(witness);
+        let culprit =
+            operations.iter().position(|invoke| is_completion_of(&history.records()[record], *invoke));
+        if operations.is_empty() {
+            operations.push(record);
         }
-        let links = match witness {
-            Witness::Cycle(links) => links.iter().filter_map(|link| told.link(link, &shown)).collect(),
+        let dependencies = match witness {
+            Witness::Cycle(cycle) => {
+                cycle.iter().filter_map(|link| prefix.describe_link(link, &operations)).collect()
+            }
             _ => Vec::new(),
         };
-        let real_time = matches!(witness, Witness::Cycle(links) if links.iter().any(|link| link.why == Because::RealTime));
-        let id = match witness {
-            Witness::Cycle(_) if real_time => "cycle-in-real-time",
-            Witness::Cycle(_) | Witness::Versions { .. } => "cycle",
-            Witness::Failed { .. } | Witness::Dirty { .. } => "failed",
-            Witness::Intermediate { .. } | Witness::Garbage { .. } | Witness::Future { .. } => "garbage",
-            Witness::Duplicate { .. } => "duplicate",
-            Witness::Internal { .. } => "internal",
-            Witness::Orders { .. } => "orders",
-            Witness::Lost { .. } => "lost",
-        };
+        let suffix = message_suffix(witness);
         Counterexample {
-            culprit: odd.unwrap_or(shown.len() - 1),
-            operations: shown,
-            object_operations: told.live.history().len(),
+            culprit: culprit.unwrap_or(operations.len() - 1),
+            operations,
+            object_operations: prefix.checker.history().len(),
             kind: FindingKind::Anomaly.id(),
-            reason: translate(&format!("anomaly-{id}"), &[("name", anomaly.id())]),
-            dependencies: links,
-            redundant: beside,
+            reason: translate(&format!("anomaly-{suffix}"), &[("name", anomaly.id())]),
+            dependencies,
+            // The added write is second in an extended cycle.
+            redundant: extended_witness.is_some().then_some(1),
         }
     }
 

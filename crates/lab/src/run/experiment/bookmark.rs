@@ -7,71 +7,72 @@ use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
 
-/// A scenario without a cursor opens so far into its run (ns) …
-const WARM: u64 = 2_000_000_000;
-/// … but so long before its first fault (ns), and after at most so many events. A story opens so long before its first moment.
+/// The longest that a scenario without a cursor runs before it is first displayed (ns).
+const MAX_WARM_UP: u64 = 2_000_000_000;
+/// The event budget for that warm-up.
+const WARM_UP_EVENTS: u64 = 100_000;
+/// How long before its first fault, or a story's first moment, a scenario opens (ns).
 pub(crate) const OPENING_LEAD: u64 = 1_000_000_000;
-const WARM_EVENTS: u64 = 100_000;
-/// Most events beyond a link's cursor that are made again before anything is shown.
-const AHEAD_EVENTS: u64 = 1_000_000;
+/// The event budget for reaching a story's first moment or a saved frontier.
+const CATCH_UP_EVENTS: u64 = 1_000_000;
 
-/// When the first thing happens that the scenario says (ns), if anything does. Faults at the very start are part of the
-/// set-up.
+/// The time of the scenario's first fault, action or operation (ns). Those at time 0 count as setup and are
+/// ignored.
 pub(crate) fn first_scheduled_time(scenario: &Scenario) -> Option<u64> {
     let faults = scenario.faults.iter().map(|fault| fault.at.nanos());
     let actions = scenario.actions.iter().map(|action| action.at.nanos());
     let operations = scenario.operations.iter().map(|operation| operation.at.nanos());
-    faults.chain(actions).chain(operations).filter(|at| *at > 0).min()
+    faults.chain(actions).chain(operations).filter(|time| *time > 0).min()
 }
 
-/// Where a scenario without a cursor opens: in full swing, and before anything goes wrong (ns).
+/// The time at which a scenario without a cursor opens (ns): after the cluster has started up, but before the
+/// first fault.
 pub(crate) fn default_opening_time(scenario: &Scenario) -> u64 {
     let first = first_scheduled_time(scenario).unwrap_or(u64::MAX);
-    WARM.min(scenario.duration.nanos() / 8).min(first.saturating_sub(OPENING_LEAD))
+    MAX_WARM_UP.min(scenario.duration.nanos() / 8).min(first.saturating_sub(OPENING_LEAD))
 }
 
 impl Experiment {
-    /// Moves to where the opened scenario is shown first. That is its own cursor, with what lay ahead of it when the link
-    /// was made; without one it opens warm, for nobody wants to see a cluster that has not found itself. A story opens
-    /// shortly before its first moment, where that has an instant.
+    /// Moves the cursor to the position that a frontend should display first. That is the first of these that
+    /// applies:
+    ///
+    /// 1. The saved cursor. The run is first simulated up to its saved frontier.
+    /// 2. Shortly before a story's first moment, if that moment has a fixed time.
+    /// 3. The end of a short warm-up, so that the user sees a working cluster.
     pub fn seek_to_opening(&mut self) {
-        if self.saved_cursor().is_none() {
-            if let Some(first) = self.scenario.moments.first().and_then(|moment| moment.at) {
-                self.advance(first.0.saturating_sub(OPENING_LEAD), AHEAD_EVENTS);
-                return;
+        if self.saved_cursor().is_some() {
+            if let Some(frontier) = self.scenario.view.reached {
+                self.advance(frontier.0, CATCH_UP_EVENTS);
             }
-            self.advance(default_opening_time(&self.scenario), WARM_EVENTS);
-            return;
+            self.seek_saved_cursor();
+        } else if let Some(first_moment) = self.scenario.moments.first().and_then(|moment| moment.at) {
+            self.advance(first_moment.0.saturating_sub(OPENING_LEAD), CATCH_UP_EVENTS);
+        } else {
+            self.advance(default_opening_time(&self.scenario), WARM_UP_EVENTS);
         }
-        if let Some(reached) = self.scenario.view.reached {
-            self.advance(reached.0, AHEAD_EVENTS);
-        }
-        self.seek_saved_cursor();
     }
-}
 
-impl Experiment {
-    /// The scenario with what was injected by hand, the cursor, and 32 bits of the trace hash there.
+    /// The scenario for saving or sharing this position: [`Self::document`] plus the cursor, the frontier,
+    /// the semantics versions and a short trace hash.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
         let mut scenario = self.scenario.clone();
         scenario.semantics =
             Some(Semantics { engine: ENGINE_SEMANTICS, algorithm: self.instance().algorithm().semantics });
-        let (time, events) = (Duration(self.now()), self.events_at_current_time());
-        scenario.view.cursor = (self.events() > 0).then_some(Cursor { time, events });
-        let hash = TraceHash((self.simulation.trace_hash() >> 96) as u32);
-        scenario.view.trace_hash = scenario.view.cursor.map(|_| hash);
+        let cursor = Cursor { time: Duration(self.now()), events: self.events_at_current_time() };
+        scenario.view.cursor = (self.events() > 0).then_some(cursor);
+        scenario.view.trace_hash = scenario.view.cursor.map(|_| TraceHash(self.short_trace_hash()));
         scenario.view.reached = (self.frontier() > self.now()).then_some(Duration(self.frontier()));
         scenario
     }
 
-    /// Where the opened scenario's own cursor stands (ns), if it has one.
+    /// The time of the cursor that was saved in the scenario, if any (ns).
     #[must_use]
     pub fn saved_cursor(&self) -> Option<u64> {
         self.scenario.view.cursor.map(|cursor| cursor.time.0)
     }
 
-    /// Moves to the opened scenario's cursor, to the event. Nothing happens where it has none.
+    /// Moves to the exact event of the saved cursor. Does nothing if the scenario has none.
     pub fn seek_saved_cursor(&mut self) {
         let Some(cursor) = self.scenario.view.cursor else { return };
         let time = cursor.time.0.min(self.duration());
@@ -80,6 +81,7 @@ impl Experiment {
         } else {
             self.seek(time - 1);
         }
+        // `cursor.events` counts only the events at the cursor's time.
         let target = self.events().saturating_add(cursor.events);
         while self.events() < target && self.run_until(time, 1) == RunOutcome::OutOfBudget {}
         if cursor.events == 0 {
@@ -87,13 +89,19 @@ impl Experiment {
         }
     }
 
-    /// Whether the hash in the opened scenario is that of this moment, to which [`Self::begin`] leads; `None` where it has
-    /// none, or its cursor stands at another instant.
+    /// Whether the trace hash saved in the scenario matches this run. Call it after
+    /// [`Self::seek_to_opening`].
+    ///
+    /// Returns `None` if the scenario has no hash, or if its cursor was saved at a different time.
     #[must_use]
     pub fn matches_saved_hash(&self) -> Option<bool> {
-        let said = self.scenario.view.trace_hash?;
-        self.saved_cursor()
-            .is_none_or(|at| at == self.now())
-            .then(|| said.0 == (self.simulation.trace_hash() >> 96) as u32)
+        let saved_hash = self.scenario.view.trace_hash?;
+        let is_comparable = self.saved_cursor().is_none_or(|time| time == self.now());
+        is_comparable.then(|| saved_hash.0 == self.short_trace_hash())
+    }
+
+    /// The top 32 bits of the trace hash at the cursor.
+    fn short_trace_hash(&self) -> u32 {
+        (self.simulation.trace_hash() >> 96) as u32
     }
 }

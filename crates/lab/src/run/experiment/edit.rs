@@ -1,78 +1,88 @@
-//! Changes by hand: faults and actions injected, ended, taken out; what lies beyond the cursor is forgotten.
+//! Edits the scenario of a running experiment: injects, changes, ends and removes faults, actions and
+//! operations.
+//!
+//! Every edit discards what was simulated beyond the cursor. An edit in the past also reruns the simulation
+//! up to the cursor.
 
 use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
+use netsplit_sim::fault::FAULTS;
 
 use crate::catalog::declarations::{ADD_NODE, catalog};
 use crate::run::experiment::Experiment;
 use crate::run::timeline::resolve::Resolver;
 
 impl Experiment {
-    /// Injects a fault at the cursor's time + 1 ns, whatever its `at` says; what was simulated beyond the
-    /// cursor is forgotten. Returns its index in the scenario's list.
+    /// Injects a fault 1 ns after the cursor, ignoring its `at` field, and discards the run beyond the
+    /// cursor. Returns the fault's index in the scenario.
     ///
     /// # Errors
-    /// What is wrong with it, by path within the fault.
+    /// Fails if the run has ended or the fault is invalid. Problem paths are relative to the fault.
     pub fn inject(&mut self, fault: Fault) -> Result<usize, Problems> {
-        let at = self.next_instant()?;
+        let at = self.injection_time()?;
         let index = self.scenario.faults.len();
         let mut changed = self.scenario.clone();
         changed.faults.push(Fault { at: Duration(at), ..fault });
-        self.change(changed, &format!("faults[{index}]"))?;
+        self.apply_injection(changed, &format!("faults[{index}]"))?;
         Ok(index)
     }
 
-    /// Runs an action at the cursor's time + 1 ns. Returns its index in the scenario's list.
+    /// Like [`Self::inject`], but for an action. An `add_node` action without a node gets the first unused
+    /// spare.
     ///
     /// # Errors
-    /// What is wrong with it, by path within the action.
+    /// Fails if the run has ended or the action is invalid. Problem paths are relative to the action.
     pub fn inject_action(&mut self, action: Action) -> Result<usize, Problems> {
-        let at = self.next_instant()?;
+        let at = self.injection_time()?;
         let index = self.scenario.actions.len();
         let mut changed = self.scenario.clone();
         let mut action = Action { at: Duration(at), ..action };
         if action.kind == ADD_NODE && action.node.is_none() {
-            let taken = |name: &String| changed.actions.iter().any(|a| a.node.as_ref() == Some(name));
+            let is_taken =
+                |name: &String| changed.actions.iter().any(|other| other.node.as_ref() == Some(name));
             let core = self.simulation.core();
-            let spare = core.meta.iter().zip(&core.nodes).find(|(m, n)| n.absent && !taken(&m.name));
+            let spare =
+                core.meta.iter().zip(&core.nodes).find(|(meta, node)| node.absent && !is_taken(&meta.name));
             action.node = spare.map(|(meta, _)| meta.name.clone());
         }
         changed.actions.push(action);
-        self.change(changed, &format!("actions[{index}]"))?;
+        self.apply_injection(changed, &format!("actions[{index}]"))?;
         Ok(index)
     }
 
-    /// Has a client ask something, at the cursor's time + 1 ns or later. Returns its index in the scenario's list.
+    /// Like [`Self::inject`], but for a client operation. The operation keeps its own time if that is after
+    /// the cursor.
     ///
     /// # Errors
-    /// What is wrong with it, by path within the operation.
+    /// Fails if the run has ended or the operation is invalid. Problem paths are relative to the operation.
     pub fn inject_operation(&mut self, operation: Operation) -> Result<usize, Problems> {
-        let at = self.next_instant()?.max(operation.at.0);
+        let at = self.injection_time()?.max(operation.at.0);
         let index = self.scenario.operations.len();
         let mut changed = self.scenario.clone();
         changed.operations.push(Operation { at: Duration(at), ..operation });
-        self.change(changed, &format!("operations[{index}]"))?;
+        self.apply_injection(changed, &format!("operations[{index}]"))?;
         Ok(index)
     }
 
-    /// Takes a fault out of the scenario as if it had never been; the run is made again up to the cursor.
-    /// Nothing happens where there is no such fault.
+    /// Removes a fault and reruns the simulation up to the cursor. Does nothing if `index` is out of range.
     pub fn remove_fault(&mut self, index: usize) {
         if index < self.scenario.faults.len() {
             let mut changed = self.scenario.clone();
             let fault = changed.faults.remove(index);
-            // Chaos entries draw by their place among each other: without one, the others may differ.
-            self.remake(changed, if fault.chaos().is_some() { 0 } else { fault.at.0 });
+            // A chaos entry's random draws depend on its position among the chaos entries, so the others may
+            // change too.
+            self.rewrite_from(changed, if fault.chaos().is_some() { 0 } else { fault.at.0 });
         }
     }
 
-    /// Puts another fault in a fault's place; the run is made again up to the cursor.
+    /// Replaces a fault and reruns the simulation up to the cursor.
     ///
     /// # Errors
-    /// What is wrong with it, by path within the fault; then nothing changes.
+    /// Fails without changing anything if `index` is out of range or the fault is invalid. Validation
+    /// problems have paths relative to the fault.
     pub fn edit_fault(&mut self, index: usize, fault: Fault) -> Result<(), Problems> {
         let path = format!("faults[{index}]");
         let mut changed = self.scenario.clone();
-        let Some(place) = changed.faults.get_mut(index) else {
+        let Some(old_fault) = changed.faults.get_mut(index) else {
             return Err(Problems::one(Problem::new(
                 "range",
                 &path,
@@ -80,33 +90,34 @@ impl Experiment {
                 "the index of a fault",
             )));
         };
-        // Chaos entries draw by their place among each other, from the start.
-        let chaos = fault.chaos().is_some() || place.chaos().is_some();
-        let from = if chaos { 0 } else { place.at.0.min(fault.at.0) };
-        *place = fault;
-        let changed = validate(&changed).map_err(|problems| within(problems, &path))?;
-        self.remake(changed, from);
+        // Changing a chaos entry can shift the random draws of all the others, so rerun from the start.
+        let involves_chaos = fault.chaos().is_some() || old_fault.chaos().is_some();
+        let from = if involves_chaos { 0 } else { old_fault.at.0.min(fault.at.0) };
+        *old_fault = fault;
+        let changed = validate(&changed).map_err(|problems| relative_to(problems, &path))?;
+        self.rewrite_from(changed, from);
         Ok(())
     }
 
-    /// Heals a fault at the cursor's time + 1 ns; one that has not begun yet never will.
+    /// Heals a fault 1 ns after the cursor. A fault that has not begun yet is removed.
     pub fn end_fault(&mut self, index: usize) {
         let Some(fault) = self.scenario.faults.get(index) else { return };
-        let (at, now) = (fault.at.0, self.now());
-        if at > now {
+        let start = fault.at.0;
+        if start > self.now() {
             return self.remove_fault(index);
         }
-        let heals = now + 1 - at;
-        let lasts = netsplit_sim::fault::FAULTS.iter().any(|f| f.id == fault.kind && f.lasts);
-        let chaos = fault.chaos().is_some();
-        if (lasts || chaos) && fault.lasts.is_none_or(|lasts| lasts.0 > heals) {
+        let new_duration = self.now() + 1 - start;
+        let has_duration = FAULTS.iter().any(|declared| declared.id == fault.kind && declared.lasts)
+            || fault.chaos().is_some();
+        if has_duration && fault.lasts.is_none_or(|duration| duration.0 > new_duration) {
             let mut changed = self.scenario.clone();
-            changed.faults[index].lasts = Some(Duration(heals));
-            self.remake(changed, at);
+            changed.faults[index].lasts = Some(Duration(new_duration));
+            self.rewrite_from(changed, start);
         }
     }
 
-    fn next_instant(&self) -> Result<u64, Problems> {
+    /// The earliest time at which something can be injected, or an error if the run has ended.
+    fn injection_time(&self) -> Result<u64, Problems> {
         let at = self.now() + 1;
         if at > self.duration() || self.time_travel.limit.is_some() {
             let accepted = "a moment before the end of the run";
@@ -115,53 +126,56 @@ impl Experiment {
         Ok(at)
     }
 
-    /// A change that takes effect after the cursor only.
-    fn change(&mut self, changed: Scenario, path: &str) -> Result<(), Problems> {
-        let changed = validate(&changed).map_err(|problems| within(problems, path))?;
+    /// Validates and installs a scenario that differs only after the cursor. `path` locates the new entry.
+    fn apply_injection(&mut self, changed: Scenario, path: &str) -> Result<(), Problems> {
+        let changed = validate(&changed).map_err(|problems| relative_to(problems, path))?;
         self.discard_future();
         self.scenario = changed;
         self.rebuild_timeline();
-        assert!(self.timeline.entries[..self.timeline.scheduled].iter().all(|item| item.at <= self.now()));
+        assert!(self.timeline.entries[..self.timeline.scheduled].iter().all(|entry| entry.at <= self.now()));
         Ok(())
     }
 
-    /// A change that takes effect from an instant on that may lie before the cursor.
-    fn remake(&mut self, changed: Scenario, from: u64) {
-        let here = self.cursor();
+    /// Installs a scenario that differs from time `from` on, which may be in the past, and returns to the
+    /// cursor's time.
+    fn rewrite_from(&mut self, changed: Scenario, from: u64) {
+        let cursor = self.cursor();
         self.stop_conditions.rewind_goal(from.saturating_sub(1));
-        if from > here.now {
+        if from > cursor.now {
             self.discard_future();
         } else {
             self.truncate_to_snapshot(|snapshot| snapshot.now < from);
-            // The whole instant, which is the same with the change and without.
+            // The snapshot may lie between two events with the same time. Run the rest of them, which the
+            // edit cannot affect.
             if self.now() < from {
                 self.seek_forward(self.now());
             }
         }
         self.scenario = changed;
         self.rebuild_timeline();
-        self.seek_forward(here.now);
+        self.seek_forward(cursor.now);
     }
 
-    /// Makes the cursor the frontier.
+    /// Discards everything simulated beyond the cursor, which becomes the frontier.
     pub(crate) fn discard_future(&mut self) {
-        let here = self.cursor();
-        self.stop_conditions.rewind_goal(here.now);
-        if here == self.time_travel.frontier {
+        let cursor = self.cursor();
+        self.stop_conditions.rewind_goal(cursor.now);
+        if cursor == self.time_travel.frontier {
             return;
         }
-        // The cursor may stand in the midst of an instant: back before it, and forward again to record it anew.
-        self.truncate_to_snapshot(|snapshot| snapshot.now < here.now);
-        if here.now > 0 {
-            self.seek_forward(here.now - 1);
+        // The recording can only be cut at a snapshot, so go back to one and record up to the cursor's exact
+        // event again.
+        self.truncate_to_snapshot(|snapshot| snapshot.now < cursor.now);
+        if cursor.now > 0 {
+            self.seek_forward(cursor.now - 1);
         }
-        while self.events() < here.events && self.step() {}
-        if self.now() < here.now {
-            self.seek_forward(here.now);
+        while self.events() < cursor.events && self.step() {}
+        if self.now() < cursor.now {
+            self.seek_forward(cursor.now);
         }
     }
 
-    /// The time line of the scenario as it is now, in which nothing before the cursor may have changed.
+    /// Rebuilds the timeline from the scenario. Entries before the cursor must be unchanged.
     pub(crate) fn rebuild_timeline(&mut self) {
         let algorithm = self.instance().algorithm();
         self.timeline.rebuild(&Resolver {
@@ -171,28 +185,28 @@ impl Experiment {
         });
     }
 
-    /// Another run that shares what lies before `from`, the first instant at which it may differ, and has this scenario.
-    /// Its cursor stands before that.
+    /// Forks the experiment with a scenario that is equivalent before time `from`. The fork's cursor is
+    /// before `from`.
     pub(crate) fn fork_with_scenario(&self, scenario: &Scenario, from: u64) -> Result<Self, Problems> {
         let scenario = validate(scenario)?;
-        let mut other = self.fork();
-        other.stop_conditions.rewind_goal(from.saturating_sub(1));
-        if from <= other.time_travel.frontier.now {
-            other.truncate_to_snapshot(|snapshot| snapshot.now < from);
+        let mut fork = self.fork();
+        fork.stop_conditions.rewind_goal(from.saturating_sub(1));
+        if from <= fork.time_travel.frontier.now {
+            fork.truncate_to_snapshot(|snapshot| snapshot.now < from);
         }
-        other.scenario = scenario;
-        other.rebuild_timeline();
-        Ok(other)
+        fork.scenario = scenario;
+        fork.rebuild_timeline();
+        Ok(fork)
     }
 }
 
-/// Checks a scenario as its JSON would be checked.
+/// Validates a scenario by converting it to JSON, so that the same rules apply as to a document.
 pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
     netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())
 }
 
-/// Paths within a part of the document.
-fn within(mut problems: Problems, path: &str) -> Problems {
+/// Makes the paths of the problems under `path` relative to it.
+fn relative_to(mut problems: Problems, path: &str) -> Problems {
     for problem in &mut problems.list {
         if let Some(rest) = problem.path.strip_prefix(path) {
             problem.path = rest.trim_start_matches('.').to_owned();

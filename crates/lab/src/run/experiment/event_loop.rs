@@ -8,7 +8,8 @@ use crate::run::experiment::stepping::MAX_EVENTS;
 use crate::run::time_travel::replay::Replay;
 use crate::run::time_travel::snapshots::Snapshot;
 
-/// The most events to run before their observations are recorded. This bounds the size of the simulation's buffer.
+/// The most events to run before their observations are recorded. This bounds the size of the simulation's
+/// buffer.
 const MAX_EVENTS_PER_BATCH: u64 = 1 << 12;
 
 /// The reason why [`Experiment::run_until`] returned.
@@ -20,8 +21,15 @@ pub(super) enum RunOutcome {
     OutOfBudget,
 }
 
+/// How far one call of `Simulation::run` may go.
+struct BatchLimits {
+    until: u64,
+    max_events: u64,
+}
+
 impl Experiment {
-    /// Like [`Self::restore_snapshot`], but also makes the snapshot the frontier and discards everything recorded after it.
+    /// Like [`Self::restore_snapshot`], but also makes the snapshot the frontier and discards everything
+    /// recorded after it.
     pub(super) fn truncate_to_snapshot(&mut self, condition: impl Fn(&Snapshot) -> bool) {
         let snapshot = self.restore_snapshot(condition);
         self.recorder.rewind(&snapshot.checkpoint);
@@ -31,11 +39,13 @@ impl Experiment {
         self.time_travel.truncate(&snapshot);
     }
 
-    /// Moves the cursor to the latest snapshot that satisfies `condition`, which must hold for all earlier snapshots too.
+    /// Moves the cursor to the latest snapshot that satisfies `condition`, which must hold for all earlier
+    /// snapshots too.
     pub(super) fn restore_snapshot(&mut self, condition: impl Fn(&Snapshot) -> bool) -> Snapshot {
         let snapshot = self.time_travel.snapshots.latest(condition).clone();
         self.simulation = snapshot.restore();
         self.timeline.scheduled = snapshot.scheduled;
+        // Discard the snapshot's pending observations, which are already recorded.
         self.simulation.drain(&mut self.observation_buffer);
         self.observation_buffer.clear();
         snapshot
@@ -59,8 +69,8 @@ impl Experiment {
             if self.time_travel.limit.is_some() && self.is_at_frontier() {
                 return RunOutcome::Done;
             }
-            // An entry is scheduled at the last possible moment, when everything before its time has run. Until then, the user
-            // can still inject something ahead of it.
+            // An entry is scheduled at the last possible moment, when everything before its time has run.
+            // Until then, the user can still inject something ahead of it.
             if settled && self.now() < until {
                 self.schedule_entries_up_to(self.now() + 1);
             }
@@ -70,11 +80,10 @@ impl Experiment {
             self.simulation.listen(wants_notes || self.stop_conditions.is_collecting);
             self.simulation.watch(self.options.watch_invariants);
 
-            let (time_limit, event_limit) =
-                if is_recording { self.recording_limits() } else { self.replay_limits() };
-            let target = next_entry.map_or(until, |at| at - 1).min(time_limit);
+            let limits = if is_recording { self.recording_limits() } else { self.replay_limits() };
+            let target = next_entry.map_or(until, |time| time - 1).min(limits.until);
             let events_before = self.events();
-            let stop = self.simulation.run(target, remaining.min(event_limit));
+            let stop = self.simulation.run(target, remaining.min(limits.max_events));
             remaining -= (self.events() - events_before).min(remaining);
             self.drain_observations();
             if is_recording {
@@ -89,29 +98,33 @@ impl Experiment {
         }
     }
 
-    /// The (time, event count) limits of a batch at the frontier. It ends when the next sample or snapshot is due.
-    fn recording_limits(&self) -> (u64, u64) {
+    /// The limits of a batch at the frontier. It ends when the next sample or snapshot is due.
+    fn recording_limits(&self) -> BatchLimits {
         let events_until = |event: u64| event.saturating_sub(self.events()).max(1);
-        let mut event_limit = MAX_EVENTS_PER_BATCH.min(events_until(MAX_EVENTS));
+        let mut max_events = MAX_EVENTS_PER_BATCH.min(events_until(MAX_EVENTS));
         if self.options.take_snapshots {
-            event_limit = event_limit.min(events_until(self.time_travel.snapshots.next_due_event()));
+            max_events = max_events.min(events_until(self.time_travel.snapshots.next_due_event()));
         }
-        let time_limit =
-            if self.options.record_details { self.recorder.next_sample_time() } else { u64::MAX };
-        (time_limit, event_limit)
+        let until = if self.options.record_details { self.recorder.next_sample_time() } else { u64::MAX };
+        BatchLimits { until, max_events }
     }
 
-    /// The (time, event count) limits of a batch behind the frontier.
+    /// The limits of a batch behind the frontier.
     ///
-    /// The frontier can lie between two events with the same time, and one fault can produce several events at once. The events
-    /// at the frontier's time therefore run one by one, so that recording resumes at exactly the right place.
-    fn replay_limits(&self) -> (u64, u64) {
+    /// The frontier can lie between two events with the same time, and one fault can produce several events
+    /// at once. The events at the frontier's time therefore run one by one, so that recording resumes at
+    /// exactly the right place.
+    fn replay_limits(&self) -> BatchLimits {
         let frontier = self.time_travel.frontier.now;
         let just_before = frontier.saturating_sub(1);
-        if self.now() < just_before { (just_before, u64::MAX) } else { (frontier, 1) }
+        if self.now() < just_before {
+            BatchLimits { until: just_before, max_events: u64::MAX }
+        } else {
+            BatchLimits { until: frontier, max_events: 1 }
+        }
     }
 
-    /// Hands the simulation every timeline entry up to and including `time`.
+    /// Schedules every timeline entry up to and including `time` in the simulation.
     fn schedule_entries_up_to(&mut self, time: u64) {
         while self.timeline.next_time().is_some_and(|at| at <= time) {
             let prepared =
@@ -121,13 +134,14 @@ impl Experiment {
         }
     }
 
-    /// Moves the last batch's observations into the buffer, and shows them to the stop conditions.
+    /// Moves the last batch's observations into the buffer, and passes them to the stop conditions.
     fn drain_observations(&mut self) {
         self.simulation.drain(&mut self.observation_buffer);
         self.stop_conditions.collect(&self.observation_buffer);
     }
 
-    /// Records the buffered observations, moves the frontier to the cursor, and takes a sample or a snapshot if one is due.
+    /// Records the buffered observations, moves the frontier to the cursor, and takes a sample or a snapshot
+    /// if one is due.
     fn record_batch(&mut self, stop: Stop) {
         let lists = &self.simulation.core().lists;
         let history = &mut self.instances[0].history;
@@ -162,15 +176,15 @@ impl Experiment {
         }
     }
 
-    /// Looks for acknowledged writes that have vanished since the last sample, and returns the number lost so far.
+    /// Looks for acknowledged writes that have vanished since the last sample, and returns the number lost so
+    /// far.
     fn poll_lost_writes(&mut self) -> Option<u64> {
         let instance = &mut self.instances[0];
         let monitor = instance.lost_writes.as_mut()?;
         let since = self.recorder.next_sample_time() - self.recorder.sample_interval;
-        let (count, violation) =
-            monitor.poll(self.simulation.as_ref(), &self.recorder, &instance.history, since);
-        self.record_violation(violation);
-        count
+        let poll = monitor.poll(self.simulation.as_ref(), &self.recorder, &instance.history, since);
+        self.record_violation(poll.violation);
+        poll.lost_count
     }
 
     fn poll_unreachable_keys(&mut self) {

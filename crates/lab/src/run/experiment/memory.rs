@@ -3,7 +3,8 @@
 use crate::run::experiment::Experiment;
 
 impl Experiment {
-    /// The approximate size of everything kept about the run: snapshots, trace, samples, event log and history.
+    /// The approximate size of everything kept about the run: snapshots, trace, samples, event log and
+    /// history.
     #[must_use]
     pub fn memory_bytes(&self) -> usize {
         self.time_travel.snapshots.bytes() + self.recording_bytes([].into_iter())
@@ -35,10 +36,11 @@ impl Experiment {
         self.time_travel.rebalance(self.recording_bytes([].into_iter()));
     }
 
-    /// The size of everything except the snapshots, without the parts of the event log that are shared with `others`.
+    /// The size of everything except the snapshots, without the parts of the event log that are shared with
+    /// `others`.
     fn recording_bytes<'a>(&'a self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
         self.recorder.bytes(others.map(|other| &other.recorder))
             + size_of_val(self.instance().history().records())
-            + self.simulation.core().trace.most()
+            + self.simulation.core().trace.max_bytes()
     }
 }

@@ -1,7 +1,8 @@
 //! [`Experiment`]: a running scenario.
 //!
-//! The *cursor* is the position at which the simulation stands. The *frontier* is the furthest position that has been
-//! simulated, and the recording reaches up to it. Moving the cursor back restores a snapshot and replays from there.
+//! The *cursor* is the simulation's current position. The *frontier* is the furthest position that has been
+//! simulated, and the recording reaches up to it. Moving the cursor back restores a snapshot and replays from
+//! there.
 
 pub(crate) mod bookmark;
 mod caches;
@@ -30,8 +31,9 @@ pub use stepping::{Advance, MAX_EVENTS};
 
 /// A running scenario that can be advanced, rewound, changed and inspected.
 ///
-/// The everyday operations are methods of this type. The others are grouped by topic: [`Self::instance`], [`Self::checks`],
-/// [`Self::event_log`], [`Self::time_series`], [`Self::stop_conditions`] and [`Self::diagnostics`].
+/// The everyday operations are methods of this type. The others are grouped by topic: [`Self::instance`],
+/// [`Self::checks`], [`Self::event_log`], [`Self::time_series`], [`Self::stop_conditions`] and
+/// [`Self::diagnostics`].
 ///
 /// # Examples
 ///
@@ -78,7 +80,8 @@ pub struct Experiment {
 }
 
 impl Experiment {
-    /// Validates a scenario and starts it. The cursor is at time 0, even if the scenario has a [`Self::saved_cursor`].
+    /// Validates a scenario and starts it. The cursor is at time 0, even if the scenario has a
+    /// [`Self::saved_cursor`].
     ///
     /// # Errors
     /// Returns every problem in the scenario, each with its path.
@@ -86,7 +89,8 @@ impl Experiment {
         Self::open_with_options(scenario, Options::FULL)
     }
 
-    /// Like [`Self::open`], but faster: it keeps no event log, samples or snapshots, and watches no invariants.
+    /// Like [`Self::open`], but faster: it keeps no event log, samples or snapshots, and watches no
+    /// invariants.
     ///
     /// # Errors
     /// Returns every problem in the scenario, each with its path.
@@ -99,7 +103,8 @@ impl Experiment {
         Self::open_with_options(scenario, Options::SWEEP)
     }
 
-    /// Starts a scenario with an algorithm that need not be registered, such as one in a test. Skips validation.
+    /// Starts a scenario with an algorithm that need not be registered, such as one in a test. Skips
+    /// validation.
     #[must_use]
     pub fn open_with_algorithm(algorithm: &'static Algorithm, scenario: Scenario) -> Self {
         Self::new(scenario, algorithm, Options::FULL)
@@ -187,13 +192,14 @@ impl Experiment {
         Position { events: self.events(), now: self.now() }
     }
 
-    /// The scenario as it was opened or changed by hand, without the cursor of this moment.
+    /// The scenario as opened, plus any edits. Unlike [`Self::scenario`], it does not record the current
+    /// cursor.
     #[must_use]
     pub fn document(&self) -> &Scenario {
         &self.scenario
     }
 
-    /// The last event that was processed, in one line that is the same wherever the run is the same.
+    /// A one-line description of the last event. It is deterministic, so it can be used to compare runs.
     #[must_use]
     pub fn last_event(&self) -> Option<String> {
         let record = self.simulation.core().trace.last()?;
@@ -210,13 +216,16 @@ impl Experiment {
         ))
     }
 
-    /// Takes work without data (load balancing) into the history as well, from now on.
+    /// From now on, also records requests that carry no data, such as those to a load balancer, in the
+    /// history.
     pub fn record_calls(&mut self) {
         self.recorder.records_calls = true;
     }
 
-    /// Keeps no more copies of the world from now on, for who only goes forward. A copy holds what its nodes have long
-    /// replaced: over a long run that is every entry of their logs. Going back still works, from the start.
+    /// Stops taking snapshots, to save memory in a run that only moves forward.
+    ///
+    /// Snapshots keep data alive that the nodes have dropped, such as compacted log entries. Seeking backward
+    /// still works, but replays from an older snapshot.
     pub fn disable_snapshots(&mut self) {
         self.options.take_snapshots = false;
     }
@@ -227,7 +236,7 @@ impl Experiment {
         self.simulation.now()
     }
 
-    /// How far it has been simulated (ns).
+    /// The furthest time that has been simulated (ns).
     #[must_use]
     pub fn frontier(&self) -> u64 {
         self.time_travel.frontier.now
@@ -239,7 +248,7 @@ impl Experiment {
         self.scenario.duration.0
     }
 
-    /// Events processed at the cursor.
+    /// The number of events processed up to the cursor.
     #[must_use]
     pub fn events(&self) -> u64 {
         self.simulation.events()
@@ -251,26 +260,26 @@ impl Experiment {
         format!("{:032x}", self.simulation.trace_hash())
     }
 
-    /// The cursor stands at the end of the run.
+    /// Whether the cursor is at the end of the run.
     #[must_use]
     pub fn finished(&self) -> bool {
         self.now() >= self.duration() || (self.time_travel.limit.is_some() && self.is_at_frontier())
     }
 
-    /// Which documented limit ended the run before its time, if one did.
+    /// A description of the resource limit that ended the run early, if any.
     #[must_use]
     pub fn limit(&self) -> Option<&'static str> {
         self.time_travel.limit
     }
 
-    /// The name of the client that a process of the history belongs to.
+    /// The name of the client that owns a process in the history. Empty if the process is unknown.
     #[must_use]
     pub fn process_name(&self, process: u64) -> String {
         let client = self.recorder.process_owners.get(process as usize);
         client.map_or_else(String::new, |client| self.node_name(*client))
     }
 
-    /// A node's name.
+    /// The name of the node with this index, or `#` and the index if there is no such node.
     #[must_use]
     pub fn node_name(&self, node: u32) -> String {
         self.node_names.get(node as usize).cloned().unwrap_or_else(|| format!("#{node}"))

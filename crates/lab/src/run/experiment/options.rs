@@ -1,6 +1,6 @@
 //! The features of an experiment that can be turned off for speed.
 
-/// Selects what an experiment records and watches. No option changes the course of a run.
+/// Selects what an experiment records and watches. No option affects the simulation itself.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Options {
     /// Keep the event log and take samples.

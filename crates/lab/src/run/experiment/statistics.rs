@@ -10,14 +10,15 @@ use crate::run::recording::recorder::OperationCounter;
 use crate::run::time_travel::replay::Replay;
 
 impl Experiment {
-    /// Clients' operations up to the cursor.
+    /// The simulator's running counts of client operations at the cursor.
     #[must_use]
     pub fn tally(&self) -> &Tally {
         &self.simulation.core().tally
     }
 
-    /// Numbers about the operations up to the cursor: whoever stands at the same moment has the same ones, however far each
-    /// has simulated. What lies before the frontier is counted anew from the latest copy of the world.
+    /// The operation metrics at the cursor, regardless of how far the run has been simulated.
+    ///
+    /// Behind the frontier, they are recounted by replaying from the latest snapshot.
     pub(crate) fn metrics(&self) -> Rc<OperationMetrics> {
         self.caches.metrics(self.simulation.trace_hash(), || {
             if self.is_at_frontier() {
@@ -31,24 +32,33 @@ impl Experiment {
         })
     }
 
-    /// How long each operation has waited that counts and has been open for longer than usual at the cursor (ns).
+    /// How long each overdue operation has been waiting at the cursor (ns), excluding those from the warm-up.
     pub(crate) fn overdue_waits(&self) -> Vec<u64> {
-        let (now, warm_up) = (self.now(), self.scenario.workload.warm_up.0);
-        self.tally().late(now).filter(|began| *began >= warm_up).map(|began| now - began).collect()
+        let now = self.now();
+        let warm_up = self.scenario.workload.warm_up.0;
+        self.tally()
+            .overdue_start_times(now)
+            .filter(|start| *start >= warm_up)
+            .map(|start| now - start)
+            .collect()
     }
 
-    /// How many operations were answered up to the cursor, how many ended otherwise, and how many have waited for longer
-    /// than usual; those of the warm-up are left out.
+    /// The numbers of `(successful, failed or timed out, overdue)` operations at the cursor, excluding the
+    /// warm-up.
+    ///
+    /// An operation is overdue if it is still open and has waited longer than usual.
     #[must_use]
     pub fn operation_counts(&self) -> (u64, u64, u64) {
-        let of = self.metrics().operations();
-        (of.ok, of.failed + of.timed_out, self.overdue_waits().len() as u64)
+        let counts = self.metrics().operations();
+        (counts.ok, counts.failed + counts.timed_out, self.overdue_waits().len() as u64)
     }
 
-    /// The share of all requests that were answered within so long (ns), as in the report: without those of the warm-up, and with
-    /// those that have waited for longer than usual. Nothing while there are none.
+    /// The fraction of requests that were answered within `max_latency` (ns), or `None` if there are no
+    /// requests.
+    ///
+    /// As in the report, overdue requests count as unanswered, and requests from the warm-up are excluded.
     #[must_use]
-    pub fn share_answered_within(&self, span: u64) -> Option<f64> {
-        self.metrics().share_within(span, self.overdue_waits().len())
+    pub fn share_answered_within(&self, max_latency: u64) -> Option<f64> {
+        self.metrics().share_within(max_latency, self.overdue_waits().len())
     }
 }

@@ -3,55 +3,53 @@
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
 
-/// Events after which a run ends, whatever its duration.
+/// The maximum number of events in a run. A run that reaches it ends early.
 pub const MAX_EVENTS: u64 = 200_000_000;
-/// Events of one instant that [`Experiment::advance`] adds to its budget so as not to stop in its midst.
-const SAME_INSTANT: u64 = 1_000_000;
+/// How far [`Experiment::advance`] may exceed its event budget to finish the events at the current time.
+const MAX_BUDGET_OVERRUN: u64 = 1_000_000;
 
-impl Experiment {
-    /// Goes on judging what clients saw, in about so many steps; whether it has caught up with the frontier.
-    pub fn run_checker(&mut self, steps: u64) -> bool {
-        self.instances[0].run_checker(steps)
-    }
-}
-
-/// How far [`Experiment::advance`] came.
+/// The result of [`Experiment::advance`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Advance {
-    /// The cursor's time now (ns).
+    /// The cursor's new time (ns).
     pub reached_ns: u64,
-    /// The instant asked for, or the end of the run, has been reached; false where the budget ran out first.
+    /// Whether the target time, the end of the run or a stop condition was reached. False if the budget ran
+    /// out first.
     pub done: bool,
 }
 
 impl Experiment {
-    /// Moves the cursor (and, beyond it, the frontier) forward, running about `budget_events` at most.
+    /// Checks the recorded history for about `steps` steps. Returns whether the checker has caught up with
+    /// the frontier.
+    pub fn run_checker(&mut self, steps: u64) -> bool {
+        self.instances[0].run_checker(steps)
+    }
+
+    /// Moves the cursor forward to `until_ns`, running about `budget_events` events at most. Stops early at a
+    /// breakpoint or when the goal is met.
     pub fn advance(&mut self, until_ns: u64, budget_events: u64) -> Advance {
         let until = until_ns.min(self.duration());
         if self.stop_conditions.is_active() {
             return self.advance_to_stop(until, budget_events);
         }
-        let mut pumped =
-            if until < self.now() { RunOutcome::Done } else { self.run_until(until, budget_events) };
-        if pumped == RunOutcome::OutOfBudget {
-            // Not in the midst of an instant: a person sees instants, and so does a link.
+        let mut done = until < self.now() || self.run_until(until, budget_events) == RunOutcome::Done;
+        if !done {
+            // Finish the events at the current time, because users and links identify a position by its time.
             let now = self.now();
-            self.run_until(now, SAME_INSTANT);
-            if now == until {
-                pumped = RunOutcome::Done;
-            }
+            self.run_until(now, MAX_BUDGET_OVERRUN);
+            done = now == until;
         }
-        Advance { reached_ns: self.now(), done: pumped != RunOutcome::OutOfBudget }
+        Advance { reached_ns: self.now(), done }
     }
 
-    /// Runs one event; false at the end of the run.
+    /// Runs one event. Returns false at the end of the run.
     pub fn step(&mut self) -> bool {
         let before = self.events();
         self.run_until(self.duration(), 1);
         self.events() > before
     }
 
-    /// Runs on until so many events have been processed in all, or the run ends; for comparisons of two runs.
+    /// Runs until `event` events have been processed in total, or the run ends. Ignores stop conditions.
     pub fn run_to_event(&mut self, event: u64) {
         let mut before = None;
         while self.events() < event && before != Some(self.events()) {
@@ -60,35 +58,47 @@ impl Experiment {
         }
     }
 
-    /// Undoes one event; false at the start.
+    /// Undoes one [`Self::step`]. Returns false at the start of the run.
     pub fn step_back(&mut self) -> bool {
-        let events = self.events();
-        if events == 0 {
+        let start_event = self.events();
+        if start_event == 0 {
             return false;
         }
-        self.restore_snapshot(|snapshot| snapshot.events < events);
-        // A fault on all nodes makes one event for itself and one for each of them.
-        let most_at_once = self.node_names.len() as u64 + 1;
-        while (events - 1 - self.events()) / most_at_once > 0 {
-            self.run_until(self.duration(), (events - 1 - self.events()) / most_at_once);
+        self.restore_snapshot(|snapshot| snapshot.events < start_event);
+
+        // Get close without overshooting. One step can be many events: a fault on all nodes produces one
+        // event for itself and one per node.
+        let max_events_per_step = self.node_names.len() as u64 + 1;
+        loop {
+            let safe_steps = (start_event - 1 - self.events()) / max_events_per_step;
+            if safe_steps == 0 {
+                break;
+            }
+            self.run_until(self.duration(), safe_steps);
         }
-        let near = (self.simulation.fork(), self.timeline.scheduled);
+
+        // Count the remaining steps, then go back and take one fewer.
+        let saved_simulation = self.simulation.fork();
+        let saved_scheduled = self.timeline.scheduled;
         let mut steps = 0;
-        while self.events() < events && self.step() {
+        while self.events() < start_event && self.step() {
             steps += 1;
         }
-        (self.simulation, self.timeline.scheduled) = near;
+        self.simulation = saved_simulation;
+        self.timeline.scheduled = saved_scheduled;
         for _ in 1..steps {
             self.step();
         }
         true
     }
 
-    /// Puts the cursor after everything due at `t_ns` (at most the end of the run).
+    /// Moves the cursor forward or backward to just after all events at `t_ns`, or to the end of the run if
+    /// that is earlier. Ignores stop conditions.
     pub fn seek(&mut self, t_ns: u64) {
         let target = t_ns.min(self.duration());
-        let near = self.time_travel.snapshots.latest(|snapshot| snapshot.now <= target).events;
-        if target < self.now() || near > self.events() {
+        let nearest = self.time_travel.snapshots.latest(|snapshot| snapshot.now <= target);
+        let is_shortcut = nearest.events > self.events();
+        if target < self.now() || is_shortcut {
             self.restore_snapshot(|snapshot| snapshot.now <= target);
         }
         self.seek_forward(target);
@@ -97,19 +107,18 @@ impl Experiment {
     pub(super) fn seek_forward(&mut self, target: u64) {
         while self.run_until(target, u64::MAX) == RunOutcome::OutOfBudget {}
     }
-}
 
-impl Experiment {
-    /// Runs on event by event, and stops at the first breakpoint that is hit, and where what is waited for comes true.
-    pub(super) fn advance_to_stop(&mut self, until: u64, budget: u64) -> Advance {
-        // Evaluating conditions reads the whole experiment, so they are moved out of it for the duration of the call.
+    /// The slow path of [`Self::advance`], which evaluates the stop conditions after every event.
+    fn advance_to_stop(&mut self, until: u64, budget: u64) -> Advance {
+        // Evaluating conditions reads the whole experiment, so they are moved out of it for the duration of
+        // the call.
         let mut conditions = std::mem::take(&mut self.stop_conditions);
         self.stop_conditions.is_collecting = true;
         let mut done = until <= self.now();
         done |= conditions.arm(self);
         let last_event = self.events().saturating_add(budget);
         while !done && self.events() < last_event {
-            let before = (self.events(), self.now());
+            let before = self.cursor();
             let target = until.min(conditions.next_check_time(self));
             let outcome = self.run_until(target, 1);
             let must_stop = conditions.update(self, before, &self.stop_conditions.observations);

@@ -1,174 +1,194 @@
-//! Acknowledged writes that are lost: they are missing from the versions that count now. [`missing_writes`] is the one source for the
-//! verdict on durability and for the series [`LOST_WRITES_SERIES`] of every system.
+//! Detects acknowledged writes that the system has lost.
 //!
-//! The search also runs during the run, at samples where something happened that can lose a write. Once no running replica
-//! holds a lost write either, it is reported as a breach of the invariant [`ACKED_WRITES_SURVIVE`].
+//! A system can list its *surviving versions*: the values of each key in its currently authoritative history.
+//! An acknowledged write that is not among them is lost. [`missing_writes`] finds such writes for both the
+//! durability verdict and the series [`LOST_WRITES_SERIES`]. During a run, [`LostWriteMonitor`] reports them
+//! as violations of [`ACKED_WRITES_SURVIVE`] once no running replica holds them either.
 
 use netsplit_checker::{Call, Event, History, Outcome, Record};
-use netsplit_protocols::parts::words;
+use netsplit_protocols::parts::names;
 use netsplit_sim::Simulation;
-use netsplit_sim::history::{Observation, What};
+use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{self, Map, Set};
-use netsplit_sim::view::{Data, Text};
-use netsplit_sim::watch::Breach;
+use netsplit_sim::view::{StoredData, Text};
+use netsplit_sim::watch::Violation;
 
 use crate::run::experiment::Experiment;
 use crate::run::recording::recorder::Recorder;
 use crate::run::recording::records::LogEvent;
 
-/// What an acknowledged write that is gone breaks.
+/// The id of the invariant that acknowledged writes are never lost.
 pub const ACKED_WRITES_SURVIVE: &str = "acknowledged_lasts";
 
-/// The series of lost writes. The lab supplies its values, because a node forgets what it acknowledged when it crashes.
+/// The series of lost writes. The lab supplies its values, because a node forgets what it acknowledged when
+/// it crashes.
 pub(crate) const LOST_WRITES_SERIES: &str = "lost_writes";
 
-/// Longer histories (records) are searched only to update [`LOST_WRITES_SERIES`], and only after a likely cause.
-const LONGEST: usize = 100_000;
-/// At one of so many samples it is looked for whatever happened.
-const NOW_AND_THEN: usize = 25;
-/// So many writes are named.
-const NAMED: usize = 2;
+/// A history with more records is searched only to update [`LOST_WRITES_SERIES`], and only after a likely
+/// cause.
+const LONG_HISTORY_RECORDS: usize = 100_000;
+/// A shorter history is searched at least once per this many samples, even without a likely cause.
+const SAMPLES_PER_SEARCH: usize = 25;
+/// The number of lost writes that a violation's message lists individually.
+const MAX_LISTED_WRITES: usize = 2;
 
-/// The acknowledged writes that are gone so far: their invocations, and the events that showed it.
+/// Searches for lost writes during a run, and reports each one once.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LostWriteMonitor(Map<usize, u64>);
+pub(crate) struct LostWriteMonitor {
+    /// Maps the history index of each reported write's invocation to the event at which it was reported.
+    reported: Map<usize, u64>,
+}
 
-/// Where something happened after an instant with which an acknowledged write can vanish, the latest: a node decided
-/// something of note, or began or ended a life.
-fn cause(recorder: &Recorder, since: u64) -> Option<NodeId> {
-    let lines = recorder.log.iter().rev().take_while(|line| line.time > since);
-    let decided =
-        lines.filter(|line| matches!(line.kind, LogEvent::Note(_, true))).map(|line| line.node).next();
-    let turned = recorder.lifecycle.last().filter(|turn| turn.time > since).map(|turn| turn.node);
-    decided.or(turned).map(NodeId)
+/// The result of [`LostWriteMonitor::poll`].
+pub(crate) struct LostWritePoll {
+    /// The number of lost writes, if it is known.
+    pub lost_count: Option<u64>,
+    /// A violation for the writes that are newly lost.
+    pub violation: Option<Observation>,
+}
+
+/// The node that most likely caused a loss after time `since`: the last to log a notable decision, or else to
+/// start or crash.
+fn likely_cause(recorder: &Recorder, since: u64) -> Option<NodeId> {
+    let mut recent_log = recorder.log.iter().rev().take_while(|record| record.time > since);
+    let decision = recent_log.find(|record| matches!(record.kind, LogEvent::Note(_, true)));
+    let start_or_crash = recorder.lifecycle.last().filter(|change| change.time > since);
+    decision.map(|record| record.node).or(start_or_crash.map(|change| change.node)).map(NodeId)
 }
 
 impl LostWriteMonitor {
-    /// Forgets what later events showed.
+    /// Forgets the reports that were made after event number `event`.
     pub(crate) fn rewind(&mut self, event: u64) {
-        self.0.retain(|_, shown| *shown <= event);
+        self.reported.retain(|_, reported_at| *reported_at <= event);
     }
 
-    /// Counts the lost writes if that is due, and reports those that vanished since the last time.
+    /// Searches for lost writes if a search is due. `since` is the time of the previous sample.
     pub(crate) fn poll(
         &mut self,
-        world: &dyn Simulation,
+        simulation: &dyn Simulation,
         recorder: &Recorder,
         history: &History,
         since: u64,
-    ) -> (Option<u64>, Option<Observation>) {
+    ) -> LostWritePoll {
         let records = history.records();
-        let (node, before) = (cause(recorder, since), recorder.lost_writes());
-        // A replaced leader may still be acknowledging writes.
-        let growing = before.is_some_and(|count| count > self.0.len() as u64);
-        let due = if records.len() > LONGEST {
-            node.is_some() && before.is_some()
+        let cause = likely_cause(recorder, since);
+        let previous_count = recorder.lost_writes();
+        // While losses are unreported, a deposed leader may still be acknowledging more writes.
+        let has_unreported = previous_count.is_some_and(|count| count > self.reported.len() as u64);
+        let is_due = if records.len() > LONG_HISTORY_RECORDS {
+            cause.is_some() && previous_count.is_some()
         } else {
-            node.is_some() || growing || recorder.samples.len().is_multiple_of(NOW_AND_THEN)
+            cause.is_some() || has_unreported || recorder.samples.len().is_multiple_of(SAMPLES_PER_SEARCH)
         };
-        let data = if due { world.data() } else { Data::default() };
-        let Some(versions) = surviving_versions(&data) else { return (before, None) };
-        let gone = missing_writes(history, records, &versions);
-        let count = gone.len() as u64;
-        // A replica that still holds a value that no longer counts has not given up its writes yet.
-        let settled = data.replicas.iter().flatten().all(|write| versions.contains_key(write));
-        (Some(count), settled.then(|| self.report(gone, node, world, history)).flatten())
+        let data = if is_due { simulation.data() } else { StoredData::default() };
+        let Some(versions) = surviving_versions(&data) else {
+            return LostWritePoll { lost_count: previous_count, violation: None };
+        };
+        let lost = missing_writes(history, records, &versions);
+        let lost_count = Some(lost.len() as u64);
+        // Wait with the report while any replica still holds a value outside the surviving versions.
+        let is_settled = data.replicas.iter().flatten().all(|write| versions.contains_key(write));
+        let violation = if is_settled { self.report(lost, cause, simulation, history) } else { None };
+        LostWritePoll { lost_count, violation }
     }
 
-    /// The breach for those lost writes that have not been reported yet.
+    /// A violation for those of the `lost` writes that have not been reported yet.
     fn report(
         &mut self,
-        gone: Vec<usize>,
-        node: Option<NodeId>,
-        world: &dyn Simulation,
+        mut lost: Vec<usize>,
+        cause: Option<NodeId>,
+        simulation: &dyn Simulation,
         history: &History,
     ) -> Option<Observation> {
-        let records = history.records();
-        let new: Vec<usize> = gone.into_iter().filter(|write| !self.0.contains_key(write)).collect();
-        let named = new.iter().take(NAMED).filter_map(|write| {
-            let (key, value) = wrote(history.call(&records[*write])?)?;
-            Some(format!("{} = {}", words::key(key), words::value(value)))
-        });
-        let named: Vec<String> = named.collect();
-        if named.is_empty() {
+        lost.retain(|write| !self.reported.contains_key(write));
+        let describe = |write: &usize| {
+            let (key, value) = written_version(history.call(&history.records()[*write])?)?;
+            Some(format!("{} = {}", names::format_key(key), names::format_value(value)))
+        };
+        let listed: Vec<String> = lost.iter().take(MAX_LISTED_WRITES).filter_map(describe).collect();
+        if listed.is_empty() {
             return None;
         }
-        for write in &new {
-            self.0.insert(*write, world.events());
+        for write in &lost {
+            self.reported.insert(*write, simulation.events());
         }
         let text = Text::new("lost-writes")
-            .with("count", new.len() as u64)
-            .with("which", named.join(", "))
-            .with("more", new.len().saturating_sub(NAMED) as u64);
-        let breach = Breach { invariant: ACKED_WRITES_SURVIVE, nodes: node.into_iter().collect(), text };
+            .with("count", lost.len() as u64)
+            .with("which", listed.join(", "))
+            .with("more", lost.len().saturating_sub(MAX_LISTED_WRITES) as u64);
+        let violation =
+            Violation { invariant: ACKED_WRITES_SURVIVE, nodes: cause.into_iter().collect(), text };
         Some(Observation {
-            event: world.events(),
-            time: world.now(),
-            node: node.unwrap_or_default(),
-            what: What::Breach(breach),
+            event: simulation.events(),
+            time: simulation.now(),
+            node: cause.unwrap_or_default(),
+            what: ObservationKind::Breach(violation),
         })
     }
 }
 
-fn wrote(call: &Call) -> Option<(u64, u64)> {
+/// The `(key, value)` that a call writes if it succeeds.
+fn written_version(call: &Call) -> Option<(u64, u64)> {
     match call {
         Call::Write { key, value } | Call::Cas { key, new: value, .. } => Some((*key, *value)),
         Call::Read { .. } | Call::Work | Call::Other(_) => None,
     }
 }
 
-/// The versions that count now, as pairs of key and value; nothing if the system does not order them.
-pub(crate) fn surviving_versions(data: &Data) -> Option<Set<(u64, u64)>> {
+/// The surviving versions as `(key, value)` pairs, or `None` if the system does not order its versions.
+pub(crate) fn surviving_versions(data: &StoredData) -> Option<Set<(u64, u64)>> {
     let keys = data.versions.as_ref()?.iter();
     Some(keys.flat_map(|(key, values)| values.iter().map(|value| ((*key, *value), ()))).collect())
 }
 
-/// The invocations of the acknowledged writes in `records` that are not among the versions, in order.
+/// The history indices of the acknowledged writes in `records` that are not among `versions`, in order of
+/// invocation.
 pub(crate) fn missing_writes(
     history: &History,
     records: &[Record],
     versions: &Set<(u64, u64)>,
 ) -> Vec<usize> {
     // Like the checker, this skips keys that were ever deleted: their versions have no known order.
-    let deletes = |record: &Record| match record.what {
+    let deleted_key = |record: &Record| match record.what {
         Event::Invoke(Call::Write { key, value: Call::NOTHING }) => Some((key, ())),
         _ => None,
     };
-    let deleted: Set<u64> = records.iter().filter_map(deletes).collect();
-    let lost = |record: &Record| {
+    let deleted: Set<u64> = records.iter().filter_map(deleted_key).collect();
+    let lost_write = |record: &Record| {
         let Event::Complete { invoke, outcome: Outcome::Ok(answer) } = &record.what else { return None };
         let call = history.call(record)?;
-        // A comparison that did not hold wrote nothing.
-        let done = !matches!(call, Call::Cas { .. }) || *answer != Some(0);
-        let write = wrote(call).filter(|(key, _)| done && !deleted.contains(key))?;
+        // A compare-and-set that returned 0 did not match, so it wrote nothing.
+        let took_effect = !matches!(call, Call::Cas { .. }) || *answer != Some(0);
+        let write = written_version(call).filter(|(key, _)| took_effect && !deleted.contains(key))?;
         (!versions.contains(&write)).then_some(*invoke)
     };
-    let mut lost: Vec<usize> = records.iter().filter_map(lost).collect();
+    let mut lost: Vec<usize> = records.iter().filter_map(lost_write).collect();
     small::sort_by_key(&mut lost, |invoke| *invoke as u64);
     lost
 }
 
-/// The invocations of reads that returned a value which is not among the versions: the first read of each such value.
+/// The history indices of reads that returned a value outside `versions`. Lists only the first read of each
+/// value.
 pub(crate) fn vanished_reads(
     history: &History,
     records: &[Record],
     versions: &Set<(u64, u64)>,
 ) -> Vec<usize> {
-    let mut seen = Set::new();
-    let vanished = |record: &Record| {
+    let mut seen_versions = Set::new();
+    let vanished_read = |record: &Record| {
         let Event::Complete { invoke, outcome: Outcome::Ok(Some(value)) } = record.what else { return None };
         let Call::Read { key } = *history.call(record)? else { return None };
-        (!versions.contains(&(key, value)) && seen.add((key, value))).then_some(invoke)
+        (!versions.contains(&(key, value)) && seen_versions.add((key, value))).then_some(invoke)
     };
-    records.iter().filter_map(vanished).collect()
+    records.iter().filter_map(vanished_read).collect()
 }
 
-/// The values of the system's own series at the cursor.
-pub(crate) fn series_values(x: &Experiment) -> Vec<(&'static str, f64)> {
-    let mut values = x.simulation.overview().values;
+/// The values of the system's series at the cursor, with the count of lost writes replaced by the lab's.
+pub(crate) fn series_values(experiment: &Experiment) -> Vec<(&'static str, f64)> {
+    let mut values = experiment.simulation.overview().values;
     if let Some((_, value)) = values.iter_mut().find(|(id, _)| *id == LOST_WRITES_SERIES)
-        && let Some(count) = count_at_cursor(x)
+        && let Some(count) = count_at_cursor(experiment)
     {
         *value = count as f64;
     }
@@ -176,8 +196,8 @@ pub(crate) fn series_values(x: &Experiment) -> Vec<(&'static str, f64)> {
 }
 
 /// The number of lost writes at the cursor.
-pub(crate) fn count_at_cursor(x: &Experiment) -> Option<u64> {
-    let versions = surviving_versions(&x.simulation.data())?;
-    Some(missing_writes(x.instance().history(), x.instance().history().prefix(x.events()), &versions).len()
-        as u64)
+pub(crate) fn count_at_cursor(experiment: &Experiment) -> Option<u64> {
+    let versions = surviving_versions(&experiment.simulation.data())?;
+    let history = experiment.instance().history();
+    Some(missing_writes(history, history.prefix(experiment.events()), &versions).len() as u64)
 }

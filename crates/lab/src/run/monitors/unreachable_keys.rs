@@ -1,96 +1,127 @@
-//! Keys that no request reaches: looked for while the run goes on, once no fault has been felt for a while. What is found is a breach
-//! like any other, of the invariant [`EVERY_KEY_REACHED`].
+//! Detects keys whose requests keep failing although the cluster is healthy and other keys work.
+//!
+//! The monitor waits until the system has had time to recover from every fault. It then reports each such key
+//! once, as a violation of [`EVERY_KEY_REACHED`].
 
 use netsplit_checker::{Cause, Event, History, Outcome};
-use netsplit_protocols::parts::words;
+use netsplit_protocols::parts::names;
 use netsplit_sim::declare::Aspect;
-use netsplit_sim::history::{Observation, What};
+use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::Breach;
+use netsplit_sim::watch::Violation;
 
 use crate::run::experiment::Experiment;
 use crate::run::timeline::recovery::recovery_time;
 
-/// What a key breaks that nobody reaches though nothing is broken.
+/// The id of the invariant that every key is reachable in a healthy cluster.
 pub(crate) const EVERY_KEY_REACHED: &str = "every_key_reached";
 
-/// Requests of so long count (ns).
-const SPAN: u64 = 10_000_000_000;
-/// So many of them have to fail in a row, while of those for other keys one in so many does at most.
-const TRIES: u64 = 6;
-const OTHERS: u64 = 20;
-/// Where more than so many requests wait at a server, load is to blame.
-const WAITING: u32 = 16;
-/// It is looked for at one of so many samples.
-const NOW_AND_THEN: usize = 10;
+/// How far back requests are considered (ns).
+const WINDOW: u64 = 10_000_000_000;
+/// The number of failures needed to call a key unreachable, and of responses needed to call the other keys
+/// healthy.
+const MIN_REQUESTS: u64 = 6;
+/// The other keys are healthy only if they have at least this many responses per failure.
+const MIN_RESPONSES_PER_FAILURE: u64 = 20;
+/// A node with a longer queue is overloaded, which would explain the failures.
+const MAX_HEALTHY_QUEUE: u32 = 16;
+const SAMPLES_PER_SEARCH: usize = 10;
 
-/// The keys that were told, with the events that showed it.
+/// Searches for unreachable keys during a run.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct UnreachableKeyMonitor(Map<u64, u64>);
+pub(crate) struct UnreachableKeyMonitor {
+    /// Maps each reported key to the event at which it was reported.
+    reported: Map<u64, u64>,
+}
 
-/// Whether a request has reached nobody who answers for its key. Who says that he cannot, or has too much to do, was reached.
-fn lost(outcome: Outcome) -> bool {
+/// How many requests reached a server that is responsible for their key, and how many did not.
+#[derive(Default)]
+struct RequestCounts {
+    reached: u64,
+    unreached: u64,
+}
+
+/// Whether a request failed to reach a responsible server. An error or overload response means that it
+/// reached one.
+fn is_unreached(outcome: Outcome) -> bool {
     let (Outcome::Fail(cause) | Outcome::Unknown(cause)) = outcome else { return false };
     matches!(cause, Cause::Timeout | Cause::Refused | Cause::Unavailable)
 }
 
-/// Keys of which all requests failed that began after an instant, and how many there were; others were answered meanwhile.
-fn failing(history: &History, since: u64) -> Vec<(u64, u64)> {
+/// The keys for which every request invoked from time `since` on has failed, as `(key, failures)`. Empty
+/// unless the other keys are healthy.
+fn unreachable_keys(history: &History, since: u64) -> Vec<(u64, u64)> {
     let records = history.records();
-    let from = records.partition_point(|record| record.time < since);
-    // Of each key: answered, failed.
-    let mut keys: Map<u64, (u64, u64)> = Map::new();
-    for record in &records[from..] {
+    let start = records.partition_point(|record| record.time < since);
+    let mut by_key: Map<u64, RequestCounts> = Map::new();
+    for record in &records[start..] {
         let Event::Complete { invoke, outcome } = &record.what else { continue };
-        let key = history.call(record).and_then(netsplit_checker::Call::key).filter(|_| *invoke >= from);
-        let Some(count) = key.map(|key| keys.slot(key, Default::default)) else { continue };
-        if lost(*outcome) { count.1 += 1 } else { count.0 += 1 }
+        let key = history.call(record).and_then(netsplit_checker::Call::key);
+        let Some(key) = key.filter(|_| *invoke >= start) else { continue };
+        let counts = by_key.get_or_insert_with(key, RequestCounts::default);
+        if is_unreached(*outcome) { counts.unreached += 1 } else { counts.reached += 1 }
     }
-    let others =
-        keys.values().filter(|count| count.0 > 0).fold((0, 0), |sum, it| (sum.0 + it.0, sum.1 + it.1));
-    if others.0 < TRIES || others.1 * OTHERS > others.0 {
+    let mut other_keys = RequestCounts::default();
+    for counts in by_key.values().filter(|counts| counts.reached > 0) {
+        other_keys.reached += counts.reached;
+        other_keys.unreached += counts.unreached;
+    }
+    if other_keys.reached < MIN_REQUESTS
+        || other_keys.unreached * MIN_RESPONSES_PER_FAILURE > other_keys.reached
+    {
         return Vec::new();
     }
-    keys.iter()
-        .filter(|(_, count)| count.0 == 0 && count.1 >= TRIES)
-        .map(|(key, count)| (*key, count.1))
+    by_key
+        .iter()
+        .filter(|(_, counts)| counts.reached == 0 && counts.unreached >= MIN_REQUESTS)
+        .map(|(key, counts)| (*key, counts.unreached))
         .collect()
 }
 
-/// Since when nothing is felt of any fault, nor of what an operator did; nothing where something is broken now.
-fn calm(x: &Experiment) -> Option<u64> {
-    let core = x.simulation.core();
-    let works = core.nodes.iter().all(|node| node.absent || node.up && node.queued <= WAITING);
-    let promises = x.instance().promises();
-    let live = promises.iter().find(|promise| promise.aspect == Aspect::Liveness);
-    let felt = recovery_time(x, live.map_or(&[][..], |live| live.assuming));
-    let faults = x.faults().into_iter().filter(|fault| fault.from <= core.now && !fault.no_effect);
-    let actions = x.scenario.actions.iter().map(|action| action.at.0).filter(|at| *at <= core.now);
-    let last = faults.map(|fault| fault.to).chain(actions).max().unwrap_or(0);
-    (works && last + felt <= core.now).then_some(last + felt)
+/// The time by which the system should have recovered from all faults and actions so far. Returns `None` if
+/// that is in the future, or if a node is down or overloaded.
+fn healthy_since(experiment: &Experiment) -> Option<u64> {
+    let core = experiment.simulation.core();
+    let nodes_are_healthy =
+        core.nodes.iter().all(|node| node.absent || (node.up && node.queued <= MAX_HEALTHY_QUEUE));
+    let promises = experiment.instance().promises();
+    let liveness = promises.iter().find(|promise| promise.aspect == Aspect::Liveness);
+    let recovery = recovery_time(experiment, liveness.map_or(&[][..], |promise| promise.assuming));
+    let faults = experiment.faults().into_iter().filter(|fault| fault.from <= core.now && !fault.no_effect);
+    let action_times =
+        experiment.scenario.actions.iter().map(|action| action.at.0).filter(|time| *time <= core.now);
+    let last_disruption = faults.map(|fault| fault.to).chain(action_times).max().unwrap_or(0);
+    let recovered_at = last_disruption + recovery;
+    (nodes_are_healthy && recovered_at <= core.now).then_some(recovered_at)
 }
 
 impl UnreachableKeyMonitor {
-    /// Forgets what later events showed.
+    /// Forgets the reports that were made after event number `event`.
     pub(crate) fn rewind(&mut self, event: u64) {
-        self.0.retain(|_, shown| *shown <= event);
+        self.reported.retain(|_, reported_at| *reported_at <= event);
     }
 
-    /// The first key that nobody has reached for a while, and that was not told yet.
-    pub(crate) fn poll(&mut self, x: &Experiment) -> Option<Observation> {
-        let (now, events) = (x.now(), x.events());
-        if !x.recorder.samples.len().is_multiple_of(NOW_AND_THEN) || now < SPAN {
+    /// If a search is due, returns a violation for the first unreachable key that has not been reported yet.
+    pub(crate) fn poll(&mut self, experiment: &Experiment) -> Option<Observation> {
+        let now = experiment.now();
+        if !experiment.recorder.samples.len().is_multiple_of(SAMPLES_PER_SEARCH) || now < WINDOW {
             return None;
         }
-        let since = calm(x)?.max(now - SPAN);
-        let found = failing(x.instance().history(), since);
-        let (key, tries) = found.into_iter().find(|(key, _)| !self.0.contains_key(key))?;
-        self.0.insert(key, events);
-        let text = Text::new("unreached").with("key", words::key(key)).with("count", tries);
-        let what = What::Breach(Breach { invariant: EVERY_KEY_REACHED, nodes: Vec::new(), text });
-        Some(Observation { event: events, time: now, node: NodeId::default(), what })
+        let since = healthy_since(experiment)?.max(now - WINDOW);
+        let keys = unreachable_keys(experiment.instance().history(), since);
+        let (key, failures) = keys.into_iter().find(|(key, _)| !self.reported.contains_key(key))?;
+        let event = experiment.events();
+        self.reported.insert(key, event);
+        let text = Text::new("unreached").with("key", names::format_key(key)).with("count", failures);
+        let violation = Violation { invariant: EVERY_KEY_REACHED, nodes: Vec::new(), text };
+        Some(Observation {
+            event,
+            time: now,
+            node: NodeId::default(),
+            what: ObservationKind::Breach(violation),
+        })
     }
 }
 
@@ -101,21 +132,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_key_is_unreached_where_only_its_requests_fail() {
+    fn a_key_is_unreachable_if_only_its_requests_fail() {
         let run = |fails: &dyn Fn(u64, u64) -> bool| {
             let mut history = History::new();
-            for at in 0..200 {
-                let key = at % 4;
-                let invoke = history.invoke(at, Call::Read { key }, at, at);
-                let outcome = if fails(key, at) { Outcome::Fail(Cause::Timeout) } else { Outcome::Ok(None) };
-                history.complete(invoke, outcome, at, at);
+            for time in 0..200 {
+                let key = time % 4;
+                let invoke = history.invoke(time, Call::Read { key }, time, time);
+                let outcome =
+                    if fails(key, time) { Outcome::Fail(Cause::Timeout) } else { Outcome::Ok(None) };
+                history.complete(invoke, outcome, time, time);
             }
-            failing(&history, 100)
+            unreachable_keys(&history, 100)
         };
         assert_eq!(run(&|key, _| key == 2), [(2, 25)]);
-        // What failed before does not count, nor what fails now and then, nor where all keys fail.
-        assert_eq!(run(&|key, at| key == 2 && at < 180), []);
-        assert_eq!(run(&|_, at| at % 3 == 0), []);
+        // No key is unreachable if it has recovered, if failures are sporadic, or if all keys fail.
+        assert_eq!(run(&|key, time| key == 2 && time < 180), []);
+        assert_eq!(run(&|_, time| time % 3 == 0), []);
         assert_eq!(run(&|_, _| true), []);
     }
 }

@@ -1,39 +1,38 @@
-//! A long list whose copies share all but their ends: what one branch recorded before it left, the other does not keep
-//! a second time.
+//! A list stored in reference-counted chunks, so that forks of an experiment share the common part of their
+//! event logs.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// Items in a chunk.
-const CHUNK: usize = 128;
+const CHUNK_LEN: usize = 128;
 
-/// A list that grows and is cut back at its end, and forgets at its beginning.
+/// A list that grows at the back and can shrink at both ends. Clones share chunks, which are copied on write.
 #[derive(Clone, Debug)]
 pub(crate) struct ChunkedList<T> {
-    /// All but the last are full.
+    /// Every chunk except the last is full.
     chunks: VecDeque<Rc<Vec<T>>>,
-    /// Items of the first chunk that are forgotten.
-    gone: usize,
+    /// The number of items at the start of the first chunk that have been removed.
+    popped: usize,
     len: usize,
 }
 
 impl<T: Clone> ChunkedList<T> {
     pub(crate) fn new() -> Self {
-        Self { chunks: VecDeque::new(), gone: 0, len: 0 }
+        Self { chunks: VecDeque::new(), popped: 0, len: 0 }
     }
 
     pub(crate) fn len(&self) -> usize {
         self.len
     }
 
-    pub(crate) fn get(&self, at: usize) -> Option<&T> {
-        let at = at + self.gone;
-        self.chunks.get(at / CHUNK)?.get(at % CHUNK)
+    pub(crate) fn get(&self, index: usize) -> Option<&T> {
+        let index = index + self.popped;
+        self.chunks.get(index / CHUNK_LEN)?.get(index % CHUNK_LEN)
     }
 
     pub(crate) fn push(&mut self, item: T) {
-        if self.chunks.back().is_none_or(|last| last.len() == CHUNK) {
-            self.chunks.push_back(Rc::new(Vec::with_capacity(CHUNK)));
+        if self.chunks.back().is_none_or(|last| last.len() == CHUNK_LEN) {
+            self.chunks.push_back(Rc::new(Vec::with_capacity(CHUNK_LEN)));
         }
         if let Some(last) = self.chunks.back_mut() {
             Rc::make_mut(last).push(item);
@@ -43,10 +42,11 @@ impl<T: Clone> ChunkedList<T> {
 
     pub(crate) fn pop_front(&mut self) {
         if self.len > 0 {
-            (self.gone, self.len) = (self.gone + 1, self.len - 1);
-            if self.gone == CHUNK {
+            self.popped += 1;
+            self.len -= 1;
+            if self.popped == CHUNK_LEN {
                 self.chunks.pop_front();
-                self.gone = 0;
+                self.popped = 0;
             }
         }
     }
@@ -56,23 +56,25 @@ impl<T: Clone> ChunkedList<T> {
             return;
         }
         self.len = len;
-        let end = len + self.gone;
-        self.chunks.truncate(end.div_ceil(CHUNK));
-        if let (Some(last), true) = (self.chunks.back_mut(), !end.is_multiple_of(CHUNK)) {
-            Rc::make_mut(last).truncate(end % CHUNK);
+        let end = len + self.popped;
+        self.chunks.truncate(end.div_ceil(CHUNK_LEN));
+        if !end.is_multiple_of(CHUNK_LEN)
+            && let Some(last) = self.chunks.back_mut()
+        {
+            Rc::make_mut(last).truncate(end % CHUNK_LEN);
         }
     }
 
-    /// The items from one place to another, which is not among them.
+    /// The items with indices in `from..to`.
     pub(crate) fn range(&self, from: usize, to: usize) -> impl DoubleEndedIterator<Item = &T> {
-        (from..to.min(self.len)).filter_map(|at| self.get(at))
+        (from..to.min(self.len)).filter_map(|index| self.get(index))
     }
 
     pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         self.range(0, self.len)
     }
 
-    /// How many items at the start satisfy a condition that none after them satisfies.
+    /// Like [`slice::partition_point`]: the number of leading items that satisfy `condition`.
     pub(crate) fn partition_point(&self, condition: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.len);
         while low < high {
@@ -86,12 +88,12 @@ impl<T: Clone> ChunkedList<T> {
         low
     }
 
-    /// How many items are in chunks that `others` do not have as well.
+    /// The number of items in chunks that are not shared with any of `others`.
     pub(crate) fn unshared_len<'a>(&'a self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
-        let shared = |own: &Rc<Vec<T>>| {
-            others.clone().any(|other| other.chunks.iter().any(|chunk| Rc::ptr_eq(own, chunk)))
+        let is_shared = |chunk: &Rc<Vec<T>>| {
+            others.clone().any(|other| other.chunks.iter().any(|other_chunk| Rc::ptr_eq(chunk, other_chunk)))
         };
-        self.chunks.iter().filter(|chunk| !shared(chunk)).map(|chunk| chunk.len()).sum()
+        self.chunks.iter().filter(|chunk| !is_shared(chunk)).map(|chunk| chunk.len()).sum()
     }
 }
 
@@ -100,43 +102,48 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_behaves_like_the_standard_librarys() {
-        let (mut ours, mut theirs) = (ChunkedList::new(), VecDeque::new());
-        let (mut word, mut kept) = (1u64, Vec::new());
-        for turn in 0..20_000u64 {
-            word = netsplit_sim::draw::mix(word);
-            match word >> 60 {
-                0 if turn % 50 == 0 => {
-                    let len = (word % 1000) as usize;
-                    ours.truncate(len);
-                    theirs.truncate(len);
+    fn behaves_like_a_vec_deque() {
+        let mut list = ChunkedList::new();
+        let mut model = VecDeque::new();
+        let mut clones = Vec::new();
+        let mut random = 1u64;
+        for step in 0..20_000u64 {
+            random = netsplit_sim::draw::mix(random);
+            match random >> 60 {
+                0 if step % 50 == 0 => {
+                    let len = (random % 1000) as usize;
+                    list.truncate(len);
+                    model.truncate(len);
                 }
                 1 | 2 => {
-                    ours.pop_front();
-                    theirs.pop_front();
+                    list.pop_front();
+                    model.pop_front();
                 }
-                3 if turn % 1000 == 3 => kept.push((ours.clone(), theirs.clone())),
+                3 if step % 1000 == 3 => clones.push((list.clone(), model.clone())),
                 _ => {
-                    ours.push(turn);
-                    theirs.push_back(turn);
+                    list.push(step);
+                    model.push_back(step);
                 }
             }
-            assert_eq!((ours.len(), ours.get(7), ours.get(ours.len())), (theirs.len(), theirs.get(7), None));
+            assert_eq!((list.len(), list.get(7), list.get(list.len())), (model.len(), model.get(7), None));
         }
-        kept.push((ours, theirs));
-        for (ours, theirs) in &kept {
-            assert!(ours.iter().eq(theirs.iter()));
-            assert_eq!(ours.partition_point(|x| *x < 9_000), theirs.partition_point(|x| *x < 9_000));
+        clones.push((list, model));
+        for (list, model) in &clones {
+            assert!(list.iter().eq(model.iter()));
+            assert_eq!(
+                list.partition_point(|item| *item < 9_000),
+                model.partition_point(|item| *item < 9_000)
+            );
         }
     }
 
     #[test]
-    fn copies_share_what_they_have_in_common() {
-        let mut one = ChunkedList::new();
-        (0..10_000).for_each(|at| one.push(at));
-        let mut other = one.clone();
+    fn clones_share_their_common_chunks() {
+        let mut original = ChunkedList::new();
+        (0..10_000).for_each(|index| original.push(index));
+        let mut other = original.clone();
         other.truncate(5_000);
-        (0..1_000).for_each(|at| other.push(at));
-        assert_eq!(other.unshared_len([&one].into_iter()), 6_000 - 5_000 / CHUNK * CHUNK);
+        (0..1_000).for_each(|index| other.push(index));
+        assert_eq!(other.unshared_len([&original].into_iter()), 6_000 - 5_000 / CHUNK_LEN * CHUNK_LEN);
     }
 }

@@ -1,4 +1,5 @@
-//! Everything that is recorded while a run advances: the event log, periodic samples, and metrics of client operations.
+//! Everything that is recorded while a run advances: the event log, periodic samples, and metrics of client
+//! operations.
 
 mod chunked_list;
 pub(crate) mod metrics;

@@ -3,19 +3,30 @@
 use netsplit_checker::{self as checker};
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::view::Text;
-use netsplit_sim::watch::Breach;
+use netsplit_sim::watch::Violation;
 
-/// A client's operation that has begun.
+/// A client operation that has been invoked and has not completed.
 #[derive(Clone, Debug)]
 pub(crate) struct OpenOperation {
     pub operation: Operation,
+    /// The time of the invocation (ns).
     pub invoked: u64,
+    /// The time at which the workload wanted it to start (ns). It is earlier than `invoked` if the client was
+    /// busy.
     pub intended: u64,
-    /// Its invocation in the history and its process there, if it is kept.
-    pub(super) record: Option<(usize, u64)>,
+    /// `None` if the operation is not recorded in the history.
+    pub(super) history_entry: Option<HistoryEntry>,
 }
 
-/// How an operation ended.
+/// The place of an open operation in the history.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct HistoryEntry {
+    /// The index of the invocation record.
+    pub invocation: usize,
+    pub process: u64,
+}
+
+/// The completion of a client operation.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Completion {
     pub event: u64,
@@ -24,7 +35,7 @@ pub(crate) struct Completion {
     pub attempts: u32,
 }
 
-/// An entry of the event log, not yet in words.
+/// An entry of the event log, before it is formatted and translated.
 #[derive(Clone, Debug)]
 pub(crate) struct LogRecord {
     pub event: u64,
@@ -33,65 +44,70 @@ pub(crate) struct LogRecord {
     pub kind: LogEvent,
 }
 
+/// The content of a [`LogRecord`].
 #[derive(Clone, Debug)]
 pub(crate) enum LogEvent {
+    /// `(text, notable)`: the node logged a note.
     Note(Text, bool),
-    /// Engine's index of the entry, and whether it began.
+    /// `(timeline entry index, started)`: a fault started or ended.
     Fault(u32, bool),
+    /// The timeline entry with this index had no effect.
     NoOp(u32),
+    /// `(receiver, message kind)`: a message from the node was lost.
     Lost(u32, u8),
     InvariantViolation(Text),
-    /// What was asked, of which key, the outcome, and whether by hand.
+    /// `(function, key, outcome, manual)`: an operation failed or timed out. `manual` means that the user
+    /// issued it.
     Failed(Function, u64, Outcome, bool),
-    /// An operation by hand was answered.
+    /// An operation that the user issued succeeded with this result.
     Answered(Operation, Option<u64>),
 }
 
-/// A sample: the state of the nodes and of the algorithm's series at one instant.
+/// Measurements that are taken at regular intervals for the charts.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sample {
-    /// Work in service and waiting, by node.
+    /// The number of work items in service or queued at each node.
     pub load: Vec<u32>,
-    /// The algorithm's series, in its order.
+    /// The value of each of the algorithm's series, in declaration order.
     pub values: Vec<Option<f64>>,
-    /// Requests that each server with keys of its own has answered: (node, so far).
+    /// `(node, requests answered so far)` for each server that owns keys.
     pub requests_served: Vec<(u32, u64)>,
     /// Whether the system was waiting for an operator.
     pub awaits_operator: bool,
-    /// In the last sample of a bucket at whose end requests were overdue: the bucket's 99th percentile with them (ms).
+    /// The bucket's 99th percentile including overdue requests (ms). Set only in a bucket's last sample, and
+    /// only if there are any.
     pub p99_with_overdue: Option<f64>,
 }
 
-/// An invariant was broken.
+/// An invariant violation, with the event and time at which it was detected.
 #[derive(Clone, Debug)]
 pub(crate) struct ViolationRecord {
     pub event: u64,
     pub time: u64,
-    pub violation: Breach,
+    pub violation: Violation,
 }
 
-/// A node's life began or ended.
+/// A start or a crash of a node's process.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LifecycleEvent {
     pub event: u64,
     pub time: u64,
     pub node: u32,
-    /// Where it ended: how many writes were lost.
+    /// The number of unsynced writes lost in a crash, or `None` for a start.
     pub crash_lost_writes: Option<u64>,
 }
 
-/// Bands that are in force from a time on.
+/// The bands on the timeline at one time, each as `(lane id, label, hue)`.
 pub(crate) type ActiveBands = Vec<(&'static str, String, u32)>;
 
 pub(super) fn to_checker_outcome(outcome: Outcome) -> checker::Outcome {
     match outcome {
         Outcome::Ok(value) => checker::Outcome::Ok(value),
-        Outcome::Fail(why) => checker::Outcome::Fail(to_checker_cause(why)),
-        Outcome::Unknown(why) => checker::Outcome::Unknown(to_checker_cause(why)),
+        Outcome::Fail(cause) => checker::Outcome::Fail(to_checker_cause(cause)),
+        Outcome::Unknown(cause) => checker::Outcome::Unknown(to_checker_cause(cause)),
     }
 }
 
-/// The checker's name for a cause.
 pub(crate) fn to_checker_cause(cause: Cause) -> checker::Cause {
     match cause {
         Cause::Timeout => checker::Cause::Timeout,

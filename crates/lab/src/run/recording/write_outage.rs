@@ -1,4 +1,4 @@
-//! The longest time in which no write succeeded.
+//! Measures the longest interval without a successful write, which shows how long a failover took.
 
 use netsplit_sim::history::{Function, Operation, Step};
 use netsplit_sim::lists::Lists;
@@ -7,10 +7,10 @@ use serde::Serialize;
 /// The longest interval without a successful write.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct WriteOutage {
-    /// Its length.
+    /// The length in milliseconds.
     #[serde(rename = "longest_write_outage_ms")]
     pub ms: f64,
-    /// When it began: at the last successful write before it, or else at the first attempt (ns).
+    /// The start time (ns): the last successful write before it, or else the first attempt.
     #[serde(rename = "longest_write_outage_from_ns")]
     pub from_ns: u64,
     /// Whether no write has succeeded since.
@@ -21,8 +21,8 @@ pub struct WriteOutage {
 /// Whether an operation changes data. A transaction that only reads does not.
 pub(crate) fn is_write(operation: &Operation, lists: &Lists) -> bool {
     match operation.function {
-        Function::Transact => Step::of(&lists.get(operation.value)).any(|step| step.append != 0),
-        function => function.changes(),
+        Function::Transact => Step::decode(&lists.get(operation.value)).any(|step| step.append != 0),
+        function => function.may_write(),
     }
 }
 
@@ -31,8 +31,9 @@ pub(crate) fn is_write(operation: &Operation, lists: &Lists) -> bool {
 pub(crate) struct WriteGaps {
     /// When the current gap began; `None` until a write is attempted.
     since: Option<u64>,
-    /// The start and length of the longest gap that has ended.
-    longest: (u64, u64),
+    /// The start time of the longest gap that has ended.
+    longest_start: u64,
+    longest_length: u64,
     /// The number of writes in progress.
     open: u64,
     /// When a write last ended, successfully or not.
@@ -51,20 +52,22 @@ impl WriteGaps {
         self.last_end = time;
         if succeeded {
             let from = self.since.replace(time).unwrap_or(time).max(warm_up);
-            if time.saturating_sub(from) > self.longest.1 {
-                self.longest = (from, time - from);
+            if time.saturating_sub(from) > self.longest_length {
+                self.longest_start = from;
+                self.longest_length = time - from;
             }
         }
     }
 
-    /// The longest gap up to `now`; `None` if no write was attempted. After `stop` the clients send nothing, so that time counts
-    /// only while a write is still in progress.
+    /// The longest gap up to `now`; `None` if no write was attempted. After `stop` the clients send nothing,
+    /// so that time counts only while a write is still in progress.
     pub(crate) fn longest(&self, now: u64, warm_up: u64, stop: Option<u64>) -> Option<WriteOutage> {
         let since = self.since?.max(warm_up);
         let until = stop.filter(|_| self.open == 0).map_or(now, |stop| stop.max(self.last_end).min(now));
-        let current = until.saturating_sub(since);
-        let ongoing = current > self.longest.1;
-        let (from_ns, length) = if ongoing { (since, current) } else { self.longest };
+        let current_length = until.saturating_sub(since);
+        let ongoing = current_length > self.longest_length;
+        let (from_ns, length) =
+            if ongoing { (since, current_length) } else { (self.longest_start, self.longest_length) };
         Some(WriteOutage { ms: length as f64 / 1e6, from_ns, ongoing })
     }
 }

@@ -1,7 +1,8 @@
 //! The state that lets an experiment revisit its past.
 //!
-//! Because runs are deterministic, any earlier moment can be reproduced by restoring one of the [`snapshots`] and simulating
-//! forward. A [`replay`] does so on a separate copy, which leaves the experiment's cursor in place.
+//! Because runs are deterministic, any earlier moment can be reproduced by restoring one of the [`snapshots`]
+//! and simulating forward. A [`replay`] does so on a separate copy, which leaves the experiment's cursor in
+//! place.
 
 pub(crate) mod replay;
 pub(crate) mod snapshots;

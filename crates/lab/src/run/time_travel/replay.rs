@@ -1,9 +1,8 @@
-//! The past made again: a world apart from the experiment's own, from the copy before a moment on. It records nothing;
-//! what it passes can be looked at.
+//! Replays part of a run on a separate simulation, without moving the cursor or recording anything.
 //!
-//! Causes, the space-time diagram, changes of a node, exports and comparisons read the past this way, so that the cursor
-//! stays where it is. No trace is stored beyond a ring of the last records; `window` reads that ring while the replay
-//! runs.
+//! The simulator keeps only its latest trace records, in a ring buffer. Features that need older ones, such
+//! as the space-time diagram, exports and comparisons, restore a snapshot and read the buffer while they
+//! replay.
 
 use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
@@ -13,105 +12,116 @@ use netsplit_sim::trace::Record;
 use crate::run::experiment::Experiment;
 use crate::run::recording::recorder::OperationCounter;
 
-/// Events between two looks at the trace: it holds more records than these can make.
-const SLICE: u64 = 1_024;
+/// The number of events to run between two reads of the trace. Their records must fit in its ring buffer.
+const EVENTS_PER_SLICE: u64 = 1_024;
 
-/// A world on its way through the time line of the run that it came from.
+/// A simulation restored from a snapshot, which follows the timeline of the experiment that it came from.
 pub(crate) struct Replay {
     pub simulation: Box<dyn Simulation>,
+    /// The number of timeline entries that have been scheduled in `simulation`.
     scheduled: usize,
 }
 
 impl Replay {
-    /// From the latest copy at which fewer than so many events had run.
-    pub(crate) fn before_event(x: &Experiment, event: u64) -> Self {
-        let snapshot = x.time_travel.snapshots.latest(|snapshot| snapshot.events < event);
+    /// Starts from the latest snapshot with fewer than `event` events.
+    pub(crate) fn before_event(experiment: &Experiment, event: u64) -> Self {
+        let snapshot = experiment.time_travel.snapshots.latest(|snapshot| snapshot.events < event);
         Self { simulation: snapshot.restore(), scheduled: snapshot.scheduled }
     }
 
-    /// From the latest copy before an instant.
-    pub(crate) fn before_time(x: &Experiment, instant: u64) -> Self {
-        let snapshot = x.time_travel.snapshots.latest(|snapshot| snapshot.now < instant);
+    /// Starts from the latest snapshot before `time`.
+    pub(crate) fn before_time(experiment: &Experiment, time: u64) -> Self {
+        let snapshot = experiment.time_travel.snapshots.latest(|snapshot| snapshot.now < time);
         Self { simulation: snapshot.restore(), scheduled: snapshot.scheduled }
     }
 
-    /// Runs what is due up to an instant, but at most so many events; false where these were used up first.
-    pub(crate) fn run(&mut self, x: &Experiment, until: u64, budget: u64) -> bool {
-        let last = self.simulation.events().saturating_add(budget);
+    /// Runs the events that are due up to time `until`, but at most `budget` of them. Returns false if the
+    /// budget ran out.
+    pub(crate) fn run(&mut self, experiment: &Experiment, until: u64, budget: u64) -> bool {
+        let last_event = self.simulation.events().saturating_add(budget);
         loop {
-            while x.timeline.entries.get(self.scheduled).is_some_and(|item| item.at <= self.simulation.now())
-            {
-                self.push(x);
-            }
-            let left = last.saturating_sub(self.simulation.events());
-            if left == 0 {
+            self.schedule_entries_up_to(experiment, self.simulation.now());
+            let remaining = last_event.saturating_sub(self.simulation.events());
+            if remaining == 0 {
                 return false;
             }
-            let entry = x.timeline.entries.get(self.scheduled).map(|item| item.at).filter(|at| *at <= until);
-            let stop = self.simulation.run(entry.map_or(until, |at| at - 1), left);
+            let next_entry = experiment.timeline.entries.get(self.scheduled);
+            let next_entry_time = next_entry.map(|entry| entry.at).filter(|time| *time <= until);
+            let stop = self.simulation.run(next_entry_time.map_or(until, |time| time - 1), remaining);
             if stop == Stop::Limit {
                 return true;
             }
             if stop == Stop::Events {
                 continue;
             }
-            let Some(at) = entry else { return true };
-            while x.timeline.entries.get(self.scheduled).is_some_and(|item| item.at == at) {
-                self.push(x);
+            let Some(time) = next_entry_time else { return true };
+            self.schedule_entries_up_to(experiment, time);
+        }
+    }
+
+    /// Runs until `event` events have been processed in total, or until time `until`.
+    pub(crate) fn run_to_event(&mut self, experiment: &Experiment, event: u64, until: u64) {
+        let mut done = false;
+        while self.simulation.events() < event && !done {
+            done = self.run(experiment, until, event - self.simulation.events());
+        }
+    }
+
+    /// Runs until `event` events have been processed in total, and passes all observations to `counter`.
+    pub(crate) fn count_operations(
+        &mut self,
+        experiment: &Experiment,
+        event: u64,
+        counter: &mut OperationCounter,
+    ) {
+        let mut observations = Vec::new();
+        // Discard the snapshot's pending observations, which its checkpoint already counts.
+        self.simulation.drain(&mut observations);
+        self.simulation.listen(false);
+        let mut done = false;
+        while self.simulation.events() < event && !done {
+            observations.clear();
+            let budget = EVENTS_PER_SLICE.min(event - self.simulation.events());
+            done = self.run(experiment, experiment.frontier(), budget);
+            self.simulation.drain(&mut observations);
+            for observation in &observations {
+                counter.observe(observation, &self.simulation.core().lists);
             }
         }
     }
 
-    /// Runs on until so many events have run in all.
-    pub(crate) fn run_to_event(&mut self, x: &Experiment, event: u64, end: u64) {
-        let mut done = false;
-        while self.simulation.events() < event && !done {
-            done = self.run(x, end, event - self.simulation.events());
-        }
-    }
-
-    /// Counts operations on the way until so many events have run in all.
-    pub(crate) fn count_operations(&mut self, x: &Experiment, event: u64, counting: &mut OperationCounter) {
-        let (mut done, mut heard) = (false, Vec::new());
-        // What a copy still had to say was counted before it was taken.
-        self.simulation.drain(&mut heard);
-        self.simulation.listen(false);
-        while self.simulation.events() < event && !done {
-            heard.clear();
-            done = self.run(x, x.frontier(), SLICE.min(event - self.simulation.events()));
-            self.simulation.drain(&mut heard);
-            heard.iter().for_each(|seen| counting.observe(seen, &self.simulation.core().lists));
-        }
-    }
-
-    /// The same with every record of the trace on the way, and what was observed; true once the instant is reached.
+    /// Like [`Self::run_to_event`], but appends the trace to `records` and the observations to
+    /// `observations`. Returns whether time `until` was reached.
     pub(crate) fn run_traced(
         &mut self,
-        x: &Experiment,
+        experiment: &Experiment,
         event: u64,
         until: u64,
-        see: &mut Vec<Record>,
-        mut hear: Option<&mut Vec<Observation>>,
+        records: &mut Vec<Record>,
+        mut observations: Option<&mut Vec<Observation>>,
     ) -> bool {
-        self.simulation.listen(hear.is_some());
-        let (mut done, mut seen) = (false, self.simulation.events());
+        self.simulation.listen(observations.is_some());
+        let mut done = false;
         while self.simulation.events() < event && !done {
-            done = self.run(x, until, SLICE.min(event - self.simulation.events()));
-            let from = see.len();
-            see.extend(self.simulation.core().trace.iter().rev().take_while(|record| record.event > seen));
-            see[from..].reverse();
-            seen = self.simulation.events();
-            if let Some(hear) = hear.as_deref_mut() {
-                self.simulation.drain(hear);
+            let events_before = self.simulation.events();
+            done = self.run(experiment, until, EVENTS_PER_SLICE.min(event - events_before));
+            let slice_start = records.len();
+            let newest_first = self.simulation.core().trace.iter().rev();
+            records.extend(newest_first.take_while(|record| record.event > events_before));
+            records[slice_start..].reverse();
+            if let Some(observations) = observations.as_deref_mut() {
+                self.simulation.drain(observations);
             }
         }
         done
     }
 
-    fn push(&mut self, x: &Experiment) {
-        x.timeline.entries[self.scheduled]
-            .prepare(x, self.simulation.as_ref())
-            .schedule(self.simulation.as_mut());
-        self.scheduled += 1;
+    fn schedule_entries_up_to(&mut self, experiment: &Experiment, time: u64) {
+        while let Some(entry) =
+            experiment.timeline.entries.get(self.scheduled).filter(|entry| entry.at <= time)
+        {
+            entry.prepare(experiment, self.simulation.as_ref()).schedule(self.simulation.as_mut());
+            self.scheduled += 1;
+        }
     }
 }

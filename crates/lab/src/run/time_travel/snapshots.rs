@@ -1,12 +1,9 @@
-//! Copies of the world at earlier moments, for going back. They lie about as far apart as a few milliseconds of the
-//! engine's work, and farther where they would take more than their share of the memory: then the one goes whose
-//! neighbours lie closest.
+//! Snapshots of the simulation, which make seeking fast.
 //!
-//! `Simulation::footprint` says how much memory a copy takes, and `Node::heap` how much of it is a node's. Memory for a
-//! large copy is touched in small steps beforehand, because the first touch takes longer than the copying.
-//!
-//! `Experiment::seek` restores the nearest copy, also one ahead of the cursor, and runs to the instant. Nothing is
-//! recorded twice.
+//! A snapshot is taken after every few milliseconds of simulation work. When there are too many, or they
+//! exceed their memory budget, the one whose neighbors are closest together is dropped, so the rest stay
+//! evenly spread over the run. Sizes are estimated by `Simulation::footprint`, which relies on each system's
+//! `Node::heap`.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -15,164 +12,190 @@ use netsplit_sim::Simulation;
 
 use crate::run::recording::recorder::Checkpoint;
 
-/// All that a page keeps of the past, of all branches together, in bytes.
+/// The memory for the snapshots and recordings of all branches together (bytes).
 pub(crate) const MEMORY_BUDGET: usize = 64 << 20;
-/// Copies may always take so much of it.
-const FLOOR: usize = MEMORY_BUDGET / 8;
-/// Most copies.
-const MOST: usize = 64;
-/// So many are kept however large they are: the first and a few more.
-const LEAST: usize = 3;
-/// Memory is made ready for copies of such a size (bytes): others take no time, or more memory than there is to spare.
-const LARGE: Range<usize> = 1 << 19..1 << 23;
-/// Events between the first copies, by the number of nodes. A crowd's copy takes milliseconds, which fall into one
-/// picture in thirty when it plays at 100,000 events a second; so many events are made again in two or three pictures.
-const FIRST_SPACING: [(usize, u64); 3] = [(16, 2_048), (100, 8_192), (usize::MAX, 49_152)];
+/// The memory that snapshots may use however large the recording grows (bytes).
+const MIN_BUDGET: usize = MEMORY_BUDGET / 8;
+const MAX_SNAPSHOTS: usize = 64;
+/// The number of snapshots that are kept even if they exceed the budget.
+const MIN_SNAPSHOTS: usize = 3;
+/// The snapshot sizes that are worth preallocating (bytes). Smaller ones are fast anyway, and larger ones
+/// would tie up too much memory.
+const PREALLOCATED_SIZES: Range<usize> = 1 << 19..1 << 23;
 
+/// The minimum number of events between two snapshots.
+///
+/// Copying a large cluster takes milliseconds. At 100,000 events per second, the widest spacing delays only
+/// one frame in thirty, and replaying it after a seek takes two or three frames.
+fn min_spacing(node_count: usize) -> u64 {
+    match node_count {
+        0..=16 => 2_048,
+        17..=100 => 8_192,
+        _ => 49_152,
+    }
+}
+
+/// Everything needed to resume a run from one position. Clones share the data, so forks are cheap.
 #[derive(Clone)]
 pub(crate) struct Snapshot {
     pub events: u64,
     pub now: u64,
-    /// Entries of the time line that the engine had been given.
+    /// The number of timeline entries that had been scheduled.
     pub scheduled: usize,
-    /// What had been recorded.
+    /// The state of the recorder.
     pub checkpoint: Rc<Checkpoint>,
-    /// A branch shares the copies of its parent.
-    world: Rc<dyn Simulation>,
-    /// About how many bytes it takes.
+    simulation: Rc<dyn Simulation>,
+    /// The estimated size.
     bytes: usize,
 }
 
+impl Snapshot {
+    /// A new simulation that continues from this snapshot.
+    pub(crate) fn restore(&self) -> Box<dyn Simulation> {
+        self.simulation.fork()
+    }
+
+    fn shares_data_with(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.checkpoint, &other.checkpoint)
+    }
+}
+
+/// The snapshots of one run, oldest first. The one at time 0 is always kept.
 #[derive(Clone)]
 pub(crate) struct Snapshots {
     list: Vec<Snapshot>,
-    /// Bytes of all.
+    /// The estimated size of all snapshots.
     bytes: usize,
-    /// Least distance between two copies (events).
-    spacing: u64,
-    /// What they may take (bytes).
-    share: usize,
-    /// What the next copy is to lie in.
-    bed: Bed,
+    min_spacing: u64,
+    /// The limit for `bytes`.
+    budget: usize,
+    reserve: MemoryReserve,
 }
 
-/// Memory that is kept for a purpose, and is not copied.
+/// Memory that has been touched in advance. See [`Snapshots::preallocate`]. A clone starts out empty.
 #[derive(Default)]
-struct Bed(Vec<u8>);
+struct MemoryReserve(Vec<u8>);
 
-impl Clone for Bed {
+impl Clone for MemoryReserve {
     fn clone(&self) -> Self {
         Self::default()
     }
 }
 
 impl Snapshots {
-    /// Begins with the world at time 0.
-    pub(crate) fn new(world: &dyn Simulation, mark: Checkpoint) -> Self {
-        let nodes = world.core().nodes.len();
-        let spacing =
-            FIRST_SPACING.iter().find(|(most, _)| nodes <= *most).map_or(2_048, |(_, spacing)| *spacing);
-        let mut snapshots =
-            Self { list: Vec::new(), bytes: 0, spacing, share: MEMORY_BUDGET, bed: Bed::default() };
-        snapshots.capture(world, 0, mark);
+    /// Takes the first snapshot, of a simulation at time 0.
+    pub(crate) fn new(simulation: &dyn Simulation, checkpoint: Checkpoint) -> Self {
+        let mut snapshots = Self {
+            list: Vec::new(),
+            bytes: 0,
+            min_spacing: min_spacing(simulation.core().nodes.len()),
+            budget: MEMORY_BUDGET,
+            reserve: MemoryReserve::default(),
+        };
+        snapshots.capture(simulation, 0, checkpoint);
         snapshots
     }
 
-    /// Gives them so many bytes from now on.
+    /// Sets the memory budget, and drops snapshots to meet it.
     pub(crate) fn set_budget(&mut self, bytes: usize) {
-        self.share = bytes.max(FLOOR);
-        self.fit();
+        self.budget = bytes.max(MIN_BUDGET);
+        self.enforce_limits();
     }
 
-    fn fit(&mut self) {
-        while self.list.len() > LEAST && (self.list.len() > MOST || self.bytes > self.share) {
-            self.thin();
+    fn enforce_limits(&mut self) {
+        while self.list.len() > MIN_SNAPSHOTS && (self.list.len() > MAX_SNAPSHOTS || self.bytes > self.budget)
+        {
+            self.drop_most_redundant();
         }
     }
 
-    /// About how many bytes all of them take.
+    /// Drops the snapshot whose neighbors are closest together. Never drops the first or the last.
+    fn drop_most_redundant(&mut self) {
+        let gap_without = |index: &usize| self.list[index + 1].events - self.list[index - 1].events;
+        if let Some(index) = (1..self.list.len() - 1).min_by_key(gap_without) {
+            self.bytes -= self.list.remove(index).bytes;
+        }
+    }
+
+    /// The estimated size of all snapshots.
     pub(crate) fn bytes(&self) -> usize {
         self.bytes
     }
 
-    /// Number of the event at which the next copy is due.
+    /// The event count at which the next snapshot is due.
     pub(crate) fn next_due_event(&self) -> u64 {
         let Some(last) = self.list.last() else { return 0 };
-        // As many as there is room for lie evenly over the run so far.
-        let room = (self.share / last.bytes.max(1)).clamp(LEAST, MOST) as u64;
-        last.events + self.spacing.max(last.events / room)
+        // Use the spacing that would spread the affordable number of snapshots evenly over the run so far.
+        let affordable = (self.budget / last.bytes.max(1)).clamp(MIN_SNAPSHOTS, MAX_SNAPSHOTS) as u64;
+        last.events + self.min_spacing.max(last.events / affordable)
     }
 
-    /// Keeps a copy.
-    pub(crate) fn capture(&mut self, world: &dyn Simulation, pushed: usize, mark: Checkpoint) {
-        let (events, now) = (world.events(), world.now());
-        let bytes = world.footprint() + mark.bytes();
-        self.bed = Bed::default();
-        let world = world.fork().into();
+    /// Takes a snapshot. `scheduled` is the number of timeline entries that the simulation has received.
+    pub(crate) fn capture(&mut self, simulation: &dyn Simulation, scheduled: usize, checkpoint: Checkpoint) {
+        let bytes = simulation.footprint() + checkpoint.bytes();
+        // Free the reserve first, so that the allocator reuses its pages for the copy.
+        self.reserve = MemoryReserve::default();
+        let copy = simulation.fork().into();
         self.bytes += bytes;
-        self.list.push(Snapshot { events, now, scheduled: pushed, checkpoint: mark.into(), world, bytes });
-        self.fit();
+        self.list.push(Snapshot {
+            events: simulation.events(),
+            now: simulation.now(),
+            scheduled,
+            checkpoint: checkpoint.into(),
+            simulation: copy,
+            bytes,
+        });
+        self.enforce_limits();
     }
 
-    /// Makes memory ready for the next copy, the more of it the nearer that is: memory that is touched for the first time
-    /// takes twice as long as what is copied into it, and would take it from one picture.
+    /// Touches the memory for the next snapshot gradually, as the run approaches it.
+    ///
+    /// Touching fresh memory takes twice as long as the copy itself, so doing both at once would make one
+    /// frame stutter.
     pub(crate) fn preallocate(&mut self, events: u64) {
-        let Some(last) = self.list.last().filter(|last| LARGE.contains(&last.bytes)) else { return };
-        let whole = last.bytes + last.bytes / 4;
-        let (come, all) =
-            (events.saturating_sub(last.events), self.next_due_event().saturating_sub(last.events).max(1));
-        let ready = (whole as u64 * come.min(all) / all) as usize;
-        let Bed(bed) = &mut self.bed;
-        if bed.capacity() == 0 {
-            bed.reserve_exact(whole);
-        }
-        if (bed.len()..bed.capacity()).contains(&ready) {
-            bed.resize(ready, 0);
-        }
-    }
-
-    /// Forgets the copy whose neighbours lie closest; never the first or the last one.
-    fn thin(&mut self) {
-        let gap = |at: &usize| self.list[at + 1].events - self.list[at - 1].events;
-        if let Some(at) = (1..self.list.len() - 1).min_by_key(gap) {
-            self.bytes -= self.list.remove(at).bytes;
-        }
-    }
-
-    /// The latest copy that satisfies a condition which earlier ones satisfy as well; the first one otherwise.
-    pub(crate) fn latest(&self, condition: impl Fn(&Snapshot) -> bool) -> &Snapshot {
-        let at = self.list.partition_point(condition);
-        &self.list[at.saturating_sub(1)]
-    }
-
-    /// Forgets what lies beyond one that it has.
-    pub(crate) fn truncate(&mut self, last: &Snapshot) {
-        let keep = self.list.partition_point(|s| s.events <= last.events && s.now <= last.now).max(1);
-        self.bytes -= self.list[keep..].iter().map(|s| s.bytes).sum::<usize>();
-        self.list.truncate(keep);
-    }
-
-    /// The bytes of the copies that `others` do not have as well.
-    pub(crate) fn unshared_bytes<'a>(&self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
-        // A copy that is shared is the same one.
-        let shared = |own: &&Snapshot| {
-            others.clone().any(|other| {
-                let at = other.list.partition_point(|s| s.events < own.events);
-                other.list[at..].iter().take_while(|s| s.events == own.events).any(|s| s.same(own))
-            })
+        let Some(last) = self.list.last().filter(|last| PREALLOCATED_SIZES.contains(&last.bytes)) else {
+            return;
         };
-        self.list.iter().filter(|own| !shared(own)).map(|s| s.bytes).sum()
+        let expected_bytes = last.bytes + last.bytes / 4;
+        let interval = self.next_due_event().saturating_sub(last.events).max(1);
+        let elapsed = events.saturating_sub(last.events).min(interval);
+        let target_len = (expected_bytes as u64 * elapsed / interval) as usize;
+        let MemoryReserve(buffer) = &mut self.reserve;
+        if buffer.capacity() == 0 {
+            buffer.reserve_exact(expected_bytes);
+        }
+        if (buffer.len()..buffer.capacity()).contains(&target_len) {
+            buffer.resize(target_len, 0);
+        }
     }
-}
 
-impl Snapshot {
-    /// The world of that moment, to go on from.
-    pub(crate) fn restore(&self) -> Box<dyn Simulation> {
-        self.world.fork()
+    /// The latest snapshot that satisfies `condition`, or the first if none does. The condition must also
+    /// hold for all earlier snapshots.
+    pub(crate) fn latest(&self, condition: impl Fn(&Snapshot) -> bool) -> &Snapshot {
+        let matching = self.list.partition_point(condition);
+        &self.list[matching.saturating_sub(1)]
     }
 
-    fn same(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.checkpoint, &other.checkpoint)
+    /// Drops all snapshots after `last`.
+    pub(crate) fn truncate(&mut self, last: &Snapshot) {
+        let is_kept = |snapshot: &Snapshot| snapshot.events <= last.events && snapshot.now <= last.now;
+        let len = self.list.partition_point(is_kept).max(1);
+        self.bytes -= self.list[len..].iter().map(|snapshot| snapshot.bytes).sum::<usize>();
+        self.list.truncate(len);
+    }
+
+    /// The size of the snapshots that are not shared with any of `others`.
+    pub(crate) fn unshared_bytes<'a>(&self, others: impl Iterator<Item = &'a Self> + Clone) -> usize {
+        let is_shared = |snapshot: &Snapshot| others.clone().any(|other| other.contains(snapshot));
+        self.list.iter().filter(|snapshot| !is_shared(snapshot)).map(|snapshot| snapshot.bytes).sum()
+    }
+
+    fn contains(&self, snapshot: &Snapshot) -> bool {
+        let start = self.list.partition_point(|candidate| candidate.events < snapshot.events);
+        self.list[start..]
+            .iter()
+            .take_while(|candidate| candidate.events == snapshot.events)
+            .any(|candidate| candidate.shares_data_with(snapshot))
     }
 }
 
@@ -183,66 +206,82 @@ mod tests {
     use crate::run::experiment::Experiment;
 
     #[test]
-    fn copies_lie_evenly_within_their_share() {
+    fn snapshots_stay_evenly_spaced() {
         let mut scenario = default_scenario("load_balancing", "two_choices");
         scenario.duration = netsplit_scenario::Duration::from_secs(3600);
         scenario.workload.mode = netsplit_scenario::Mode::Open;
         scenario.workload.rate = 400.0;
-        let mut x = Experiment::open(&scenario).expect("valid");
-        x.run_to_event(1_000_000);
-        let list = &x.time_travel.snapshots.list;
-        assert!(list.len() > MOST / 2 && list.len() <= MOST, "{}", list.len());
-        let widest = list.windows(2).map(|pair| pair[1].events - pair[0].events).max().unwrap_or(0);
-        // Twice the mean distance is what thinning makes of it; the ends are as they come.
-        assert!(widest <= 4 * 1_000_000 / list.len() as u64, "{widest}");
-        assert_eq!(x.time_travel.snapshots.bytes, list.iter().map(|s| s.bytes).sum::<usize>());
+        let mut experiment = Experiment::open(&scenario).expect("valid");
+        experiment.run_to_event(1_000_000);
+        let list = &experiment.time_travel.snapshots.list;
+        assert!(list.len() > MAX_SNAPSHOTS / 2 && list.len() <= MAX_SNAPSHOTS, "{}", list.len());
+        let widest_gap = list.windows(2).map(|pair| pair[1].events - pair[0].events).max().unwrap_or(0);
+        // Dropping a snapshot doubles a gap. Allow twice that, because the gaps at the ends are irregular.
+        assert!(widest_gap <= 4 * 1_000_000 / list.len() as u64, "{widest_gap}");
+        assert_eq!(
+            experiment.time_travel.snapshots.bytes,
+            list.iter().map(|snapshot| snapshot.bytes).sum::<usize>()
+        );
     }
 
     #[test]
-    fn what_a_copy_takes_is_known() {
-        let each = netsplit_protocols::registry::PATTERNS.iter().flat_map(|pattern| {
+    fn size_estimates_match_actual_allocations() {
+        let defaults = netsplit_protocols::registry::PATTERNS.iter().flat_map(|pattern| {
             netsplit_protocols::registry::algorithms_of(pattern)
                 .map(|algorithm| default_scenario(pattern.id, algorithm.id))
         });
-        // A crowd: backends by the hundred, and thousands of requests on the way.
-        let crowds = ["two_choices", "maglev", "least_connections"].map(|algorithm| {
+        // Large clusters, with thousands of requests in flight.
+        let large_clusters = ["two_choices", "maglev", "least_connections"].map(|algorithm| {
             let mut scenario = default_scenario("load_balancing", algorithm);
             (scenario.system.nodes, scenario.workload.mode) = (Some(1_000), netsplit_scenario::Mode::Open);
             scenario.workload.rate = 40_000.0;
             scenario
         });
-        let mut wrong = Vec::new();
-        for scenario in each.chain(crowds) {
-            let mut x = Experiment::open(&scenario).expect("valid");
-            x.run_to_event(150_000);
-            let said = x.simulation.footprint() + x.recorder.checkpoint(x.instance().history()).bytes();
+        let mut errors = Vec::new();
+        for scenario in defaults.chain(large_clusters) {
+            let mut experiment = Experiment::open(&scenario).expect("valid");
+            experiment.run_to_event(150_000);
+            let estimate = experiment.simulation.footprint()
+                + experiment.recorder.checkpoint(experiment.instance().history()).bytes();
             let info = allocation_counter::measure(|| {
-                let copy = (x.simulation.fork(), x.recorder.checkpoint(x.instance().history()));
+                let copy = (
+                    experiment.simulation.fork(),
+                    experiment.recorder.checkpoint(experiment.instance().history()),
+                );
                 std::hint::black_box(&copy);
             });
-            let taken = info.bytes_max as usize;
-            // Much less than it says would be room that others could have had; much more breaks the budget.
-            if taken > said + said / 2 + 49_152 || said > 2 * taken + 49_152 {
-                wrong.push(format!("{}: {taken} bytes, said {said}", scenario.system.algorithm));
+            let actual = info.bytes_max as usize;
+            // An underestimate breaks the budget, and an overestimate wastes it.
+            if actual > estimate + estimate / 2 + 49_152 || estimate > 2 * actual + 49_152 {
+                errors.push(format!("{}: {actual} bytes, estimated {estimate}", scenario.system.algorithm));
             }
         }
-        assert!(wrong.is_empty(), "`Node::heap` has to say what a node and its disk take: {wrong:?}");
+        assert!(errors.is_empty(), "`Node::heap` must estimate the size of a node and its disk: {errors:?}");
     }
 
     #[test]
-    fn large_copies_are_few() {
+    fn large_snapshots_are_dropped_to_meet_the_budget() {
         let scenario = default_scenario("load_balancing", "random");
-        let x = Experiment::open(&scenario).expect("valid");
-        let mut snapshots =
-            Snapshots::new(x.simulation.as_ref(), x.recorder.checkpoint(x.instance().history()));
-        let large = 5 << 20;
+        let experiment = Experiment::open(&scenario).expect("valid");
+        let mut snapshots = Snapshots::new(
+            experiment.simulation.as_ref(),
+            experiment.recorder.checkpoint(experiment.instance().history()),
+        );
+        let snapshot_bytes = 5 << 20;
         for events in 1..200 {
             let first = snapshots.list[0].clone();
-            snapshots.bytes += large;
-            snapshots.list.push(Snapshot { events: events * 10_000, bytes: large, ..first });
-            snapshots.fit();
+            snapshots.bytes += snapshot_bytes;
+            snapshots.list.push(Snapshot { events: events * 10_000, bytes: snapshot_bytes, ..first });
+            snapshots.enforce_limits();
         }
-        assert!(snapshots.bytes <= MEMORY_BUDGET && snapshots.list.len() >= LEAST, "{}", snapshots.bytes);
-        assert_eq!((snapshots.list[0].events, snapshots.list.last().map(|s| s.events)), (0, Some(1_990_000)));
+        assert!(
+            snapshots.bytes <= MEMORY_BUDGET && snapshots.list.len() >= MIN_SNAPSHOTS,
+            "{}",
+            snapshots.bytes
+        );
+        assert_eq!(
+            (snapshots.list[0].events, snapshots.list.last().map(|snapshot| snapshot.events)),
+            (0, Some(1_990_000))
+        );
     }
 }

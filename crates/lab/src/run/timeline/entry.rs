@@ -1,4 +1,4 @@
-//! The entries of a timeline, and how each is handed to the simulator.
+//! The entries of a timeline, and how each is scheduled in the simulation.
 
 use netsplit_scenario::Fault;
 use netsplit_sim::Simulation;
@@ -8,37 +8,37 @@ use netsplit_sim::node::{self, NodeId};
 use crate::run::experiment::Experiment;
 use crate::run::timeline::leader::{engine_fault, leader_at};
 
-/// Where an entry comes from.
+/// The part of the scenario that an entry comes from. Each variant holds an index into the corresponding
+/// list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// The fault at this index of the document.
     Fault(usize),
-    /// One of those that the document's chaos entries made.
+    /// An index into the faults that the chaos entries generate.
     Chaos(usize),
-    /// The action at this index.
     Action(usize),
-    /// The operation at this index.
     Operation(usize),
 }
 
-/// What happens.
+/// The effect of an entry, in the simulator's terms. Client operations are actions too.
 #[derive(Clone, Debug)]
 pub(crate) enum EntryKind {
     Fault(fault::Fault),
-    /// A fault on the leader, whose names are resolved when it begins.
+    /// A fault that targets the leader. It stays in its document form until it begins and the leader is
+    /// known.
     OnLeader(Box<Fault>),
     Action(node::Action),
 }
 
-/// An entry of the time line.
+/// A fault or action that happens at a fixed time.
 #[derive(Clone, Debug)]
 pub(crate) struct Entry {
+    /// The time (ns).
     pub at: u64,
     pub origin: Origin,
     pub kind: EntryKind,
 }
 
-/// An entry as the engine takes it.
+/// A fully resolved entry, ready to be scheduled.
 pub(crate) struct PreparedEntry {
     entry: fault::Entry,
     /// The leader that it hits, if it targets the leader and there is one.
@@ -46,14 +46,14 @@ pub(crate) struct PreparedEntry {
 }
 
 impl Entry {
-    /// Resolves the entry for a world that has run everything before the entry's instant.
-    pub(crate) fn prepare(&self, x: &Experiment, world: &dyn Simulation) -> PreparedEntry {
+    /// Resolves the entry against `simulation`, which must have run all events before the entry's time.
+    pub(crate) fn prepare(&self, experiment: &Experiment, simulation: &dyn Simulation) -> PreparedEntry {
         let (entry, leader) = match &self.kind {
             EntryKind::Fault(fault) => (fault::Entry::Fault(fault.clone()), None),
             EntryKind::Action(action) => (fault::Entry::Action(self.at, action.clone()), None),
             EntryKind::OnLeader(fault) => {
-                let node = leader_at(self.at, world, x.instance().algorithm());
-                (fault::Entry::Fault(engine_fault(x, self, fault, node)), node)
+                let node = leader_at(self.at, simulation, experiment.instance().algorithm());
+                (fault::Entry::Fault(engine_fault(experiment, self, fault, node)), node)
             }
         };
         PreparedEntry { entry, leader }
@@ -61,10 +61,10 @@ impl Entry {
 }
 
 impl PreparedEntry {
-    pub(crate) fn schedule(self, world: &mut dyn Simulation) {
+    pub(crate) fn schedule(self, simulation: &mut dyn Simulation) {
         match self.entry {
-            fault::Entry::Fault(fault) => world.schedule_fault(fault),
-            fault::Entry::Action(at, action) => world.schedule_action(at, action),
+            fault::Entry::Fault(fault) => simulation.schedule_fault(fault),
+            fault::Entry::Action(at, action) => simulation.schedule_action(at, action),
         };
     }
 }

@@ -1,8 +1,8 @@
 //! The timeline of a run: the scenario's faults, actions and operations, in the order in which they happen.
 //!
-//! An entry is handed to the simulator only when the run is about to reach its time. Entries are ordered by time, then by
-//! kind, then by their position in the document. A fault that is injected 1 ns after the cursor therefore takes the same place
-//! as it would in a document, and a recorded session replays exactly.
+//! An entry is scheduled in the simulation only when the run is about to reach its time. Entries are ordered
+//! by time, then by kind, then by their position in the document. A fault that is injected 1 ns after the
+//! cursor therefore takes the same place as it would in a document, and a recorded session replays exactly.
 
 pub(crate) mod entry;
 pub(crate) mod faults;
@@ -20,7 +20,7 @@ use resolve::{Resolver, resolve_entries};
 #[derive(Clone)]
 pub(crate) struct Timeline {
     pub entries: Vec<Entry>,
-    /// The number of entries that have been handed to the simulation at the cursor.
+    /// The number of entries that have been scheduled in the simulation at the cursor.
     pub scheduled: usize,
     /// The node that each fault on the leader has hit up to the frontier, as (entry index, node).
     pub leader_hits: Vec<(usize, NodeId)>,
@@ -34,7 +34,8 @@ impl Timeline {
         Self { entries: resolve_entries(resolver, &servers), scheduled: 0, leader_hits: Vec::new(), servers }
     }
 
-    /// Resolves the entries again after a change to the scenario. The entries already scheduled must be unchanged.
+    /// Resolves the entries again after a change to the scenario. The entries already scheduled must be
+    /// unchanged.
     pub(super) fn rebuild(&mut self, resolver: &Resolver<'_>) {
         self.entries = resolve_entries(resolver, &self.servers);
     }
@@ -52,7 +53,8 @@ impl Timeline {
         self.scheduled += 1;
     }
 
-    /// Forgets the leaders hit by entries that are no longer scheduled, because a changed run may elect others.
+    /// Forgets the leaders hit by entries that are no longer scheduled, because a changed run may elect
+    /// others.
     pub(super) fn forget_unscheduled_hits(&mut self) {
         self.leader_hits.retain(|(entry, _)| *entry < self.scheduled);
     }

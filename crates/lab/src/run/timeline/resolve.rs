@@ -1,7 +1,7 @@
 //! Resolves the names in a scenario's faults, actions and operations to the simulator's node indices.
 
-use netsplit_protocols::parts::client::OWN;
-use netsplit_protocols::parts::words;
+use netsplit_protocols::parts::client::UNIQUE_ELEMENT;
+use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::{Action, Fault, LinkName, Operation, Scenario, Target};
 use netsplit_sim::declare::Settings;
@@ -19,36 +19,42 @@ use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 
 const CHAOS: Purpose = Purpose::named("lab.chaos");
 
-/// Names as numbers.
+/// The context needed to turn a scenario's faults, actions and operations into timeline entries.
 pub(crate) struct Resolver<'a> {
     pub simulation: &'a dyn Simulation,
     pub algorithm: &'static Algorithm,
     pub scenario: &'a Scenario,
 }
 
-/// The scenario's faults with chaos made into ordinary ones; those that chaos made are apart.
+/// The faults that the scenario's chaos entries generate. They depend only on the scenario and its seed.
 pub(crate) fn expand_chaos(scenario: &Scenario, algorithm: &Algorithm, servers: &[String]) -> Vec<Fault> {
-    let entries: Vec<Fault> = scenario.faults.iter().filter(|f| f.chaos().is_some()).cloned().collect();
-    if entries.is_empty() { Vec::new() } else { expanded(scenario, algorithm, servers, &entries) }
-}
-
-fn expanded(scenario: &Scenario, algorithm: &Algorithm, servers: &[String], entries: &[Fault]) -> Vec<Fault> {
-    let members = |target: &Target| members(scenario, algorithm, servers, target);
+    let entries: Vec<Fault> =
+        scenario.faults.iter().filter(|fault| fault.chaos().is_some()).cloned().collect();
+    if entries.is_empty() {
+        return Vec::new();
+    }
+    let candidates = |target: &Target| chaos_candidates(scenario, algorithm, servers, target);
     let key = draw::mix(scenario.seed.value() ^ CHAOS.0);
-    netsplit_scenario::expand::expand(entries, catalog(), scenario.duration, &members, &|entry, occasion| {
-        draw::word(draw::join(key, entry), occasion)
-    })
+    let random = |entry, counter| draw::keyed(draw::join(key, entry), counter);
+    netsplit_scenario::expand::expand(&entries, catalog(), scenario.duration, &candidates, &random)
 }
 
-fn members(scenario: &Scenario, algorithm: &Algorithm, servers: &[String], target: &Target) -> Vec<String> {
+/// The names of the nodes that a chaos entry with this target may hit.
+fn chaos_candidates(
+    scenario: &Scenario,
+    algorithm: &Algorithm,
+    servers: &[String],
+    target: &Target,
+) -> Vec<String> {
     match target {
         Target::Node(node) => vec![node.clone()],
         Target::Nodes(nodes) => nodes.clone(),
-        Target::Zone(zone) => {
-            scenario.topology.zones.iter().find(|z| z.name == *zone).map_or(Vec::new(), |z| z.nodes.clone())
+        Target::Zone(name) => {
+            let zone = scenario.topology.zones.iter().find(|zone| zone.name == *name);
+            zone.map_or(Vec::new(), |zone| zone.nodes.clone())
         }
-        Target::Role(role) => {
-            let prefix = algorithm.roles.iter().find(|r| r.id == *role).map_or("", |r| r.prefix);
+        Target::Role(id) => {
+            let prefix = algorithm.roles.iter().find(|role| role.id == *id).map_or("", |role| role.prefix);
             let in_role = |name: &&String| {
                 !prefix.is_empty() && name.trim_end_matches(|c: char| c.is_ascii_digit()) == prefix
             };
@@ -58,74 +64,80 @@ fn members(scenario: &Scenario, algorithm: &Algorithm, servers: &[String], targe
     }
 }
 
-/// The whole time line of a scenario, in order.
+/// All timeline entries of a scenario, sorted by time.
 pub(crate) fn resolve_entries(resolver: &Resolver<'_>, servers: &[String]) -> Vec<Entry> {
     let scenario = resolver.scenario;
-    let mut items: Vec<Entry> = Vec::new();
+    let mut entries: Vec<Entry> = Vec::new();
     for (index, fault) in scenario.faults.iter().enumerate() {
         if fault.chaos().is_none() {
-            items.extend(resolver.fault(fault, Origin::Fault(index)));
+            entries.extend(resolver.fault(fault, Origin::Fault(index)));
         }
     }
     for (index, fault) in expand_chaos(scenario, resolver.algorithm, servers).iter().enumerate() {
-        items.extend(resolver.fault(fault, Origin::Chaos(index)));
+        entries.extend(resolver.fault(fault, Origin::Chaos(index)));
     }
     for (index, action) in scenario.actions.iter().enumerate() {
-        items.push(resolver.action(action, Origin::Action(index)));
+        entries.push(resolver.action(action, Origin::Action(index)));
     }
     for (index, operation) in scenario.operations.iter().enumerate() {
-        items.extend(resolver.operation(operation, Origin::Operation(index)));
+        entries.extend(resolver.operation(operation, Origin::Operation(index)));
     }
-    // They were added in the order in which they happen within an instant.
-    small::sort_by_key(&mut items, |item| item.at);
-    items
+    // The sort is stable, so entries with the same time keep the order in which they were added.
+    small::sort_by_key(&mut entries, |entry| entry.at);
+    entries
 }
 
 impl Resolver<'_> {
-    /// Nodes that are no clients and exist from the start.
+    /// The names of the initial servers, which excludes clients and spare nodes.
     pub(crate) fn servers(&self) -> Vec<String> {
-        let client = |role: u8| self.algorithm.roles.get(usize::from(role)).is_some_and(|r| r.client);
-        let meta = self.simulation.core().meta.iter();
-        meta.filter(|meta| !client(meta.role) && !meta.absent).map(|meta| meta.name.clone()).collect()
+        let is_client =
+            |index: u8| self.algorithm.roles.get(usize::from(index)).is_some_and(|role| role.client);
+        let nodes = self.simulation.core().meta.iter();
+        nodes.filter(|node| !is_client(node.role) && !node.absent).map(|node| node.name.clone()).collect()
     }
 
     fn node(&self, name: &str) -> Option<NodeId> {
         node_index(self.simulation, name).map(NodeId)
     }
 
+    /// The selectors for a target that names nodes. Empty for links, messages and groups.
     fn selectors(&self, target: &Target) -> Vec<Selector> {
         let node = |name: &String| self.node(name).map(Selector::Node);
         match target {
             Target::Node(name) => node(name).into_iter().collect(),
             Target::Nodes(names) => names.iter().filter_map(node).collect(),
-            Target::Zone(zone) => {
-                let at = self.scenario.topology.zones.iter().position(|z| z.name == *zone);
-                at.map(|at| Selector::Zone(at as u16 + 1)).into_iter().collect()
+            Target::Zone(name) => {
+                let index = self.scenario.topology.zones.iter().position(|zone| zone.name == *name);
+                index.map(|index| Selector::Zone(index as u16 + 1)).into_iter().collect()
             }
-            Target::Role(role) => {
-                let at = self.algorithm.roles.iter().position(|r| r.id == *role);
-                at.map(|at| Selector::Role(at as u8)).into_iter().collect()
+            Target::Role(id) => {
+                let index = self.algorithm.roles.iter().position(|role| role.id == *id);
+                index.map(|index| Selector::Role(index as u8)).into_iter().collect()
             }
             Target::All => vec![Selector::All],
             Target::None | Target::Link(_) | Target::Message(_) | Target::Groups(_) => Vec::new(),
         }
     }
 
-    /// A fault for the engine; nothing where its kind is unknown.
-    pub(crate) fn fault(&self, said: &Fault, origin: Origin) -> Option<Entry> {
-        let table = FAULTS.iter().find(|declared| declared.id == said.kind)?;
-        if said.target.names_leader() {
-            return Some(Entry { at: said.at.0, origin, kind: EntryKind::OnLeader(Box::new(said.clone())) });
+    /// The entry for a fault. Returns `None` if its kind is unknown, or if it targets a message between
+    /// unknown nodes.
+    pub(crate) fn fault(&self, spec: &Fault, origin: Origin) -> Option<Entry> {
+        let declared = FAULTS.iter().find(|declared| declared.id == spec.kind)?;
+        if spec.target.names_leader() {
+            return Some(Entry { at: spec.at.0, origin, kind: EntryKind::OnLeader(Box::new(spec.clone())) });
         }
-        let settings = resolve_settings(table.params, &[&said.params]);
-        let mut kind = kind(table.id, &settings)?;
-        let (mut from, mut to, mut message) = (self.selectors(&said.target), Vec::new(), None);
+        let settings = resolve_settings(declared.params, &[&spec.params]);
+        let mut kind = fault_kind(declared.id, &settings)?;
+        let mut from = self.selectors(&spec.target);
+        let mut to = Vec::new();
+        let mut message = None;
         let mut directed = false;
-        match &said.target {
-            Target::Link(LinkName { from: a, to: b, both }) => {
-                from = self.node(a).map(Selector::Node).into_iter().collect();
-                to = self.node(b).map(Selector::Node).into_iter().collect();
-                // One direction, or both, is what the link's name says.
+        match &spec.target {
+            Target::Link(LinkName { from: sender, to: receiver, both }) => {
+                from = self.node(sender).map(Selector::Node).into_iter().collect();
+                to = self.node(receiver).map(Selector::Node).into_iter().collect();
+                // The link's name decides whether one direction is cut or both, even against the fault's
+                // kind.
                 directed = !both;
                 match kind {
                     FaultKind::Cut if directed => kind = FaultKind::OneWay,
@@ -150,73 +162,92 @@ impl Resolver<'_> {
             }
             _ => {
                 if matches!(kind, FaultKind::Partition(_)) {
+                    // Isolate the selected nodes from all others.
                     kind = FaultKind::Partition(vec![std::mem::take(&mut from)]);
                 }
             }
         }
-        let duration = said.lasts.map(|lasts| lasts.0).filter(|_| table.lasts);
-        let fault = fault::Fault { at: said.at.0, duration, kind, from, to, message, directed };
-        Some(Entry { at: said.at.0, origin, kind: EntryKind::Fault(fault) })
+        let duration = spec.lasts.map(|lasts| lasts.0).filter(|_| declared.lasts);
+        let fault = fault::Fault { at: spec.at.0, duration, kind, from, to, message, directed };
+        Some(Entry { at: spec.at.0, origin, kind: EntryKind::Fault(fault) })
     }
 
-    pub(crate) fn action(&self, said: &Action, origin: Origin) -> Entry {
-        let node = said.node.as_deref().and_then(|name| self.node(name));
-        let action = node::Action { id: said.kind.clone(), node, args: Vec::new() };
-        Entry { at: said.at.0, origin, kind: EntryKind::Action(action) }
+    pub(crate) fn action(&self, spec: &Action, origin: Origin) -> Entry {
+        let node = spec.node.as_deref().and_then(|name| self.node(name));
+        let action = node::Action { id: spec.kind.clone(), node, args: Vec::new() };
+        Entry { at: spec.at.0, origin, kind: EntryKind::Action(action) }
     }
 
-    /// An operation by hand, for `Client::act`.
-    fn operation(&self, said: &Operation, origin: Origin) -> Option<Entry> {
-        let node = Some(self.node(&said.client)?);
-        let named = |text: &str| words::name(text).unwrap_or_else(|| draw::hash_bytes(text.as_bytes()) >> 12);
-        let number = |value: Option<&Value>| match value {
-            Some(Value::String(text)) => text.parse().unwrap_or_else(|_| named(text)),
-            Some(value) => value.as_u64().unwrap_or(0),
-            None => 0,
+    /// Encodes a manual operation as an action for `Client::act`.
+    ///
+    /// The arguments are `[function, key, value, expected, server]`, where `server` is a node index plus 1,
+    /// or 0 to let the client choose. A transaction adds a key and an element for each step. Element 0 means
+    /// a read.
+    fn operation(&self, spec: &Operation, origin: Origin) -> Option<Entry> {
+        let client = self.node(&spec.client)?;
+        let function = self.function(&spec.f);
+        let key = spec.key.as_deref().map_or(0, names::parse_key);
+        let server =
+            spec.node.as_deref().and_then(|name| self.node(name)).map_or(0, |node| u64::from(node.0) + 1);
+        let list = spec.value.as_ref().and_then(Value::as_array);
+        let list_item = |index: usize| list.and_then(|list| list.get(index));
+        let (value, expected) = match function {
+            Function::Read => (0, 0),
+            Function::Cas | Function::Insert => (encode_value(list_item(1)), encode_value(list_item(0))),
+            Function::Transfer => (encode_value(list_item(1)), encode_key(list_item(0))),
+            _ => (encode_value(spec.value.as_ref()), 0),
         };
-        let key = said.key.as_deref().map_or(0, words::keyed);
-        let asked =
-            said.node.as_deref().and_then(|name| self.node(name)).map_or(0, |node| u64::from(node.0) + 1);
-        let offered = |function: &&Function| {
-            function.id() == said.f && self.algorithm.operations.iter().any(|object| object.has(**function))
+        let mut args = vec![function as u64, key, value, expected, server];
+        if function == Function::Transact {
+            // Each step is `[verb, key, element]`.
+            for step in list.into_iter().flatten() {
+                let element = match step.get(0).and_then(Value::as_str) {
+                    Some("append") => {
+                        step.get(2).map_or(UNIQUE_ELEMENT, |element| encode_value(Some(element)))
+                    }
+                    _ => 0,
+                };
+                args.extend([encode_key(step.get(1)), element]);
+            }
+        }
+        let action = node::Action { id: "operation".to_owned(), node: Some(client), args };
+        Some(Entry { at: spec.at.0, origin, kind: EntryKind::Action(action) })
+    }
+
+    /// The function with this id if the algorithm offers it, or else the closest register function.
+    fn function(&self, id: &str) -> Function {
+        let is_match = |function: &&Function| {
+            function.id() == id && self.algorithm.operations.iter().any(|object| object.offers(**function))
         };
-        let function = Function::ALL.iter().find(offered).copied().unwrap_or(match said.f.as_str() {
+        Function::ALL.iter().find(is_match).copied().unwrap_or(match id {
             "read" | "get" => Function::Read,
             "cas" => Function::Cas,
             _ => Function::Write,
-        });
-        let list = said.value.as_ref().and_then(Value::as_array);
-        let side = |at: usize| list.and_then(|list| list.get(at));
-        let keyed_side =
-            |at: usize| side(at).and_then(Value::as_str).map_or_else(|| number(side(at)), words::keyed);
-        let (value, expected) = match function {
-            Function::Read => (0, 0),
-            Function::Cas | Function::Insert => (number(side(1)), number(side(0))),
-            Function::Transfer => (number(side(1)), keyed_side(0)),
-            _ => (number(said.value.as_ref()), 0),
-        };
-        let mut args = vec![function as u64, key, value, expected, asked];
-        for step in list.filter(|_| function == Function::Transact).into_iter().flatten() {
-            let part = |at: usize| step.get(at);
-            let element = match part(0).and_then(Value::as_str) {
-                Some("append") => part(2).map_or(OWN, |element| number(Some(element))),
-                _ => 0,
-            };
-            args.extend([
-                part(1).and_then(Value::as_str).map_or_else(|| number(part(1)), words::keyed),
-                element,
-            ]);
-        }
-        let action = node::Action { id: "operation".to_owned(), node, args };
-        Some(Entry { at: said.at.0, origin, kind: EntryKind::Action(action) })
+        })
     }
 }
 
-/// The engine's fault of this id with these amounts.
-fn kind(id: &str, settings: &Settings) -> Option<FaultKind> {
-    let signed = |amount: &str, negative: &str| {
-        let span = i64::try_from(settings.duration(amount)).unwrap_or(i64::MAX);
-        if settings.bool(negative) { -span } else { span }
+/// Encodes an operation's value as a `u64`. A short name is packed reversibly, and other text is hashed to 52
+/// bits.
+fn encode_value(value: Option<&Value>) -> u64 {
+    let encode_text =
+        |text: &str| names::pack(text).unwrap_or_else(|| draw::hash_bytes(text.as_bytes()) >> 12);
+    match value {
+        Some(Value::String(text)) => text.parse().unwrap_or_else(|_| encode_text(text)),
+        Some(value) => value.as_u64().unwrap_or(0),
+        None => 0,
+    }
+}
+
+fn encode_key(key: Option<&Value>) -> u64 {
+    key.and_then(Value::as_str).map_or_else(|| encode_value(key), names::parse_key)
+}
+
+/// The simulator's fault kind for a kind id and its parameters.
+fn fault_kind(id: &str, settings: &Settings) -> Option<FaultKind> {
+    let signed_duration = |duration_param: &str, negate_param: &str| {
+        let nanos = i64::try_from(settings.duration(duration_param)).unwrap_or(i64::MAX);
+        if settings.bool(negate_param) { -nanos } else { nanos }
     };
     Some(match id {
         "crash" => FaultKind::Crash { host: settings.bool("host") },
@@ -227,9 +258,9 @@ fn kind(id: &str, settings: &Settings) -> Option<FaultKind> {
         "disk_stalled" => FaultKind::StallDisk,
         "disk_full" => FaultKind::FillDisk,
         "unsynced_lost" => FaultKind::LoseUnsynced,
-        "clock_offset" => FaultKind::ClockOffset(signed("offset", "behind")),
+        "clock_offset" => FaultKind::ClockOffset(signed_duration("offset", "behind")),
         "clock_drift" => FaultKind::ClockDrift(settings.real("ppm")),
-        "clock_jump" => FaultKind::ClockJump(signed("by", "back")),
+        "clock_jump" => FaultKind::ClockJump(signed_duration("by", "back")),
         "partition" => FaultKind::Partition(Vec::new()),
         "one_way" => FaultKind::OneWay,
         "cut" => FaultKind::Cut,
@@ -253,9 +284,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_declared_fault_can_be_made() {
+    fn every_declared_fault_has_a_kind() {
         for declared in FAULTS {
-            assert!(kind(declared.id, &Settings::defaults(declared.params)).is_some(), "{}", declared.id);
+            assert!(
+                fault_kind(declared.id, &Settings::defaults(declared.params)).is_some(),
+                "{}",
+                declared.id
+            );
         }
     }
 }
