@@ -4,7 +4,7 @@
 //! `breach`. A node's page also includes its `last_change`, its `internals`, its data `structures`, and a
 //! `console` for sending it a `command`. With nothing selected, the tab shows the scenario's `guide`.
 
-mod breach;
+mod invariant;
 pub mod command;
 mod console;
 mod fault;

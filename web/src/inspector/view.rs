@@ -5,7 +5,7 @@ use netsplit_lab::text::plain;
 use netsplit_lab::{FaultBlock, NodeFrame};
 use yew::prelude::*;
 
-use super::{breach, fault, guide, link, message, node, violation};
+use super::{fault, guide, invariant, link, message, node, violation};
 use crate::app::msg::Msg;
 use crate::branches::view::{branch_actions, branch_inspector};
 use crate::faults::tool::{self, Hit};
@@ -43,7 +43,7 @@ pub fn inspector_panel(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         Selection::Link(a, b) => link::view(run, dispatch, *a, *b),
         Selection::Fault(index) => fault::view(run, dispatch, *index),
         Selection::Violation(index) => violation::view(run, dispatch, *index),
-        Selection::Breach(index) => breach::view(run, dispatch, *index),
+        Selection::Breach(index) => invariant::view(run, dispatch, *index),
         Selection::Branch(id) => branch_inspector(run, dispatch, *id),
     };
     fragment().child(el("h2").class("sr").child(plain("label-inspector"))).child(selected)
