@@ -194,7 +194,7 @@ impl App {
     fn view_side(&self) -> El {
         let Self { run, ui, comparison, refs, dispatch, .. } = self;
         if let Some(open) = ui.sheet {
-            let sheet = sheet_side(run, ui, &self.sheets, self.sweep.as_ref(), dispatch, open);
+            let sheet = sheet_side(run, &self.sheets, self.sweep.as_ref(), dispatch, open);
             return empty_side_panel().child(sheet);
         }
         let body = match ui.tab {

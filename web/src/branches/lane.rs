@@ -1,114 +1,109 @@
-//! The lane of the time line that shows courses of events: a line for each, leaving its parent's where they part.
+//! Draws the branches on the timeline. Each is a line that splits off from its parent's line at the fork.
 
 use netsplit_lab::BranchFrame;
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;
 
-use super::model::{BranchMsg, branch_title};
+use super::model::branch_title;
+use super::view::click_msg;
 use crate::app::msg::Msg;
 use crate::run::model::Run;
-use crate::shell::model::{Selection, ShellMsg};
 use crate::timeline::axis::{Axis, lane_label};
+use crate::timeline::click_without_bubbling;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{path, px, svg_text};
 
-/// Height of a line's row; so many rows are shown at most, the shown line's among them.
-const ROW: f64 = 14.0;
-const ROWS: usize = 5;
+const ROW_HEIGHT: f64 = 14.0;
+const MAX_ROWS: usize = 5;
 
-/// The lines that have a row, with their places among all.
-fn rows(all: &[BranchFrame]) -> Vec<&BranchFrame> {
-    let mut rows: Vec<&BranchFrame> = all.iter().take(ROWS).collect();
-    if let Some(shown) = all.iter().skip(ROWS).find(|branch| branch.current) {
-        rows[ROWS - 1] = shown;
+/// Picks the branches that get a row. The current branch is always one of them.
+fn visible_branches(branches: &[BranchFrame]) -> Vec<&BranchFrame> {
+    let mut visible: Vec<&BranchFrame> = branches.iter().take(MAX_ROWS).collect();
+    if let Some(current) = branches.iter().skip(MAX_ROWS).find(|branch| branch.current) {
+        visible[MAX_ROWS - 1] = current;
     }
-    rows
+    visible
 }
 
-/// The lane's height, where there is one.
-pub fn height(all: &[BranchFrame]) -> f64 {
-    if all.len() > 1 { 10.0 + ROW * rows(all).len() as f64 } else { 0.0 }
+/// Returns the lane's height (px). A run with only its main branch has no such lane.
+pub fn branch_lane_height(branches: &[BranchFrame]) -> f64 {
+    if branches.len() > 1 { 10.0 + ROW_HEIGHT * visible_branches(branches).len() as f64 } else { 0.0 }
 }
 
-fn y(top: f64, row: usize) -> f64 {
-    top + 12.0 + ROW * row as f64
+fn row_y(lane_top: f64, row: usize) -> f64 {
+    lane_top + 12.0 + ROW_HEIGHT * row as f64
 }
 
-/// The lane.
-pub fn branch_lane(axis: &Axis, all: &[BranchFrame], at: usize) -> El {
-    let (top, rows) = (axis.lane_top(at), rows(all));
-    let place = |id: Option<u32>| rows.iter().position(|branch| Some(branch.id) == id).unwrap_or(0);
-    let line = |(row, branch): (usize, &&BranchFrame)| {
-        let (end, here) = (axis.x(branch.reached), y(top, row));
-        let class = if branch.current { "branch on" } else { "branch" };
-        let from = axis.x(branch.from);
-        let drawn = match branch.parent {
-            None => format!("M{:.1} {here:.1}H{end:.1}", axis.x(0)),
-            Some(_) => {
-                let above = y(top, place(branch.parent));
-                let end = end.max(from + 12.0);
-                format!(
-                    "M{from:.1} {above:.1}C{:.1} {above:.1} {:.1} {here:.1} {:.1} {here:.1}H{end:.1}",
-                    from + 5.0,
-                    from + 3.0,
-                    from + 10.0
-                )
-            }
-        };
-        let fork = branch.parent.map(|_| {
-            let dot = el("circle").class(if branch.current { "bdot on" } else { "bdot" });
-            dot.attr("cx", px(from)).attr("cy", px(y(top, place(branch.parent)))).attr("r", "3")
-        });
-        let tip = el("circle").class(if branch.current { "btip on" } else { "btip" });
-        let tip = tip.attr("cx", px(end.max(from))).attr("cy", px(here)).attr("r", "2");
-        let after = end.max(from + 12.0) + 8.0;
-        let words = branch_title(&branch.name);
-        let max_chars = ((axis.space_right_of(after) - 24.0) / 6.0).max(0.0) as usize;
-        let short: String = words.chars().take(max_chars).collect();
-        let name = (max_chars > 6).then(|| {
-            let cut = if short.len() < words.len() { "…" } else { "" };
-            svg_text(if branch.current { "ax on" } else { "ax" }, px(after), px(here + 4.0))
-                .child(format!("{short}{cut}"))
-        });
-        fragment().child(path(class, drawn)).child(fork).child(tip).child(name)
+/// Draws the branches in the lane with index `lane`.
+pub fn branch_lane(axis: &Axis, branches: &[BranchFrame], lane: usize) -> El {
+    let top = axis.lane_top(lane);
+    let visible = visible_branches(branches);
+    // If a parent has no row, its child appears to fork from the main branch.
+    let row_of = |id: u32| visible.iter().position(|branch| branch.id == id).unwrap_or(0);
+    let lines = visible.iter().enumerate().map(|(row, branch)| {
+        let parent_y = branch.parent.map(|parent| row_y(top, row_of(parent)));
+        branch_line(axis, branch, row_y(top, row), parent_y)
+    });
+    fragment().child(lane_label(axis, raw_message("branches-title"), lane)).children(lines)
+}
+
+/// Draws a branch from its fork to as far as it has been simulated, followed by its name.
+fn branch_line(axis: &Axis, branch: &BranchFrame, y: f64, parent_y: Option<f64>) -> El {
+    let fork_x = axis.x(branch.from);
+    let tip_x = axis.x(branch.reached);
+    // A short branch still needs room for the curve from its parent.
+    let end_x = tip_x.max(fork_x + 12.0);
+    let path_data = match parent_y {
+        None => format!("M{:.1} {y:.1}H{tip_x:.1}", axis.x(0)),
+        Some(parent_y) => format!(
+            "M{fork_x:.1} {parent_y:.1}C{:.1} {parent_y:.1} {:.1} {y:.1} {:.1} {y:.1}H{end_x:.1}",
+            fork_x + 5.0,
+            fork_x + 3.0,
+            fork_x + 10.0
+        ),
     };
-    fragment()
-        .child(lane_label(axis, plain("branches-title"), at))
-        .children(rows.iter().enumerate().map(line))
+    let line = path(if branch.current { "branch on" } else { "branch" }, path_data);
+    let fork_dot = parent_y.map(|parent_y| {
+        let dot = el("circle").class(if branch.current { "bdot on" } else { "bdot" });
+        dot.attr("cx", px(fork_x)).attr("cy", px(parent_y)).attr("r", "3")
+    });
+    let tip = el("circle").class(if branch.current { "btip on" } else { "btip" });
+    let tip = tip.attr("cx", px(tip_x.max(fork_x))).attr("cy", px(y)).attr("r", "2");
+
+    let label_x = end_x + 8.0;
+    let max_chars = ((axis.space_right_of(label_x) - 24.0) / 6.0).max(0.0) as usize;
+    let label = (max_chars > 6).then(|| {
+        let title = branch_title(&branch.name);
+        let mut text: String = title.chars().take(max_chars).collect();
+        if text.len() < title.len() {
+            text.push('…');
+        }
+        svg_text(if branch.current { "ax on" } else { "ax" }, px(label_x), px(y + 4.0)).child(text)
+    });
+    fragment().child(line).child(fork_dot).child(tip).child(label)
 }
 
-/// Buttons over the lines: a click shows one.
-pub fn buttons(run: &Run, dispatch: &Callback<Msg>, axis: &Axis, at: usize) -> El {
-    let all = &run.panels.branches;
-    let top = axis.lane_top(at);
-    let button = |(row, branch): (usize, &&BranchFrame)| {
-        let x = if branch.parent.is_some() { axis.x(branch.from) } else { axis.x(0) };
-        let width = (axis.x(branch.reached) - x).max(40.0) + 60.0;
-        let msg = match branch.current {
-            true => Msg::from(ShellMsg::Select(Selection::Branch(branch.id))),
-            false => Msg::from(BranchMsg::Switch(branch.id)),
-        };
-        let go = {
-            let dispatch = dispatch.clone();
-            Callback::from(move |event: MouseEvent| {
-                event.stop_propagation();
-                dispatch.emit(msg.clone());
-            })
-        };
-        let id = if branch.parent.is_some() { "branches-leaving" } else { "branches-first" };
-        let parted = format::time(branch.from.saturating_sub(1));
+/// Renders a button over each branch's line.
+pub fn branch_buttons(run: &Run, dispatch: &Callback<Msg>, axis: &Axis, lane: usize) -> El {
+    let button = |(row, branch): (usize, &BranchFrame)| {
+        let left = if branch.parent.is_some() { axis.x(branch.from) } else { axis.x(0) };
+        let top = row_y(axis.lane_top(lane), row) - ROW_HEIGHT / 2.0;
+        let width = (axis.x(branch.reached) - left).max(40.0) + 60.0;
+        let label_id = if branch.parent.is_some() { "branches-leaving" } else { "branches-first" };
+        // `from` is the first nanosecond after the fork.
+        let fork_time = format::time(branch.from.saturating_sub(1));
         el("button")
             .class("bbtn")
-            .attr(
-                "data-css",
-                format!("left:{x:.1}px;top:{:.1}px;width:{width:.1}px", y(top, row) - ROW / 2.0),
-            )
+            .attr("data-css", format!("left:{left:.1}px;top:{top:.1}px;width:{width:.1}px"))
             .attr("data-branch", u64::from(branch.id))
-            .attr("aria-label", say(id, &[("name", branch_title(&branch.name)), ("time", parted)]))
+            .attr(
+                "aria-label",
+                translate(label_id, &[("name", branch_title(&branch.name)), ("time", fork_time)]),
+            )
             .attr("title", branch_title(&branch.name))
             .attr("aria-pressed", branch.current)
-            .on_click(go)
+            .on_click(click_without_bubbling(dispatch, click_msg(branch)))
     };
-    fragment().children(rows(all).iter().enumerate().map(button))
+    fragment().children(visible_branches(&run.panels.branches).into_iter().enumerate().map(button))
 }

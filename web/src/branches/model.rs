@@ -1,68 +1,68 @@
 //! Forking, switching, renaming and deleting branches.
 
-use netsplit_lab::text::say;
+use netsplit_lab::i18n::text::translate;
 
 use crate::run::actions::Effects;
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::shell::model::Selection;
 
-/// A course of events as it is called.
+/// Returns the name to display for a branch. The main branch's own name is empty.
 pub fn branch_title(name: &str) -> String {
-    if name.is_empty() { say("branch-main", &[]) } else { name.to_owned() }
+    if name.is_empty() { translate("branch-main", &[]) } else { name.to_owned() }
 }
 
-/// What a hand does to courses of events.
+/// A user action on branches. A `u32` is a branch's id.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchMsg {
-    /// Another one from here on.
+    /// Creates a branch at the playhead.
     Fork,
-    /// Shows one, by its number.
+    /// Makes a branch the current one.
     Switch(u32),
-    /// Gives one another name.
+    /// Renames a branch.
     Rename { id: u32, name: String },
-    /// Takes one out.
+    /// Deletes a branch.
     Delete(u32),
-    /// Lays one beside the one that is shown.
+    /// Compares the current branch with another one.
     CompareWith(u32),
 }
 
 impl Run {
-    /// Does something to courses of events.
+    /// Applies `msg` to the session, and returns what the rest of the app must do in response.
     pub fn update_branches(&mut self, msg: &BranchMsg) -> Effects {
         match msg {
             BranchMsg::Fork => match self.try_edit(Session::fork) {
-                (None, refused) => Effects { run_changed: false, ..refused },
+                (None, refusal) => Effects { run_changed: false, ..refusal },
                 (Some(id), _) => {
-                    let words = say("branch-begun", &[]);
-                    let selects = Some(Selection::Branch(id));
-                    Effects { run_changed: true, select: selects, ..Effects::undoable(words, 6000.0) }
+                    let notice = translate("branch-begun", &[]);
+                    let select = Some(Selection::Branch(id));
+                    Effects { run_changed: true, select, ..Effects::undoable(notice, 6000.0) }
                 }
             },
             BranchMsg::Switch(id) => match self.try_edit(|session| session.switch_branch(*id)) {
-                (None, refused) => refused,
-                (Some(()), done) => {
-                    Effects { branch_switched: true, select: Some(Selection::Branch(*id)), ..done }
+                (None, refusal) => refusal,
+                (Some(()), effects) => {
+                    Effects { branch_switched: true, select: Some(Selection::Branch(*id)), ..effects }
                 }
             },
             BranchMsg::Rename { id, name } => {
                 if self.session.as_mut().is_some_and(|session| session.rename_branch(*id, name)) {
                     return Effects::run_changed();
                 }
-                let words = say("branch-not-named", &[]);
-                Effects { run_changed: true, ..Effects::notice(words, 4000.0) }
+                let notice = translate("branch-not-named", &[]);
+                Effects { run_changed: true, ..Effects::notice(notice, 4000.0) }
             }
             BranchMsg::Delete(id) => match self.try_edit(|session| session.delete_branch(*id)) {
-                (None, refused) => refused,
+                (None, refusal) => refusal,
                 (Some(()), _) => Effects {
                     run_changed: true,
                     branch_switched: true,
-                    ..Effects::undoable(say("branch-deleted", &[]), 5000.0)
+                    ..Effects::undoable(translate("branch-deleted", &[]), 5000.0)
                 },
             },
             BranchMsg::CompareWith(id) => {
-                let (begun, done) = self.try_edit(|session| session.compare_with_branch(*id));
-                Effects { comparison_started: begun.is_some(), ..done }
+                let (result, effects) = self.try_edit(|session| session.compare_with_branch(*id));
+                Effects { comparison_started: result.is_some(), ..effects }
             }
         }
     }

@@ -5,11 +5,12 @@ use crate::app::App;
 use crate::shell::model::Selection;
 
 impl App {
+    /// Handles a branch message. Forking also opens the new branch in the inspector.
     pub fn update_branches(&mut self, msg: &BranchMsg) {
-        let done = self.run.update_branches(msg);
-        if let (BranchMsg::Fork, Some(branch)) = (msg, &done.select) {
+        let effects = self.run.update_branches(msg);
+        if let (BranchMsg::Fork, Some(branch)) = (msg, &effects.select) {
             self.ui.inspect(Selection::clone(branch));
         }
-        self.apply_effects(done);
+        self.apply_effects(effects);
     }
 }

@@ -1,14 +1,14 @@
-//! A course of events: how it differs, and what can be done with it.
+//! The inspector page for a branch, and the buttons that create and list branches.
 
 use netsplit_lab::BranchFrame;
-use netsplit_lab::text::plain;
+use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use super::model::{BranchMsg, branch_title};
 use crate::app::msg::Msg;
 use crate::compare::model::CompareMsg;
 use crate::compare::view::shows_two_runs;
-use crate::inspector::view::{property_row, section_title};
+use crate::inspector::view::{action_button, property_row, section_title};
 use crate::run::model::Run;
 use crate::shell::model::{Selection, ShellMsg, Ui};
 use crate::util::format;
@@ -16,98 +16,97 @@ use crate::widgets::controls::{input_value, text_field};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// A branch, and the others.
+/// Renders the page for the branch with this id, followed by the list of all branches.
 pub fn branch_inspector(run: &Run, dispatch: &Callback<Msg>, id: u32) -> El {
-    let all = &run.panels.branches;
-    let Some(shown) = all.iter().find(|branch| branch.id == id) else {
-        return el("p").class("empty").child(plain("branch-missing"));
+    let branches = &run.panels.branches;
+    let Some(branch) = branches.iter().find(|branch| branch.id == id) else {
+        return el("p").class("empty").child(raw_message("branch-missing"));
     };
-    let button = |msg: BranchMsg, id: &str, label: &'static str| {
-        el("button")
-            .class("btn line sm")
-            .emit_on_click(dispatch, msg)
-            .child(icon(id, "i16"))
-            .child(plain(label))
+    let button = |msg: BranchMsg, icon_id: &str, label_id: &'static str| {
+        action_button(dispatch, msg.into(), icon_id, raw_message(label_id))
     };
-    let parent = all.iter().find(|branch| Some(branch.id) == shown.parent);
-    let main = parent.is_none();
-    let name = || {
+    let parent = branches.iter().find(|other| Some(other.id) == branch.parent);
+    let is_main = parent.is_none();
+    let name_row = || {
         let dispatch = dispatch.clone();
         let on_change = Callback::from(move |event: Event| {
             dispatch.emit(BranchMsg::Rename { id, name: input_value(&event) }.into());
         });
-        let field = text_field(&format!("branch {id}"), shown.name.clone(), on_change)
+        let field = text_field(&format!("branch {id}"), branch.name.clone(), on_change)
             .class("box")
-            .attr("aria-label", plain("label-name"));
-        el("div").class("kv").child(el("span").child(plain("label-name"))).child(field)
+            .attr("aria-label", raw_message("label-name"));
+        el("div").class("kv").child(el("span").child(raw_message("label-name"))).child(field)
     };
-    let left = parent.map(|parent| {
+    let fork_rows = parent.map(|parent| {
         fragment()
-            .child(property_row(plain("branch-leaves"), branch_title(&parent.name)))
-            .child(property_row(plain("label-at"), format::time(shown.from.saturating_sub(1))))
-            .child(el("p").class("differs").child(&shown.differs))
+            .child(property_row(raw_message("branch-leaves"), branch_title(&parent.name)))
+            .child(property_row(raw_message("label-at"), format::time(branch.from.saturating_sub(1))))
+            .child(el("p").class("differs").child(&branch.differs))
     });
-    let acts = el("div")
+    let buttons = el("div")
         .class("acts")
-        .child((!shown.current).then(|| button(BranchMsg::Switch(id), "i-eye", "branch-show")))
-        .child((all.len() > 1).then(|| button(BranchMsg::CompareWith(id), "i-compare", "button-compare")))
-        .child((!main).then(|| button(BranchMsg::Delete(id), "i-x", "branch-delete")));
-    let state = if shown.current { plain("branch-shown") } else { plain("branch-kept") };
-    let body = el("section")
-        .child(section_title(&branch_title(&shown.name), state.to_owned()))
-        .child((!main).then(name))
-        .child(left)
-        .child(property_row(plain("branch-reached"), format::time(shown.reached)))
-        .child(acts);
-    el("div").class("ins").child(body).child(branch_list(run, dispatch))
+        .child((!branch.current).then(|| button(BranchMsg::Switch(id), "i-eye", "branch-show")))
+        .child(
+            (branches.len() > 1).then(|| button(BranchMsg::CompareWith(id), "i-compare", "button-compare")),
+        )
+        .child((!is_main).then(|| button(BranchMsg::Delete(id), "i-x", "branch-delete")));
+    let state = if branch.current { raw_message("branch-shown") } else { raw_message("branch-kept") };
+    let section = el("section")
+        .child(section_title(&branch_title(&branch.name), state.to_owned()))
+        .child((!is_main).then(name_row))
+        .child(fork_rows)
+        .child(property_row(raw_message("branch-reached"), format::time(branch.reached)))
+        .child(buttons);
+    el("div").class("ins").child(section).child(branch_list(run, dispatch))
 }
 
-/// Other courses of events, and the ways to one.
+/// Renders the fork and compare buttons for the inspector's overview, after the list of branches if there are
+/// several.
 pub fn branch_actions(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
-    let button = |msg: Msg, id: &str, label: &'static str| {
-        el("button")
-            .class("btn line sm")
-            .emit_on_click(dispatch, msg)
-            .child(icon(id, "i16"))
-            .child(plain(label))
-    };
-    let compare = if shows_two_runs(run, ui) { "compare-end" } else { "button-compare" };
-    let acts = el("div")
+    let compare_label_id = if shows_two_runs(run, ui) { "compare-end" } else { "button-compare" };
+    let buttons = el("div")
         .class("acts")
-        .child(button(BranchMsg::Fork.into(), "i-fork", "button-fork"))
-        .child(button(CompareMsg::Toggle.into(), "i-compare", compare));
-    let others = (run.panels.branches.len() > 1).then(|| branch_list(run, dispatch));
-    fragment().child(others).child(el("div").class("ins").child(el("section").child(acts)))
+        .child(action_button(dispatch, BranchMsg::Fork.into(), "i-fork", raw_message("button-fork")))
+        .child(action_button(
+            dispatch,
+            CompareMsg::Toggle.into(),
+            "i-compare",
+            raw_message(compare_label_id),
+        ));
+    let list = (run.panels.branches.len() > 1).then(|| branch_list(run, dispatch));
+    fragment().child(list).child(el("div").class("ins").child(el("section").child(buttons)))
 }
 
-/// All courses of events: where there is no room for the time line's lane, this is the way to one.
-pub fn branch_list(run: &Run, dispatch: &Callback<Msg>) -> El {
+/// Lists all branches. Small screens need this, because their timeline has no branch lane.
+fn branch_list(run: &Run, dispatch: &Callback<Msg>) -> El {
     let chip = |branch: &BranchFrame| {
         el("button")
             .class("chip")
             .attr("aria-pressed", branch.current)
-            .emit_on_click(
-                dispatch,
-                if branch.current {
-                    Msg::from(ShellMsg::Select(Selection::Branch(branch.id)))
-                } else {
-                    Msg::from(BranchMsg::Switch(branch.id))
-                },
-            )
+            .emit_on_click(dispatch, click_msg(branch))
             .child(branch_title(&branch.name))
     };
     fragment()
-        .child(el("p").class("empty").child(plain("branch-all")))
+        .child(el("p").class("empty").child(raw_message("branch-all")))
         .child(el("div").class("nodepick").children(run.panels.branches.iter().map(chip)))
 }
 
-/// The way into a branch, beside the transport.
+/// Returns the message for a click on a branch: inspect it if it is current, or else switch to it.
+pub(super) fn click_msg(branch: &BranchFrame) -> Msg {
+    if branch.current {
+        ShellMsg::Select(Selection::Branch(branch.id)).into()
+    } else {
+        BranchMsg::Switch(branch.id).into()
+    }
+}
+
+/// Renders the fork button next to the playback controls.
 pub fn fork_button(dispatch: &Callback<Msg>) -> El {
     el("button")
         .class("btn line opt fork")
-        .attr("title", plain("compare-fork"))
+        .attr("title", raw_message("compare-fork"))
         .attr("aria-keyshortcuts", "F")
         .emit_on_click(dispatch, BranchMsg::Fork)
         .child(icon("i-fork", "i16"))
-        .child(plain("button-fork"))
+        .child(raw_message("button-fork"))
 }

@@ -2,6 +2,7 @@
 //!
 //! This folder has the list and its editor. The session evaluates the conditions (`run::session::stops`).
 
+mod form;
 pub mod model;
 mod update;
 pub mod view;

@@ -1,15 +1,18 @@
-//! Breakpoints as the page has them: the list, the form that makes one, and what each says. Plain Rust.
+//! The list of breakpoints, the form that creates and edits them, and their descriptions.
+//!
+//! The form keeps every field as the string that its HTML control holds, and parses them on submit.
 
-use netsplit_lab::breakpoints::{Break, Breakpoint, fact_name};
-use netsplit_lab::numbers::typed;
+use netsplit_lab::i18n::numbers::normalize_input;
+use netsplit_lab::i18n::text::{from_english, to_english, translate};
+use netsplit_lab::present::breakpoint_choices::{fact_label, metric_choices, promise_outcome_label};
+use netsplit_lab::run::breakpoints::{Breakpoint, StopCondition};
 use netsplit_lab::scenario::Duration;
-use netsplit_lab::scenario::json::number;
-use netsplit_lab::text::{from_english, say, to_english};
-use netsplit_lab::{Experiment, Legend, breakpoints};
+use netsplit_lab::scenario::json::parse_number;
+use netsplit_lab::{Experiment, LegendEntry};
 
 use crate::util::format;
 
-/// Kinds of breakpoint: id, and the message that names it.
+/// The kinds of breakpoint, as pairs of an option value and the message id of its label.
 pub const BREAKPOINT_KINDS: [(&str, &str); 6] = [
     ("time", "break-time"),
     ("event", "label-event"),
@@ -19,7 +22,7 @@ pub const BREAKPOINT_KINDS: [(&str, &str); 6] = [
     ("answered", "break-of-answers"),
 ];
 
-/// What may become of a promise: id, and the message that says it.
+/// The outcomes of a promise that a breakpoint can wait for, in the same form as [`BREAKPOINT_KINDS`].
 pub const GRADE_OPTIONS: [(&str, &str); 5] = [
     ("violated", "break-violated"),
     ("kept", "break-kept"),
@@ -28,7 +31,7 @@ pub const GRADE_OPTIONS: [(&str, &str); 5] = [
     ("never_promised", "break-never-promised"),
 ];
 
-/// Kinds of event: id, and the message that says what happens.
+/// The kinds of event that a breakpoint can wait for, in the same form as [`BREAKPOINT_KINDS`].
 pub const EVENT_OPTIONS: [(&str, &str); 10] = [
     ("notable", "break-on-notable"),
     ("fault", "break-on-fault"),
@@ -42,58 +45,57 @@ pub const EVENT_OPTIONS: [(&str, &str); 10] = [
     ("broken", "break-on-broken"),
 ];
 
-/// A field of the form.
+/// A field of the form. The kind of breakpoint determines which other fields apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FormField {
-    /// Id of [`BREAKPOINT_KINDS`].
+    /// A value from [`BREAKPOINT_KINDS`].
     Kind,
-    /// An instant.
+    /// The time to stop at. A number without a unit means seconds.
     Time,
-    /// Id of [`EVENT_OPTIONS`], or "m" and the number of a kind of message.
+    /// A value from [`EVENT_OPTIONS`], or "m" followed by the index of a message type.
     Event,
-    /// A node's number; any where it is empty.
+    /// A node's id. An empty string matches any node.
     Node,
-    /// Id of a number.
+    /// A metric's id.
     Metric,
     /// "above" or "below".
     Comparison,
-    /// A number.
+    /// The value that the metric must cross.
     Threshold,
-    /// What of a node.
+    /// The label of the node's fact to watch, such as "term".
     FactLabel,
-    /// What it is to become.
+    /// The value that the fact must take.
     FactValue,
-    /// Id of a promise.
+    /// A promise's id.
     Promise,
-    /// Id of [`GRADE_OPTIONS`].
+    /// A value from [`GRADE_OPTIONS`].
     Grade,
-    /// How many of a hundred requests.
+    /// The percentage of requests that must be answered.
     Percentage,
-    /// Within which time.
+    /// The time within which those requests must be answered.
     Deadline,
 }
 
-/// How many fields there are.
-const FIELD_COUNT: usize = 13;
+const FIELD_COUNT: usize = FormField::Deadline as usize + 1;
 
-/// What a hand does.
+/// A user action on the breakpoints. A `usize` is an index into the list.
 #[derive(Clone, Debug, PartialEq)]
 pub enum BreakpointMsg {
-    /// Unfolds the list, or folds it.
+    /// Expands or collapses the list.
     ToggleList,
-    /// Unfolds it, where the event log is, and begins a new one.
+    /// Switches to the Events tab, expands the list and focuses the form.
     OpenForm,
-    /// A field of the form.
+    /// Stores the text of a field.
     SetField { field: FormField, text: String },
-    /// What the form says: a new one, or in the place of the one that is edited.
+    /// Adds the form's breakpoint to the list, or replaces the one that is being edited.
     Submit,
-    /// The form is emptied.
+    /// Clears the form's text fields and cancels editing.
     ClearForm,
-    /// Into the form.
+    /// Loads a breakpoint into the form.
     Edit(usize),
-    /// On or off.
+    /// Enables or disables a breakpoint.
     ToggleEnabled(usize),
-    /// Away with it.
+    /// Deletes a breakpoint.
     Remove(usize),
 }
 
@@ -106,184 +108,192 @@ pub struct BreakpointHit {
     pub time: u64,
 }
 
-/// All of them.
+/// The user's breakpoints and the state of their editor.
 #[derive(Clone, Debug, Default)]
 pub struct Breakpoints {
-    /// The list.
     pub list: Vec<Breakpoint>,
-    /// The list is unfolded.
+    /// Whether the list and the form are visible.
     pub expanded: bool,
-    /// The one that is in the form.
+    /// The index of the breakpoint that the form is editing.
     pub editing: Option<usize>,
-    /// What is wrong with the form.
+    /// The translated reason why the last submit failed, or an empty string.
     pub form_error: String,
-    /// Where one has stopped the run: its place in the list, and the instant (ns).
+    /// The most recent stop.
     pub hit: Option<BreakpointHit>,
+    /// The text of each field, indexed by [`FormField`].
     form: [String; FIELD_COUNT],
 }
 
 impl Breakpoints {
-    /// What a field of the form says.
-    pub fn field(&self, slot: FormField) -> &str {
-        let said = self.form[slot as usize].as_str();
-        match slot {
-            FormField::Kind if said.is_empty() => "time",
-            FormField::Event if said.is_empty() => "notable",
-            FormField::Metric if said.is_empty() => "failed",
-            FormField::Comparison if said.is_empty() => "above",
-            FormField::FactLabel if said.is_empty() => "state",
-            FormField::Grade if said.is_empty() => "violated",
-            _ => said,
+    /// Returns the text of a field, or its default if it is empty.
+    pub fn field(&self, field: FormField) -> &str {
+        let text = self.form[field as usize].as_str();
+        match field {
+            FormField::Kind if text.is_empty() => "time",
+            FormField::Event if text.is_empty() => "notable",
+            FormField::Metric if text.is_empty() => "failed",
+            FormField::Comparison if text.is_empty() => "above",
+            FormField::FactLabel if text.is_empty() => "state",
+            FormField::Grade if text.is_empty() => "violated",
+            _ => text,
         }
     }
 
-    /// Something done to it, but for [`BreakpointMsg::OpenForm`].
+    /// Applies `msg` to the list and the form.
     pub fn update(&mut self, msg: BreakpointMsg) {
         self.form_error.clear();
         match msg {
             BreakpointMsg::ToggleList => self.expanded = !self.expanded,
             BreakpointMsg::OpenForm => self.expanded = true,
-            BreakpointMsg::SetField { field: slot, text } => self.form[slot as usize] = text,
+            BreakpointMsg::SetField { field, text } => self.set_field(field, text),
             BreakpointMsg::ClearForm => self.clear_form(),
             BreakpointMsg::Submit => match self.parse_form() {
-                Ok(made) => {
-                    match self.editing.and_then(|at| self.list.get_mut(at)) {
-                        Some(old) => *old = Breakpoint::new(made),
-                        None => self.list.push(Breakpoint::new(made)),
+                Ok(condition) => {
+                    match self.editing.and_then(|index| self.list.get_mut(index)) {
+                        Some(existing) => *existing = Breakpoint::new(condition),
+                        None => self.list.push(Breakpoint::new(condition)),
                     }
                     self.clear_form();
                 }
-                Err(trouble) => self.form_error = say(trouble, &[]),
+                Err(error_id) => self.form_error = translate(error_id, &[]),
             },
-            BreakpointMsg::Edit(at) => {
-                if let Some(point) = self.list.get(at).cloned() {
-                    self.fill_form(&point.at);
-                    self.editing = Some(at);
+            BreakpointMsg::Edit(index) => {
+                if let Some(breakpoint) = self.list.get(index).cloned() {
+                    self.fill_form(&breakpoint.at);
+                    self.editing = Some(index);
                 }
             }
-            BreakpointMsg::ToggleEnabled(at) => {
-                if let Some(point) = self.list.get_mut(at) {
-                    point.on = !point.on;
+            BreakpointMsg::ToggleEnabled(index) => {
+                if let Some(breakpoint) = self.list.get_mut(index) {
+                    breakpoint.on = !breakpoint.on;
                 }
             }
-            BreakpointMsg::Remove(at) => {
-                if at < self.list.len() {
-                    self.list.remove(at);
-                    (self.hit, self.editing) = (None, None);
+            BreakpointMsg::Remove(index) => {
+                if index < self.list.len() {
+                    self.list.remove(index);
+                    // Both hold indexes, which may have shifted.
+                    self.hit = None;
+                    self.editing = None;
                 }
             }
         }
     }
 
-    /// Another system is open: what was said of its nodes and messages means nothing any more.
+    /// Removes all breakpoints. Call this when the system changes, because they refer to its nodes and messages.
     pub fn reset(&mut self) {
         *self = Self { expanded: self.expanded, ..Self::default() };
     }
 
     fn clear_form(&mut self) {
         self.editing = None;
-        for slot in [
+        for field in [
             FormField::Time,
             FormField::Threshold,
             FormField::FactValue,
             FormField::Percentage,
             FormField::Deadline,
         ] {
-            self.form[slot as usize].clear();
+            self.form[field as usize].clear();
         }
     }
 
-    fn set_field(&mut self, slot: FormField, text: impl Into<String>) {
-        self.form[slot as usize] = text.into();
+    fn set_field(&mut self, field: FormField, text: impl Into<String>) {
+        self.form[field as usize] = text.into();
     }
 
-    fn fill_form(&mut self, at: &Break) {
-        let kind = match at {
-            Break::At(at) => {
-                self.set_field(FormField::Time, Duration(*at).to_string());
+    fn fill_form(&mut self, condition: &StopCondition) {
+        let kind = match condition {
+            StopCondition::At(time) => {
+                self.set_field(FormField::Time, Duration(*time).to_string());
                 "time"
             }
-            Break::Event(kind, node) => {
+            StopCondition::Event(kind, node) => {
                 self.set_field(FormField::Event, kind.clone());
                 self.set_field(FormField::Node, node.map(|node| node.to_string()).unwrap_or_default());
                 "event"
             }
-            Break::Message(kind) => {
+            StopCondition::Message(kind) => {
                 self.set_field(FormField::Event, format!("m{kind}"));
                 "event"
             }
-            Break::Metric(id, above, limit) => {
+            StopCondition::Metric(id, is_above, threshold) => {
                 self.set_field(FormField::Metric, id.clone());
-                self.set_field(FormField::Comparison, if *above { "above" } else { "below" });
-                self.set_field(FormField::Threshold, format::number(*limit));
+                self.set_field(FormField::Comparison, if *is_above { "above" } else { "below" });
+                self.set_field(FormField::Threshold, format::number(*threshold));
                 "metric"
             }
-            Break::Fact(node, label, value) => {
+            StopCondition::Fact(node, label, value) => {
                 self.set_field(FormField::Node, node.to_string());
                 self.set_field(FormField::FactLabel, label.clone());
                 self.set_field(FormField::FactValue, from_english(value));
                 "fact"
             }
-            Break::Promise(id, grade) => {
+            StopCondition::Promise(id, grade) => {
                 self.set_field(FormField::Promise, id.clone());
                 self.set_field(FormField::Grade, grade.clone());
                 "promise"
             }
-            Break::Answered(share, within) => {
+            StopCondition::Answered(share, deadline) => {
                 self.set_field(FormField::Percentage, format::number(share * 100.0));
-                self.set_field(FormField::Deadline, Duration(*within).to_string());
+                self.set_field(FormField::Deadline, Duration(*deadline).to_string());
                 "answered"
             }
         };
         self.set_field(FormField::Kind, kind);
     }
 
-    /// What the form says; else the id of the message that says what is missing.
-    fn parse_form(&self) -> Result<Break, &'static str> {
+    /// Builds the condition that the form describes. An error is the id of the message to show.
+    fn parse_form(&self) -> Result<StopCondition, &'static str> {
         let node = || self.field(FormField::Node).parse::<u32>().ok();
         Ok(match self.field(FormField::Kind) {
             "time" => {
-                let text = typed(self.field(FormField::Time));
-                let plain = || number(&text).filter(|s| (0.0..1e9).contains(s)).map(|s| (s * 1e9) as u64);
-                let at = text.parse::<Duration>().ok().map(|at| at.0).or_else(plain);
-                Break::At(at.filter(|at| *at > 0).ok_or("break-wants-time")?)
+                let text = normalize_input(self.field(FormField::Time));
+                let as_seconds = || {
+                    let seconds = parse_number(&text).filter(|seconds| (0.0..1e9).contains(seconds))?;
+                    Some((seconds * 1e9) as u64)
+                };
+                let time = text.parse::<Duration>().ok().map(|duration| duration.0).or_else(as_seconds);
+                StopCondition::At(time.filter(|time| *time > 0).ok_or("break-wants-time")?)
             }
             "event" => match self.field(FormField::Event) {
-                known if EVENT_OPTIONS.iter().any(|(id, _)| *id == known) => {
-                    Break::Event(known.to_owned(), node())
+                event if EVENT_OPTIONS.iter().any(|(id, _)| *id == event) => {
+                    StopCondition::Event(event.to_owned(), node())
                 }
                 message => {
                     let kind = message.get(1..).and_then(|kind| kind.parse().ok());
-                    Break::Message(kind.ok_or("break-wants-event")?)
+                    StopCondition::Message(kind.ok_or("break-wants-event")?)
                 }
             },
             "metric" => {
-                let limit = number(&typed(self.field(FormField::Threshold))).ok_or("break-wants-limit")?;
-                Break::Metric(
+                let threshold = parse_number(&normalize_input(self.field(FormField::Threshold)))
+                    .ok_or("break-wants-limit")?;
+                StopCondition::Metric(
                     self.field(FormField::Metric).to_owned(),
                     self.field(FormField::Comparison) == "above",
-                    limit,
+                    threshold,
                 )
             }
             "promise" if self.field(FormField::Promise).is_empty() => return Err("break-wants-promise"),
-            "promise" => Break::Promise(
+            "promise" => StopCondition::Promise(
                 self.field(FormField::Promise).to_owned(),
                 self.field(FormField::Grade).to_owned(),
             ),
             "answered" => {
-                let share = number(&typed(self.field(FormField::Percentage)))
-                    .filter(|share| (0.0..=100.0).contains(share));
-                let within =
-                    typed(self.field(FormField::Deadline)).parse::<Duration>().ok().filter(|time| time.0 > 0);
-                let (share, within) = share.zip(within).ok_or("break-wants-share")?;
-                Break::Answered(share / 100.0, within.0)
+                let percentage = parse_number(&normalize_input(self.field(FormField::Percentage)))
+                    .filter(|percentage| (0.0..=100.0).contains(percentage));
+                let deadline = normalize_input(self.field(FormField::Deadline))
+                    .parse::<Duration>()
+                    .ok()
+                    .filter(|time| time.0 > 0);
+                let (percentage, deadline) = percentage.zip(deadline).ok_or("break-wants-share")?;
+                StopCondition::Answered(percentage / 100.0, deadline.0)
             }
             _ => {
                 let value = self.field(FormField::FactValue).trim();
                 if value.is_empty() {
                     return Err("break-wants-value");
                 }
-                Break::Fact(
+                StopCondition::Fact(
                     node().unwrap_or(0),
                     self.field(FormField::FactLabel).to_owned(),
                     to_english(value),
@@ -293,54 +303,75 @@ impl Breakpoints {
     }
 }
 
-/// A condition of a goal, in words: what is so, not what changes.
-pub fn describe_goal_condition(at: &Break, x: &Experiment, legend: &[Legend]) -> String {
-    match at {
-        Break::Metric(id, above, limit) => {
-            let said = if *above { "goal-more" } else { "goal-fewer" };
-            say(said, &[("what", metric_label(x, id)), ("limit", format::number(*limit))])
+/// Describes a lesson goal's condition. A goal is worded as a state ("Leaders: more than 1"), whereas a
+/// breakpoint is worded as a change ("Leaders rises above 1").
+pub fn describe_goal_condition(
+    condition: &StopCondition,
+    experiment: &Experiment,
+    legend: &[LegendEntry],
+) -> String {
+    match condition {
+        StopCondition::Metric(id, is_above, threshold) => {
+            let message_id = if *is_above { "goal-more" } else { "goal-fewer" };
+            translate(
+                message_id,
+                &[("what", metric_label(experiment, id)), ("limit", format::number(*threshold))],
+            )
         }
-        Break::Fact(node, label, value) if matches!(label.as_str(), "state" | "caption") => {
-            say("goal-shows", &[("node", x.name(*node)), ("value", from_english(value))])
+        StopCondition::Fact(node, label, value) if matches!(label.as_str(), "state" | "caption") => {
+            translate("goal-shows", &[("node", experiment.node_name(*node)), ("value", from_english(value))])
         }
-        _ => describe_breakpoint(at, x, legend),
+        _ => describe_breakpoint(condition, experiment, legend),
     }
 }
 
-/// What a number is called.
-fn metric_label(x: &Experiment, id: &str) -> String {
-    let known = breakpoints::metrics(x).into_iter().find(|(known, _)| known == id);
-    known.map_or_else(|| id.to_owned(), |(_, label)| label)
+/// Returns a metric's translated label, or its id if the run has no such metric.
+fn metric_label(experiment: &Experiment, metric_id: &str) -> String {
+    let metric = metric_choices(experiment).into_iter().find(|(id, _)| id == metric_id);
+    metric.map_or_else(|| metric_id.to_owned(), |(_, label)| label)
 }
 
-/// Where a breakpoint stops the run, in words.
-pub fn describe_breakpoint(at: &Break, x: &Experiment, legend: &[Legend]) -> String {
-    let name = |node: u32| x.name(node);
-    match at {
-        Break::At(at) => say("break-at", &[("time", format::time(*at))]),
-        Break::Event(kind, node) => {
-            let id = EVENT_OPTIONS.iter().find(|(id, _)| id == kind).map_or("break-on-any", |(_, id)| id);
+/// Describes when a breakpoint stops the run. `legend` provides the names of the message types.
+pub fn describe_breakpoint(
+    condition: &StopCondition,
+    experiment: &Experiment,
+    legend: &[LegendEntry],
+) -> String {
+    match condition {
+        StopCondition::At(time) => translate("break-at", &[("time", format::time(*time))]),
+        StopCondition::Event(kind, node) => {
+            let option = EVENT_OPTIONS.iter().find(|(value, _)| value == kind);
+            let event = translate(option.map_or("break-on-any", |(_, message_id)| message_id), &[]);
             match node {
-                Some(node) => say("break-at-node", &[("what", say(id, &[])), ("node", name(*node))]),
-                None => say(id, &[]),
+                Some(node) => {
+                    translate("break-at-node", &[("what", event), ("node", experiment.node_name(*node))])
+                }
+                None => event,
             }
         }
-        Break::Message(kind) => match legend.get(usize::from(*kind)) {
-            Some(kind) => say("breaks-arrives", &[("what", kind.label.clone())]),
-            None => say("break-on-arrive", &[]),
+        StopCondition::Message(kind) => match legend.get(usize::from(*kind)) {
+            Some(entry) => translate("breaks-arrives", &[("what", entry.label.clone())]),
+            None => translate("break-on-arrive", &[]),
         },
-        Break::Metric(id, above, limit) => {
-            let said = if *above { "break-rises" } else { "break-falls" };
-            say(said, &[("what", metric_label(x, id)), ("limit", format::number(*limit))])
+        StopCondition::Metric(id, is_above, threshold) => {
+            let message_id = if *is_above { "break-rises" } else { "break-falls" };
+            translate(
+                message_id,
+                &[("what", metric_label(experiment, id)), ("limit", format::number(*threshold))],
+            )
         }
-        Break::Fact(node, label, value) => {
-            let facts = [("node", name(*node)), ("what", fact_name(label)), ("value", from_english(value))];
-            say("break-becomes", &facts)
+        StopCondition::Fact(node, label, value) => {
+            let args = [
+                ("node", experiment.node_name(*node)),
+                ("what", fact_label(label)),
+                ("value", from_english(value)),
+            ];
+            translate("break-becomes", &args)
         }
-        Break::Promise(id, grade) => breakpoints::outcome(x, id, grade),
-        Break::Answered(share, within) => {
-            let share = format::number(share * 100.0);
-            say("break-answered", &[("share", share), ("time", format::duration(*within))])
+        StopCondition::Promise(id, grade) => promise_outcome_label(experiment, id, grade),
+        StopCondition::Answered(share, deadline) => {
+            let percentage = format::number(share * 100.0);
+            translate("break-answered", &[("share", percentage), ("time", format::duration(*deadline))])
         }
     }
 }
@@ -349,29 +380,29 @@ pub fn describe_breakpoint(at: &Break, x: &Experiment, legend: &[Legend]) -> Str
 mod tests {
     use super::*;
 
-    fn fill(breaks: &mut Breakpoints, fields: &[(FormField, &str)]) {
-        fields.iter().for_each(|(slot, text)| {
-            breaks.update(BreakpointMsg::SetField { field: *slot, text: (*text).to_owned() })
-        });
-        breaks.update(BreakpointMsg::Submit);
+    fn submit(breakpoints: &mut Breakpoints, fields: &[(FormField, &str)]) {
+        for &(field, text) in fields {
+            breakpoints.update(BreakpointMsg::SetField { field, text: text.to_owned() });
+        }
+        breakpoints.update(BreakpointMsg::Submit);
     }
 
     #[test]
-    fn the_form_makes_every_kind_and_takes_it_back() {
-        let mut breaks = Breakpoints::default();
-        fill(&mut breaks, &[(FormField::Time, "2.5 s")]);
-        fill(&mut breaks, &[(FormField::Time, "3")]);
-        fill(
-            &mut breaks,
+    fn every_kind_of_breakpoint_round_trips_through_the_form() {
+        let mut breakpoints = Breakpoints::default();
+        submit(&mut breakpoints, &[(FormField::Time, "2.5 s")]);
+        submit(&mut breakpoints, &[(FormField::Time, "3")]);
+        submit(
+            &mut breakpoints,
             &[(FormField::Kind, "event"), (FormField::Event, "failed"), (FormField::Node, "2")],
         );
-        fill(&mut breaks, &[(FormField::Event, "m4")]);
-        fill(
-            &mut breaks,
+        submit(&mut breakpoints, &[(FormField::Event, "m4")]);
+        submit(
+            &mut breakpoints,
             &[(FormField::Kind, "metric"), (FormField::Comparison, "below"), (FormField::Threshold, "10.5")],
         );
-        fill(
-            &mut breaks,
+        submit(
+            &mut breakpoints,
             &[
                 (FormField::Kind, "fact"),
                 (FormField::Node, "1"),
@@ -379,58 +410,75 @@ mod tests {
                 (FormField::FactValue, "3"),
             ],
         );
-        fill(
-            &mut breaks,
+        submit(
+            &mut breakpoints,
             &[(FormField::Kind, "promise"), (FormField::Promise, "live"), (FormField::Grade, "kept")],
         );
-        fill(
-            &mut breaks,
+        submit(
+            &mut breakpoints,
             &[(FormField::Kind, "answered"), (FormField::Percentage, "99"), (FormField::Deadline, "200 ms")],
         );
-        let made: Vec<Break> = breaks.list.iter().map(|point| point.at.clone()).collect();
+        let conditions: Vec<StopCondition> =
+            breakpoints.list.iter().map(|breakpoint| breakpoint.at.clone()).collect();
         let expected = [
-            Break::At(2_500_000_000),
-            Break::At(3_000_000_000),
-            Break::Event("failed".to_owned(), Some(2)),
-            Break::Message(4),
-            Break::Metric("failed".to_owned(), false, 10.5),
-            Break::Fact(1, "term".to_owned(), "3".to_owned()),
-            Break::Promise("live".to_owned(), "kept".to_owned()),
-            Break::Answered(0.99, 200_000_000),
+            StopCondition::At(2_500_000_000),
+            StopCondition::At(3_000_000_000),
+            StopCondition::Event("failed".to_owned(), Some(2)),
+            StopCondition::Message(4),
+            StopCondition::Metric("failed".to_owned(), false, 10.5),
+            StopCondition::Fact(1, "term".to_owned(), "3".to_owned()),
+            StopCondition::Promise("live".to_owned(), "kept".to_owned()),
+            StopCondition::Answered(0.99, 200_000_000),
         ];
-        assert_eq!(made, expected);
-        // Into the form and back again changes none of them.
-        for at in 0..made.len() {
-            breaks.update(BreakpointMsg::Edit(at));
-            breaks.update(BreakpointMsg::Submit);
-            assert!(breaks.form_error.is_empty() && breaks.editing.is_none());
+        assert_eq!(conditions, expected);
+        // Editing a breakpoint and submitting it unchanged preserves it.
+        for index in 0..conditions.len() {
+            breakpoints.update(BreakpointMsg::Edit(index));
+            breakpoints.update(BreakpointMsg::Submit);
+            assert!(breakpoints.form_error.is_empty() && breakpoints.editing.is_none());
         }
-        assert_eq!(breaks.list.iter().map(|point| point.at.clone()).collect::<Vec<_>>(), expected);
-        breaks.update(BreakpointMsg::ToggleEnabled(1));
-        assert!(!breaks.list[1].on);
-        breaks.update(BreakpointMsg::Remove(1));
-        assert_eq!(breaks.list.len(), 7);
+        assert_eq!(
+            breakpoints.list.iter().map(|breakpoint| breakpoint.at.clone()).collect::<Vec<_>>(),
+            expected
+        );
+        breakpoints.update(BreakpointMsg::ToggleEnabled(1));
+        assert!(!breakpoints.list[1].on);
+        breakpoints.update(BreakpointMsg::Remove(1));
+        assert_eq!(breakpoints.list.len(), 7);
     }
 
     #[test]
-    fn each_condition_is_a_sentence() {
-        let x = Experiment::open(&netsplit_lab::default_scenario("leader_election", "raft")).expect("valid");
-        let says = |at: Break| describe_breakpoint(&at, &x, &x.legend());
-        assert_eq!(says(Break::Event("lost".to_owned(), Some(1))), "A message is lost at n2");
-        assert_eq!(says(Break::Metric("failed".to_owned(), true, 2.0)), "Operations failed rises above 2");
-        let becomes = |grade: &str| says(Break::Promise("live".to_owned(), grade.to_owned()));
-        assert_eq!(becomes("kept"), "Clients are answered");
-        assert_eq!(becomes("violated"), "Clients wait, and nobody is answered");
-        assert_eq!(becomes("broken"), "Clients wait, and nobody is answered (though promised)");
-        assert_eq!(says(Break::Answered(0.5, 200_000_000)), "50 % answered within 200 ms");
-        let holds = |at: Break| describe_goal_condition(&at, &x, &x.legend());
-        assert_eq!(holds(Break::Metric("leaders".to_owned(), true, 1.0)), "Leaders: more than 1");
-        assert_eq!(holds(Break::Fact(0, "state".to_owned(), "crashed".to_owned())), "n1: crashed");
+    fn conditions_are_described_in_words() {
+        let experiment =
+            Experiment::open(&netsplit_lab::default_scenario("leader_election", "raft")).expect("valid");
+        let legend = experiment.instance().legend();
+        let describe = |condition: StopCondition| describe_breakpoint(&condition, &experiment, &legend);
+        assert_eq!(describe(StopCondition::Event("lost".to_owned(), Some(1))), "A message is lost at n2");
+        assert_eq!(
+            describe(StopCondition::Metric("failed".to_owned(), true, 2.0)),
+            "Operations failed rises above 2"
+        );
+        let describe_promise =
+            |grade: &str| describe(StopCondition::Promise("live".to_owned(), grade.to_owned()));
+        assert_eq!(describe_promise("kept"), "Clients are answered");
+        assert_eq!(describe_promise("violated"), "Clients wait, and nobody is answered");
+        assert_eq!(describe_promise("broken"), "Clients wait, and nobody is answered (though promised)");
+        assert_eq!(describe(StopCondition::Answered(0.5, 200_000_000)), "50 % answered within 200 ms");
+        let describe_goal =
+            |condition: StopCondition| describe_goal_condition(&condition, &experiment, &legend);
+        assert_eq!(
+            describe_goal(StopCondition::Metric("leaders".to_owned(), true, 1.0)),
+            "Leaders: more than 1"
+        );
+        assert_eq!(
+            describe_goal(StopCondition::Fact(0, "state".to_owned(), "crashed".to_owned())),
+            "n1: crashed"
+        );
     }
 
     #[test]
-    fn what_is_missing_is_said() {
-        let mut breaks = Breakpoints::default();
+    fn invalid_input_sets_an_error() {
+        let mut breakpoints = Breakpoints::default();
         for fields in [
             &[(FormField::Time, "soon")][..],
             &[(FormField::Kind, "metric"), (FormField::Threshold, "many")],
@@ -438,8 +486,8 @@ mod tests {
             &[(FormField::Kind, "promise")],
             &[(FormField::Kind, "answered"), (FormField::Percentage, "101"), (FormField::Deadline, "1 s")],
         ] {
-            fill(&mut breaks, fields);
-            assert!(!breaks.form_error.is_empty() && breaks.list.is_empty());
+            submit(&mut breakpoints, fields);
+            assert!(!breakpoints.form_error.is_empty() && breakpoints.list.is_empty());
         }
     }
 }

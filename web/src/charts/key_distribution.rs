@@ -1,8 +1,9 @@
-//! How keys are split over servers: who has how much, what had to move, and where a key is.
+//! Shows how a sharded system distributes its keys: the load on each server, the share of keys that had to
+//! move, and the location of a key that the user enters.
 
-use netsplit_lab::declared::hues_are_shards;
-use netsplit_lab::text::{counted, plain, say};
-use netsplit_lab::{KeyFrame, SplitFrame};
+use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::{KeyFrame, ShardingFrame};
 use yew::prelude::*;
 
 use super::model::{ChartMsg, ChartSettings};
@@ -16,46 +17,44 @@ use crate::widgets::controls::{input_value, text_field};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{path, px, svg_text};
 
-/// Servers with a bar each; of more, those with the most requests.
-const BARS: usize = 16;
-/// Height of a bar's row, and where bars begin and end, in a drawing 312 wide.
-const ROW: f64 = 20.0;
-const BAR_X_RANGE: (f64, f64) = (96.0, 262.0);
+/// With more servers than this, only the busiest get a bar.
+const MAX_BARS: usize = 16;
+// The geometry of a bar chart, which is 312 units wide.
+const ROW_HEIGHT: f64 = 20.0;
+const BARS_LEFT: f64 = 96.0;
+const BARS_RIGHT: f64 = 262.0;
 
-/// What stands above the charts of a system that splits its keys.
-pub fn key_distribution(run: &Run, charts: &ChartSettings, dispatch: &Callback<Msg>) -> Option<El> {
-    let split = run.frame.split.as_deref()?;
-    let shards = hues_are_shards(&run.scenario);
-    let found = run.session.as_ref().and_then(|session| session.find_key(&charts.lookup_key));
-    let map = (!split.map.is_empty())
-        .then(|| structures::range_strip(&(plain("split-map").to_owned(), split.map.clone()), shards));
-    let moved = split.moved.map(|(share, theory, modulo)| {
-        let rows = [
-            (plain("split-moved"), share, 1),
-            (plain("split-theory"), theory, 0),
-            (plain("split-modulo"), modulo, 0),
+/// Renders the sections above the charts, or returns `None` if the system does not shard its keys.
+pub fn key_distribution(run: &Run, settings: &ChartSettings, dispatch: &Callback<Msg>) -> Option<El> {
+    let sharding = run.frame.split.as_deref()?;
+    let hues_are_shards = hues_are_shards(&run.scenario);
+    let misrouted_row =
+        sharding.misrouted.map(|count| property_row(raw_message("split-wrong"), format::count(count)));
+    let load =
+        (!sharding.shares.is_empty()).then(|| load_section(sharding, hues_are_shards).child(misrouted_row));
+    let shard_map = (!sharding.map.is_empty())
+        .then(|| structures::range_strip(raw_message("split-map"), &sharding.map, hues_are_shards));
+    let moved_keys = sharding.moved.map(|(measured, expected, with_modulo_hashing)| {
+        let bars = [
+            Bar::new(raw_message("split-moved"), measured, 1),
+            Bar::new(raw_message("split-theory"), expected, 0),
+            Bar::new(raw_message("split-modulo"), with_modulo_hashing, 0),
         ];
-        let rows: Vec<Bar> = rows.into_iter().map(|(name, share, hue)| Bar::new(name, share, hue)).collect();
-        section("split-moves", bars(&rows, None, shards))
+        section("split-moves", bar_chart(&bars, None, hues_are_shards))
     });
-    let wrong = split.misrouted.map(|count| property_row(plain("split-wrong"), format::count(count)));
-    Some(
-        el("div")
-            .class("ins")
-            .child((!split.shares.is_empty()).then(|| load(split, shards).child(wrong)))
-            .child(map)
-            .child(moved)
-            .child(look_up(charts, found.as_ref(), dispatch)),
-    )
+    let location = run.session.as_ref().and_then(|session| session.find_key(&settings.lookup_key));
+    let lookup = lookup_section(settings, location.as_ref(), dispatch);
+    Some(el("div").class("ins").child(load).child(shard_map).child(moved_keys).child(lookup))
 }
 
-fn section(name: &'static str, body: El) -> El {
-    el("section").child(el("h3").child(plain(name))).child(body)
+fn section(title_id: &'static str, body: El) -> El {
+    el("section").child(el("h3").child(raw_message(title_id))).child(body)
 }
 
-/// A bar with its name, and its share of the whole.
+/// One row of a bar chart.
 struct Bar {
     name: String,
+    /// A fraction from 0 to 1.
     share: f64,
     hue: u32,
 }
@@ -66,81 +65,84 @@ impl Bar {
     }
 }
 
-/// Who answers how many of the requests, beside what each would if all had the same.
-fn load(split: &SplitFrame, shards: bool) -> El {
-    let mut rows: Vec<Bar> =
-        split.shares.iter().map(|share| Bar::new(&share.name, share.load, share.hue)).collect();
-    let even = 1.0 / rows.len().max(1) as f64;
-    let more = rows.len().saturating_sub(BARS);
-    if more > 0 {
-        netsplit_lab::small::sort_by_key(&mut rows, |row| u64::MAX - (row.share * 1e9) as u64);
-        rows.truncate(BARS);
+/// Compares each server's share of the requests with an even distribution.
+fn load_section(sharding: &ShardingFrame, hues_are_shards: bool) -> El {
+    let mut bars: Vec<Bar> =
+        sharding.shares.iter().map(|server| Bar::new(&server.name, server.load, server.hue)).collect();
+    let even_share = 1.0 / bars.len().max(1) as f64;
+    let omitted = bars.len().saturating_sub(MAX_BARS);
+    if omitted > 0 {
+        // Sort by descending share. The sort needs an integer key.
+        netsplit_lab::small::sort_by_key(&mut bars, |bar| u64::MAX - (bar.share * 1e9) as u64);
+        bars.truncate(MAX_BARS);
     }
-    section("split-load", bars(&rows, Some(even), shards))
-        .child((more > 0).then(|| el("p").class("muted").child(counted("split-more", more as u64))))
+    section("split-load", bar_chart(&bars, Some(even_share), hues_are_shards)).child(
+        (omitted > 0).then(|| el("p").class("muted").child(translate_count("split-more", omitted as u64))),
+    )
 }
 
-fn bars(rows: &[Bar], even: Option<f64>, shards: bool) -> El {
-    let most = rows.iter().map(|row| row.share).fold(even.unwrap_or(0.01) * 1.25, f64::max);
-    let x = |share: f64| BAR_X_RANGE.0 + (BAR_X_RANGE.1 - BAR_X_RANGE.0) * share / most;
-    let top = if even.is_some() { 16.0 } else { 0.0 };
-    let foot = top + ROW * rows.len() as f64;
-    let drawn = rows.iter().zip(0u32..).map(|(row, at)| {
-        let y = top + ROW * f64::from(at);
-        let bar = el("rect")
-            .class(theme::hue_class(row.hue, shards))
-            .attr("x", px(BAR_X_RANGE.0))
+/// Draws horizontal bars, with a dotted reference line at `even_share` if it is given.
+fn bar_chart(bars: &[Bar], even_share: Option<f64>, hues_are_shards: bool) -> El {
+    let max_share = bars.iter().map(|bar| bar.share).fold(even_share.unwrap_or(0.01) * 1.25, f64::max);
+    let x = |share: f64| BARS_LEFT + (BARS_RIGHT - BARS_LEFT) * share / max_share;
+    let top = if even_share.is_some() { 16.0 } else { 0.0 };
+    let bottom = top + ROW_HEIGHT * bars.len() as f64;
+    let rows = bars.iter().enumerate().map(|(index, bar)| {
+        let y = top + ROW_HEIGHT * index as f64;
+        let shape = el("rect")
+            .class(theme::hue_class(bar.hue, hues_are_shards))
+            .attr("x", px(BARS_LEFT))
             .attr("y", px(y + 3.0))
-            .attr("width", px((x(row.share) - BAR_X_RANGE.0).max(1.0)))
-            .attr("height", px(ROW - 6.0));
-        let share = svg_text("tv n", "312".to_owned(), px(y + 14.0)).attr("text-anchor", "end");
+            .attr("width", px((x(bar.share) - BARS_LEFT).max(1.0)))
+            .attr("height", px(ROW_HEIGHT - 6.0));
+        let percentage = svg_text("tv n", "312".to_owned(), px(y + 14.0)).attr("text-anchor", "end");
         fragment()
-            .child(svg_text("tv", "0".to_owned(), px(y + 14.0)).child(&row.name))
-            .child(bar)
-            .child(share.child(format::percent(row.share)))
+            .child(svg_text("tv", "0".to_owned(), px(y + 14.0)).child(&bar.name))
+            .child(shape)
+            .child(percentage.child(format::percent(bar.share)))
     });
-    let ideal = even.map(|even| {
-        let words = say("split-even", &[("share", format::percent(even))]);
+    let reference_line = even_share.map(|share| {
+        let label = translate("split-even", &[("share", format::percent(share))]);
         fragment()
-            .child(path("ln dots", format!("M{0:.1} {top}V{foot}", x(even))))
-            .child(svg_text("ax", px(x(even)), "11".to_owned()).attr("text-anchor", "middle").child(words))
+            .child(path("ln dots", format!("M{:.1} {top}V{bottom}", x(share))))
+            .child(svg_text("ax", px(x(share)), "11".to_owned()).attr("text-anchor", "middle").child(label))
     });
-    let said: Vec<String> =
-        rows.iter().map(|row| format!("{} {}", row.name, format::percent(row.share))).collect();
+    let descriptions: Vec<String> =
+        bars.iter().map(|bar| format!("{} {}", bar.name, format::percent(bar.share))).collect();
     el("svg")
         .class("shares")
-        .attr("viewBox", format!("0 0 312 {foot:.0}"))
+        .attr("viewBox", format!("0 0 312 {bottom:.0}"))
         .attr("role", "img")
-        .attr("aria-label", said.join(", "))
-        .children(drawn)
-        .child(ideal)
+        .attr("aria-label", descriptions.join(", "))
+        .children(rows)
+        .child(reference_line)
 }
 
-/// A box that takes a key, and what is known of that key.
-fn look_up(charts: &ChartSettings, found: Option<&KeyFrame>, dispatch: &Callback<Msg>) -> El {
+/// Renders the field for entering a key, followed by that key's hash, owner and replicas.
+fn lookup_section(settings: &ChartSettings, location: Option<&KeyFrame>, dispatch: &Callback<Msg>) -> El {
     let on_change = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: Event| dispatch.emit(ChartMsg::LookUpKey(input_value(&event)).into()))
     };
-    let field = text_field("key", charts.lookup_key.clone(), on_change)
+    let field = text_field("key", settings.lookup_key.clone(), on_change)
         .class("box")
         .attr("placeholder", "k7")
         .attr("autocomplete", "off")
         .attr("autocapitalize", "off")
         .attr("spellcheck", "false")
-        .attr("aria-label", plain("split-field"));
-    let answer = |key: &KeyFrame| {
-        let nobody = || plain("split-nobody").to_owned();
+        .attr("aria-label", raw_message("split-field"));
+    let location_rows = |key: &KeyFrame| {
+        let no_owner = || raw_message("split-nobody").to_owned();
         fragment()
             .children(key.hash.iter().map(|(label, value)| property_row(label, value)))
-            .child(property_row(plain("split-owner"), key.owner.clone().unwrap_or_else(nobody)))
+            .child(property_row(raw_message("split-owner"), key.owner.clone().unwrap_or_else(no_owner)))
             .child(
                 (!key.replicas.is_empty())
-                    .then(|| property_row(plain("split-copies"), key.replicas.join(", "))),
+                    .then(|| property_row(raw_message("split-copies"), key.replicas.join(", "))),
             )
-            .child(key.heir.as_ref().map(|heir| property_row(plain("split-heir"), heir)))
+            .child(key.heir.as_ref().map(|successor| property_row(raw_message("split-heir"), successor)))
             .children(key.way.iter().map(|step| el("p").class("muted").child(step)))
     };
-    section("split-look", property_row(plain("split-key"), field))
-        .child(el("div").attr("role", "status").child(found.map(answer)))
+    section("split-look", property_row(raw_message("split-key"), field))
+        .child(el("div").attr("role", "status").child(location.map(location_rows)))
 }

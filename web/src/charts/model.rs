@@ -1,15 +1,15 @@
-//! How the charts are looked at. Plain Rust.
+//! The user's settings for the Metrics tab.
 
-/// What a hand does to the charts.
+/// A change to the [`ChartSettings`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChartMsg {
-    /// The chart that is shown as a table, by its id; none where it is empty.
+    /// Shows the table of values under the chart with this id. An empty id hides the table.
     ShowTable(String),
-    /// How much they show (s); all where it is 0.
+    /// Sets the length of the time window in seconds. Zero shows the whole run.
     SetWindow(u64),
-    /// Reads their values at an instant (ns), or no longer; speaks those of the chart that is named.
+    /// Moves the readout, or removes it.
     SetReadout(Option<Readout>),
-    /// Looks up a key.
+    /// Sets the key whose location is shown.
     LookUpKey(String),
 }
 
@@ -22,16 +22,16 @@ pub struct Readout {
     pub chart_id: String,
 }
 
-/// How the charts are looked at.
+/// Controls what the Metrics tab shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChartSettings {
-    /// The chart that is shown as a table, by its id.
+    /// The id of the chart whose table of values is open, or an empty string.
     pub table_chart_id: String,
-    /// How much they show (s); all where it is 0.
+    /// The length of the time window in seconds. Zero shows the whole run.
     pub window_secs: u64,
-    /// Where their values are read (ns), and the chart whose values are spoken, if keys moved it there.
+    /// The position of the readout. Without one, the charts show their values at the playhead.
     pub readout: Option<Readout>,
-    /// The key that is looked up; none where it is empty.
+    /// The key whose location is shown, or an empty string.
     pub lookup_key: String,
 }
 
@@ -42,22 +42,22 @@ impl Default for ChartSettings {
 }
 
 impl ChartSettings {
-    /// Does something. False where they look as before.
+    /// Applies `msg`, and returns whether anything changed.
     pub fn update(&mut self, msg: ChartMsg) -> bool {
         let before = self.clone();
         match msg {
             ChartMsg::ShowTable(id) => self.table_chart_id = id,
             ChartMsg::SetWindow(seconds) => self.window_secs = seconds,
-            ChartMsg::SetReadout(read) => self.readout = read,
+            ChartMsg::SetReadout(readout) => self.readout = readout,
             ChartMsg::LookUpKey(key) => self.lookup_key = key,
         }
         *self != before
     }
 
-    /// Shows enough of a run whose values are so far apart (ns): a window of fewer than twenty shows nothing.
-    pub fn fit_window_to_bucket(&mut self, bucket: u64) {
-        let sampled = bucket / 50_000_000;
-        self.window_secs = [10, 30].into_iter().find(|seconds| *seconds >= sampled).unwrap_or(0);
+    /// Picks the shortest window that holds at least 20 samples, given the time between samples.
+    pub fn fit_window_to_bucket(&mut self, bucket_ns: u64) {
+        let min_secs = bucket_ns / (1_000_000_000 / 20);
+        self.window_secs = [10, 30].into_iter().find(|seconds| *seconds >= min_secs).unwrap_or(0);
     }
 }
 
@@ -66,21 +66,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn they_say_whether_they_look_as_before() {
-        let mut charts = ChartSettings::default();
-        assert!(charts.update(ChartMsg::SetReadout(Some(Readout { time: 5, chart_id: String::new() }))));
-        assert!(!charts.update(ChartMsg::SetReadout(Some(Readout { time: 5, chart_id: String::new() }))));
+    fn update_reports_whether_anything_changed() {
+        let mut settings = ChartSettings::default();
+        assert!(settings.update(ChartMsg::SetReadout(Some(Readout { time: 5, chart_id: String::new() }))));
+        assert!(!settings.update(ChartMsg::SetReadout(Some(Readout { time: 5, chart_id: String::new() }))));
         assert!(
-            charts.update(ChartMsg::ShowTable("latency".to_owned())) && charts.update(ChartMsg::SetWindow(2))
+            settings.update(ChartMsg::ShowTable("latency".to_owned()))
+                && settings.update(ChartMsg::SetWindow(2))
         );
     }
 
     #[test]
     fn a_window_has_at_least_twenty_values() {
-        let mut charts = ChartSettings::default();
-        for (bucket, window) in [(50_000_000, 10), (1_000_000_000, 30), (2_000_000_000, 0)] {
-            charts.fit_window_to_bucket(bucket);
-            assert_eq!(charts.window_secs, window, "{bucket}");
+        let mut settings = ChartSettings::default();
+        for (bucket_ns, window) in [(50_000_000, 10), (1_000_000_000, 30), (2_000_000_000, 0)] {
+            settings.fit_window_to_bucket(bucket_ns);
+            assert_eq!(settings.window_secs, window, "{bucket_ns}");
         }
     }
 }

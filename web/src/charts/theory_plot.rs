@@ -1,74 +1,84 @@
-//! Two measures against each other, beside what theory says of them.
+//! Plots a measured curve next to the curve that theory predicts, with shares on a logarithmic y axis.
 
 use netsplit_lab::Plot;
-use netsplit_lab::text::plain;
+use netsplit_lab::i18n::text::raw_message;
 
 use crate::util::{format, math};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{path, px, svg_text};
 
-/// Left and right edge of the plot in a box 344 wide, its upper and its lower edge.
-const PLOT: (f64, f64, f64, f64) = (48.0, 326.0, 26.0, 146.0);
-/// Shares from 1 down to this are drawn.
-const LEAST: f64 = 1e-4;
+// The edges of the plot area, in a drawing that is 344 units wide.
+const LEFT: f64 = 48.0;
+const RIGHT: f64 = 326.0;
+const TOP: f64 = 26.0;
+const BOTTOM: f64 = 146.0;
+/// The y axis runs from 1 at the top down to this share.
+const MIN_SHARE: f64 = 1e-4;
 
-/// A plot with shares on a logarithmic axis.
+/// Renders `plot`. Each of its points is a value on the x axis and a share from 0 to 1.
 pub(super) fn theory_plot(plot: &Plot) -> El {
-    let (left, right, top, foot) = PLOT;
-    let end = plot.expected.last().map_or(1.0, |(along, _)| *along).max(1e-9);
-    let x = |along: f64| left + (right - left) * (along / end).min(1.0);
-    let y = |share: f64| top + (foot - top) * math::log10(share.clamp(LEAST, 1.0)) / math::log10(LEAST);
-    let line = |points: &[(f64, f64)]| {
-        let mut d = String::new();
-        // Nobody is left: that is no share of a logarithmic axis.
-        for (along, share) in points.iter().filter(|(_, share)| *share >= LEAST) {
-            d.push_str(&format!("{}{:.1} {:.1}", if d.is_empty() { 'M' } else { 'L' }, x(*along), y(*share)));
+    let max_x_value = plot.expected.last().map_or(1.0, |(x_value, _)| *x_value).max(1e-9);
+    let x = |x_value: f64| LEFT + (RIGHT - LEFT) * (x_value / max_x_value).min(1.0);
+    let y =
+        |share: f64| TOP + (BOTTOM - TOP) * math::log10(share.clamp(MIN_SHARE, 1.0)) / math::log10(MIN_SHARE);
+    let path_data = |points: &[(f64, f64)]| {
+        let mut data = String::new();
+        // Skip points below the axis. In particular, a logarithmic axis cannot show a share of zero.
+        for (x_value, share) in points.iter().filter(|(_, share)| *share >= MIN_SHARE) {
+            data.push_str(&format!(
+                "{}{:.1} {:.1}",
+                if data.is_empty() { 'M' } else { 'L' },
+                x(*x_value),
+                y(*share)
+            ));
         }
-        d
+        data
     };
-    let tick = |(share, words): (f64, &'static str)| {
-        let at = y(share).round() + 0.5;
-        let label = svg_text("ax", "42".to_owned(), px(at + 3.5)).attr("text-anchor", "end").child(words);
-        fragment().child(path("gridl", format!("M{left} {at}H{right}"))).child(label)
+    let y_tick = |(share, text): (f64, &'static str)| {
+        let tick_y = y(share).round() + 0.5;
+        let label = svg_text("ax", "42".to_owned(), px(tick_y + 3.5)).attr("text-anchor", "end").child(text);
+        fragment().child(path("gridl", format!("M{LEFT} {tick_y}H{RIGHT}"))).child(label)
     };
-    let foots = (0..=4).map(|part| {
-        let along = end * f64::from(part) / 4.0;
-        let label = svg_text("ax", px(x(along)), px(foot + 14.0)).attr("text-anchor", "middle");
-        label.child(format::number(along))
+    let x_ticks = (0..=4).map(|quarter| {
+        let x_value = max_x_value * f64::from(quarter) / 4.0;
+        let label = svg_text("ax", px(x(x_value)), px(BOTTOM + 14.0)).attr("text-anchor", "middle");
+        label.child(format::number(x_value))
     });
-    let now = plot.run.last().copied();
-    let words = now.map_or_else(
-        || plain("label-no-values").to_owned(),
-        |(along, share)| {
-            format!("{} %, {} {}", format::number(100.0 * share), format::number(along), plot.along)
+    let latest_point = plot.run.last().copied();
+    let description = latest_point.map_or_else(
+        || raw_message("label-no-values").to_owned(),
+        |(x_value, share)| {
+            format!("{} %, {} {}", format::number(100.0 * share), format::number(x_value), plot.along)
         },
     );
-    let dot = now.filter(|(_, share)| *share >= LEAST).map(|(along, share)| {
-        el("circle").class("readdot").attr("cx", px(x(along))).attr("cy", px(y(share))).attr("r", "4")
+    let latest_dot = latest_point.filter(|(_, share)| *share >= MIN_SHARE).map(|(x_value, share)| {
+        el("circle").class("readdot").attr("cx", px(x(x_value))).attr("cy", px(y(share))).attr("r", "4")
     });
-    // The theory is named above its line.
-    let named = plot.expected.get(plot.expected.len() / 3).map(|(along, share)| {
-        svg_text("lnlab soft", px(x(*along) + 6.0), px(y(*share) - 4.0)).child(&plot.theory)
+    // The theory's name goes above its line, a third of the way along.
+    let theory_label = plot.expected.get(plot.expected.len() / 3).map(|(x_value, share)| {
+        svg_text("lnlab soft", px(x(*x_value) + 6.0), px(y(*share) - 4.0)).child(&plot.theory)
     });
-    let value = |(_, share): (f64, f64)| {
+    let latest_share = |(_, share): (f64, f64)| {
         let number = el("tspan").attr("fill", "var(--ink)").attr("font-weight", "600");
         let number = number.child(format!("{} %", format::number(100.0 * share)));
         svg_text("tv", "328".to_owned(), "13".to_owned()).attr("text-anchor", "end").child(number)
     };
-    let middle = svg_text("ax", px((left + right) / 2.0), px(foot + 30.0)).attr("text-anchor", "middle");
+    let x_title = svg_text("ax", px((LEFT + RIGHT) / 2.0), px(BOTTOM + 30.0)).attr("text-anchor", "middle");
     let drawing = el("svg")
-        .attr("viewBox", format!("0 0 344 {:.0}", foot + 36.0))
+        .attr("viewBox", format!("0 0 344 {:.0}", BOTTOM + 36.0))
         .attr("role", "img")
-        .attr("aria-label", format!("{}: {words}", plot.label))
+        .attr("aria-label", format!("{}: {description}", plot.label))
         .attr("data-plot", &plot.id)
         .child(svg_text("tt", "16".to_owned(), "13".to_owned()).child(&plot.label))
-        .child(now.map(value))
-        .children([(1.0, "100 %"), (0.1, "10 %"), (0.01, "1 %"), (1e-3, "0.1 %"), (1e-4, "0.01 %")].map(tick))
-        .children(foots)
-        .child(middle.child(&plot.along))
-        .child(path("ln soft", line(&plot.expected)))
-        .child(named)
-        .child(path("ln", line(&plot.run)))
-        .child(dot);
+        .child(latest_point.map(latest_share))
+        .children(
+            [(1.0, "100 %"), (0.1, "10 %"), (0.01, "1 %"), (1e-3, "0.1 %"), (1e-4, "0.01 %")].map(y_tick),
+        )
+        .children(x_ticks)
+        .child(x_title.child(&plot.along))
+        .child(path("ln soft", path_data(&plot.expected)))
+        .child(theory_label)
+        .child(path("ln", path_data(&plot.run)))
+        .child(latest_dot);
     el("div").class("chart").child(drawing)
 }

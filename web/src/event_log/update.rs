@@ -1,24 +1,30 @@
-//! The event log: where it leads, and where it is scrolled to.
+//! Handles event log messages, and synchronizes the list's scroll position with the DOM.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use super::model::EventLogMsg;
+use super::model::{EventLogMsg, ScrollSource, Viewport};
 use crate::app::App;
 use crate::browser;
 use crate::browser::Listener;
 use crate::shell::model::{Selection, Tab};
 
-/// The panel that scrolls, once it was there, with the ear for it; and what it was scrolled to by the page itself.
+/// Tracks the scrolling of the side panel, which contains the list.
 #[derive(Default)]
 pub struct LogScroller {
     panel: Option<Element>,
     listener: Option<Listener>,
-    moved: std::rc::Rc<std::cell::Cell<bool>>,
-    set: f64,
+    /// Set by the listener, and cleared by [`App::poll_event_log`].
+    has_scrolled: Rc<Cell<bool>>,
+    /// The panel's last known `scrollTop`. A scroll event that ends elsewhere was caused by the user.
+    expected_scroll_top: f64,
 }
 
 impl App {
-    /// Something done to the list; an entry that was chosen leads to its moment.
+    /// Handles an event log message. Choosing an entry also pauses the run there and selects its node.
     pub fn update_event_log(&mut self, msg: EventLogMsg) {
         let Some(session) = self.run.session.as_ref() else { return };
         if let Some(EventLogMsg::GoToEntry { time, event, node, .. }) =
@@ -30,7 +36,7 @@ impl App {
         }
     }
 
-    /// Brings the list up to the run.
+    /// Updates the list if the Events tab is open.
     pub fn refresh_event_log(&mut self) {
         if let Some(session) = self.run.session.as_ref().filter(|_| self.ui.tab == Tab::Events) {
             self.event_log.choose_default_filter(&self.run.panels.log.counts);
@@ -38,53 +44,55 @@ impl App {
         }
     }
 
-    /// Where the list begins within the panel that scrolls, and that panel.
+    /// Returns the panel, and the distance from the top of its content to the top of the list (px).
     fn event_log_offset(&self) -> Option<(HtmlElement, f64)> {
-        let panel: HtmlElement =
-            self.log_scroller.panel.clone().and_then(|p| wasm_bindgen::JsCast::dyn_into(p).ok())?;
+        let panel: HtmlElement = self.log_scroller.panel.clone()?.dyn_into().ok()?;
         let list = self.refs.event_log.cast::<Element>()?;
-        let (a, b) = (list.get_bounding_client_rect().top(), panel.get_bounding_client_rect().top());
-        let top = a - b + f64::from(panel.scroll_top());
-        Some((panel, top))
+        let on_screen_offset = list.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
+        let list_offset = on_screen_offset + f64::from(panel.scroll_top());
+        Some((panel, list_offset))
     }
 
-    /// It was scrolled. True where other rows are to be made, or a search has not come to its end.
+    /// Reacts to scrolling since the last call, and continues an unfinished search. Returns whether the list must
+    /// be rendered again.
     pub fn poll_event_log(&mut self) -> bool {
-        let mut more = false;
-        if self.log_scroller.moved.take()
-            && let Some((panel, top)) = self.event_log_offset()
+        let mut needs_render = false;
+        if self.log_scroller.has_scrolled.take()
+            && let Some((panel, list_offset)) = self.event_log_offset()
             && let Some(session) = self.run.session.as_ref()
         {
-            let at = f64::from(panel.scroll_top());
-            let by_user = (at - self.log_scroller.set).abs() > 2.0;
-            self.log_scroller.set = at;
-            let followed = self.event_log.follows_cursor;
-            let seen = (at - top, f64::from(panel.client_height()));
-            more = self.event_log.on_scroll(session.experiment(), seen, by_user)
-                || followed != self.event_log.follows_cursor;
+            let scroll_top = f64::from(panel.scroll_top());
+            let is_unexpected = (scroll_top - self.log_scroller.expected_scroll_top).abs() > 2.0;
+            let source = if is_unexpected { ScrollSource::User } else { ScrollSource::App };
+            self.log_scroller.expected_scroll_top = scroll_top;
+            let was_following = self.event_log.follows_cursor;
+            let viewport =
+                Viewport { top: scroll_top - list_offset, height: f64::from(panel.client_height()) };
+            needs_render = self.event_log.on_scroll(session.experiment(), viewport, source)
+                || was_following != self.event_log.follows_cursor;
         }
         if !self.event_log.search_complete {
             self.refresh_event_log();
-            more = true;
+            needs_render = true;
         }
-        more
+        needs_render
     }
 
-    /// After the page was made: listens to the panel, and scrolls it where it is to be.
+    /// Attaches the scroll listener if the panel is new, and applies any pending scroll. Call this after a render.
     pub fn sync_event_log_scroll(&mut self) {
         let panel = browser::document().get_element_by_id("panel");
         if panel != self.log_scroller.panel {
-            let moved = self.log_scroller.moved.clone();
+            let has_scrolled = self.log_scroller.has_scrolled.clone();
             self.log_scroller.listener =
-                panel.as_ref().map(|panel| Listener::new(panel, "scroll", move |_| moved.set(true)));
+                panel.as_ref().map(|panel| Listener::new(panel, "scroll", move |_| has_scrolled.set(true)));
             self.log_scroller.panel = panel;
         }
         if self.ui.tab == Tab::Events
-            && let Some(to) = self.event_log.pending_scroll.take()
-            && let Some((panel, top)) = self.event_log_offset()
+            && let Some(offset) = self.event_log.pending_scroll.take()
+            && let Some((panel, list_offset)) = self.event_log_offset()
         {
-            panel.set_scroll_top(if to < 0.0 { 0 } else { (top + to) as i32 });
-            self.log_scroller.set = f64::from(panel.scroll_top());
+            panel.set_scroll_top(if offset < 0.0 { 0 } else { (list_offset + offset) as i32 });
+            self.log_scroller.expected_scroll_top = f64::from(panel.scroll_top());
         }
     }
 }

@@ -1,8 +1,12 @@
-//! The event log in sentences: the newest first, what comes after the cursor dim above it. Only the rows near what is
-//! seen are on the page.
+//! Renders the Events tab: the breakpoints, the filters and the list of entries.
+//!
+//! The newest entry is at the top, and entries after the cursor are dimmed. Padding stands in for the rows that
+//! the model has not built.
 
-use netsplit_lab::LogEntry;
-use netsplit_lab::text::{decimal, plain, say};
+use netsplit_lab::i18n::numbers::format_decimal;
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::present::event_log::LogKind;
+use netsplit_lab::{LogEntry, NodeFrame};
 use yew::prelude::*;
 
 use super::model::{EventLog, EventLogMsg, KindFilter, ROW_HEIGHT};
@@ -15,107 +19,113 @@ use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Rows of a page of the list.
-const PAGE: i64 = 12;
+/// The distance that Page Up and Page Down move the selection.
+const ROWS_PER_PAGE: i64 = 12;
 
-/// The event log.
+/// Renders the tab.
 pub fn event_log_panel(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {
     let counts = run.panels.log.counts;
-    let chip = |(filter, name): (KindFilter, &'static str)| {
+    let chip = |(filter, label_id): (KindFilter, &'static str)| {
         let count = el("small").child(format::count(filter.count(&counts)));
         el("button")
             .class("chip")
             .attr("aria-pressed", log.kind_filter == filter)
             .emit_on_click(dispatch, EventLogMsg::SetKindFilter(filter))
-            .child(plain(name))
+            .child(raw_message(label_id))
             .child(count)
     };
-    let chips = el("div").class("chips").attr("role", "group").attr("aria-label", plain("events-filter"));
-    let narrowed = !log.filter.text.is_empty() || log.filter.node.is_some();
-    let none = || match (log.search_complete, narrowed) {
-        (false, _) => plain("events-looking"),
-        (true, true) => plain("events-none-such"),
-        (true, false) => plain("events-none"),
+    let chips =
+        el("div").class("chips").attr("role", "group").attr("aria-label", raw_message("events-filter"));
+    let has_text_or_node_filter = !log.filter.text.is_empty() || log.filter.node.is_some();
+    let empty_text = || match (log.search_complete, has_text_or_node_filter) {
+        (false, _) => raw_message("events-looking"),
+        (true, true) => raw_message("events-none-such"),
+        (true, false) => raw_message("events-none"),
     };
-    let empty = log.rows.is_empty();
-    let bar = el("div").class("logbar").child(search(log, dispatch)).child(nodes(run, log, dispatch));
-    let away = || {
+    let is_empty = log.rows.is_empty();
+    let filter_bar =
+        el("div").class("logbar").child(search_field(log, dispatch)).child(node_filter(run, log, dispatch));
+    let follow_button = || {
         let button =
             el("button").class("btn line sm tocursor").emit_on_click(dispatch, EventLogMsg::FollowCursor);
-        button.child(icon("i-fit", "i16")).child(plain("events-follow"))
+        button.child(icon("i-fit", "i16")).child(raw_message("events-follow"))
     };
     fragment()
         .child(breakpoint_list(run, dispatch))
         .child(chips.children(KindFilter::ALL.map(chip)))
-        .child(bar.child((!log.follows_cursor && !empty).then(away)))
-        .child(empty.then(|| el("p").class("empty").attr("role", "status").child(none())))
-        .child((!empty).then(|| list(run, log, refs, dispatch)))
+        .child(filter_bar.child((!log.follows_cursor && !is_empty).then(follow_button)))
+        .child(is_empty.then(|| el("p").class("empty").attr("role", "status").child(empty_text())))
+        .child((!is_empty).then(|| entry_list(run, log, refs, dispatch)))
 }
 
-fn search(log: &EventLog, dispatch: &Callback<Msg>) -> El {
+fn search_field(log: &EventLog, dispatch: &Callback<Msg>) -> El {
     let dispatch = dispatch.clone();
     el("input")
         .class("box sm")
         .attr("type", "search")
-        .attr("aria-label", plain("events-search"))
-        .attr("placeholder", plain("events-search"))
+        .attr("aria-label", raw_message("events-search"))
+        .attr("placeholder", raw_message("events-search"))
         .value(log.filter.text.clone())
         .on_input(Callback::from(move |event: InputEvent| {
             dispatch.emit(EventLogMsg::SetSearchText(input_value(&event)).into())
         }))
 }
 
-fn nodes(run: &Run, log: &EventLog, dispatch: &Callback<Msg>) -> El {
-    let now = log.filter.node;
-    let entry =
-        |node: &netsplit_lab::NodeFrame| option(node.id.to_string(), node.name.clone(), now == Some(node.id));
-    let any = option(String::new(), plain("events-any-node").to_owned(), now.is_none());
+fn node_filter(run: &Run, log: &EventLog, dispatch: &Callback<Msg>) -> El {
+    let selected_node = log.filter.node;
+    let node_option =
+        |node: &NodeFrame| option(node.id.to_string(), node.name.clone(), selected_node == Some(node.id));
+    let any_node = option(String::new(), raw_message("events-any-node").to_owned(), selected_node.is_none());
     let dispatch = dispatch.clone();
-    let list = el("select").class("select sm").attr("aria-label", plain("label-node")).on_change(
+    let select = el("select").class("select sm").attr("aria-label", raw_message("label-node")).on_change(
         Callback::from(move |event: Event| {
             dispatch.emit(EventLogMsg::SetNodeFilter(input_value(&event).parse().ok()).into())
         }),
     );
-    // Who may yet be added has done nothing.
-    let there = |node: &&netsplit_lab::NodeFrame| node.status != "absent" || now == Some(node.id);
-    dropdown("pick", list.child(any).children(run.frame.nodes.iter().filter(there).take(400).map(entry)))
+    // Leave out the nodes that are not in the cluster, unless one of them is selected.
+    let is_listed = |node: &&NodeFrame| node.is_present() || selected_node == Some(node.id);
+    dropdown(
+        "pick",
+        select.child(any_node).children(run.frame.nodes.iter().filter(is_listed).take(400).map(node_option)),
+    )
 }
 
-fn list(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {
-    let below = log.total_rows.saturating_sub(log.first_row + log.rows.len());
-    let space = format!(
+fn entry_list(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {
+    let rows_below = log.total_rows.saturating_sub(log.first_row + log.rows.len());
+    let padding = format!(
         "padding-top:{:.0}px;padding-bottom:{:.0}px",
         log.first_row as f64 * ROW_HEIGHT,
-        below as f64 * ROW_HEIGHT
+        rows_below as f64 * ROW_HEIGHT
     );
-    let there = log.selected_line.filter(|line| log.rows.iter().any(|(known, _)| known == line));
-    let rows = log.rows.iter().enumerate().map(|(at, (line, entry))| {
-        let place = log.first_row + at;
-        row(run, log, dispatch, entry, *line, place < log.future_rows)
-            .attr("aria-posinset", (place + 1) as u64)
+    // `aria-activedescendant` may only name a row that is in the DOM.
+    let active_line = log.selected_line.filter(|selected| log.rows.iter().any(|(line, _)| line == selected));
+    let rows = log.rows.iter().zip(log.first_row..).map(|((line, entry), row_index)| {
+        row(run, log, dispatch, entry, *line, row_index)
+            .attr("aria-posinset", (row_index + 1) as u64)
+            .attr("aria-setsize", log.total_rows as u64)
     });
     el("ol")
         .class("ev")
         .node_ref(&refs.event_log)
         .attr("role", "listbox")
         .attr("tabindex", "0")
-        .attr("aria-label", plain("events-name"))
+        .attr("aria-label", raw_message("events-name"))
         .attr("data-of", log.total_rows as u64)
-        .attr("data-css", space)
-        .optional_attr("aria-activedescendant", there.map(|line| format!("ev-{line}")))
-        .on_key_down(keys(dispatch))
-        .children(rows.map(|row| row.attr("aria-setsize", log.total_rows as u64)))
+        .attr("data-css", padding)
+        .optional_attr("aria-activedescendant", active_line.map(|line| format!("ev-{line}")))
+        .on_key_down(key_handler(dispatch))
+        .children(rows)
 }
 
-/// Up and down from entry to entry, Enter to its moment.
-fn keys(dispatch: &Callback<Msg>) -> Callback<KeyboardEvent> {
+/// The navigation keys move the selection. Enter or Space pauses the run at the selected entry.
+fn key_handler(dispatch: &Callback<Msg>) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         let msg = match event.key().as_str() {
             "ArrowDown" => EventLogMsg::MoveSelection(1),
             "ArrowUp" => EventLogMsg::MoveSelection(-1),
-            "PageDown" => EventLogMsg::MoveSelection(PAGE),
-            "PageUp" => EventLogMsg::MoveSelection(-PAGE),
+            "PageDown" => EventLogMsg::MoveSelection(ROWS_PER_PAGE),
+            "PageUp" => EventLogMsg::MoveSelection(-ROWS_PER_PAGE),
             "Home" => EventLogMsg::MoveSelection(i64::MIN / 2),
             "End" => EventLogMsg::MoveSelection(i64::MAX / 2),
             "Enter" | " " => EventLogMsg::GoToSelected,
@@ -126,23 +136,31 @@ fn keys(dispatch: &Callback<Msg>) -> Callback<KeyboardEvent> {
     })
 }
 
-fn row(run: &Run, log: &EventLog, dispatch: &Callback<Msg>, entry: &LogEntry, line: u64, later: bool) -> El {
-    let glyph = match entry.kind.as_str() {
-        "fault" => "i-bolt",
-        "lost" => "i-loss",
-        "operation" => "i-warn",
-        "notable" => "i-flag",
+fn row(
+    run: &Run,
+    log: &EventLog,
+    dispatch: &Callback<Msg>,
+    entry: &LogEntry,
+    line: u64,
+    row_index: usize,
+) -> El {
+    let is_in_future = row_index < log.future_rows;
+    let icon_id = match entry.kind() {
+        LogKind::Fault => "i-bolt",
+        LogKind::Lost => "i-loss",
+        LogKind::Operation => "i-warn",
+        LogKind::Notable => "i-flag",
         _ => "i-message",
     };
     let node = run.frame.nodes.iter().find(|node| node.name == entry.node).map(|node| node.id);
-    // A lost message's sentence names both ends.
-    let about = if entry.kind == "lost" { "" } else { entry.node.as_str() };
-    let (subject, rest) = format::split_subject(about, &entry.sentence);
-    let time = decimal(entry.time as f64 / 1e9, 3);
-    let chosen = log.selected_line == Some(line);
-    let words = el("span").child(el("b").child(subject.to_owned())).child(rest);
-    let more = || {
-        el("small").child(say(
+    // The sentence for a lost message already names the sender and the receiver.
+    let subject_node = if entry.kind() == LogKind::Lost { "" } else { entry.node.as_str() };
+    let (subject, predicate) = format::split_subject(subject_node, &entry.sentence);
+    let time = format_decimal(entry.time as f64 / 1e9, 3);
+    let is_selected = log.selected_line == Some(line);
+    let sentence = el("span").child(el("b").child(subject.to_owned())).child(predicate);
+    let details = || {
+        el("small").child(translate(
             "events-at",
             &[("time", format::precise_time(entry.time)), ("number", entry.event.to_string())],
         ))
@@ -151,11 +169,11 @@ fn row(run: &Run, log: &EventLog, dispatch: &Callback<Msg>, entry: &LogEntry, li
         .key(line.to_string())
         .attr("id", format!("ev-{line}"))
         .attr("role", "option")
-        .attr("aria-selected", chosen)
-        .class(format!("k-{}{}", entry.kind, if later { " later" } else { "" }))
-        .optional_attr("title", (!chosen).then(|| entry.sentence.clone()))
+        .attr("aria-selected", is_selected)
+        .class(format!("k-{}{}", entry.kind, if is_in_future { " later" } else { "" }))
+        .optional_attr("title", (!is_selected).then(|| entry.sentence.clone()))
         .emit_on_click(dispatch, EventLogMsg::GoToEntry { time: entry.time, event: entry.event, node, line })
         .child(el("time").child(time))
-        .child(icon(glyph, "i16"))
-        .child(words.child(chosen.then(more)))
+        .child(icon(icon_id, "i16"))
+        .child(sentence.child(is_selected.then(details)))
 }

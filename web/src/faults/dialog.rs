@@ -1,13 +1,14 @@
-//! Every kind of fault in a list, with its target, its amounts and how long it lasts.
+//! The dialog that lists every kind of fault, with a form for its target, parameters and duration.
 
-use netsplit_lab::idle;
+use netsplit_lab::i18n::numbers::normalize_input;
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::no_op_reason;
 use netsplit_lab::scenario::catalogue::{Catalogue, FaultDecl, ParamDecl, TargetKind};
-use netsplit_lab::scenario::{Duration, Fault, LinkName, Params, Target};
-use netsplit_lab::text::plain;
+use netsplit_lab::scenario::{Duration, Fault, Params, Target};
 use serde_json::Value;
 use yew::prelude::*;
 
-use super::tool::{available_faults, no_op_warning};
+use super::tool::{available_faults, link_target, no_op_warning, toggle_node};
 use crate::run::actions::RunMsg;
 use crate::setup::controls::{ParamControl, param_control};
 use crate::shell::island::{IslandMsg, IslandProps};
@@ -16,95 +17,92 @@ use crate::widgets::controls::{dropdown, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// What there is to break.
+/// The nodes and messages that a fault can target.
 #[derive(Clone, PartialEq)]
 pub struct FaultTargets {
-    /// Names of nodes.
+    /// The names of the nodes.
     pub nodes: Vec<String>,
-    /// Names of messages in flight.
+    /// The ids of the messages in flight.
     pub messages: Vec<String>,
 }
 
-/// What is filled in.
+/// The state of the dialog's form.
 #[derive(Default)]
 pub struct FaultForm {
     kind: String,
     params: Params,
-    picked: Vec<String>,
-    lasts: String,
+    picked_nodes: Vec<String>,
+    duration_text: String,
     /// The messages that were in flight when the dialog opened.
     messages: Vec<String>,
-    message: String,
+    selected_message: String,
 }
 
-/// Something that is filled in.
+/// An edit to the form.
 #[derive(Clone)]
 pub enum FaultFormMsg {
-    /// Another kind of fault.
+    /// Selects a kind of fault, and resets the parameters and the picked nodes.
     SelectKind(String),
-    /// An amount.
+    /// Sets one of the fault's parameters.
     SetParam { id: String, value: Value },
-    /// A node is picked, or no longer.
+    /// Adds a node to the target, or removes it.
     ToggleNode(String),
-    /// Which message.
+    /// Selects the message to target, by id.
     SelectMessage(String),
-    /// How long it lasts.
+    /// Sets the text of the duration field.
     SetDuration(String),
 }
 
 impl FaultForm {
-    /// Nothing but the first kind.
-    pub fn new(catalog: &Catalogue, offer: &FaultTargets) -> Self {
+    /// Creates a form with the first kind of fault and the first message selected.
+    pub fn new(catalog: &Catalogue, targets: &FaultTargets) -> Self {
         Self {
-            kind: catalog.faults.first().map(|f| f.kind.clone()).unwrap_or_default(),
-            messages: offer.messages.clone(),
-            message: offer.messages.first().cloned().unwrap_or_default(),
+            kind: catalog.faults.first().map(|decl| decl.kind.clone()).unwrap_or_default(),
+            messages: targets.messages.clone(),
+            selected_message: targets.messages.first().cloned().unwrap_or_default(),
             ..Self::default()
         }
     }
 
-    /// Fills something in.
-    pub fn update(&mut self, change: FaultFormMsg) {
-        match change {
+    /// Applies an edit.
+    pub fn update(&mut self, msg: FaultFormMsg) {
+        match msg {
             FaultFormMsg::SelectKind(kind) => {
                 self.kind = kind;
                 self.params.clear();
-                self.picked.clear();
+                self.picked_nodes.clear();
             }
             FaultFormMsg::SetParam { id, value } => drop(self.params.insert(id, value)),
-            FaultFormMsg::ToggleNode(name) => match self.picked.iter().position(|known| *known == name) {
-                Some(at) => drop(self.picked.remove(at)),
-                None => self.picked.push(name),
-            },
-            FaultFormMsg::SelectMessage(message) => self.message = message,
-            FaultFormMsg::SetDuration(text) => self.lasts = text,
+            FaultFormMsg::ToggleNode(name) => toggle_node(&mut self.picked_nodes, &name),
+            FaultFormMsg::SelectMessage(message) => self.selected_message = message,
+            FaultFormMsg::SetDuration(text) => self.duration_text = text,
         }
     }
 }
 
-/// The list of all faults.
+/// Renders the dialog's body and footer. `draft` is the key and value of a slider that is being dragged.
 pub fn fault_dialog(
     props: &IslandProps,
-    offer: &FaultTargets,
+    targets: &FaultTargets,
     form: &FaultForm,
     draft: &Option<(String, Value)>,
     on_edit: &Callback<IslandMsg>,
 ) -> El {
     let faults: Vec<FaultDecl> = available_faults(&props.catalog).collect();
     let Some(decl) = faults.iter().find(|decl| decl.kind == form.kind) else { return fragment() };
-    let target = target(decl, &form.picked, &form.message);
-    let span = netsplit_lab::numbers::typed(&form.lasts).parse::<Duration>().ok();
-    let odd = !form.lasts.trim().is_empty() && span.is_none();
-    let kind = |fault: &FaultDecl| {
+    let target = resolve_target(decl, &form.picked_nodes, &form.selected_message);
+    let duration = normalize_input(&form.duration_text).parse::<Duration>().ok();
+    let has_invalid_duration = !form.duration_text.trim().is_empty() && duration.is_none();
+    let kind_item = |fault: &FaultDecl| {
         let button = el("button")
-            .class(if idle(&props.scenario, &fault.kind).is_some() { "idle" } else { "" })
+            .class(if no_op_reason(&props.scenario, &fault.kind).is_some() { "idle" } else { "" })
             .attr("data-kind", &fault.kind)
             .attr("aria-pressed", fault.kind == decl.kind)
             .emit_on_click(on_edit, IslandMsg::FaultForm(FaultFormMsg::SelectKind(fault.kind.clone())))
             .child(&fault.label);
         el("li").child(button)
     };
-    let amount = |decl: &ParamDecl| {
+    let param_field = |decl: &ParamDecl| {
         let (on_param_edit, id) = (on_edit.clone(), decl.id.clone());
         param_control(ParamControl {
             decl,
@@ -117,102 +115,108 @@ pub fn fault_dialog(
             on_drag: on_edit,
         })
     };
-    let lasts = || {
+    let duration_field = || {
         let field = el("input")
             .class("box")
             .attr("type", "text")
-            .attr("placeholder", plain("faults-lasts-hint"))
-            .value(&form.lasts)
-            .attr("aria-invalid", odd)
+            .attr("placeholder", raw_message("faults-lasts-hint"))
+            .value(&form.duration_text)
+            .attr("aria-invalid", has_invalid_duration)
             .emit_on_change(on_edit, |text| IslandMsg::FaultForm(FaultFormMsg::SetDuration(text)));
-        el("label").class("line").child(plain("label-lasts")).child(field)
+        el("label").class("line").child(raw_message("label-lasts")).child(field)
     };
     let body = el("div")
         .class("form")
         .child(el("h3").child(&decl.label))
         .child(el("p").class("muted").child(&decl.help))
-        .child(no_op_warning(&props.scenario, &decl.kind).map(|why| {
-            el("p").class("advice").attr("role", "status").child(icon("i-warn", "i16")).child(why)
+        .child(no_op_warning(&props.scenario, &decl.kind).map(|warning| {
+            el("p").class("advice").attr("role", "status").child(icon("i-warn", "i16")).child(warning)
         }))
-        .child(target_form(decl, offer, form, on_edit))
-        .children(decl.params.iter().map(amount))
-        .child(decl.has_duration.then(lasts));
-    let kinds = el("ul").attr("aria-label", plain("faults-kinds")).children(faults.iter().map(kind));
+        .child(target_picker(decl, targets, form, on_edit))
+        .children(decl.params.iter().map(param_field))
+        .child(decl.has_duration.then(duration_field));
+    let kind_list =
+        el("ul").attr("aria-label", raw_message("faults-kinds")).children(faults.iter().map(kind_item));
     let select_tool_button = || {
         el("button")
             .class("btn")
             .emit_on_click(&props.dispatch, StageMsg::SelectTool(Some(decl.kind.clone())))
             .child(icon("i-select", ""))
-            .child(plain("faults-aim"))
+            .child(raw_message("faults-aim"))
     };
-    let mut apply = el("button")
+    let mut apply_button = el("button")
         .class("btn solid")
-        .bool_attr("disabled", target.is_none() || odd)
-        .child(plain("faults-apply"));
+        .bool_attr("disabled", target.is_none() || has_invalid_duration)
+        .child(raw_message("faults-apply"));
     if let Some(target) = target {
-        let lasts = span.filter(|_| decl.has_duration);
-        let (kind, params) = (decl.kind.clone(), form.params.clone());
-        apply = apply.emit_on_click(
-            &props.dispatch,
-            RunMsg::InjectFault(Fault { at: Duration::ZERO, lasts, kind, target, params }),
-        );
+        let fault = Fault {
+            at: Duration::ZERO,
+            lasts: duration.filter(|_| decl.has_duration),
+            kind: decl.kind.clone(),
+            target,
+            params: form.params.clone(),
+        };
+        apply_button = apply_button.emit_on_click(&props.dispatch, RunMsg::InjectFault(fault));
     }
-    let words = plain("faults-now");
-    let foot = el("footer")
-        .child(el("span").class("grow").child(words))
+    let footer = el("footer")
+        .child(el("span").class("grow").child(raw_message("faults-now")))
         .child((decl.target != TargetKind::None).then(select_tool_button))
-        .child(apply);
-    fragment().child(el("div").class("body faultlist").child(kinds).child(body)).child(foot)
+        .child(apply_button);
+    fragment().child(el("div").class("body faultlist").child(kind_list).child(body)).child(footer)
 }
 
-/// The target that is picked, where it suffices.
-fn target(decl: &FaultDecl, picked: &[String], message: &str) -> Option<Target> {
-    match (decl.target, picked) {
-        (TargetKind::None | TargetKind::Any, []) => Some(Target::None),
-        (TargetKind::None, _) => Some(Target::None),
+/// Builds the fault's target from the form, or returns `None` if the selection is incomplete.
+fn resolve_target(decl: &FaultDecl, picked_nodes: &[String], message: &str) -> Option<Target> {
+    match (decl.target, picked_nodes) {
+        (TargetKind::None, _) | (TargetKind::Any, []) => Some(Target::None),
         (TargetKind::Message, _) => message.parse().ok().map(Target::Message),
-        (TargetKind::Groups, [_, ..]) => Some(Target::Groups(vec![picked.to_vec()])),
-        (TargetKind::Link, [from, to]) => {
-            let both = decl.kind != "one_way";
-            Some(Target::Link(LinkName { from: from.clone(), to: to.clone(), both }))
-        }
-        (_, [one]) => Some(Target::Node(one.clone())),
-        (_, [_, _, ..]) => Some(Target::Nodes(picked.to_vec())),
+        (TargetKind::Groups, [_, ..]) => Some(Target::Groups(vec![picked_nodes.to_vec()])),
+        (TargetKind::Link, [from, to]) => Some(link_target(&decl.kind, from, to)),
+        (_, [node]) => Some(Target::Node(node.clone())),
+        (_, [_, _, ..]) => Some(Target::Nodes(picked_nodes.to_vec())),
         _ => None,
     }
 }
 
-fn target_form(
+/// Renders the control for choosing a target: a list of messages, or a toggle for each node.
+fn target_picker(
     decl: &FaultDecl,
-    offer: &FaultTargets,
+    targets: &FaultTargets,
     form: &FaultForm,
     on_edit: &Callback<IslandMsg>,
 ) -> El {
     let label = match decl.target {
         TargetKind::None => return fragment(),
         TargetKind::Message if form.messages.is_empty() => {
-            return el("p").class("err").child(plain("faults-no-message"));
+            return el("p").class("err").child(raw_message("faults-no-message"));
         }
         TargetKind::Message => {
             let list = el("select")
                 .class("select sm")
                 .emit_on_change(on_edit, |text| IslandMsg::FaultForm(FaultFormMsg::SelectMessage(text)))
-                .children(form.messages.iter().map(|id| option(id.clone(), id.clone(), *id == form.message)));
-            return el("label").class("line").child(plain("faults-message")).child(dropdown("pick", list));
+                .children(
+                    form.messages
+                        .iter()
+                        .map(|id| option(id.clone(), id.clone(), *id == form.selected_message)),
+                );
+            return el("label")
+                .class("line")
+                .child(raw_message("faults-message"))
+                .child(dropdown("pick", list));
         }
-        TargetKind::Groups => plain("faults-side"),
-        TargetKind::Link => plain("faults-link"),
-        TargetKind::Node | TargetKind::Any => plain("label-nodes"),
+        TargetKind::Groups => raw_message("faults-side"),
+        TargetKind::Link => raw_message("faults-link"),
+        TargetKind::Node | TargetKind::Any => raw_message("label-nodes"),
     };
     let chip = |name: &String| {
         el("button")
             .class("chip")
-            .attr("aria-pressed", form.picked.contains(name))
+            .attr("aria-pressed", form.picked_nodes.contains(name))
             .emit_on_click(on_edit, IslandMsg::FaultForm(FaultFormMsg::ToggleNode(name.clone())))
             .child(name)
     };
     let group = el("div").class("picks").attr("role", "group").attr("aria-label", label);
     el("div")
         .child(el("p").class("muted").child(label))
-        .child(group.children(offer.nodes.iter().take(400).map(chip)))
+        .child(group.children(targets.nodes.iter().take(400).map(chip)))
 }

@@ -1,9 +1,10 @@
-//! What can be done to a node, a link or a message: a menu where it is.
+//! The context menu of a node, link or message on the stage.
 
-use netsplit_lab::idle;
-use netsplit_lab::scenario::catalogue::{FaultDecl, NodeUse, TargetKind};
-use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Target};
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse, TargetKind};
+use netsplit_lab::scenario::{Action, Duration, Fault, Target};
+use netsplit_lab::{FaultType, StringId, no_op_reason};
 use yew::prelude::*;
 
 use super::tool::{self, Hit};
@@ -13,120 +14,131 @@ use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::setup::params;
 use crate::shell::model::{Dialog, Selection, ShellMsg};
-use crate::stage::model::{ContextMenu, StageMsg, StageState};
+use crate::stage::model::{StageMsg, StageState};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// About how large an entry and the menu are (px).
-const ENTRY: f64 = 32.0;
-const WIDTH: f64 = 216.0;
+// Estimated sizes (px), used to keep the menu inside the viewport.
+const ITEM_HEIGHT: f64 = 32.0;
+const MENU_WIDTH: f64 = 216.0;
+const VIEWPORT_MARGIN: f64 = 8.0;
 
-/// The menu, where it is open.
+/// Renders the context menu if it is open.
 pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg>) -> El {
     let Some(menu) = &stage_state.menu else { return fragment() };
-    let (name, look) = about(run, menu);
-    let faults = tool::available_faults(&run.catalog).filter_map(|decl| fault(run, &decl, &menu.target));
-    let entry = |id: &str, label: String, msg: Msg| {
+    let (title, selection) = describe_target(run, &menu.target);
+    let item = |icon_id: &str, label: String, msg: Msg| {
         let button =
             el("button").attr("role", "menuitem").attr("tabindex", "-1").emit_on_click(dispatch, msg);
-        button.child(icon(id, "i16")).child(label)
+        button.child(icon(icon_id, "i16")).child(label)
     };
-    let entries: Vec<El> = faults
-        .map(|(fault, label)| entry(tool::fault_icon(&fault.kind), label, RunMsg::InjectFault(fault).into()))
-        .collect();
-    // What the operator can do to a node: it leaves, or ends a session.
-    let of_node = |name: &String| {
-        let algorithm = params::algorithm_of(&run.catalog, &run.scenario);
-        let all = algorithm.into_iter().flat_map(|algorithm| &algorithm.actions);
-        let own = all.filter(|action| action.node == NodeUse::Required);
-        own.map(|action| (action.clone(), name.clone())).collect::<Vec<_>>()
-    };
-    let actions = if let Hit::Node(name) = &menu.target { of_node(name) } else { Vec::new() };
-    let actions = actions.into_iter().map(|(decl, name)| {
-        let action = Action { kind: decl.kind, node: Some(name), ..Action::default() };
-        entry("i-minus", decl.label, RunMsg::PerformAction(action).into())
+    let inspect_item = selection.map(|selection| {
+        item("i-eye", raw_message("menu-look").to_owned(), ShellMsg::Select(selection).into())
     });
-    let actions: Vec<El> = actions.collect();
-    let (width, height) = browser::viewport_size();
-    let tall = (ENTRY * ((entries.len() + actions.len()) as f64 + 4.0)).min(height - 16.0);
-    let left = menu.x.min(width - WIDTH - 8.0).max(8.0);
-    let top = menu.y.min(height - tall - 8.0).max(8.0);
-    let held = stage_state.menu_locked;
+    let fault_items: Vec<El> = tool::available_faults(&run.catalog)
+        .filter_map(|decl| applicable_fault(run, &decl, &menu.target))
+        .map(|(fault, label)| item(tool::fault_icon(&fault.kind), label, RunMsg::InjectFault(fault).into()))
+        .collect();
+    let mut action_items = Vec::new();
+    if let Hit::Node(name) = &menu.target {
+        for decl in node_actions(run) {
+            let action = Action { kind: decl.kind.clone(), node: Some(name.clone()), ..Action::default() };
+            action_items.push(item("i-minus", decl.label.clone(), RunMsg::PerformAction(action).into()));
+        }
+    }
+    let more_item =
+        item("i-more", raw_message("menu-more").to_owned(), ShellMsg::SetDialog(Some(Dialog::Faults)).into());
+
+    // Four more rows cover the title, the first and last items, and the padding.
+    let row_count = (fault_items.len() + action_items.len()) as f64 + 4.0;
+    let (viewport_width, viewport_height) = browser::viewport_size();
+    let height = (ITEM_HEIGHT * row_count).min(viewport_height - 2.0 * VIEWPORT_MARGIN);
+    let left = menu.x.min(viewport_width - MENU_WIDTH - VIEWPORT_MARGIN).max(VIEWPORT_MARGIN);
+    let top = menu.y.min(viewport_height - height - VIEWPORT_MARGIN).max(VIEWPORT_MARGIN);
+
     let list = el("div")
-        .class(if held { "menu held" } else { "menu" })
+        .class(if stage_state.menu_locked { "menu held" } else { "menu" })
         .attr("role", "menu")
-        .attr("aria-label", &name)
+        .attr("aria-label", &title)
         .attr("data-css", format!("left:{left:.0}px;top:{top:.0}px"))
-        .child(el("p").attr("aria-hidden", true).child(&name))
-        .child(look.map(|look| entry("i-eye", plain("menu-look").to_owned(), ShellMsg::Select(look).into())))
-        .children(entries)
-        .children(actions)
-        .child(entry(
-            "i-more",
-            plain("menu-more").to_owned(),
-            ShellMsg::SetDialog(Some(Dialog::Faults)).into(),
-        ));
-    let back = el("div")
-        .class(if held { "menu-back held" } else { "menu-back" })
+        .child(el("p").attr("aria-hidden", true).child(&title))
+        .child(inspect_item)
+        .children(fault_items)
+        .children(action_items)
+        .child(more_item);
+    let backdrop = el("div")
+        .class(if stage_state.menu_locked { "menu-back held" } else { "menu-back" })
         .emit_on_click(dispatch, StageMsg::CloseMenu);
-    el("section").attr("aria-label", say("menu-name", &[("what", name.clone())])).child(back).child(list)
+    el("section").attr("aria-label", translate("menu-name", &[("what", title)])).child(backdrop).child(list)
 }
 
-/// What it is about, in words and as a selection.
-fn about(run: &Run, menu: &ContextMenu) -> (String, Option<Selection>) {
-    let id = |name: &String| run.frame.nodes.iter().find(|node| node.name == *name).map(|node| node.id);
-    match &menu.target {
-        Hit::Node(name) => (name.clone(), id(name).map(Selection::Node)),
-        Hit::Link { from: a, to: b } => {
-            let both = id(a).zip(id(b));
-            (
-                say("menu-link", &[("a", a.clone()), ("b", b.clone())]),
-                both.map(|(a, b)| Selection::Link(a, b)),
-            )
+/// Lists the operator actions that apply to an existing node, such as removing it or ending its session.
+fn node_actions(run: &Run) -> impl Iterator<Item = &ActionDecl> {
+    let algorithm = params::algorithm_of(&run.catalog, &run.scenario);
+    algorithm
+        .into_iter()
+        .flat_map(|algorithm| &algorithm.actions)
+        .filter(|action| action.node == NodeUse::Required)
+}
+
+/// Returns the menu's title, and the selection that shows `target` in the inspector.
+fn describe_target(run: &Run, target: &Hit) -> (String, Option<Selection>) {
+    let node_id = |name: &String| run.frame.nodes.iter().find(|node| node.name == *name).map(|node| node.id);
+    match target {
+        Hit::Node(name) => (name.clone(), node_id(name).map(Selection::Node)),
+        Hit::Link { from, to } => {
+            let title = translate("menu-link", &[("a", from.clone()), ("b", to.clone())]);
+            (title, node_id(from).zip(node_id(to)).map(|(from, to)| Selection::Link(from, to)))
         }
-        Hit::Message(name) => {
-            let found = run.frame.messages.iter().find(|message| message.id == *name);
-            let kind = found.and_then(|m| run.session.as_ref()?.legend.get(m.kind as usize));
-            let ends = name.split('@').next().unwrap_or_default();
-            let ends = ends.split_once('>').map_or_else(|| ends.to_owned(), |(from, to)| way(from, to));
-            let label = kind.map_or_else(|| ends.clone(), |kind| format!("{}, {ends}", kind.label));
-            (label, found.map(|message| Selection::Message(Box::new(message.clone()))))
+        Hit::Message(id) => {
+            let message = run.frame.messages.iter().find(|message| message.id == *id);
+            let kind = message.and_then(|message| run.session.as_ref()?.legend.get(message.kind as usize));
+            // A message id has the form "n1>n2@12.48".
+            let route = id.split('@').next().unwrap_or_default();
+            let route = route
+                .split_once('>')
+                .map_or_else(|| route.to_owned(), |(from, to)| direction_label(from, to));
+            let title = kind.map_or_else(|| route.clone(), |kind| format!("{}, {route}", kind.label));
+            (title, message.map(|message| Selection::Message(Box::new(message.clone()))))
         }
     }
 }
 
-/// From one node to another.
-fn way(from: &str, to: &str) -> String {
-    say("label-way", &[("from", from.to_owned()), ("to", to.to_owned())])
+fn direction_label(from: &str, to: &str) -> String {
+    translate("label-way", &[("from", from.to_owned()), ("to", to.to_owned())])
 }
 
-/// The fault that this kind means here, and what it is called; nothing where it would do nothing.
-fn fault(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<(Fault, String)> {
-    if idle(&run.scenario, &decl.kind).is_some() {
+/// Returns the fault that applies `decl` to `hit`, and its menu label. Returns `None` if the fault does not
+/// fit that target or would have no effect.
+fn applicable_fault(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<(Fault, String)> {
+    if no_op_reason(&run.scenario, &decl.kind).is_some() {
         return None;
     }
+    let fault_type = FaultType::from_id(&decl.kind);
     let mut label = decl.label.clone();
     let target = match (hit, decl.target) {
         (Hit::Node(name), TargetKind::Node) => {
             let node = run.frame.nodes.iter().find(|node| node.name == *name)?;
-            let down = node.status == "crashed" || node.status == "paused";
-            if (decl.kind == "restart") != down && (down || decl.kind == "restart") {
+            // A stopped node can only be restarted, and a running node cannot be.
+            let is_stopped = matches!(node.status(), NodeStatus::Crashed | NodeStatus::Paused);
+            let is_restart = fault_type == Some(FaultType::Restart);
+            if is_restart != is_stopped {
                 return None;
             }
             Target::Node(name.clone())
         }
-        (Hit::Node(name), TargetKind::Link) if decl.kind == "cut" => {
-            label = say("menu-all", &[("what", label)]);
+        // Cutting a node cuts all of its links.
+        (Hit::Node(name), TargetKind::Link) if fault_type == Some(FaultType::Cut) => {
+            label = translate("menu-all", &[("what", label)]);
             Target::Node(name.clone())
         }
         (Hit::Link { from, to }, TargetKind::Link) => {
-            let both = decl.kind != "one_way";
-            if !both {
-                label = format!("{label}, {}", way(from, to));
+            if fault_type == Some(FaultType::OneWay) {
+                label = format!("{label}, {}", direction_label(from, to));
             }
-            Target::Link(LinkName { from: from.clone(), to: to.clone(), both })
+            tool::link_target(&decl.kind, from, to)
         }
-        (Hit::Message(name), TargetKind::Message) => Target::Message(name.parse().ok()?),
+        (Hit::Message(id), TargetKind::Message) => Target::Message(id.parse().ok()?),
         _ => return None,
     };
     let mut fault = Fault::new(Duration::ZERO, &decl.kind);

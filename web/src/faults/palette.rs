@@ -1,9 +1,10 @@
 //! The toolbar of fault tools under the stage.
 
-use netsplit_lab::lesson;
+use netsplit_lab::NodeFrame;
+use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::Action;
-use netsplit_lab::scenario::catalogue::{ActionDecl, NodeUse};
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse};
+use netsplit_lab::teach::lesson;
 use yew::prelude::*;
 
 use super::tool::{
@@ -21,157 +22,208 @@ use crate::widgets::controls::roving_tabindex;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// The tools.
+/// The indexes in [`PALETTE`] at which a new group starts: network faults, then clock and disk faults.
+const GROUP_STARTS: [usize; 2] = [5, 9];
+
+/// Renders the palette. During a lesson, it has only the tools that the lesson has introduced so far.
 pub fn fault_palette(run: &Run, ui: &Ui, stage_state: &StageState, dispatch: &Callback<Msg>) -> El {
-    let armed = stage_state.tool.as_ref().map(|active_tool| active_tool.decl.kind.as_str());
-    // A lesson has its tools one after the other.
-    let taught = ui
-        .lesson
-        .as_ref()
-        .map(|active_lesson| lesson::tools(&active_lesson.lesson, active_lesson.step_index));
-    let may = |kind: &str| {
-        let kind = if kind == POWER_CUT { "crash" } else { kind };
-        taught.as_ref().is_none_or(|(all, _)| all.contains(&kind))
-    };
-    let faults: Vec<_> = available_faults(&run.catalog).collect();
-    let new = |kind: &str| taught.as_ref().is_some_and(|(_, new)| new.contains(&kind));
-    let tip = |label: String, key: &'static str| {
-        let name = el("b").child(label).child(el("kbd").child(key));
-        el("span").class("tip").attr("aria-hidden", true).child(name)
-    };
-    let sep = || el("span").class("sep");
-    let tool = |(at, PaletteTool { kind, icon: id, key }): (usize, &PaletteTool)| {
-        let decl = faults.iter().find(|decl| decl.kind == *kind).filter(|_| may(kind))?;
-        let idle = no_op_warning(&run.scenario, kind);
-        let button = el("button")
-            .class(match idle {
-                Some(_) => "tool idle",
-                None if new(kind) => "tool new",
-                None => "tool",
-            })
-            .attr("data-tool", *kind)
-            .attr("aria-pressed", armed == Some(*kind))
-            .attr("aria-keyshortcuts", *key)
-            .attr("tabindex", roving_tabindex(armed == Some(*kind)))
-            .emit_on_click(dispatch, StageMsg::SelectTool(Some((*kind).to_owned())))
-            .child(icon(id, "i20"))
-            .child(&decl.label)
-            .optional_attr("aria-description", idle.as_ref())
-            .child(new(kind).then(|| el("em").attr("aria-hidden", true).child(say("lesson-new", &[]))))
-            .child(tip(decl.label.clone(), key).child(idle.as_ref().unwrap_or(&decl.help)));
-        Some(fragment().child((taught.is_none() && matches!(at, 5 | 9)).then(sep)).child(button))
-    };
-    let select = el("button")
-        .class("tool")
-        .attr("aria-pressed", armed.is_none())
-        .attr("tabindex", roving_tabindex(armed.is_none()))
-        .emit_on_click(dispatch, StageMsg::SelectTool(None))
-        .child(icon("i-select", "i20"))
-        .child(plain("stage-select"))
-        .child(tip(say("stage-select", &[]), "V").child(plain("stage-select-about")));
-    let known =
-        |kind: &str| MEMBERSHIP_ACTIONS.contains(&kind) || PALETTE.iter().any(|tool| tool.kind == kind);
-    let other = armed.is_some_and(|kind| !known(kind));
-    let more = el("button")
-        .class("tool")
-        .attr("aria-haspopup", "dialog")
-        .attr("aria-pressed", other)
-        .attr("tabindex", roving_tabindex(other))
-        .emit_on_click(dispatch, ShellMsg::SetDialog(Some(Dialog::Faults)))
-        .child(icon("i-more", "i20"))
-        .child(plain("stage-more"));
-    let members: Vec<El> = members(run, stage_state, dispatch, &may);
-    // What the palette has no place for otherwise.
-    let others = taught.iter().flat_map(|(all, _)| all).filter_map(|kind| {
-        let placed = PALETTE.iter().any(|tool| tool.kind == *kind) || MEMBERSHIP_ACTIONS.contains(kind);
-        let (id, name, msg) = match *kind {
-            "heal" => ("i-heal", say("lesson-heal", &[]), Msg::from(RunMsg::HealAll)),
-            kind => {
-                let decl = run.find_tool(kind).filter(|_| !placed)?;
-                (fault_icon(kind), decl.label, Msg::from(StageMsg::SelectTool(Some(kind.to_owned()))))
-            }
-        };
-        let button = el("button")
-            .class(if new(kind) { "tool new" } else { "tool" })
-            .attr("data-tool", (*kind).to_owned());
-        Some(
-            button
-                .attr("aria-pressed", armed == Some(kind))
-                .emit_on_click(dispatch, msg)
-                .child(icon(id, "i20"))
-                .child(name),
-        )
+    let lesson_tools = ui.lesson.as_ref().map(|active_lesson| {
+        let (unlocked, new) = lesson::tools(&active_lesson.lesson, active_lesson.step_index);
+        LessonTools { unlocked, new }
     });
-    let others: Vec<El> = others.collect();
-    let later = PALETTE.iter().filter(|tool| !may(tool.kind)).count();
-    let later = (later > 0).then(|| {
-        let words = say("lesson-more-later", &[("count", later.to_string())]);
-        el("span").class("tool later").child(icon("i-lock", "i20")).child(words)
+    let active_kind = stage_state.tool.as_ref().map(|active_tool| active_tool.decl.kind.as_str());
+    let palette = Palette { run, dispatch, active_kind, lesson_tools };
+
+    let faults: Vec<FaultDecl> = available_faults(&run.catalog).collect();
+    let fault_buttons = PALETTE.iter().enumerate().filter_map(|(index, tool)| {
+        let decl =
+            faults.iter().find(|decl| decl.kind == tool.kind).filter(|_| palette.is_unlocked(tool.kind))?;
+        let starts_group = ui.lesson.is_none() && GROUP_STARTS.contains(&index);
+        Some(fragment().child(starts_group.then(separator)).child(palette.fault_button(tool, decl)))
     });
+    let membership_buttons = palette.membership_buttons();
+    let unlocked_kinds = palette.lesson_tools.iter().flat_map(|tools| &tools.unlocked);
+    let extra_buttons = unlocked_kinds.filter_map(|kind| palette.extra_lesson_button(kind));
     el("div")
-        .class(if members.is_empty() { "palette" } else { "palette long" })
+        .class(if membership_buttons.is_empty() { "palette" } else { "palette long" })
         .attr("role", "toolbar")
-        .attr("aria-label", plain("stage-tools"))
-        .child(select)
-        .child(steps(run, ui, dispatch))
-        .child(sep())
-        .children(PALETTE.iter().enumerate().filter_map(tool))
-        .child(sep())
-        .children(members)
-        .children(others)
-        .child(if taught.is_some() { later } else { Some(more) })
+        .attr("aria-label", raw_message("stage-tools"))
+        .child(palette.select_button())
+        .child(undo_redo_buttons(run, ui, dispatch))
+        .child(separator())
+        .children(fault_buttons)
+        .child(separator())
+        .children(membership_buttons)
+        .children(extra_buttons)
+        .child(if ui.lesson.is_some() { palette.locked_tools_note() } else { Some(palette.more_button()) })
 }
 
-/// Servers that come and go, where the algorithm's own protocol has it.
-fn members(
-    run: &Run,
-    stage_state: &StageState,
-    dispatch: &Callback<Msg>,
-    may: &dyn Fn(&str) -> bool,
-) -> Vec<El> {
-    let Some(algorithm) = params::algorithm_of(&run.catalog, &run.scenario) else { return Vec::new() };
-    let actions = algorithm
-        .actions
-        .iter()
-        .filter(|action| MEMBERSHIP_ACTIONS.contains(&action.kind.as_str()) && may(&action.kind));
-    let tool = |action: &ActionDecl| {
-        let adds = action.node == NodeUse::New;
-        let armed = stage_state.tool.as_ref().is_some_and(|active_tool| active_tool.decl.kind == action.kind);
-        let none = adds && run.frame.nodes.iter().all(|node| node.status != "absent");
-        let msg = match adds {
-            true => {
-                Msg::from(RunMsg::PerformAction(Action { kind: action.kind.clone(), ..Action::default() }))
-            }
-            false => Msg::from(StageMsg::SelectTool(Some(action.kind.clone()))),
+/// The kinds of tool that the current lesson step allows.
+struct LessonTools<'a> {
+    unlocked: Vec<&'a str>,
+    /// The tools that this step introduces.
+    new: Vec<&'a str>,
+}
+
+/// The state that all of the palette's buttons depend on.
+struct Palette<'a> {
+    run: &'a Run,
+    dispatch: &'a Callback<Msg>,
+    /// The kind of the active tool, or `None` if clicks select things.
+    active_kind: Option<&'a str>,
+    /// `None` outside a lesson.
+    lesson_tools: Option<LessonTools<'a>>,
+}
+
+impl Palette<'_> {
+    fn is_unlocked(&self, kind: &str) -> bool {
+        // Unlocking crashes also unlocks power cuts.
+        let kind = if kind == POWER_CUT { "crash" } else { kind };
+        self.lesson_tools.as_ref().is_none_or(|tools| tools.unlocked.contains(&kind))
+    }
+
+    fn is_new(&self, kind: &str) -> bool {
+        self.lesson_tools.as_ref().is_some_and(|tools| tools.new.contains(&kind))
+    }
+
+    /// Renders the button that puts the active tool away.
+    fn select_button(&self) -> El {
+        let is_active = self.active_kind.is_none();
+        el("button")
+            .class("tool")
+            .attr("aria-pressed", is_active)
+            .attr("tabindex", roving_tabindex(is_active))
+            .emit_on_click(self.dispatch, StageMsg::SelectTool(None))
+            .child(icon("i-select", "i20"))
+            .child(raw_message("stage-select"))
+            .child(tooltip(translate("stage-select", &[]), "V").child(raw_message("stage-select-about")))
+    }
+
+    fn fault_button(&self, tool: &PaletteTool, decl: &FaultDecl) -> El {
+        let is_active = self.active_kind == Some(tool.kind);
+        let is_new = self.is_new(tool.kind);
+        let warning = no_op_warning(&self.run.scenario, tool.kind);
+        el("button")
+            .class(match warning {
+                Some(_) => "tool idle",
+                None if is_new => "tool new",
+                None => "tool",
+            })
+            .attr("data-tool", tool.kind)
+            .attr("aria-pressed", is_active)
+            .attr("aria-keyshortcuts", tool.key)
+            .attr("tabindex", roving_tabindex(is_active))
+            .emit_on_click(self.dispatch, StageMsg::SelectTool(Some(tool.kind.to_owned())))
+            .child(icon(tool.icon, "i20"))
+            .child(&decl.label)
+            .optional_attr("aria-description", warning.as_ref())
+            .child(is_new.then(|| el("em").attr("aria-hidden", true).child(translate("lesson-new", &[]))))
+            .child(tooltip(decl.label.clone(), tool.key).child(warning.as_ref().unwrap_or(&decl.help)))
+    }
+
+    /// Renders the buttons that add and remove servers, if the system supports membership changes.
+    fn membership_buttons(&self) -> Vec<El> {
+        let Some(algorithm) = params::algorithm_of(&self.run.catalog, &self.run.scenario) else {
+            return Vec::new();
         };
-        // The tool has room for one word of its name: the one that says what it does, or else the first.
-        let word = plain(if adds { "tool-add" } else { "tool-remove" });
-        let named = action.label.to_lowercase().contains(&word.to_lowercase());
-        let word = if named { word } else { action.label.split(' ').next().unwrap_or_default() }.to_owned();
+        let is_offered = |action: &&ActionDecl| {
+            MEMBERSHIP_ACTIONS.contains(&action.kind.as_str()) && self.is_unlocked(&action.kind)
+        };
+        algorithm.actions.iter().filter(is_offered).map(|action| self.membership_button(action)).collect()
+    }
+
+    /// Adding a server happens immediately. Removing one activates a tool, so that the user can pick it.
+    fn membership_button(&self, action: &ActionDecl) -> El {
+        let adds_node = action.node == NodeUse::New;
+        let is_active = self.active_kind == Some(action.kind.as_str());
+        let lacks_spare_node = adds_node && self.run.frame.nodes.iter().all(NodeFrame::is_present);
+        let msg = if adds_node {
+            Msg::from(RunMsg::PerformAction(Action { kind: action.kind.clone(), ..Action::default() }))
+        } else {
+            Msg::from(StageMsg::SelectTool(Some(action.kind.clone())))
+        };
+        // Only one word fits: "Add" or "Remove" if the action's label contains it, otherwise its first word.
+        let verb = raw_message(if adds_node { "tool-add" } else { "tool-remove" });
+        let label_has_verb = action.label.to_lowercase().contains(&verb.to_lowercase());
+        let short_label =
+            if label_has_verb { verb } else { action.label.split(' ').next().unwrap_or_default() };
         el("button")
             .class("tool")
             .attr("data-tool", &action.kind)
             .attr("aria-label", &action.label)
             .attr("title", &action.label)
-            .attr("aria-pressed", armed)
-            .attr("tabindex", roving_tabindex(armed))
-            .bool_attr("disabled", none)
-            .emit_on_click(dispatch, msg)
-            .child(icon(if adds { "i-plus" } else { "i-minus" }, "i20"))
-            .child(word)
-    };
-    actions.map(tool).collect()
+            .attr("aria-pressed", is_active)
+            .attr("tabindex", roving_tabindex(is_active))
+            .bool_attr("disabled", lacks_spare_node)
+            .emit_on_click(self.dispatch, msg)
+            .child(icon(if adds_node { "i-plus" } else { "i-minus" }, "i20"))
+            .child(short_label.to_owned())
+    }
+
+    /// Renders a button for a lesson's tool, unless the palette already has one.
+    fn extra_lesson_button(&self, kind: &str) -> Option<El> {
+        let (icon_id, label, msg) = if kind == "heal" {
+            ("i-heal", translate("lesson-heal", &[]), Msg::from(RunMsg::HealAll))
+        } else {
+            let decl = self.run.find_tool(kind).filter(|_| !has_own_button(kind))?;
+            (fault_icon(kind), decl.label, Msg::from(StageMsg::SelectTool(Some(kind.to_owned()))))
+        };
+        let button = el("button")
+            .class(if self.is_new(kind) { "tool new" } else { "tool" })
+            .attr("data-tool", kind.to_owned())
+            .attr("aria-pressed", self.active_kind == Some(kind))
+            .emit_on_click(self.dispatch, msg);
+        Some(button.child(icon(icon_id, "i20")).child(label))
+    }
+
+    /// Renders the button that opens the fault dialog. It looks pressed while a tool from that dialog is active.
+    fn more_button(&self) -> El {
+        let is_active = self.active_kind.is_some_and(|kind| !has_own_button(kind));
+        el("button")
+            .class("tool")
+            .attr("aria-haspopup", "dialog")
+            .attr("aria-pressed", is_active)
+            .attr("tabindex", roving_tabindex(is_active))
+            .emit_on_click(self.dispatch, ShellMsg::SetDialog(Some(Dialog::Faults)))
+            .child(icon("i-more", "i20"))
+            .child(raw_message("stage-more"))
+    }
+
+    /// Tells the learner how many tools are still locked.
+    fn locked_tools_note(&self) -> Option<El> {
+        let locked_count = PALETTE.iter().filter(|tool| !self.is_unlocked(tool.kind)).count();
+        (locked_count > 0).then(|| {
+            let text = translate("lesson-more-later", &[("count", locked_count.to_string())]);
+            el("span").class("tool later").child(icon("i-lock", "i20")).child(text)
+        })
+    }
 }
 
-/// Undo and redo, where the transport has no room for them: once something was done.
-fn steps(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
-    if !ui.compact || !(run.history.can_step(HistoryStep::Undo) || run.history.can_step(HistoryStep::Redo)) {
+/// Whether the full palette has a button for this kind of fault or action.
+fn has_own_button(kind: &str) -> bool {
+    MEMBERSHIP_ACTIONS.contains(&kind) || PALETTE.iter().any(|tool| tool.kind == kind)
+}
+
+fn tooltip(label: String, shortcut: &'static str) -> El {
+    let title = el("b").child(label).child(el("kbd").child(shortcut));
+    el("span").class("tip").attr("aria-hidden", true).child(title)
+}
+
+fn separator() -> El {
+    el("span").class("sep")
+}
+
+/// Renders undo and redo on small screens, where the playback controls have no room for them. They appear
+/// after the first edit.
+fn undo_redo_buttons(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
+    let has_history = run.history.can_step(HistoryStep::Undo) || run.history.can_step(HistoryStep::Redo);
+    if !ui.compact || !has_history {
         return fragment();
     }
-    let step = |step: HistoryStep, word: &'static str| {
-        history_button(run, dispatch, step, "tool").attr("tabindex", roving_tabindex(false)).child(word)
+    let button = |step: HistoryStep, label: &'static str| {
+        history_button(run, dispatch, step, "tool").attr("tabindex", roving_tabindex(false)).child(label)
     };
     fragment()
-        .child(step(HistoryStep::Undo, plain("button-undo")))
-        .child(step(HistoryStep::Redo, plain("button-redo")))
+        .child(button(HistoryStep::Undo, raw_message("button-undo")))
+        .child(button(HistoryStep::Redo, raw_message("button-redo")))
 }

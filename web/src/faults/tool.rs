@@ -1,11 +1,13 @@
-//! The armed fault tool, and what clicks on the stage make of it.
+//! Defines the fault tools, and turns clicks on the stage into faults while a tool is active.
 
-use netsplit_lab::{Frame, idle, text};
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::{FaultType, Frame, NodeFrame, StringId, no_op_reason};
 use netsplit_scenario::catalogue::{ActionDecl, Catalogue, FaultDecl, ParamDecl, TargetKind};
 use netsplit_scenario::{Duration, Fault, LinkName, Params, Scenario, Target};
 use serde_json::Value;
 
-/// The tool that cuts a machine's power. In a document that is a `crash` with `host`.
+/// The kind of the tool that cuts a machine's power. Documents store it as a `crash` with `host` set.
 pub const POWER_CUT: &str = "power_cut";
 
 /// An entry of the fault palette.
@@ -17,7 +19,7 @@ pub struct PaletteTool {
     pub key: &'static str,
 }
 
-/// A tool of the palette: kind of fault, icon, key. Further kinds are in the list of all faults.
+/// The tools that have a button in the palette. All other faults are in the fault dialog.
 pub const PALETTE: [PaletteTool; 11] = [
     PaletteTool { kind: "crash", icon: "i-crash", key: "C" },
     PaletteTool { kind: POWER_CUT, icon: "i-power", key: "O" },
@@ -32,24 +34,27 @@ pub const PALETTE: [PaletteTool; 11] = [
     PaletteTool { kind: "disk_lost", icon: "i-disk", key: "D" },
 ];
 
-/// The faults as the page offers them: `crash` is two tools, one that kills the process and one that cuts the power.
+/// Lists the faults that the page offers. The catalog's `crash` becomes two tools: one kills the process, and
+/// the other cuts the machine's power.
 pub fn available_faults(catalog: &Catalogue) -> impl Iterator<Item = FaultDecl> {
     catalog.faults.iter().flat_map(|decl| {
-        let variant = |kind: &str, id: &str| FaultDecl {
+        let variant = |kind: &str, message_id: &str| FaultDecl {
             kind: kind.to_owned(),
-            label: text::say(id, &[]),
-            help: text::say(&format!("{id}.help"), &[]),
+            label: translate(message_id, &[]),
+            help: translate(&format!("{message_id}.help"), &[]),
             params: Vec::new(),
             ..decl.clone()
         };
-        match decl.kind.as_str() {
-            "crash" => vec![variant("crash", "tool-crash"), variant(POWER_CUT, "tool-power-cut")],
+        match FaultType::from_id(&decl.kind) {
+            Some(FaultType::Crash) => {
+                vec![variant("crash", "tool-crash"), variant(POWER_CUT, "tool-power-cut")]
+            }
             _ => vec![decl.clone()],
         }
     })
 }
 
-/// The fault of a tool as a document has it.
+/// Converts a tool's fault to the form that documents use. Only [`POWER_CUT`] differs.
 pub fn to_document_fault(mut fault: Fault) -> Fault {
     if fault.kind == POWER_CUT {
         "crash".clone_into(&mut fault.kind);
@@ -58,118 +63,136 @@ pub fn to_document_fault(mut fault: Fault) -> Fault {
     fault
 }
 
-/// The icon of a kind of fault.
+/// Returns the id of the icon for a kind of fault.
 pub fn fault_icon(kind: &str) -> &'static str {
     if let Some(tool) = PALETTE.iter().find(|tool| tool.kind == kind) {
         return tool.icon;
     }
-    match kind {
-        "disk_stalled" | "disk_full" | "unsynced_lost" => "i-disk",
-        "clock_drift" | "clock_jump" => "i-skew",
-        "one_way" | "flap" => "i-cut",
-        "duplicate" | "duplicate_message" => "i-copy",
-        "reorder" | "delay_message" | "bandwidth" => "i-latency",
-        "traffic_spike" => "i-bolt",
-        "hot_key" => "i-hot",
-        "drop_message" => "i-loss",
+    match FaultType::from_id(kind) {
+        Some(FaultType::DiskStalled | FaultType::DiskFull | FaultType::UnsyncedLost) => "i-disk",
+        Some(FaultType::ClockDrift | FaultType::ClockJump) => "i-skew",
+        Some(FaultType::OneWay | FaultType::Flap) => "i-cut",
+        Some(FaultType::Duplicate | FaultType::DuplicateMessage) => "i-copy",
+        Some(FaultType::Reorder | FaultType::DelayMessage | FaultType::Bandwidth) => "i-latency",
+        Some(FaultType::HotKey) => "i-hot",
+        Some(FaultType::DropMessage) => "i-loss",
         _ => "i-bolt",
     }
 }
 
-/// That a fault of this kind does nothing in a run, and why; nothing where it does something.
-pub fn no_op_warning(scenario: &Scenario, kind: &str) -> Option<String> {
-    idle(scenario, kind).map(|why| format!("{} {why}", text::say("idle-here", &[])))
+/// Builds the target for a fault of this kind on a link. Only a one-way cut is limited to one direction.
+pub fn link_target(kind: &str, from: &str, to: &str) -> Target {
+    Target::Link(LinkName { from: from.to_owned(), to: to.to_owned(), both: !is_one_way(kind) })
 }
 
-/// Which nodes are already as a fault of this kind would make them: who is down cannot crash. Where all run, none is restarted.
+fn is_one_way(kind: &str) -> bool {
+    kind == FaultType::OneWay.id()
+}
+
+/// Adds `name` to `picked_nodes`, or removes it if it is already there.
+pub(super) fn toggle_node(picked_nodes: &mut Vec<String>, name: &str) {
+    match picked_nodes.iter().position(|picked| picked == name) {
+        Some(index) => drop(picked_nodes.remove(index)),
+        None => picked_nodes.push(name.to_owned()),
+    }
+}
+
+/// Explains why this kind of fault has no effect in `scenario`. Returns `None` if it has one.
+pub fn no_op_warning(scenario: &Scenario, kind: &str) -> Option<String> {
+    no_op_reason(scenario, kind).map(|reason| format!("{} {reason}", translate("idle-here", &[])))
+}
+
+/// Names the nodes on which this kind of fault would change nothing, such as crashed nodes for a crash. For a
+/// restart, it only reports that all nodes are running.
 pub fn unaffected_nodes_note(kind: &str, frame: &Frame) -> Option<String> {
-    let (id, spared): (&str, fn(&str) -> bool) = match kind {
-        "crash" => ("spared-down", |status| status == "crashed"),
-        "pause" => ("spared-still", |status| status == "crashed" || status == "paused"),
-        "restart" => {
-            let down = frame.nodes.iter().any(|node| node.status == "crashed" || node.status == "paused");
-            return (!down).then(|| text::say("spared-none-down", &[]));
+    let is_crashed = |node: &NodeFrame| node.status() == NodeStatus::Crashed;
+    let is_stopped = |node: &NodeFrame| matches!(node.status(), NodeStatus::Crashed | NodeStatus::Paused);
+    let (message_id, is_unaffected): (&str, fn(&NodeFrame) -> bool) = match FaultType::from_id(kind)? {
+        FaultType::Crash => ("spared-down", is_crashed),
+        FaultType::Pause => ("spared-still", is_stopped),
+        FaultType::Restart if !frame.nodes.iter().any(is_stopped) => {
+            return Some(translate("spared-none-down", &[]));
         }
         _ => return None,
     };
-    let names = frame.nodes.iter().filter(|node| spared(&node.status)).map(|node| node.name.as_str());
-    let names: Vec<&str> = names.collect();
-    let nodes = match names.len() {
+    let names: Vec<&str> =
+        frame.nodes.iter().filter(|node| is_unaffected(node)).map(|node| node.name.as_str()).collect();
+    let node_list = match names.len() {
         0 => return None,
         1..=6 => names.join(" "),
-        many => {
-            text::say("spared-others", &[("nodes", names[..4].join(" ")), ("count", (many - 4).to_string())])
+        count => {
+            translate("spared-others", &[("nodes", names[..4].join(" ")), ("count", (count - 4).to_string())])
         }
     };
-    Some(text::say(id, &[("nodes", nodes)]))
+    Some(translate(message_id, &[("nodes", node_list)]))
 }
 
-/// Actions with which servers come and go.
+/// The operator actions that add or remove a server.
 pub const MEMBERSHIP_ACTIONS: [&str; 3] = ["add_node", "remove_node", "decommission"];
 
-/// An action on a node as a tool: it is aimed as a fault is.
+/// Describes an action on a node as a tool, so that the user can pick the node as they would for a fault.
 pub fn action_as_tool(action: &ActionDecl) -> FaultDecl {
     FaultDecl {
         kind: action.kind.clone(),
         label: action.label.clone(),
-        help: text::say("members-click", &[]),
+        help: translate("members-click", &[]),
         target: TargetKind::Node,
         has_duration: false,
         params: Vec::new(),
     }
 }
 
-/// What was clicked.
+/// The object on the stage that the user clicked.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Hit {
     /// A node, by name.
     Node(String),
-    /// A message, by name.
+    /// A message, by id.
     Message(String),
     /// The link between two nodes, by name.
     Link { from: String, to: String },
 }
 
-/// An armed tool.
+/// The selected tool, with its options and the part of its target that has been picked so far.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActiveTool {
-    /// What it does.
+    /// The declaration of the fault that the tool injects.
     pub decl: FaultDecl,
-    /// Amounts that differ from the defaults.
+    /// The parameters that the user has changed.
     pub params: Params,
-    /// How long it lasts; without it until it is healed.
+    /// The fault's duration. With `None`, it lasts until it is healed.
     pub duration: Option<Duration>,
-    /// Nodes picked so far.
+    /// The first end of a link, or the nodes on one side of a partition.
     pub picked_nodes: Vec<String>,
 }
 
 impl ActiveTool {
-    /// This fault, nothing picked yet.
+    /// Activates a tool with its default options.
     pub fn new(decl: FaultDecl) -> Self {
         Self { decl, params: Params::new(), duration: None, picked_nodes: Vec::new() }
     }
 
-    /// What an amount stands at.
+    /// Returns the current value of a parameter.
     pub fn param_value(&self, decl: &ParamDecl) -> Value {
         self.params.get(&decl.id).cloned().unwrap_or_else(|| decl.default.clone())
     }
 
-    /// Whether a click on a node means something.
+    /// Whether the tool reacts to clicks on nodes.
     pub fn targets_nodes(&self) -> bool {
         matches!(self.decl.target, TargetKind::Node | TargetKind::Link | TargetKind::Groups)
     }
 
-    /// Whether it needs no target.
+    /// Whether the tool can be applied without picking anything.
     pub fn needs_no_target(&self) -> bool {
         matches!(self.decl.target, TargetKind::None | TargetKind::Any)
     }
 
-    /// Whether nodes are picked for it one after the other, and it waits until that is all.
+    /// Whether the user has started to pick one side of a partition, but has not confirmed it yet.
     pub fn is_collecting_nodes(&self) -> bool {
         self.decl.target == TargetKind::Groups && !self.picked_nodes.is_empty()
     }
 
-    /// A click. Gives the fault where that was enough.
+    /// Handles a click on the stage. Returns the fault once its target is complete.
     pub fn click(&mut self, hit: &Hit) -> Option<Fault> {
         match (self.decl.target, hit) {
             (TargetKind::Node, Hit::Node(name)) => Some(self.fault_on(Target::Node(name.clone()))),
@@ -178,38 +201,36 @@ impl ActiveTool {
                     self.picked_nodes.push(name.clone());
                     None
                 }
-                Some(first) if first == *name => self.finish(),
-                Some(first) => {
+                // A second click on the same node targets all of its links.
+                Some(first_node) if first_node == *name => self.finish(),
+                Some(first_node) => {
                     self.picked_nodes.clear();
-                    Some(self.fault_on(Target::Link(self.link(first, name.clone()))))
+                    Some(self.fault_on(link_target(&self.decl.kind, &first_node, name)))
                 }
             },
             (TargetKind::Link, Hit::Link { from, to }) => {
                 self.picked_nodes.clear();
-                Some(self.fault_on(Target::Link(self.link(from.clone(), to.clone()))))
+                Some(self.fault_on(link_target(&self.decl.kind, from, to)))
             }
             (TargetKind::Groups, Hit::Node(name)) => {
-                match self.picked_nodes.iter().position(|known| known == name) {
-                    Some(at) => drop(self.picked_nodes.remove(at)),
-                    None => self.picked_nodes.push(name.clone()),
-                }
+                toggle_node(&mut self.picked_nodes, name);
                 None
             }
-            (TargetKind::Message, Hit::Message(name)) => {
-                name.parse().ok().map(|name| self.fault_on(Target::Message(name)))
+            (TargetKind::Message, Hit::Message(id)) => {
+                id.parse().ok().map(|message| self.fault_on(Target::Message(message)))
             }
             _ => None,
         }
     }
 
-    /// What is picked is all there is to it (Enter, or the button). Gives the fault where that suffices.
+    /// Confirms the picked nodes as the target. Returns `None`, and keeps them, if they are not enough.
     pub fn finish(&mut self) -> Option<Fault> {
         let picked = std::mem::take(&mut self.picked_nodes);
         match (self.decl.target, picked.as_slice()) {
             (TargetKind::None | TargetKind::Any, _) => Some(self.fault_on(Target::None)),
-            (TargetKind::Link, [one]) => {
-                // All links of one node.
-                Some(self.fault_on(Target::Node(one.clone())))
+            (TargetKind::Link, [node]) => {
+                // With only one end picked, the fault affects all of that node's links.
+                Some(self.fault_on(Target::Node(node.clone())))
             }
             (TargetKind::Groups, [_, ..]) => Some(self.fault_on(Target::Groups(vec![picked]))),
             _ => {
@@ -219,7 +240,7 @@ impl ActiveTool {
         }
     }
 
-    /// The fault on this target.
+    /// Builds the tool's fault for `target`. The caller sets its start time.
     pub fn fault_on(&self, target: Target) -> Fault {
         Fault {
             at: Duration::ZERO,
@@ -230,14 +251,10 @@ impl ActiveTool {
         }
     }
 
-    fn link(&self, from: String, to: String) -> LinkName {
-        LinkName { from, to, both: self.decl.kind != "one_way" }
-    }
-
-    /// What to do next, in words, in a run with these clients.
+    /// Tells the user what to do next. `clients` has the names of the run's clients.
     pub fn hint<'a>(&self, mut clients: impl Iterator<Item = &'a String>) -> String {
-        let id = match (self.decl.target, self.picked_nodes.as_slice()) {
-            (TargetKind::Link, [_]) if self.decl.kind == "one_way" => "aim-receiver",
+        let message_id = match (self.decl.target, self.picked_nodes.as_slice()) {
+            (TargetKind::Link, [_]) if is_one_way(&self.decl.kind) => "aim-receiver",
             (TargetKind::Link, [_]) => "aim-other-end",
             (TargetKind::Groups, []) => "aim-line",
             (TargetKind::Groups, picked) if clients.any(|client| !picked.contains(client)) => {
@@ -246,7 +263,7 @@ impl ActiveTool {
             (TargetKind::Groups, _) => "aim-side",
             _ => return self.decl.help.clone(),
         };
-        text::say(id, &[("nodes", self.picked_nodes.join(" "))])
+        translate(message_id, &[("nodes", self.picked_nodes.join(" "))])
     }
 }
 
@@ -261,8 +278,10 @@ mod tests {
             Target::Nodes(names) => names.join(" "),
             Target::Link(link) => link.to_string(),
             Target::Message(name) => name.to_string(),
-            Target::Groups(groups) => groups.iter().map(|g| g.join(" ")).collect::<Vec<_>>().join(" | "),
-            Target::All => text::say("target-all", &[]),
+            Target::Groups(groups) => {
+                groups.iter().map(|group| group.join(" ")).collect::<Vec<_>>().join(" | ")
+            }
+            Target::All => translate("target-all", &[]),
         }
     }
 
@@ -282,32 +301,32 @@ mod tests {
     }
 
     #[test]
-    fn a_tool_says_who_is_already_as_it_would_make_them() {
-        let node = |name: &str, status: &str| netsplit_lab::NodeFrame {
+    fn note_lists_nodes_that_a_fault_would_not_change() {
+        let node = |name: &str, status: &str| NodeFrame {
             name: name.to_owned(),
             status: status.to_owned(),
             ..Default::default()
         };
         let nodes = vec![node("n1", "up"), node("n2", "crashed"), node("n3", "paused"), node("n4", "absent")];
         let mut frame = Frame { nodes, ..Frame::default() };
-        let said = |kind: &str, frame: &Frame| unaffected_nodes_note(kind, frame).unwrap_or_default();
-        assert_eq!(said("crash", &frame), "Already down: n2.");
-        assert_eq!(said("pause", &frame), "Already down or paused: n2 n3.");
-        assert_eq!((said("restart", &frame), said("loss", &frame)), (String::new(), String::new()));
+        let note = |kind: &str, frame: &Frame| unaffected_nodes_note(kind, frame).unwrap_or_default();
+        assert_eq!(note("crash", &frame), "Already down: n2.");
+        assert_eq!(note("pause", &frame), "Already down or paused: n2 n3.");
+        assert_eq!((note("restart", &frame), note("loss", &frame)), (String::new(), String::new()));
         frame.nodes.truncate(1);
-        assert_eq!(said("restart", &frame), "All nodes are running: there is nothing to restart.");
+        assert_eq!(note("restart", &frame), "All nodes are running: there is nothing to restart.");
     }
 
     #[test]
-    fn a_node_takes_one_click() {
+    fn node_fault_needs_one_click() {
         let mut active_tool = ActiveTool::new(decl("crash", TargetKind::Node));
         let fault = active_tool.click(&node("n1"));
-        assert_eq!(fault.map(|f| f.target), Some(Target::Node("n1".to_owned())));
+        assert_eq!(fault.map(|fault| fault.target), Some(Target::Node("n1".to_owned())));
         assert_eq!(active_tool.click(&Hit::Message("n1>n2@1".to_owned())), None);
     }
 
     #[test]
-    fn a_link_takes_two_and_the_same_twice_means_all_links() {
+    fn link_fault_needs_two_clicks_and_the_same_node_twice_targets_all_its_links() {
         let mut active_tool = ActiveTool::new(decl("cut", TargetKind::Link));
         assert_eq!(active_tool.click(&node("n1")), None);
         let Some(Fault { target: Target::Link(link), .. }) = active_tool.click(&node("n2")) else {
@@ -315,7 +334,10 @@ mod tests {
         };
         assert_eq!(link.to_string(), "n1<>n2");
         assert_eq!(active_tool.click(&node("n3")), None);
-        assert_eq!(active_tool.click(&node("n3")).map(|f| f.target), Some(Target::Node("n3".to_owned())));
+        assert_eq!(
+            active_tool.click(&node("n3")).map(|fault| fault.target),
+            Some(Target::Node("n3".to_owned()))
+        );
         let mut one_way = ActiveTool::new(decl("one_way", TargetKind::Link));
         one_way.click(&node("n1"));
         let Some(Fault { target: Target::Link(link), .. }) = one_way.click(&node("n2")) else {
@@ -325,22 +347,25 @@ mod tests {
     }
 
     #[test]
-    fn a_partition_collects_a_side() {
+    fn partition_collects_nodes_until_finished() {
         let mut active_tool = ActiveTool::new(decl("partition", TargetKind::Groups));
         assert_eq!(active_tool.finish(), None);
         for name in ["n1", "n2", "n3", "n3"] {
             assert_eq!(active_tool.click(&node(name)), None);
         }
         let fault = active_tool.finish();
-        assert_eq!(fault.map(|f| describe_target(&f.target)), Some("n1 n2".to_owned()));
+        assert_eq!(fault.map(|fault| describe_target(&fault.target)), Some("n1 n2".to_owned()));
         assert!(active_tool.picked_nodes.is_empty());
     }
 
     #[test]
-    fn a_message_is_hit_by_name_and_traffic_needs_no_target() {
+    fn message_fault_targets_an_id_and_traffic_spike_needs_no_target() {
         let mut active_tool = ActiveTool::new(decl("drop_message", TargetKind::Message));
         let fault = active_tool.click(&Hit::Message("n1>n2@12.480123456/1".to_owned()));
-        assert_eq!(fault.map(|f| describe_target(&f.target)), Some("n1>n2@12.480123456/1".to_owned()));
+        assert_eq!(
+            fault.map(|fault| describe_target(&fault.target)),
+            Some("n1>n2@12.480123456/1".to_owned())
+        );
         let mut spike = ActiveTool::new(decl("traffic_spike", TargetKind::None));
         assert!(spike.finish().is_some());
     }

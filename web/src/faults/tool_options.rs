@@ -1,9 +1,10 @@
 //! The bar with the active tool's instructions, parameters and duration.
 
 use netsplit_lab::Frame;
+use netsplit_lab::i18n::numbers::normalize_input;
+use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::scenario::catalogue::{ParamDecl, TargetKind};
-use netsplit_lab::text::{plain, say};
 use yew::prelude::*;
 
 use super::tool::ActiveTool;
@@ -14,7 +15,7 @@ use crate::widgets::controls::{duration_hint, input_value, set_validation_error,
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
-/// What the armed tool does, how much, and what to do next.
+/// Renders the bar. `note` is an optional warning that appears after the instructions.
 pub fn tool_options(
     active_tool: &ActiveTool,
     frame: &Frame,
@@ -22,55 +23,56 @@ pub fn tool_options(
     dispatch: &Callback<Msg>,
 ) -> El {
     let clients = frame.nodes.iter().filter(|node| node.client).map(|node| &node.name);
-    let enough = active_tool.needs_no_target()
+    let can_apply = active_tool.needs_no_target()
         || (!active_tool.picked_nodes.is_empty() && active_tool.decl.target != TargetKind::Node);
     let hint = el("span")
         .attr("role", "status")
         .child(el("b").child(&active_tool.decl.label))
         .child(": ")
         .child(active_tool.hint(clients));
-    let keys = (active_tool.decl.target == TargetKind::Groups)
-        .then(|| el("span").class("keyhint").child(plain("aim-keys")));
-    let lasts = || {
-        let dispatch = dispatch.clone();
-        let on_change = Callback::from(move |event: Event| {
-            let text = input_value(&event);
-            let odd =
-                !text.trim().is_empty() && netsplit_lab::numbers::typed(&text).parse::<Duration>().is_err();
-            set_validation_error(&event, odd.then(duration_hint));
-            dispatch.emit(StageMsg::SetToolDuration(text).into());
-        });
-        let now = active_tool.duration.map(|lasts| lasts.to_string()).unwrap_or_default();
-        let field = text_field(&format!("{} lasts", active_tool.decl.kind), now, on_change);
-        el("label")
-            .child(plain("aim-lasts"))
-            .child(field.class("box").attr("placeholder", plain("label-until-healed")))
-    };
-    let away = el("button")
+    let keyboard_hint = (active_tool.decl.target == TargetKind::Groups)
+        .then(|| el("span").class("keyhint").child(raw_message("aim-keys")));
+    let close_button = el("button")
         .class("btn sm sq away-tool")
-        .attr("aria-label", plain("tool-away"))
+        .attr("aria-label", raw_message("tool-away"))
         .emit_on_click(dispatch, StageMsg::SelectTool(None))
         .child(icon("i-x", "i16"));
     el("div")
         .key(active_tool.decl.kind.clone())
         .class("aimbar")
         .attr("role", "group")
-        .attr("aria-label", say("aim-name", &[("what", active_tool.decl.label.clone())]))
+        .attr("aria-label", translate("aim-name", &[("what", active_tool.decl.label.clone())]))
         .child(hint)
         .child(note)
-        .child(keys)
-        .children(active_tool.decl.params.iter().map(|decl| amount(active_tool, decl, dispatch)))
-        .child(active_tool.decl.has_duration.then(lasts))
-        .child(enough.then(|| {
+        .child(keyboard_hint)
+        .children(active_tool.decl.params.iter().map(|decl| param_field(active_tool, decl, dispatch)))
+        .child(active_tool.decl.has_duration.then(|| duration_field(active_tool, dispatch)))
+        .child(can_apply.then(|| {
             el("button")
                 .class("btn solid sm")
                 .emit_on_click(dispatch, StageMsg::ApplyTool)
-                .child(plain("aim-apply"))
+                .child(raw_message("aim-apply"))
         }))
-        .child(away)
+        .child(close_button)
 }
 
-fn amount(active_tool: &ActiveTool, decl: &ParamDecl, dispatch: &Callback<Msg>) -> El {
+fn duration_field(active_tool: &ActiveTool, dispatch: &Callback<Msg>) -> El {
+    let dispatch = dispatch.clone();
+    let on_change = Callback::from(move |event: Event| {
+        let text = input_value(&event);
+        let is_invalid = !text.trim().is_empty() && normalize_input(&text).parse::<Duration>().is_err();
+        set_validation_error(&event, is_invalid.then(duration_hint));
+        dispatch.emit(StageMsg::SetToolDuration(text).into());
+    });
+    let text = active_tool.duration.map(|duration| duration.to_string()).unwrap_or_default();
+    let field = text_field(&format!("{} lasts", active_tool.decl.kind), text, on_change);
+    el("label")
+        .child(raw_message("aim-lasts"))
+        .child(field.class("box").attr("placeholder", raw_message("label-until-healed")))
+}
+
+/// Renders a switch for a boolean parameter, or a text field for any other.
+fn param_field(active_tool: &ActiveTool, decl: &ParamDecl, dispatch: &Callback<Msg>) -> El {
     let value = active_tool.param_value(decl);
     let id = decl.id.clone();
     let label = el("label").child(&decl.label);
@@ -81,15 +83,17 @@ fn amount(active_tool: &ActiveTool, decl: &ParamDecl, dispatch: &Callback<Msg>) 
         );
     }
     let FieldText { text, unit } = params::field_text(decl, &value);
-    let (owned, behind, dispatch) = (decl.clone(), unit.clone(), dispatch.clone());
-    let onchange = Callback::from(move |event: Event| {
-        let value = params::parse_input(&owned, &input_value(&event), &behind);
-        set_validation_error(&event, value.is_none().then(|| params::describe_range(&owned)).as_deref());
-        value
-            .into_iter()
-            .for_each(|value| dispatch.emit(StageMsg::SetToolParam { id: id.clone(), value }.into()));
-    });
+    let on_change = {
+        let (decl, unit, dispatch) = (decl.clone(), unit.clone(), dispatch.clone());
+        Callback::from(move |event: Event| {
+            let value = params::parse_input(&decl, &input_value(&event), &unit);
+            set_validation_error(&event, value.is_none().then(|| params::describe_range(&decl)).as_deref());
+            if let Some(value) = value {
+                dispatch.emit(StageMsg::SetToolParam { id: id.clone(), value }.into());
+            }
+        })
+    };
     label
-        .child(text_field(&format!("{} {}", active_tool.decl.kind, decl.id), text, onchange).class("box"))
+        .child(text_field(&format!("{} {}", active_tool.decl.kind, decl.id), text, on_change).class("box"))
         .child(unit)
 }

@@ -1,13 +1,15 @@
-//! What a person types to have a client ask something: `put x 1`, `get x`, or what else the system offers, such as `enqueue q 1`;
-//! each with `at 12.5s` behind it.
+//! Parses the commands that users type into a node's console.
+//!
+//! Key-value systems accept `put x 1` and `get x`. Other systems declare their own operations, such as
+//! `enqueue q 1`. A suffix such as `at 12.5s` schedules a command for later.
 
-use netsplit_lab::declared;
-use netsplit_lab::numbers::typed;
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::numbers::normalize_input;
+use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Duration, Operation, Scenario};
-use netsplit_lab::text::say;
 use serde_json::{Value, json};
 
-/// What can be typed where a system offers more than keys with values: each function with an example.
+/// An example command for each operation that a system can declare.
 const EXAMPLES: &[(&str, &str)] = &[
     ("acquire", "acquire l"),
     ("release", "release l"),
@@ -26,80 +28,105 @@ const EXAMPLES: &[(&str, &str)] = &[
     ("search", "search red+fox"),
 ];
 
-/// What the system of a scenario declares, where that is more than keys with values.
+/// The parts of an [`Operation`] that a command specifies.
+struct Command<'a> {
+    function: &'a str,
+    key: Option<&'a str>,
+    value: Option<Value>,
+}
+
+/// Returns the operations that the scenario's system declares. The list is empty for a plain key-value system.
 #[must_use]
 pub fn supported_operations(scenario: &Scenario) -> &'static [String] {
     let system = &scenario.system;
-    declared::shared().algorithm(&system.pattern, &system.algorithm).map_or(&[], |known| &known.operations)
+    catalog().algorithm(&system.pattern, &system.algorithm).map_or(&[], |algorithm| &algorithm.operations)
 }
 
-/// What can be typed; `offered` is what the system declares, or nothing where that is keys with values.
+/// Returns an example of each command that a system accepts, given its [`supported_operations`].
+pub fn examples(supported: &[String]) -> Vec<&'static str> {
+    let is_key_value = declares(supported, "write");
+    // A key-value system may declare `append`, but it does not mean appending to a list there.
+    let has_example =
+        |function: &str| declares(supported, function) && !(is_key_value && function == "append");
+    let declared = EXAMPLES.iter().filter(|(function, _)| has_example(function)).map(|(_, example)| *example);
+    let examples: Vec<&str> = is_key_value.then_some("put x 1").into_iter().chain(declared).collect();
+    if examples.is_empty() { vec!["put x 1", "get x"] } else { examples }
+}
+
+/// Lists the [`examples`] in a translated phrase.
 #[must_use]
-pub fn usage(offered: &[String]) -> String {
-    let offers = |f: &str| offered.iter().any(|one| one == f);
-    let keys = offers("write");
-    // To a key with a value one appends nothing by this name.
-    let known = |(f, _): &&(&str, &str)| offers(f) && !(keys && *f == "append");
-    let examples = EXAMPLES.iter().filter(known).map(|(_, example)| *example);
-    let examples: Vec<&str> = keys.then_some("put x 1").into_iter().chain(examples).collect();
-    let (last, others) = match examples.split_last() {
-        Some((one, [])) => return say("console-usage-one", &[("one", (*one).to_owned())]),
-        Some((last, others)) => (*last, others.join(", ")),
-        None => ("get x", "put x 1".to_owned()),
-    };
-    say("console-usage", &[("others", others), ("last", last.to_owned())])
+pub fn usage(supported: &[String]) -> String {
+    let mut examples = examples(supported);
+    let last = examples.pop().unwrap_or_default().to_owned();
+    if examples.is_empty() {
+        translate("console-usage-one", &[("one", last)])
+    } else {
+        translate("console-usage", &[("others", examples.join(", ")), ("last", last)])
+    }
 }
 
-/// The operation that a line asks for, to be sent to this node by this client.
+/// Parses `line` into an operation that `client` sends to `node`.
 ///
 /// # Errors
-/// What can be typed instead, for people.
-pub fn parse(line: &str, node: &str, client: &str, offered: &[String]) -> Result<Operation, String> {
+/// Returns a translated hint if the command is unknown or its time is invalid.
+pub fn parse(line: &str, node: &str, client: &str, supported: &[String]) -> Result<Operation, String> {
     let mut words: Vec<&str> = line.split_whitespace().collect();
     let mut at = Duration::ZERO;
-    if let [.., "at" | "@", when] = words[..] {
-        at = typed(when).parse().map_err(|_| say("console-no-instant", &[("when", when.to_owned())]))?;
+    if let [.., "at" | "@", time] = words[..] {
+        at = normalize_input(time)
+            .parse()
+            .map_err(|_| translate("console-no-instant", &[("when", time.to_owned())]))?;
         words.truncate(words.len() - 2);
     }
-    let own = words.first().filter(|f| offered.iter().any(|one| one == *f)).copied();
-    let keys = offered.is_empty() || offered.iter().any(|f| f == "write");
-    let said = own.and_then(|f| special(f, &words[1..]).map(|(key, value)| (f, key, value)));
-    let said = said.or_else(|| if keys { register(&words) } else { None });
-    let Some((f, key, value)) = said else { return Err(say("console-try", &[("usage", usage(offered))])) };
-    let key = key.map(str::to_owned);
-    Ok(Operation { at, client: client.to_owned(), f: f.to_owned(), key, value, node: Some(node.to_owned()) })
+    let is_key_value = supported.is_empty() || declares(supported, "write");
+    let command = parse_declared(&words, supported)
+        .or_else(|| parse_key_value(&words).filter(|_| is_key_value))
+        .ok_or_else(|| translate("console-try", &[("usage", usage(supported))]))?;
+    Ok(Operation {
+        at,
+        client: client.to_owned(),
+        f: command.function.to_owned(),
+        key: command.key.map(str::to_owned),
+        value: command.value,
+        node: Some(node.to_owned()),
+    })
 }
 
-/// Key and value of a function that the system declares.
-fn special<'a>(f: &str, words: &[&'a str]) -> Option<(Option<&'a str>, Option<Value>)> {
-    Some(match (f, words) {
+fn declares(supported: &[String], function: &str) -> bool {
+    supported.iter().any(|operation| operation == function)
+}
+
+/// Parses a command whose first word is one of the `supported` operations.
+fn parse_declared<'a>(words: &[&'a str], supported: &[String]) -> Option<Command<'a>> {
+    let (&function, args) = words.split_first().filter(|(function, _)| declares(supported, function))?;
+    let (key, value) = match (function, args) {
         ("balances", []) => (None, None),
-        ("transfer", [from, to, amount]) => (Some(from), Some(json!([to, amount]))),
+        ("transfer", [from, to, amount]) => (Some(*from), Some(json!([to, amount]))),
+        // Each argument is one step of the transaction: `x` reads a list, and `y=1` appends to one.
         ("txn", [_, ..]) => {
-            let step = |word: &&str| match word.split_once('=') {
+            let step = |arg: &&str| match arg.split_once('=') {
                 Some((key, element)) => json!(["append", key, element]),
-                None => json!(["r", word]),
+                None => json!(["r", arg]),
             };
-            (None, Some(words.iter().map(step).collect()))
+            (None, Some(args.iter().map(step).collect()))
         }
-        ("acquire" | "release" | "dequeue" | "poll" | "read" | "search", [key]) => (Some(key), None),
-        ("insert", [key, before, letters]) => (Some(key), Some(json!([before, letters]))),
-        ("enqueue" | "append" | "add" | "remove" | "erase", [key, value]) => (Some(key), Some(json!(value))),
+        ("acquire" | "release" | "dequeue" | "poll" | "read" | "search", [key]) => (Some(*key), None),
+        ("insert", [key, position, text]) => (Some(*key), Some(json!([position, text]))),
+        ("enqueue" | "append" | "add" | "remove" | "erase", [key, value]) => (Some(*key), Some(json!(value))),
         _ => return None,
-    })
+    };
+    Some(Command { function, key, value })
 }
 
-/// Function, key and value of a line about a key with a value.
-fn register<'a>(words: &[&'a str]) -> Option<(&'static str, Option<&'a str>, Option<Value>)> {
-    Some(match *words {
-        ["put" | "write" | "set", key, value] => ("write", Some(key), Some(value.into())),
-        ["put" | "write" | "set", pair] => {
-            let (key, value) = pair.split_once('=')?;
-            ("write", Some(key), Some(value.into()))
-        }
-        ["get" | "read", key] => ("read", Some(key), None),
+/// Parses a read or write of a single key.
+fn parse_key_value<'a>(words: &[&'a str]) -> Option<Command<'a>> {
+    let (key, value) = match *words {
+        ["get" | "read", key] => return Some(Command { function: "read", key: Some(key), value: None }),
+        ["put" | "write" | "set", key, value] => (key, value),
+        ["put" | "write" | "set", assignment] => assignment.split_once('=')?,
         _ => return None,
-    })
+    };
+    Some(Command { function: "write", key: Some(key), value: Some(value.into()) })
 }
 
 #[cfg(test)]
@@ -107,33 +134,34 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_are_operations() {
-        let put = parse(" put x 1 ", "n2", "c1", &[]).expect("fine");
+    fn parses_key_value_commands() {
+        let put = parse(" put x 1 ", "n2", "c1", &[]).expect("a valid command");
         assert_eq!((put.f.as_str(), put.key.as_deref(), put.value), ("write", Some("x"), Some("1".into())));
         assert_eq!((put.client.as_str(), put.node.as_deref(), put.at), ("c1", Some("n2"), Duration::ZERO));
-        let get = parse("get x at 12.5s", "n1", "c1", &[]).expect("fine");
+        let get = parse("get x at 12.5s", "n1", "c1", &[]).expect("a valid command");
         assert_eq!((get.f.as_str(), get.at), ("read", Duration(12_500_000_000)));
-        assert_eq!(parse("put x=7", "n1", "c1", &[]).expect("fine").value, Some("7".into()));
-        for bad in ["", "put x", "get", "drop table", "get x at noon", "put x 1 2", "enqueue q 1"] {
-            assert!(parse(bad, "n1", "c1", &[]).is_err(), "{bad}");
+        assert_eq!(parse("put x=7", "n1", "c1", &[]).expect("a valid command").value, Some("7".into()));
+        for line in ["", "put x", "get", "drop table", "get x at noon", "put x 1 2", "enqueue q 1"] {
+            assert!(parse(line, "n1", "c1", &[]).is_err(), "{line}");
         }
     }
 
     #[test]
-    fn a_system_is_asked_for_what_it_offers() {
-        let all: Vec<String> = EXAMPLES.iter().map(|(f, _)| (*f).to_owned()).collect();
-        for (f, example) in EXAMPLES {
-            let asked = parse(example, "n1", "c1", &all).unwrap_or_else(|why| panic!("{example}: {why}"));
-            assert_eq!(asked.f, *f);
+    fn parses_only_the_operations_that_a_system_declares() {
+        let supported: Vec<String> = EXAMPLES.iter().map(|(function, _)| (*function).to_owned()).collect();
+        for (function, example) in EXAMPLES {
+            let operation =
+                parse(example, "n1", "c1", &supported).unwrap_or_else(|error| panic!("{example}: {error}"));
+            assert_eq!(operation.f, *function);
         }
-        let moved = parse("transfer a b 5 at 3s", "n1", "c1", &all).expect("fine");
-        assert_eq!((moved.key.as_deref(), moved.value), (Some("a"), Some(json!(["b", "5"]))));
-        let both = parse("txn x y=1", "n1", "c1", &all).expect("fine");
-        assert_eq!(both.value, Some(json!([["r", "x"], ["append", "y", "1"]])));
-        let both = ["poll", "read", "write", "put", "append"].map(str::to_owned);
-        assert_eq!(parse("put x 1", "n1", "c1", &both).expect("keys with values, and more").f, "write");
-        assert_eq!(usage(&both), "put x 1, poll l, or read x; at 12s behind it for later");
-        let why = parse("put x 1", "n1", "c1", &all[2..4]).expect_err("a queue has no keys");
-        assert_eq!(why, "Try enqueue q 1, or dequeue q; at 12s behind it for later.");
+        let transfer = parse("transfer a b 5 at 3s", "n1", "c1", &supported).expect("a valid command");
+        assert_eq!((transfer.key.as_deref(), transfer.value), (Some("a"), Some(json!(["b", "5"]))));
+        let transaction = parse("txn x y=1", "n1", "c1", &supported).expect("a valid command");
+        assert_eq!(transaction.value, Some(json!([["r", "x"], ["append", "y", "1"]])));
+        let mixed = ["poll", "read", "write", "put", "append"].map(str::to_owned);
+        assert_eq!(parse("put x 1", "n1", "c1", &mixed).expect("the system supports writes").f, "write");
+        assert_eq!(usage(&mixed), "put x 1, poll l, or read x; at 12s behind it for later");
+        let error = parse("put x 1", "n1", "c1", &supported[2..4]).expect_err("a queue has no keys");
+        assert_eq!(error, "Try enqueue q 1, or dequeue q; at 12s behind it for later.");
     }
 }

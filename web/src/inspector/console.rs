@@ -1,11 +1,13 @@
-//! The console of a node: a line asks something there, the answers stand below.
+//! A node's console, which sends a client request to that node and lists the replies.
 
-use netsplit_lab::text::{decimal, plain, say};
+use netsplit_lab::LogEntry;
+use netsplit_lab::i18n::numbers::format_decimal;
+use netsplit_lab::i18n::text::{raw_message, translate};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::command::{supported_operations, usage};
+use super::command::{examples, supported_operations, usage};
 use super::guide;
 use super::view::section_title;
 use crate::app::msg::Msg;
@@ -15,17 +17,17 @@ use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::widgets::dom::{El, el, fragment};
 
-/// Id of the field.
-const FIELD: &str = "console";
+const INPUT_ID: &str = "console";
 
-/// The console of a node, where the algorithm keeps data.
+/// Renders the console for `node`. Returns `None` if the system stores no data and so has no consistency check.
 pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &str) -> Option<El> {
     run.panels.consistency.as_ref()?;
-    let usage = usage(supported_operations(&run.scenario));
-    let ask = {
+    let operations = supported_operations(&run.scenario);
+    let usage = usage(operations);
+    let submit = {
         let (dispatch, node) = (dispatch.clone(), node.to_owned());
         move || {
-            let field = browser::document().get_element_by_id(FIELD);
+            let field = browser::document().get_element_by_id(INPUT_ID);
             let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
                 return;
             };
@@ -36,41 +38,48 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &str) -> Option<El> {
             }
         }
     };
-    let key = {
-        let ask = ask.clone();
+    let on_key_down = {
+        let submit = submit.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Enter" {
                 event.prevent_default();
-                ask();
+                submit();
             }
         })
     };
     let field = el("input")
         .class("box")
-        .attr("id", FIELD)
+        .attr("id", INPUT_ID)
         .attr("type", "text")
         .attr("autocomplete", "off")
         .attr("autocapitalize", "off")
         .attr("spellcheck", "false")
-        .attr("placeholder", usage.split([',', ';']).next().unwrap_or_default().to_owned())
-        .attr("aria-label", say("console-field", &[("node", node.to_owned()), ("usage", usage.clone())]))
-        .on_key_down(key);
-    let go = el("button")
+        .attr("placeholder", examples(operations)[0])
+        .attr(
+            "aria-label",
+            translate("console-field", &[("node", node.to_owned()), ("usage", usage.clone())]),
+        )
+        .on_key_down(on_key_down);
+    let submit_button = el("button")
         .class("btn line sm")
-        .on_click(Callback::from(move |_: MouseEvent| ask()))
-        .child(plain("console-ask"));
-    let answers = run.session.as_ref().map(|session| session.console_replies()).unwrap_or_default();
-    let answer = |entry: &netsplit_lab::LogEntry| {
-        let time = el("time").child(decimal(entry.time as f64 / 1e9, 3));
+        .on_click(Callback::from(move |_: MouseEvent| submit()))
+        .child(raw_message("console-ask"));
+    let replies = run.session.as_ref().map(|session| session.console_replies()).unwrap_or_default();
+    let reply_item = |entry: &LogEntry| {
+        let time = el("time").child(format_decimal(entry.time as f64 / 1e9, 3));
         el("li").child(time).child(el("span").child(&entry.sentence))
     };
-    let list = el("ol").attr("aria-label", plain("console-answers")).children(answers.iter().map(answer));
+    let list =
+        el("ol").attr("aria-label", raw_message("console-answers")).children(replies.iter().map(reply_item));
     let console = el("section")
         .class("console")
-        .child(section_title(plain("console-title"), say("console-at", &[("node", node.to_owned())])))
-        .child(el("div").class("row").child(field).child(go))
-        .child(if answers.is_empty() {
-            fragment().child(el("p").class("muted").child(say("console-type", &[("usage", usage)])))
+        .child(section_title(
+            raw_message("console-title"),
+            translate("console-at", &[("node", node.to_owned())]),
+        ))
+        .child(el("div").class("row").child(field).child(submit_button))
+        .child(if replies.is_empty() {
+            fragment().child(el("p").class("muted").child(translate("console-type", &[("usage", usage)])))
         } else {
             list
         })

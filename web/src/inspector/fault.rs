@@ -1,12 +1,13 @@
-//! A fault of the run.
+//! The inspector page for a fault, with fields for editing its timing and parameters.
 
+use netsplit_lab::i18n::numbers::normalize_input;
+use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::catalogue::ParamDecl;
 use netsplit_lab::scenario::{Duration, Fault};
-use netsplit_lab::text::{plain, say};
-use netsplit_lab::{idle, numbers};
+use netsplit_lab::{FaultBlock, no_op_reason};
 use yew::prelude::*;
 
-use super::view::{property_row, section_title};
+use super::view::{action_button, property_row, section_title};
 use crate::app::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
@@ -14,141 +15,146 @@ use crate::setup::params::{self, FieldText};
 use crate::util::format;
 use crate::widgets::controls::{self, duration_hint, input_value, set_validation_error, switch};
 use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::icons::icon;
 
-/// A fault.
+/// Renders the page for the fault with this index.
 pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
-    let Some(block) = run.panels.faults.iter().find(|f| f.index == index) else {
-        return el("p").class("empty").child(plain("fault-gone"));
+    let Some(block) = run.panels.faults.iter().find(|block| block.index == index) else {
+        return el("p").class("empty").child(raw_message("fault-gone"));
     };
-    let now = run.panels.now;
-    let active = block.from <= now && now < block.to;
+    let is_active = (block.from..block.to).contains(&run.panels.now);
     let decl = run.catalog.fault(&block.kind);
-    let until = || {
-        let whole = block.to >= run.panels.duration;
-        property_row(
-            plain("label-until"),
-            if whole { plain("fault-to-end").to_owned() } else { format::time(block.to) },
-        )
-    };
-    let button = |msg: Msg, id: &str, label: &'static str| {
-        el("button")
-            .class("btn line sm")
-            .emit_on_click(dispatch, msg)
-            .child(icon(id, "i16"))
-            .child(plain(label))
-    };
-    // What chaos makes is not in the document's list, and is not edited.
-    let own = run.session.as_ref().and_then(|s| s.fault(index)).zip(decl);
-    let times = match &own {
-        None => fragment()
-            .child(property_row(plain("fault-from"), format::time(block.from)))
-            .child((block.to > block.from).then(until)),
+    // Faults that chaos generates are not listed in the document, so they cannot be edited.
+    let editable = run.session.as_ref().and_then(|session| session.fault(index)).zip(decl);
+
+    let timing = match &editable {
         Some((fault, decl)) => fragment()
-            .child(field(
-                dispatch,
-                index,
-                fault,
-                "fault-from",
-                fault.at.to_string(),
-                String::new(),
-                |fault, text| text.parse().map(|at| fault.at = at).is_ok(),
-            ))
-            .child(decl.has_duration.then(|| {
-                let lasts = fault.lasts.map(|lasts| lasts.to_string()).unwrap_or_default();
-                field(
-                    dispatch,
-                    index,
-                    fault,
-                    "label-lasts",
-                    lasts,
-                    plain("label-until-healed").to_owned(),
-                    |fault, text| {
-                        fault.lasts = text.parse::<Duration>().ok().filter(|lasts| lasts.0 > 0);
-                        fault.lasts.is_some() || text.is_empty()
-                    },
-                )
-            })),
+            .child(start_field(dispatch, index, fault))
+            .child(decl.has_duration.then(|| duration_field(dispatch, index, fault))),
+        None => read_only_timing(block, run.panels.duration),
     };
-    let acts = el("div")
-        .class("acts")
-        .child(active.then(|| button(RunMsg::HealFault(index).into(), "i-heal", "fault-heal")))
-        .child(button(RunMsg::RemoveFault(index).into(), "i-x", "fault-remove"));
-    let acts = if own.is_some() {
-        fragment().child(acts).child(el("p").class("hint").child(plain("fault-about")))
-    } else {
-        el("p").class("hint").child(plain("fault-chaos"))
-    };
-    let body =
-        el("section")
-            .child(section_title(
-                &block.label,
-                if active { plain("fault-active") } else { plain("fault-over") }.to_owned(),
-            ))
-            .child(el("p").class("muted").child(decl.map(|d| d.label.clone()).unwrap_or_default()))
-            .child(times)
-            .children(own.iter().flat_map(|(fault, decl)| {
-                decl.params.iter().map(|decl| amount(dispatch, index, fault, decl))
-            }))
-            .child(block.no_effect.then(|| {
-                let why = idle(&run.scenario, &block.kind);
-                let why = why.unwrap_or_else(|| plain("fault-no-target").to_owned());
-                property_row(plain("fault-effect"), say("fault-no-effect", &[("why", why)]))
-            }))
-            .child(acts);
-    el("div").class("ins").child(body)
-}
-
-/// A field that changes the fault by what is typed into it.
-fn field(
-    dispatch: &Callback<Msg>,
-    index: usize,
-    fault: &Fault,
-    label: &'static str,
-    value: String,
-    none: String,
-    change: fn(&mut Fault, &str) -> bool,
-) -> El {
-    let (dispatch, fault) = (dispatch.clone(), fault.clone());
-    let on_change = Callback::from(move |event: Event| {
-        let mut fault = fault.clone();
-        let fine = change(&mut fault, &numbers::typed(&input_value(&event)));
-        set_validation_error(&event, (!fine).then(duration_hint));
-        if fine {
-            dispatch.emit(RunMsg::ReplaceFault { index, fault }.into());
-        }
+    let param_fields = editable
+        .iter()
+        .flat_map(|(fault, decl)| decl.params.iter().map(|param| param_field(dispatch, index, fault, param)));
+    let no_op_row = block.no_effect.then(|| {
+        let reason = no_op_reason(&run.scenario, &block.kind)
+            .unwrap_or_else(|| raw_message("fault-no-target").to_owned());
+        property_row(raw_message("fault-effect"), translate("fault-no-effect", &[("why", reason)]))
     });
-    let key = format!("{index} {label}");
-    let field = controls::text_field(&key, value, on_change)
-        .class("box")
-        .attr("aria-label", plain(label))
-        .attr("placeholder", none);
-    el("div").key(key).class("kv").child(el("span").child(plain(label))).child(field)
+    let footer = if editable.is_some() {
+        let heal_button = is_active.then(|| {
+            action_button(dispatch, RunMsg::HealFault(index).into(), "i-heal", raw_message("fault-heal"))
+        });
+        let remove_button =
+            action_button(dispatch, RunMsg::RemoveFault(index).into(), "i-x", raw_message("fault-remove"));
+        fragment()
+            .child(el("div").class("acts").child(heal_button).child(remove_button))
+            .child(el("p").class("hint").child(raw_message("fault-about")))
+    } else {
+        el("p").class("hint").child(raw_message("fault-chaos"))
+    };
+    let status = if is_active { raw_message("fault-active") } else { raw_message("fault-over") };
+    let section = el("section")
+        .child(section_title(&block.label, status.to_owned()))
+        .child(el("p").class("muted").child(decl.map(|decl| decl.label.clone()).unwrap_or_default()))
+        .child(timing)
+        .children(param_fields)
+        .child(no_op_row)
+        .child(footer);
+    el("div").class("ins").child(section)
 }
 
-/// An amount of the fault.
-fn amount(dispatch: &Callback<Msg>, index: usize, fault: &Fault, decl: &ParamDecl) -> El {
+fn read_only_timing(block: &FaultBlock, run_duration: u64) -> El {
+    let end_row = || {
+        let end = if block.to >= run_duration {
+            raw_message("fault-to-end").to_owned()
+        } else {
+            format::time(block.to)
+        };
+        property_row(raw_message("label-until"), end)
+    };
+    fragment()
+        .child(property_row(raw_message("fault-from"), format::time(block.from)))
+        .child((block.to > block.from).then(end_row))
+}
+
+fn start_field(dispatch: &Callback<Msg>, index: usize, fault: &Fault) -> El {
+    let field = TimeField {
+        label_id: "fault-from",
+        text: fault.at.to_string(),
+        placeholder: "",
+        apply: |fault, text| text.parse().map(|start| fault.at = start).is_ok(),
+    };
+    field.view(dispatch, index, fault)
+}
+
+fn duration_field(dispatch: &Callback<Msg>, index: usize, fault: &Fault) -> El {
+    let field = TimeField {
+        label_id: "label-lasts",
+        text: fault.lasts.map(|duration| duration.to_string()).unwrap_or_default(),
+        placeholder: raw_message("label-until-healed"),
+        apply: |fault, text| {
+            fault.lasts = text.parse::<Duration>().ok().filter(|duration| duration.0 > 0);
+            fault.lasts.is_some() || text.is_empty()
+        },
+    };
+    field.view(dispatch, index, fault)
+}
+
+/// A text field that edits a fault's start time or duration.
+struct TimeField {
+    label_id: &'static str,
+    text: String,
+    placeholder: &'static str,
+    /// Stores the entered text in the fault. Returns `false` if the text is invalid.
+    apply: fn(&mut Fault, &str) -> bool,
+}
+
+impl TimeField {
+    fn view(self, dispatch: &Callback<Msg>, index: usize, fault: &Fault) -> El {
+        let Self { label_id, text, placeholder, apply } = self;
+        let (dispatch, fault) = (dispatch.clone(), fault.clone());
+        let on_change = Callback::from(move |event: Event| {
+            let mut fault = fault.clone();
+            let is_valid = apply(&mut fault, &normalize_input(&input_value(&event)));
+            set_validation_error(&event, (!is_valid).then(duration_hint));
+            if is_valid {
+                dispatch.emit(RunMsg::ReplaceFault { index, fault }.into());
+            }
+        });
+        let key = format!("{index} {label_id}");
+        let input = controls::text_field(&key, text, on_change)
+            .class("box")
+            .attr("aria-label", raw_message(label_id))
+            .attr("placeholder", placeholder);
+        el("div").key(key).class("kv").child(el("span").child(raw_message(label_id))).child(input)
+    }
+}
+
+/// Renders a switch for a boolean parameter, or a text field for any other.
+fn param_field(dispatch: &Callback<Msg>, index: usize, fault: &Fault, decl: &ParamDecl) -> El {
     let value = fault.params.get(&decl.id).unwrap_or(&decl.default);
     if let Some(checked) = value.as_bool() {
-        let mut other = fault.clone();
-        other.params.insert(decl.id.clone(), (!checked).into());
+        let mut toggled = fault.clone();
+        toggled.params.insert(decl.id.clone(), (!checked).into());
         return property_row(
             &decl.label,
             switch(&decl.label, checked)
-                .emit_on_click(dispatch, RunMsg::ReplaceFault { index, fault: other }),
+                .emit_on_click(dispatch, RunMsg::ReplaceFault { index, fault: toggled }),
         );
     }
     let FieldText { text, unit } = params::field_text(decl, value);
-    let (dispatch, fault, owned, behind) = (dispatch.clone(), fault.clone(), decl.clone(), unit.clone());
-    let on_change = Callback::from(move |event: Event| {
-        let value = params::parse_input(&owned, &input_value(&event), &behind);
-        set_validation_error(&event, value.is_none().then(|| params::describe_range(&owned)).as_deref());
-        if let Some(value) = value {
-            let mut fault = fault.clone();
-            fault.params.insert(owned.id.clone(), value);
-            dispatch.emit(RunMsg::ReplaceFault { index, fault }.into());
-        }
-    });
+    let on_change = {
+        let (dispatch, fault, decl, unit) = (dispatch.clone(), fault.clone(), decl.clone(), unit.clone());
+        Callback::from(move |event: Event| {
+            let value = params::parse_input(&decl, &input_value(&event), &unit);
+            set_validation_error(&event, value.is_none().then(|| params::describe_range(&decl)).as_deref());
+            if let Some(value) = value {
+                let mut fault = fault.clone();
+                fault.params.insert(decl.id.clone(), value);
+                dispatch.emit(RunMsg::ReplaceFault { index, fault }.into());
+            }
+        })
+    };
     let key = format!("{index} {}", decl.id);
     let field = controls::text_field(&key, text, on_change).class("box").attr("aria-label", &decl.label);
     el("div")

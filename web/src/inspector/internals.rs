@@ -1,166 +1,173 @@
-//! What a node has inside: its timers, its disk, its clock, its lives.
+//! The inspector sections for a node's simulated machine: its timers, disk, clock and incarnations.
+//!
+//! An incarnation is one run of the node's process, from a start until the next crash.
 
-use netsplit_lab::Inside;
-use netsplit_lab::text::{counted, plain, say};
+use std::cmp::Ordering;
+
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::{Incarnation, NodeInternals};
 
 use super::view::{property_row, section_title};
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{hatch, path, px, rect, svg_text};
 
-/// Width of a drawing.
+/// The width of each drawing, in SVG units.
 const WIDTH: f64 = 312.0;
-/// Lives that are drawn.
+// Only the most recent incarnations and writes are drawn.
 const MAX_INCARNATIONS: usize = 24;
-/// Writes that are drawn, the newest at the right.
-const WRITES: u64 = 10;
+const MAX_WRITES: u64 = 10;
 
-fn drawing(height: u32, label: &str) -> El {
+fn drawing(height: u32, description: &str) -> El {
     el("svg")
         .attr("viewBox", format!("0 0 {WIDTH} {height}"))
         .attr("role", "img")
-        .attr("aria-label", label.to_owned())
+        .attr("aria-label", description.to_owned())
 }
 
-fn note(x: f64, y: u32, words: String) -> El {
-    svg_text("ax", px(x.clamp(18.0, WIDTH - 18.0)), y.to_string()).attr("text-anchor", "middle").child(words)
+/// Draws a label centered on `x`, moving it inward if it is near an edge.
+fn axis_label(x: f64, y: u32, text: String) -> El {
+    svg_text("ax", px(x.clamp(18.0, WIDTH - 18.0)), y.to_string()).attr("text-anchor", "middle").child(text)
 }
 
-/// Its running timers.
-pub fn timers(inside: &Inside) -> Option<El> {
-    let timer = |(label, left, of): &(String, u64, u64)| {
+/// Renders a progress bar for each running timer.
+pub fn timers(internals: &NodeInternals) -> Option<El> {
+    if internals.timers.is_empty() {
+        return None;
+    }
+    let timer_row = |(label, remaining, total): &(String, u64, u64)| {
         let name = format::sentence_case(label);
-        let bar = el("progress").attr("max", of.to_string()).attr("value", left.to_string());
-        el("div").class("kv timer").child(el("span").child(&name)).child(bar.attr("aria-label", name)).child(
-            el("b").child(say(
-                "inside-left",
-                &[("left", format::duration(*left)), ("whole", format::duration(*of))],
-            )),
-        )
+        let bar = el("progress").attr("max", total.to_string()).attr("value", remaining.to_string());
+        let args = [("left", format::duration(*remaining)), ("whole", format::duration(*total))];
+        el("div")
+            .class("kv timer")
+            .child(el("span").child(&name))
+            .child(bar.attr("aria-label", name))
+            .child(el("b").child(translate("inside-left", &args)))
     };
-    let section = || {
-        el("section")
-            .child(section_title(plain("inside-timers"), String::new()))
-            .children(inside.timers.iter().map(timer))
-    };
-    (!inside.timers.is_empty()).then(section)
+    let title = section_title(raw_message("inside-timers"), String::new());
+    Some(el("section").child(title).children(internals.timers.iter().map(timer_row)))
 }
 
-/// The newest writes, in memory and on disk.
-pub fn disk(inside: &Inside) -> Option<El> {
-    let (made, open) = inside.writes;
-    let shown = made.min(WRITES);
-    let durable = shown - open.min(shown);
-    let cells = |label: &'static str, missing: &'static str| {
-        let cell = |at: u64| el("i").class(if at < durable { "" } else { missing });
-        let cells = el("span").class("cells").attr("aria-hidden", true).children((0..shown).map(cell));
+/// Renders the latest writes as two rows of cells, for memory and for disk. The newest write is on the right.
+pub fn disk(internals: &NodeInternals) -> Option<El> {
+    let (total_writes, unsynced_writes) = internals.writes;
+    if total_writes == 0 {
+        return None;
+    }
+    let cell_count = total_writes.min(MAX_WRITES);
+    let durable_cells = cell_count.saturating_sub(unsynced_writes);
+    let cell_row = |label: &'static str, unsynced_class: &'static str| {
+        let cell = |index: u64| el("i").class(if index < durable_cells { "" } else { unsynced_class });
+        let cells = el("span").class("cells").attr("aria-hidden", true).children((0..cell_count).map(cell));
         el("div").class("kv").child(el("span").child(label)).child(cells)
     };
-    let lost = || {
-        let sync = inside.next_sync.map_or_else(
-            || plain("inside-no-sync").to_owned(),
-            |at| say("inside-next-sync", &[("time", format::precise_time(at))]),
+    let sync_status = if unsynced_writes > 0 {
+        let next_sync = internals.next_sync.map_or_else(
+            || raw_message("inside-no-sync").to_owned(),
+            |time| translate("inside-next-sync", &[("time", format::precise_time(time))]),
         );
-        el("p").class("advice").child(say("inside-unsynced", &[("count", open.to_string()), ("sync", sync)]))
+        let args = [("count", unsynced_writes.to_string()), ("sync", next_sync)];
+        el("p").class("advice").child(translate("inside-unsynced", &args))
+    } else {
+        el("p").class("muted").child(raw_message("inside-synced"))
     };
-    let section = || {
-        el("section")
-            .class("disk")
-            .child(section_title(plain("inside-disk-title"), counted("count-writes", made)))
-            .child(cells(plain("inside-memory"), "unsynced"))
-            .child(cells(plain("inside-disk"), "missing"))
-            .child(if open > 0 { lost() } else { el("p").class("muted").child(plain("inside-synced")) })
-    };
-    (made > 0).then(section)
+    let section = el("section")
+        .class("disk")
+        .child(section_title(raw_message("inside-disk-title"), translate_count("count-writes", total_writes)))
+        .child(cell_row(raw_message("inside-memory"), "unsynced"))
+        .child(cell_row(raw_message("inside-disk"), "missing"))
+        .child(sync_status);
+    Some(section)
 }
 
-/// Its own clock beside true time.
-pub fn clock(inside: &Inside, now: u64) -> El {
-    let off = inside.clock as f64 - now as f64;
-    let span = format::duration(off.abs() as u64);
-    let words = match off {
-        o if o > 0.0 => say("inside-ahead", &[("time", span)]),
-        o if o < 0.0 => say("inside-behind", &[("time", span)]),
-        _ => plain("inside-true-time").to_owned(),
-    };
-    let line = || {
-        let mut reach = 1e6;
-        while reach < off.abs() {
-            reach *= 10.0;
-        }
-        let middle = WIDTH / 2.0;
-        let own = middle + off / reach * (middle - 10.0);
-        let ticks: String = (0..9).map(|at| format!("M{:.1} 26v8", 10.0 + 36.5 * f64::from(at))).collect();
-        let edge = format::duration(reach as u64);
-        drawing(56, &say("inside-clock-off", &[("off", words.clone())]))
-            .child(path("gridl", format!("M10 30H302{ticks}")))
-            .child(path("off", format!("M{middle} 30H{own:.1}")))
-            .child(path("nowl", format!("M{middle} 20v20")))
-            .child(el("circle").class("own").attr("cx", px(own)).attr("cy", "30").attr("r", "6"))
-            .child(note(10.0, 52, format!("−{edge}")))
-            .child(note(WIDTH, 52, format!("+{edge}")))
-            .child(note(middle, 52, plain("inside-true").to_owned()))
+/// Compares the node's clock with the true time `now` (ns).
+pub fn clock(internals: &NodeInternals, now: u64) -> El {
+    let offset_ns = internals.clock as f64 - now as f64;
+    let args = [("time", format::duration(offset_ns.abs() as u64))];
+    let summary = match internals.clock.cmp(&now) {
+        Ordering::Greater => translate("inside-ahead", &args),
+        Ordering::Less => translate("inside-behind", &args),
+        Ordering::Equal => raw_message("inside-true-time").to_owned(),
     };
     el("section")
-        .child(section_title(plain("inside-clock"), words.clone()))
-        .child(property_row(plain("inside-own-clock"), format::precise_time(inside.clock)))
-        .child((off != 0.0).then(line))
+        .child(section_title(raw_message("inside-clock"), summary.clone()))
+        .child(property_row(raw_message("inside-own-clock"), format::precise_time(internals.clock)))
+        .child((internals.clock != now).then(|| clock_offset_scale(offset_ns, summary)))
 }
 
-/// A bar for each life, hatched while the node was down.
-pub fn incarnations(inside: &Inside, now: u64) -> Option<El> {
-    let all = &inside.lives;
-    let last = all.last()?;
-    let name = |at: usize| say("inside-life", &[("number", (at + 1).to_string())]);
-    let lost = all
-        .iter()
-        .rev()
-        .find(|incarnation| incarnation.to.is_some())
-        .map_or(0, |incarnation| incarnation.lost);
-    let lost = if lost > 0 { format!("; {}", counted("inside-lost", lost)) } else { String::new() };
-    let incarnation = name(all.len() - 1);
-    let id = if last.to.is_none() { "inside-since" } else { "inside-down" };
-    let time = format::time(last.to.unwrap_or(last.from));
-    let words = say(id, &[("life", incarnation), ("time", time)]) + &lost;
-    let first = all.len().saturating_sub(MAX_INCARNATIONS);
-    let from = all[first].from;
-    let x = |at: u64| WIDTH * (at - from) as f64 / (now - from).max(1) as f64;
-    let mut free = 0.0;
-    let mut label = |at: u64, y: u32| {
-        let fits = x(at) >= free;
-        if fits {
-            free = x(at) + 48.0;
-        }
-        fits.then(|| note(x(at), y, format::time(at)))
-    };
-    let mut bars = fragment();
-    for (at, incarnation) in all.iter().enumerate().skip(first) {
-        let (a, b) = (x(incarnation.from), x(incarnation.to.unwrap_or(now)));
-        let bar = rect(
-            if incarnation.to.is_none() { "life now" } else { "life" },
-            a,
-            2.0,
-            (b - a).max(1.5),
-            px(14.0),
-        );
-        let inner = (b - a > 48.0).then(|| {
-            svg_text(if incarnation.to.is_none() { "lifel now" } else { "lifel" }, px(a + 7.0), px(13.0))
-                .child(name(at))
-        });
-        let end = incarnation.to.map(|to| {
-            let until = all.get(at + 1).map_or(now, |next| next.from);
-            let cross = (b + 4.0).min(WIDTH - 8.0);
-            fragment()
-                .child(hatch(b, 2.0, x(until) - b, 14.0))
-                .child(path("off", format!("M{cross:.1} 5l8 8m0-8l-8 8")))
-                .child(label(to, 34))
-        });
-        bars = bars.child(bar.attr("rx", "2")).child(inner).child(end);
+/// Draws the clock's offset on a scale that is centered on the true time.
+fn clock_offset_scale(offset_ns: f64, summary: String) -> El {
+    // Each half of the scale covers the smallest power of ten that fits, but at least a millisecond.
+    let mut range_ns = 1e6;
+    while range_ns < offset_ns.abs() {
+        range_ns *= 10.0;
     }
-    let drawn = drawing(40, &words).child(bars);
-    Some(
-        el("section")
-            .child(section_title(plain("inside-lives"), words.clone()))
-            .child((all.len() > 1 || last.to.is_some()).then_some(drawn)),
-    )
+    let center_x = WIDTH / 2.0;
+    let clock_x = center_x + offset_ns / range_ns * (center_x - 10.0);
+    let ticks: String = (0..9).map(|tick| format!("M{:.1} 26v8", 10.0 + 36.5 * f64::from(tick))).collect();
+    let range = format::duration(range_ns as u64);
+    drawing(56, &translate("inside-clock-off", &[("off", summary)]))
+        .child(path("gridl", format!("M10 30H302{ticks}")))
+        .child(path("off", format!("M{center_x} 30H{clock_x:.1}")))
+        .child(path("nowl", format!("M{center_x} 20v20")))
+        .child(el("circle").class("own").attr("cx", px(clock_x)).attr("cy", "30").attr("r", "6"))
+        .child(axis_label(10.0, 52, format!("−{range}")))
+        .child(axis_label(WIDTH, 52, format!("+{range}")))
+        .child(axis_label(center_x, 52, raw_message("inside-true").to_owned()))
+}
+
+/// Summarizes the latest incarnation. If the node has ever crashed, this also draws its history.
+pub fn incarnations(internals: &NodeInternals, now: u64) -> Option<El> {
+    let incarnations = &internals.lives;
+    let latest = incarnations.last()?;
+    let message_id = if latest.to.is_none() { "inside-since" } else { "inside-down" };
+    let args = [
+        ("life", incarnation_name(incarnations.len() - 1)),
+        ("time", format::time(latest.to.unwrap_or(latest.from))),
+    ];
+    let mut summary = translate(message_id, &args);
+    let last_crashed = incarnations.iter().rev().find(|incarnation| incarnation.to.is_some());
+    let lost_writes = last_crashed.map_or(0, |incarnation| incarnation.lost);
+    if lost_writes > 0 {
+        summary = format!("{summary}; {}", translate_count("inside-lost", lost_writes));
+    }
+    let has_history = incarnations.len() > 1 || latest.to.is_some();
+    let history = has_history.then(|| drawing(40, &summary).child(incarnation_bars(incarnations, now)));
+    Some(el("section").child(section_title(raw_message("inside-lives"), summary)).child(history))
+}
+
+fn incarnation_name(index: usize) -> String {
+    translate("inside-life", &[("number", (index + 1).to_string())])
+}
+
+/// Draws a bar for each incarnation, a cross for each crash, and hatching while the node was down.
+fn incarnation_bars(incarnations: &[Incarnation], now: u64) -> El {
+    let first_index = incarnations.len().saturating_sub(MAX_INCARNATIONS);
+    let start = incarnations[first_index].from;
+    let x = |time: u64| WIDTH * (time - start) as f64 / (now - start).max(1) as f64;
+    let mut next_label_x = 0.0;
+    let mut bars = fragment();
+    for (index, incarnation) in incarnations.iter().enumerate().skip(first_index) {
+        let (left, right) = (x(incarnation.from), x(incarnation.to.unwrap_or(now)));
+        let is_running = incarnation.to.is_none();
+        let (bar_class, name_class) = if is_running { ("life now", "lifel now") } else { ("life", "lifel") };
+        let bar = rect(bar_class, left, 2.0, (right - left).max(1.5), px(14.0)).attr("rx", "2");
+        let name = (right - left > 48.0)
+            .then(|| svg_text(name_class, px(left + 7.0), px(13.0)).child(incarnation_name(index)));
+        let downtime = incarnation.to.map(|crash_time| {
+            let restart_time = incarnations.get(index + 1).map_or(now, |next| next.from);
+            let cross_x = (right + 4.0).min(WIDTH - 8.0);
+            let label_fits = right >= next_label_x;
+            if label_fits {
+                next_label_x = right + 48.0;
+            }
+            fragment()
+                .child(hatch(right, 2.0, x(restart_time) - right, 14.0))
+                .child(path("off", format!("M{cross_x:.1} 5l8 8m0-8l-8 8")))
+                .child(label_fits.then(|| axis_label(right, 34, format::time(crash_time))))
+        });
+        bars = bars.child(bar).child(name).child(downtime);
+    }
+    bars
 }

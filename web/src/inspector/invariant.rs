@@ -1,7 +1,7 @@
-//! An invariant that was broken: what happened, the nodes whose states contradict it, and what these states are.
+//! The inspector page for an invariant violation: what happened, and the states of the nodes involved.
 
-use netsplit_lab::text::{plain, say};
-use netsplit_lab::{Grade, text};
+use netsplit_lab::Grade;
+use netsplit_lab::i18n::text::{condition_name, invariant_name, raw_message, translate};
 use yew::prelude::*;
 
 use super::view::{property_row, section_title};
@@ -11,68 +11,67 @@ use crate::run::model::Run;
 use crate::sheets::model::SheetMsg;
 use crate::stage::model::StageMsg;
 use crate::util::format;
-use crate::verdict::model::{grade_label_id, grade_style};
+use crate::verdict::model::{grade_label_id, promised_grade_style};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
-/// Why it is one.
+/// Renders the page for the invariant violation with this index.
 pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
     let Some(session) = run.session.as_ref() else { return el("p") };
-    let Some(found) = session.breach(index) else {
-        return el("p").class("empty").child(plain("breach-none"));
+    let Some(violation) = session.experiment().checks().invariant_violation(index) else {
+        return el("p").class("empty").child(raw_message("breach-none"));
     };
-    let node = |name: &String| {
+    let node_row = |name: &String| {
         let node = run.frame.nodes.iter().find(|node| node.name == *name)?;
-        let go = el("button")
+        let link = el("button")
             .class("link")
             .emit_on_click(dispatch, StageMsg::Click(Some(Hit::Node(name.clone()))));
         let facts = session.inspect_node(node.id).facts;
-        let words: Vec<String> =
+        let facts: Vec<String> =
             facts.into_iter().take(3).map(|(label, value)| format!("{label} {value}")).collect();
-        let state = if words.is_empty() { node.name_in_words.clone() } else { words.join(", ") };
-        Some(property_row(
-            go.child(name),
-            format!("{}. {state}", node.state).trim_start_matches(". ").to_owned(),
-        ))
+        let details = if facts.is_empty() { node.name_in_words.clone() } else { facts.join(", ") };
+        let description = if node.state.is_empty() { details } else { format!("{}. {details}", node.state) };
+        Some(property_row(link.child(name), description))
     };
-    let here = run.panels.now == found.time;
-    // As the verdict under the stage has it.
-    let (tone, mark) = grade_style(found.grade, true);
-    let grade = match found.grade {
+    let is_at_violation = run.panels.now == violation.time;
+    let (tone, icon_id) = promised_grade_style(violation.grade);
+    let grade_note = match violation.grade {
         Grade::AssumptionBroken => {
-            let all: Vec<String> = found.assuming.iter().copied().map(text::condition).collect();
-            Some(say("breach-excused", &[("what", all.join(", "))]))
+            let assumptions: Vec<String> = violation.assuming.iter().copied().map(condition_name).collect();
+            Some(translate("breach-excused", &[("what", assumptions.join(", "))]))
         }
-        Grade::NeverPromised => Some(say(grade_label_id(Grade::NeverPromised), &[])),
+        Grade::NeverPromised => Some(translate(grade_label_id(Grade::NeverPromised), &[])),
         _ => None,
     };
-    let jump = el("button")
+    let jump_button = el("button")
         .class("btn line sm")
-        .emit_on_click(dispatch, SheetMsg::GoToBreach { index, time: found.time });
+        .emit_on_click(dispatch, SheetMsg::GoToInvariantViolation { index, time: violation.time });
     let args = [("number", (index + 1).to_string()), ("all", run.panels.breaches.len().to_string())];
-    let of = say("label-of", &args);
-    let head = el("section")
+    let position = translate("label-of", &args);
+    let summary = el("section")
         .class("why")
-        .child(section_title(plain("breach-title"), of))
+        .child(section_title(raw_message("breach-title"), position))
         .child(
             el("p")
                 .class("strong")
-                .child(icon(mark, &format!("i16 {}", tone.css_class())))
-                .child(&found.sentence),
+                .child(icon(icon_id, &format!("i16 {}", tone.css_class())))
+                .child(&violation.sentence),
         )
         .child(property_row(
-            plain("breach-invariant"),
-            format::sentence_case(&text::invariant(found.invariant)),
+            raw_message("breach-invariant"),
+            format::sentence_case(&invariant_name(violation.invariant)),
         ))
-        .child(grade.map(|words| property_row(plain("label-verdict"), words)))
-        .child(property_row(plain("label-at"), format::precise_time(found.time)))
-        .child(property_row(plain("label-event"), format::count(found.event)))
-        .child(
-            el("div")
-                .class("acts")
-                .child(jump.child(say("button-jump", &[("time", format::precise_time(found.time))]))),
-        );
-    let when = if here { plain("breach-then") } else { plain("breach-now") };
-    let states = el("section").class("states").child(section_title(plain("breach-states"), when.to_owned()));
-    el("div").class("ins").child(head).child(states.children(found.nodes.iter().filter_map(node)))
+        .child(grade_note.map(|text| property_row(raw_message("label-verdict"), text)))
+        .child(property_row(raw_message("label-at"), format::precise_time(violation.time)))
+        .child(property_row(raw_message("label-event"), format::count(violation.event)))
+        .child(el("div").class("acts").child(
+            jump_button.child(translate("button-jump", &[("time", format::precise_time(violation.time))])),
+        ));
+    // The states are those at the playhead, which may have moved away from the violation.
+    let state_time_label =
+        if is_at_violation { raw_message("breach-then") } else { raw_message("breach-now") };
+    let states = el("section")
+        .class("states")
+        .child(section_title(raw_message("breach-states"), state_time_label.to_owned()));
+    el("div").class("ins").child(summary).child(states.children(violation.nodes.iter().filter_map(node_row)))
 }

@@ -1,8 +1,8 @@
-//! A message in flight.
+//! The inspector page for a message.
 
 use netsplit_lab::MessageFrame;
+use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::Target;
-use netsplit_lab::text::plain;
 use yew::prelude::*;
 
 use super::view::{fault_button, property_row, section_title};
@@ -12,45 +12,49 @@ use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::message_glyph;
 
-/// A message.
-pub fn view(run: &Run, dispatch: &Callback<Msg>, sent: &MessageFrame) -> El {
-    let name =
-        |id: u32| run.frame.nodes.iter().find(|n| n.id == id).map_or_else(String::new, |n| n.name.clone());
-    let kind = run.session.as_ref().and_then(|session| session.legend.get(sent.kind as usize));
+/// Renders the page. The selected message may have arrived since, or not be sent yet after a rewind.
+pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
+    let node_name = |id: u32| {
+        run.frame.nodes.iter().find(|node| node.id == id).map_or_else(String::new, |node| node.name.clone())
+    };
+    let kind = run.session.as_ref().and_then(|session| session.legend.get(message.kind as usize));
     let (label, role, shape) = kind.map_or(("", "", ""), |kind| (&kind.label, &kind.role, &kind.shape));
-    let there = run.frame.messages.iter().any(|m| m.same(sent) && !m.lost);
-    let state = plain(if there {
+    let is_in_flight = run.frame.messages.iter().any(|other| other.is_same_message(message) && !other.lost);
+    let state = raw_message(if is_in_flight {
         "message-flying"
-    } else if sent.lost {
+    } else if message.lost {
         "message-lost"
-    } else if run.panels.now < sent.sent {
+    } else if run.panels.now < message.sent {
         "message-unsent"
     } else {
         "message-gone"
     });
-    let act = |kind: &'static str, label: &'static str| {
-        let target = sent.id.parse().map(Target::Message).unwrap_or_default();
-        fault_button(dispatch, kind, plain(label), target).bool_attr("disabled", !there)
+    let button = |kind: &'static str, label_id: &'static str| {
+        let target = message.id.parse().map(Target::Message).unwrap_or_default();
+        fault_button(dispatch, kind, raw_message(label_id), target).bool_attr("disabled", !is_in_flight)
     };
-    let arrives = || {
-        fragment()
-            .child(property_row(plain("message-arrives"), format::time(sent.due)))
-            .child(property_row(plain("message-takes"), format::duration(sent.due.saturating_sub(sent.sent))))
+    let arrival_rows = || {
+        fragment().child(property_row(raw_message("message-arrives"), format::time(message.due))).child(
+            property_row(
+                raw_message("message-takes"),
+                format::duration(message.due.saturating_sub(message.sent)),
+            ),
+        )
     };
-    let look = el("b").class("kind").child(message_glyph(role, shape)).child(label.to_owned());
-    let body = el("section")
+    let kind_label = el("b").class("kind").child(message_glyph(role, shape)).child(label.to_owned());
+    let section = el("section")
         .child(section_title(label, state.to_owned()))
-        .child(el("div").class("kv").child(el("span").child(plain("label-kind"))).child(look))
-        .child(property_row(plain("message-from"), name(sent.from)))
-        .child(property_row(plain("message-to"), name(sent.to)))
-        .child(property_row(plain("message-sent"), format::time(sent.sent)))
-        .child((!sent.lost).then(arrives))
+        .child(el("div").class("kv").child(el("span").child(raw_message("label-kind"))).child(kind_label))
+        .child(property_row(raw_message("message-from"), node_name(message.from)))
+        .child(property_row(raw_message("message-to"), node_name(message.to)))
+        .child(property_row(raw_message("message-sent"), format::time(message.sent)))
+        .child((!message.lost).then(arrival_rows))
         .child(
             el("div")
                 .class("acts")
-                .child(act("drop_message", "message-drop"))
-                .child(act("delay_message", "message-delay"))
-                .child(act("duplicate_message", "message-duplicate")),
+                .child(button("drop_message", "message-drop"))
+                .child(button("delay_message", "message-delay"))
+                .child(button("duplicate_message", "message-duplicate")),
         );
-    el("div").class("ins").child(body)
+    el("div").class("ins").child(section)
 }

@@ -1,15 +1,15 @@
 //! The Inspector tab, which describes the current selection.
 //!
-//! `view` picks the module for the selected `node`, `link`, `message`, `fault`, `violation` or invariant
-//! `breach`. A node's page also includes its `last_change`, its `internals`, its data `structures`, and a
-//! `console` for sending it a `command`. With nothing selected, the tab shows the scenario's `guide`.
+//! `view` picks the page for the selected `node`, `link`, `message`, `fault`, consistency `violation` or
+//! violated `invariant`. A node's page also includes its `last_change`, its `internals`, its data `structures`,
+//! and a `console` for sending it a `command`. With nothing selected, the tab shows the scenario's `guide`.
 
-mod invariant;
 pub mod command;
 mod console;
 mod fault;
 mod guide;
 mod internals;
+mod invariant;
 mod last_change;
 mod link;
 mod message;

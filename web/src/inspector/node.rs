@@ -1,11 +1,13 @@
-//! A node's state, log and tables.
+//! The inspector page for a node.
 
 use netsplit_lab::NodeFrame;
-use netsplit_lab::declared::hues_are_shards;
+use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::scenario::Target;
-use netsplit_lab::text::{counted, plain, say};
 use yew::prelude::*;
 
+use super::structures::{MAX_ROWS, value_with_swatch};
 use super::view::{fault_button, property_row, section_title};
 use super::{console, internals, last_change, structures};
 use crate::app::msg::Msg;
@@ -16,103 +18,139 @@ use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::terms::term_link;
 
-/// A node.
+/// Only this many of the most recent log entries are shown.
+const MAX_LOG_CELLS: usize = 120;
+
+/// Renders the page. Sections that would be empty for this node are left out.
 pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
-    let shards = hues_are_shards(&run.scenario);
-    let state = match node.status.as_str() {
-        "up" | "" => node.state.clone(),
-        other => say(&format!("status-{other}"), &[]),
+    let hues_are_shards = hues_are_shards(&run.scenario);
+    let diff = last_change::for_node(run, node.id);
+    let console =
+        if node.client || is_stopped(node) { None } else { console::view(run, dispatch, &node.name) };
+    let facts = || {
+        // A crashed node has lost its memory, so its facts describe its disk.
+        el("section")
+            .child(el("h3").child(if is_crashed(node) {
+                raw_message("node-on-disk")
+            } else {
+                raw_message("field-state")
+            }))
+            .children(node.facts.iter().map(|(label, value)| last_change::fact_row(diff, label, value)))
     };
-    let named = |kind: &str| run.catalog.fault(kind).map(|decl| decl.label.clone());
-    let act = |kind: &str| {
-        let label = run.find_tool(kind).map(|decl| decl.label).unwrap_or_default();
-        fault_button(dispatch, kind, &label, Target::Node(node.name.clone()))
+    let machine_sections = node.inside.as_deref().map(|machine| {
+        fragment()
+            .child(internals::timers(machine))
+            .child(internals::disk(machine))
+            .child(internals::clock(machine, run.frame.time))
+            .child(internals::incarnations(machine, run.frame.time))
+    });
+    let table_row = |(label, value, hue): &(String, String, u32)| {
+        el("div").class("kv").child(el("span").child(label)).child(value_with_swatch(
+            value,
+            *hue,
+            hues_are_shards,
+        ))
     };
-    let crashed = node.status == "crashed";
-    let down = crashed || node.status == "paused";
-    let queue = |(serving, waiting, limit): (u32, u32, u32)| {
-        let waits = if limit > 0 {
-            say("label-of", &[("number", waiting.to_string()), ("all", limit.to_string())])
+    let tables = node.tables.iter().map(|(title, rows)| {
+        el("section")
+            .child(el("h3").child(format::sentence_case(title)))
+            .children(rows.iter().take(MAX_ROWS).map(table_row))
+    });
+    el("div")
+        .class("ins")
+        .child(summary(run, dispatch, node))
+        .child(diff.map(|diff| last_change::section(diff, node, run.panels.now)))
+        .child(console)
+        .child((!node.facts.is_empty()).then(facts))
+        .child((!node.cells.is_empty()).then(|| log_section(node, hues_are_shards)))
+        .child(machine_sections)
+        .children(
+            node.strips.iter().map(|(name, ranges)| structures::range_strip(name, ranges, hues_are_shards)),
+        )
+        .children(node.trees.iter().map(|(name, rows)| structures::tree(name, rows, hues_are_shards)))
+        .children(tables)
+}
+
+fn is_crashed(node: &NodeFrame) -> bool {
+    node.status() == NodeStatus::Crashed
+}
+
+fn is_stopped(node: &NodeFrame) -> bool {
+    matches!(node.status(), NodeStatus::Crashed | NodeStatus::Paused)
+}
+
+/// Renders the node's name, status, active faults and request queue, followed by buttons that inject faults.
+fn summary(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
+    let status = match node.status() {
+        NodeStatus::Up => node.state.clone(),
+        _ => translate(&format!("status-{}", node.status), &[]),
+    };
+    let caption_label =
+        if is_crashed(node) { raw_message("node-on-disk") } else { raw_message("node-caption") };
+    // A badge is either an active fault or something that the system itself reports.
+    let badge_row = |(kind, amount): &(String, String)| {
+        let label =
+            run.catalog.fault(kind).map_or_else(|| format::sentence_case(kind), |decl| decl.label.clone());
+        property_row(
+            label,
+            if amount.is_empty() { raw_message("fault-active").to_owned() } else { amount.clone() },
+        )
+    };
+    let queue_rows = |(in_service, waiting, limit): (u32, u32, u32)| {
+        let queue_length = if limit > 0 {
+            translate("label-of", &[("number", waiting.to_string()), ("all", limit.to_string())])
         } else {
             waiting.to_string()
         };
         fragment()
-            .child(property_row(plain("node-serving"), format::count(u64::from(serving))))
-            .child(property_row(plain("node-waiting"), waits))
+            .child(property_row(raw_message("node-serving"), format::count(u64::from(in_service))))
+            .child(property_row(raw_message("node-waiting"), queue_length))
     };
-    let badge = |(kind, amount): &(String, String)| {
-        property_row(
-            named(kind).unwrap_or_else(|| format::sentence_case(&kind.replace('_', " "))),
-            if amount.is_empty() { plain("fault-active").to_owned() } else { amount.clone() },
-        )
+    let button = |kind: &str| {
+        let label = run.find_tool(kind).map(|decl| decl.label).unwrap_or_default();
+        fault_button(dispatch, kind, &label, Target::Node(node.name.clone()))
     };
-    let acts =
-        if down { act("restart") } else { fragment().children(["crash", POWER_CUT, "pause"].map(act)) };
-    let cell = |(label, hue, solid): &(String, u32, bool)| {
-        let open = if *solid { "" } else { " open" };
-        el("i").class(format!("{}{open}", theme::hue_class(*hue, shards))).child(label)
+    let start_stop_buttons = if is_stopped(node) {
+        button("restart")
+    } else {
+        fragment().children(["crash", POWER_CUT, "pause"].map(button))
     };
-    let log = || {
-        let count = counted("count-entries", node.cells.len() as u64);
-        let newest = node.cells.len().saturating_sub(120);
-        let shown = el("div").class("cells").children(node.cells[newest..].iter().map(cell));
-        if !node.cells_are.is_empty() {
-            return el("section")
-                .child(section_title(&format::sentence_case(&node.cells_are), count))
-                .child(shown);
-        }
-        el("section").child(section_title(plain("field-log"), count)).child(shown).child(
-            el("p").class("muted").child(if crashed {
-                fragment().child(plain("node-log-disk"))
-            } else {
-                let dashed = term_link("log-cell", plain("node-log-dashed"));
-                fragment()
-                    .child(plain("node-log-solid"))
-                    .child(" ")
-                    .child(dashed)
-                    .child(": ")
-                    .child(plain("node-log-open"))
-            }),
-        )
+    let slow_button = (!is_stopped(node) && !node.client).then(|| button("slow"));
+    el("section")
+        .child(section_title(&node.name, status))
+        .child((!node.caption.is_empty()).then(|| property_row(caption_label, &node.caption)))
+        .children(node.badges.iter().map(badge_row))
+        .child(node.queue.map(queue_rows))
+        .child(el("div").class("acts").child(start_stop_buttons).child(slow_button))
+}
+
+/// Renders the node's log as cells: solid if the entry is committed, dashed otherwise.
+fn log_section(node: &NodeFrame, hues_are_shards: bool) -> El {
+    let cell = |(label, hue, is_committed): &(String, u32, bool)| {
+        let modifier = if *is_committed { "" } else { " open" };
+        el("i").class(format!("{}{modifier}", theme::hue_class(*hue, hues_are_shards))).child(label)
     };
-    let line = |(label, value, hue): &(String, String, u32)| {
-        let swatch = (*hue > 0).then(|| el("i").class(format!("swatch {}", theme::hue_class(*hue, shards))));
-        el("div").class("kv").child(el("span").child(label)).child(el("b").child(swatch).child(value))
+    let count = translate_count("count-entries", node.cells.len() as u64);
+    let first_visible = node.cells.len().saturating_sub(MAX_LOG_CELLS);
+    let cells = el("div").class("cells").children(node.cells[first_visible..].iter().map(cell));
+    // Some systems use the cells for something other than a log. The legend would not apply to those.
+    if !node.cells_are.is_empty() {
+        return el("section")
+            .child(section_title(&format::sentence_case(&node.cells_are), count))
+            .child(cells);
+    }
+    let legend = if is_crashed(node) {
+        fragment().child(raw_message("node-log-disk"))
+    } else {
+        fragment()
+            .child(raw_message("node-log-solid"))
+            .child(" ")
+            .child(term_link("log-cell", raw_message("node-log-dashed")))
+            .child(": ")
+            .child(raw_message("node-log-open"))
     };
-    let changed = last_change::for_node(run, node.id);
-    let facts = || {
-        el("section")
-            .child(el("h3").child(if crashed { plain("node-on-disk") } else { plain("field-state") }))
-            .children(node.facts.iter().map(|(label, value)| last_change::fact_row(changed, label, value)))
-    };
-    let head = el("section")
-        .child(section_title(&node.name, state))
-        .child((!node.caption.is_empty()).then(|| {
-            property_row(if crashed { plain("node-on-disk") } else { plain("node-caption") }, &node.caption)
-        }))
-        .children(node.badges.iter().map(badge))
-        .child(node.queue.map(queue))
-        .child(el("div").class("acts").child(acts).child((!down && !node.client).then(|| act("slow"))));
-    let inside = node.inside.as_deref();
-    el("div")
-        .class("ins")
-        .child(head)
-        .child(changed.map(|changed| last_change::section(changed, node, run.panels.now)))
-        .child((!node.client && !down).then(|| console::view(run, dispatch, &node.name)).flatten())
-        .child((!node.facts.is_empty()).then(facts))
-        .child((!node.cells.is_empty()).then(log))
-        .child(inside.and_then(internals::timers))
-        .child(inside.map(|inside| {
-            fragment()
-                .child(internals::disk(inside))
-                .child(internals::clock(inside, run.frame.time))
-                .child(internals::incarnations(inside, run.frame.time))
-        }))
-        .children(node.strips.iter().map(|strip| structures::range_strip(strip, shards)))
-        .children(node.trees.iter().map(|tree| structures::tree(tree, shards)))
-        .children(node.tables.iter().map(|(title, rows)| {
-            el("section")
-                .child(el("h3").child(format::sentence_case(title)))
-                .children(rows.iter().take(200).map(line))
-        }))
+    el("section")
+        .child(section_title(raw_message("field-log"), count))
+        .child(cells)
+        .child(el("p").class("muted").child(legend))
 }

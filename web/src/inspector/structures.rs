@@ -1,51 +1,59 @@
-//! What a node shows that is neither a fact nor a table: strips of ranges, and trees.
+//! Draws the data structures that a node can expose: strips of key ranges, and trees.
 
 use super::view::section_title;
 use crate::stage::theme;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 
-/// Width and height of a strip in its own units; the page scales it.
-const BOX: (f64, f64) = (300.0, 24.0);
-/// A letter needs so much of the width.
-const LETTER: f64 = 7.0;
+// The size of a strip in SVG units. CSS scales it to the panel.
+const STRIP_WIDTH: f64 = 300.0;
+const STRIP_HEIGHT: f64 = 24.0;
+/// The approximate width of a character in a range's label.
+const CHAR_WIDTH: f64 = 7.0;
+/// Tables and trees are cut off after this many rows.
+pub(super) const MAX_ROWS: usize = 200;
 
-/// Ranges side by side, in the order of their keys: each as wide as its part of the whole.
-pub fn range_strip((name, ranges): &(String, Vec<(String, u32, u32, bool)>), shards: bool) -> El {
-    let whole = ranges.iter().map(|(_, width, ..)| f64::from(*width)).sum::<f64>().max(1.0);
+/// A range of keys as frames store it: label, relative size, hue, and whether it is drawn solid.
+type KeyRange = (String, u32, u32, bool);
+/// A row of a tree as frames store it: depth, label, value and hue.
+type TreeRow = (u8, String, String, u32);
+
+/// Draws `ranges` side by side in key order, each with a width proportional to its size.
+pub fn range_strip(name: &str, ranges: &[KeyRange], hues_are_shards: bool) -> El {
+    let total_size = ranges.iter().map(|(_, size, ..)| f64::from(*size)).sum::<f64>().max(1.0);
     let mut x = 0.0;
-    let mut parts = Vec::new();
-    for (label, width, hue, solid) in ranges {
-        let wide = f64::from(*width) / whole * BOX.0;
-        let open = if *solid { "" } else { " open" };
+    let mut shapes = Vec::new();
+    for (label, size, hue, is_solid) in ranges {
+        let width = f64::from(*size) / total_size * STRIP_WIDTH;
+        let modifier = if *is_solid { "" } else { " open" };
         let rect = el("rect")
-            .class(format!("{}{open}", theme::hue_class(*hue, shards)))
+            .class(format!("{}{modifier}", theme::hue_class(*hue, hues_are_shards)))
             .attr("x", format!("{x:.2}"))
             .attr("y", "1")
-            .attr("width", format!("{:.2}", (wide - 1.0).max(0.5)))
-            .attr("height", format!("{}", BOX.1 - 2.0));
-        parts.push(rect.child(el("title").child(label)));
-        if wide > LETTER * (label.chars().count() as f64 + 0.5) {
-            let middle = format!("{:.2}", x + wide / 2.0);
-            parts.push(el("text").attr("x", middle).attr("y", "16").child(label));
+            .attr("width", format!("{:.2}", (width - 1.0).max(0.5)))
+            .attr("height", format!("{}", STRIP_HEIGHT - 2.0));
+        shapes.push(rect.child(el("title").child(label)));
+        if width > CHAR_WIDTH * (label.chars().count() as f64 + 0.5) {
+            let center_x = format!("{:.2}", x + width / 2.0);
+            shapes.push(el("text").attr("x", center_x).attr("y", "16").child(label));
         }
-        x += wide;
+        x += width;
     }
     let drawing = el("svg")
         .class("ranges")
-        .attr("viewBox", format!("0 0 {} {}", BOX.0, BOX.1))
+        .attr("viewBox", format!("0 0 {STRIP_WIDTH} {STRIP_HEIGHT}"))
         .attr("role", "img")
-        .attr("aria-label", words(ranges, whole))
-        .children(parts);
+        .attr("aria-label", describe_shares(ranges, total_size))
+        .children(shapes);
     el("section").child(section_title(&format::sentence_case(name), String::new())).child(drawing)
 }
 
-/// "n1 24 %, n2 31 % …": who has how much, all parts of each together.
-fn words(ranges: &[(String, u32, u32, bool)], whole: f64) -> String {
+/// Sums the ranges that have the same label, for screen readers: "n1 50 %, n2 30 %, n3 20 %".
+fn describe_shares(ranges: &[KeyRange], total_size: f64) -> String {
     let mut shares: Vec<(&str, f64)> = Vec::new();
-    for (label, width, ..) in ranges {
-        let share = f64::from(*width) / whole * 100.0;
-        match shares.iter_mut().find(|(known, _)| known == label) {
+    for (label, size, ..) in ranges {
+        let share = f64::from(*size) / total_size * 100.0;
+        match shares.iter_mut().find(|(owner, _)| owner == label) {
             Some((_, sum)) => *sum += share,
             None => shares.push((label, share)),
         }
@@ -53,21 +61,27 @@ fn words(ranges: &[(String, u32, u32, bool)], whole: f64) -> String {
     shares.iter().map(|(label, share)| format!("{label} {share:.0} %")).collect::<Vec<_>>().join(", ")
 }
 
-/// A tree, each row before its children.
-pub fn tree((name, rows): &(String, Vec<(u8, String, String, u32)>), shards: bool) -> El {
-    let row = |(depth, label, value, hue): &(u8, String, String, u32)| {
-        let swatch = (*hue > 0).then(|| el("i").class(format!("swatch {}", theme::hue_class(*hue, shards))));
+/// Renders a tree as an indented list. `rows` must be in pre-order, with each row before its children.
+pub fn tree(name: &str, rows: &[TreeRow], hues_are_shards: bool) -> El {
+    let row = |(depth, label, value, hue): &TreeRow| {
         el("li")
             .class(format!("level{}", (*depth).min(5)))
             .attr("aria-level", (depth + 1).to_string())
             .attr("role", "treeitem")
             .child(el("span").child(label))
-            .child(el("b").child(swatch).child(value))
+            .child(value_with_swatch(value, *hue, hues_are_shards))
     };
-    let list = el("ul").class("tree").attr("role", "tree").attr("aria-label", name.clone());
+    let list = el("ul").class("tree").attr("role", "tree").attr("aria-label", name.to_owned());
     el("section")
         .child(section_title(&format::sentence_case(name), String::new()))
-        .child(list.children(rows.iter().take(200).map(row)))
+        .child(list.children(rows.iter().take(MAX_ROWS).map(row)))
+}
+
+/// Renders a value after a color swatch. Hue 0 has no swatch.
+pub(super) fn value_with_swatch(value: &str, hue: u32, hues_are_shards: bool) -> El {
+    let swatch =
+        (hue > 0).then(|| el("i").class(format!("swatch {}", theme::hue_class(hue, hues_are_shards))));
+    el("b").child(swatch).child(value.to_owned())
 }
 
 #[cfg(test)]
@@ -76,8 +90,8 @@ mod tests {
 
     #[test]
     fn ranges_are_summed_per_owner() {
-        let part = |label: &str, width: u32| (label.to_owned(), width, 1, true);
-        let ranges = [part("n1", 10), part("n2", 30), part("n1", 40), part("n3", 20)];
-        assert_eq!(words(&ranges, 100.0), "n1 50 %, n2 30 %, n3 20 %");
+        let range = |label: &str, size: u32| (label.to_owned(), size, 1, true);
+        let ranges = [range("n1", 10), range("n2", 30), range("n1", 40), range("n3", 20)];
+        assert_eq!(describe_shares(&ranges, 100.0), "n1 50 %, n2 30 %, n3 20 %");
     }
 }

@@ -1,7 +1,7 @@
 //! The inspector's entry point, and the building blocks that its pages share.
 
+use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::{Duration, Fault, Target};
-use netsplit_lab::text::plain;
 use netsplit_lab::{FaultBlock, NodeFrame};
 use yew::prelude::*;
 
@@ -18,66 +18,73 @@ use crate::util::format;
 use crate::widgets::dom::{Content, El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// The inspector.
+/// Renders the inspector page for the current selection.
 pub fn inspector_panel(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
-    let selected = match &ui.selection {
-        Selection::None => {
-            let nodes = run.frame.nodes.iter().filter(|n| n.status != "absent").take(400);
-            let chip = |node: &NodeFrame| {
-                let hit = Hit::Node(node.name.clone());
-                el("button")
-                    .class("chip")
-                    .emit_on_click(dispatch, StageMsg::Click(Some(hit)))
-                    .child(&node.name)
-            };
-            fragment()
-                .child(guide::view(run).map(|guide| el("div").class("ins").child(guide)))
-                .child(el("p").class("empty").child(plain("inspector-about")))
-                .child(el("div").class("nodepick").children(nodes.map(chip)))
-                .child((!run.panels.faults.is_empty()).then(|| faults(run, dispatch)))
-                .child((ui.mode == Mode::Workbench).then(|| branch_actions(run, ui, dispatch)))
-        }
+    let page = match &ui.selection {
+        Selection::None => overview(run, ui, dispatch),
         Selection::Node(id) => node::view(run, dispatch, &session.inspect_node(*id)),
-        Selection::Message(sent) => message::view(run, dispatch, sent),
+        Selection::Message(message) => message::view(run, dispatch, message),
         Selection::Link(a, b) => link::view(run, dispatch, *a, *b),
         Selection::Fault(index) => fault::view(run, dispatch, *index),
         Selection::Violation(index) => violation::view(run, dispatch, *index),
         Selection::Breach(index) => invariant::view(run, dispatch, *index),
         Selection::Branch(id) => branch_inspector(run, dispatch, *id),
     };
-    fragment().child(el("h2").class("sr").child(plain("label-inspector"))).child(selected)
+    fragment().child(el("h2").class("sr").child(raw_message("label-inspector"))).child(page)
 }
 
-/// What goes wrong in this run, and when: where there is no room for the time line's blocks, this is the way to one.
-fn faults(run: &Run, dispatch: &Callback<Msg>) -> El {
+/// Renders the page for an empty selection: the scenario's guide, and buttons that select a node or fault.
+fn overview(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
+    let nodes = run.frame.nodes.iter().filter(|node| node.is_present()).take(400);
+    let chip = |node: &NodeFrame| {
+        let hit = Hit::Node(node.name.clone());
+        el("button").class("chip").emit_on_click(dispatch, StageMsg::Click(Some(hit))).child(&node.name)
+    };
+    fragment()
+        .child(guide::view(run).map(|guide| el("div").class("ins").child(guide)))
+        .child(el("p").class("empty").child(raw_message("inspector-about")))
+        .child(el("div").class("nodepick").children(nodes.map(chip)))
+        .child((!run.panels.faults.is_empty()).then(|| fault_list(run, dispatch)))
+        .child((ui.mode == Mode::Workbench).then(|| branch_actions(run, ui, dispatch)))
+}
+
+/// Lists the run's faults. Small screens need this, because their timeline has no fault buttons.
+fn fault_list(run: &Run, dispatch: &Callback<Msg>) -> El {
     let chip = |fault: &FaultBlock| {
         el("button")
             .class("chip")
             .emit_on_click(dispatch, ShellMsg::Select(Selection::Fault(fault.index)))
             .child(format!("{}, {}", fault.label, format::time(fault.from)))
     };
-    let listed = run.panels.faults.iter().take(100).map(chip);
+    let chips = run.panels.faults.iter().take(100).map(chip);
     fragment()
-        .child(el("p").class("empty").child(plain("inspector-faults")))
-        .child(el("div").class("nodepick").children(listed))
+        .child(el("p").class("empty").child(raw_message("inspector-faults")))
+        .child(el("div").class("nodepick").children(chips))
 }
 
+/// Renders a label on the left and its value on the right.
 pub fn property_row(label: impl Content, value: impl Content) -> El {
     el("div").class("kv").child(el("span").child(label)).child(el("b").child(value))
 }
 
-pub fn section_title(name: &str, more: String) -> El {
-    el("h3").child(name.to_owned()).child(el("small").child(more))
+/// Renders a section's heading. The subtitle may be empty.
+pub fn section_title(title: &str, subtitle: String) -> El {
+    el("h3").child(title.to_owned()).child(el("small").child(subtitle))
 }
 
-/// A button that breaks what is looked at.
+/// Renders a small outlined button with an icon.
+pub fn action_button(dispatch: &Callback<Msg>, msg: Msg, icon_id: &str, label: &str) -> El {
+    el("button")
+        .class("btn line sm")
+        .emit_on_click(dispatch, msg)
+        .child(icon(icon_id, "i16"))
+        .child(label.to_owned())
+}
+
+/// Renders a button that injects a fault on `target`, with default parameters.
 pub(super) fn fault_button(dispatch: &Callback<Msg>, kind: &str, label: &str, target: Target) -> El {
     let mut fault = Fault::new(Duration::ZERO, kind);
     fault.target = target;
-    el("button")
-        .class("btn line sm")
-        .emit_on_click(dispatch, RunMsg::InjectFault(fault))
-        .child(icon(tool::fault_icon(kind), "i16"))
-        .child(label.to_owned())
+    action_button(dispatch, RunMsg::InjectFault(fault).into(), tool::fault_icon(kind), label)
 }

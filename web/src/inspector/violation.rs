@@ -1,6 +1,7 @@
-//! An operation that nothing explains, with the few others that show it, in sentences; the sheet draws them.
+//! The inspector page for a consistency violation. It explains the witness in sentences and links to the sheet
+//! that draws it.
 
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;
 
 use super::view::section_title;
@@ -12,24 +13,25 @@ use crate::sheets::witness::explanation::witness_steps;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 
-/// Why there is no order.
+/// Renders the page for the consistency violation with this index.
 pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
-    let Some(found) = run.session.as_ref().and_then(|session| session.finding(index)) else {
-        return el("p").class("empty").child(plain("witness-none"));
+    let Some(finding) = run.session.as_ref().and_then(|session| session.finding(index)) else {
+        return el("p").class("empty").child(raw_message("witness-none"));
     };
-    let jump = el("button").class("btn line sm").emit_on_click(dispatch, PlaybackMsg::PauseAt(found.time));
-    let draw = el("button")
+    let jump_button =
+        el("button").class("btn line sm").emit_on_click(dispatch, PlaybackMsg::PauseAt(finding.time));
+    let sheet_button = el("button")
         .class("btn line sm")
         .emit_on_click(dispatch, SheetMsg::Open(Some(Sheet::Witness(index))));
-    let acts = el("div")
+    let buttons = el("div")
         .class("acts")
-        .child(draw.child(plain("witness-draw")))
-        .child(jump.child(say("button-jump", &[("time", format::precise_time(found.time))])));
+        .child(sheet_button.child(raw_message("witness-draw")))
+        .child(jump_button.child(translate("button-jump", &[("time", format::precise_time(finding.time))])));
     let args = [("number", (index + 1).to_string()), ("all", run.panels.violations.len().to_string())];
-    let of = say("label-of", &args);
+    let position = translate("label-of", &args);
     let section = el("section")
-        .child(section_title(plain("why-title"), of))
-        .child(witness_steps(dispatch, &found))
-        .child(acts);
+        .child(section_title(raw_message("why-title"), position))
+        .child(witness_steps(dispatch, &finding))
+        .child(buttons);
     el("div").class("ins").child(section)
 }

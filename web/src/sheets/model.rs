@@ -1,66 +1,67 @@
-//! What the sheets beside the stage show: why a violation is one, and what partitions cost. Plain Rust.
+//! The data behind the witness and CAP sheets, and the messages that control them.
 
 use std::rc::Rc;
 
-use netsplit_lab::{Around, Cap, Measured, Row};
+use netsplit_lab::{CapAnalysis, CheckResult, Measurement, WitnessContext};
 
 use crate::run::session::Session;
 use crate::run::session::panels::EventMark;
 
-/// Events of a compared run between two looks at the clock.
-const SLICE: u64 = 400;
-/// Steps that each model may take: some milliseconds.
-const MODELS: u64 = 40_000;
+/// The number of events that the CAP analysis simulates before it checks its time budget again.
+const EVENTS_PER_SLICE: u64 = 400;
+/// The checker's step budget for each consistency model, which amounts to a few milliseconds.
+const CHECKER_STEP_BUDGET: u64 = 40_000;
 
-/// What lies beside the stage in place of the panels.
+/// Identifies a sheet and its subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sheet {
-    /// Why a violation is one, by its index.
+    /// Explains the consistency violation with this index.
     Witness(usize),
-    /// What a partition cost, by its place among them.
+    /// Shows the cost of the partition with this index, counting only partitions.
     Cap(usize),
-    /// The scenario over many seeds.
+    /// Runs the scenario with many seeds.
     Sweep,
 }
 
-/// What a hand does to the sheets.
+/// A user action that concerns sheets or violations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SheetMsg {
-    /// Opens one, or goes back to the stage.
+    /// Opens a sheet. `None` returns to the stage.
     Open(Option<Sheet>),
-    /// A consistency model that is asked for, by its id.
+    /// Selects a consistency model by id in the witness sheet.
     SelectModel(String),
-    /// To an operation that nothing explains, by its index, at its instant (ns).
+    /// Pauses at a consistency violation (`time` is in ns) and selects it.
     GoToViolation { index: usize, time: u64 },
-    /// To an invariant that was broken, by its index, at its instant (ns).
-    GoToBreach { index: usize, time: u64 },
+    /// Pauses at an invariant violation (`time` is in ns) and selects it.
+    GoToInvariantViolation { index: usize, time: u64 },
 }
 
 /// The violation that the "Show why" sheet explains.
 pub struct Witness {
     /// Its index among the run's violations.
     index: usize,
+    /// The event that caused it. An edit can put a different violation at the same index.
     mark: EventMark,
     /// The operations around the violation.
-    pub context: Rc<Around>,
+    pub context: Rc<WitnessContext>,
 }
 
-/// What the sheets show, made when one opens or when the run became another one.
+/// Cached results for the sheets. They are computed when a sheet opens, and again after the run changes.
 pub struct SheetData {
-    /// Which violation is drawn, its event and instant (ns), and the operations around it.
+    /// The violation that the witness sheet shows.
     pub witness: Option<Witness>,
-    /// What the runs that are compared came to so far.
-    pub cap_results: Vec<Measured>,
-    /// How far they are (thousandths).
+    /// The measurements of the CAP analysis so far, one per compared run.
+    pub cap_results: Vec<Measurement>,
+    /// The progress of the CAP analysis, from 0 to 1000.
     pub cap_permille: u64,
-    /// What every model says up to the cursor.
-    pub model_verdicts: Vec<Row>,
-    /// The consistency model that is asked for, by its id; the strongest where it is empty.
+    /// The result of checking the history up to the cursor against each consistency model.
+    pub model_verdicts: Vec<CheckResult>,
+    /// The id of the selected consistency model. An empty id selects the strongest model.
     pub selected_model: String,
-    /// How large the drawing is (px).
+    /// The width and height available to the witness chart (px).
     pub drawing_size: (f64, f64),
-    cap: Option<Cap>,
-    /// At which event the models were asked.
+    cap_analysis: Option<CapAnalysis>,
+    /// The run's event count when `model_verdicts` was computed.
     checked_at_event: Option<u64>,
 }
 
@@ -73,48 +74,50 @@ impl Default for SheetData {
             model_verdicts: Vec::new(),
             selected_model: String::new(),
             drawing_size: (780.0, 540.0),
-            cap: None,
+            cap_analysis: None,
             checked_at_event: None,
         }
     }
 }
 
 impl SheetData {
-    /// The run has become another one.
+    /// Marks the cached results as outdated. Call this after the run changes.
     pub fn invalidate(&mut self) {
-        (self.witness, self.cap, self.checked_at_event) = (None, None, None);
+        self.witness = None;
+        self.cap_analysis = None;
+        self.checked_at_event = None;
     }
 
-    /// Whether this sheet is about to find out which runs it compares.
-    pub fn starts_cap_analysis(&self, open: Sheet) -> bool {
-        matches!(open, Sheet::Cap(_)) && self.cap.is_none()
+    /// Whether refreshing `sheet` would start a new CAP analysis.
+    pub fn starts_cap_analysis(&self, sheet: Sheet) -> bool {
+        matches!(sheet, Sheet::Cap(_)) && self.cap_analysis.is_none()
     }
 
-    /// Brings what a sheet shows up to the run; `violations` are those of the panels. False where that is no longer there.
-    pub fn refresh(&mut self, open: Sheet, session: &Session, violations: &[EventMark]) -> bool {
-        match open {
+    /// Updates the data that `sheet` shows. Returns `false` if its violation is no longer among `violations`.
+    pub fn refresh(&mut self, sheet: Sheet, session: &Session, violations: &[EventMark]) -> bool {
+        match sheet {
             Sheet::Witness(index) => {
                 let Some(mark) = violations.get(index).copied() else {
                     self.witness = None;
                     return false;
                 };
-                if self.witness.as_ref().is_none_or(|witness| (witness.index, witness.mark) != (index, mark))
-                {
-                    self.witness = session.witness_context(index).map(|around| Witness {
-                        index,
-                        mark,
-                        context: Rc::new(around),
-                    });
+                let is_cached = self
+                    .witness
+                    .as_ref()
+                    .is_some_and(|witness| witness.index == index && witness.mark == mark);
+                if !is_cached {
+                    let context = session.witness_context(index);
+                    self.witness = context.map(|context| Witness { index, mark, context: Rc::new(context) });
                 }
-                // While it plays the playhead is too quick for all models.
-                let still = !session.playback.playing && session.seek_target.is_none();
-                if still && self.checked_at_event != Some(session.event_count()) {
-                    self.model_verdicts = session.check_all_models(MODELS);
+                // Checking every model takes too long to keep up with playback.
+                let is_paused = !session.playback.playing && session.seek_target.is_none();
+                if is_paused && self.checked_at_event != Some(session.event_count()) {
+                    self.model_verdicts = session.check_all_models(CHECKER_STEP_BUDGET);
                     self.checked_at_event = Some(session.event_count());
                 }
             }
-            Sheet::Cap(_) if self.cap.is_none() => {
-                self.cap = session.cap_analysis();
+            Sheet::Cap(_) if self.cap_analysis.is_none() => {
+                self.cap_analysis = session.cap_analysis();
                 self.cap_results.clear();
                 self.cap_permille = 0;
             }
@@ -123,18 +126,21 @@ impl SheetData {
         true
     }
 
-    /// Goes on with the runs that are compared, for so long (ms by `clock`). True where there is something new to show.
-    pub fn advance_cap_analysis(&mut self, budget: f64, clock: impl Fn() -> f64) -> bool {
-        let Some(cap) = self.cap.as_mut().filter(|_| self.cap_permille < 1000) else { return false };
-        let start = clock();
-        while !cap.work(SLICE) && clock() - start < budget {}
-        let done = cap.progress();
-        let new = done / 50 != self.cap_permille / 50;
-        self.cap_permille = done;
-        if new {
-            self.cap_results = cap.measured();
+    /// Runs the CAP analysis for about `budget_ms`. Returns whether `cap_results` was updated, which happens
+    /// after every 5% of progress.
+    pub fn advance_cap_analysis(&mut self, budget_ms: f64, now_ms: impl Fn() -> f64) -> bool {
+        let Some(cap_analysis) = self.cap_analysis.as_mut().filter(|_| self.cap_permille < 1000) else {
+            return false;
+        };
+        let start_ms = now_ms();
+        while !cap_analysis.advance(EVENTS_PER_SLICE) && now_ms() - start_ms < budget_ms {}
+        let permille = cap_analysis.progress();
+        let has_progressed = permille / 50 != self.cap_permille / 50;
+        self.cap_permille = permille;
+        if has_progressed {
+            self.cap_results = cap_analysis.measurements();
         }
-        new
+        has_progressed
     }
 }
 
@@ -148,13 +154,13 @@ mod tests {
     use crate::run::session::panels::PanelOptions;
 
     #[test]
-    fn what_partitions_cost_is_measured_bit_by_bit() {
+    fn cap_analysis_runs_incrementally() {
         let mut scenario = default_scenario("leader_election", "raft");
         scenario.duration = Duration::from_secs(4);
-        let mut cut = Fault::new(Duration::from_secs(2), "partition");
-        (cut.lasts, cut.target) =
-            (Some(Duration::from_secs(1)), Target::Groups(vec![vec!["n1".to_owned(), "n2".to_owned()]]));
-        scenario.faults.push(cut);
+        let mut partition = Fault::new(Duration::from_secs(2), "partition");
+        partition.lasts = Some(Duration::from_secs(1));
+        partition.target = Target::Groups(vec![vec!["n1".to_owned(), "n2".to_owned()]]);
+        scenario.faults.push(partition);
         let mut session = Session::open(scenario).expect("valid");
         session.seek_eagerly(session.duration(), f64::MAX, || 0.0);
         let mut sheets = SheetData::default();
@@ -163,14 +169,14 @@ mod tests {
         while sheets.cap_permille < 1000 {
             sheets.advance_cap_analysis(f64::MAX, || 0.0);
         }
-        let cuts: Vec<usize> = sheets.cap_results.iter().map(|run| run.cuts.len()).collect();
-        assert_eq!(cuts, [1, 1, 1], "{}", sheets.cap_permille);
+        let partition_counts: Vec<usize> = sheets.cap_results.iter().map(|run| run.cuts.len()).collect();
+        assert_eq!(partition_counts, [1, 1, 1], "{}", sheets.cap_permille);
         sheets.invalidate();
         assert!(!sheets.advance_cap_analysis(0.0, || 0.0));
     }
 
     #[test]
-    fn a_violation_is_shown_until_the_run_is_another_one() {
+    fn witness_sheet_needs_an_existing_violation() {
         let OpenRequest::Scenario(scenario) = request::from_gallery("deposed-leader-reads") else {
             panic!("no such scenario")
         };

@@ -1,4 +1,4 @@
-//! Sheets beside the stage open and close.
+//! Handles sheet messages and keeps the open sheet up to date.
 
 use super::model::{Sheet, SheetMsg};
 use crate::app::App;
@@ -7,15 +7,15 @@ use crate::loading::systems;
 use crate::run::session::Session;
 use crate::shell::model::{Drawer, Selection, Tab};
 
-/// The systems whose runs say what partitions cost.
+/// Lists the systems that must be loaded before the CAP analysis can run.
 pub fn cap_systems(session: &Session) -> Vec<&'static str> {
     session.cap_scenarios().iter().flat_map(systems::for_scenario).collect()
 }
 
 impl App {
-    /// Opens a sheet, or goes back to the stage.
+    /// Opens a sheet and pauses playback. `None` returns to the stage.
     pub fn open_sheet(&mut self, sheet: Option<Sheet>) {
-        let was = std::mem::replace(&mut self.ui.sheet, sheet);
+        let previous = std::mem::replace(&mut self.ui.sheet, sheet);
         if let Some(session) = self.run.session.as_mut().filter(|_| sheet.is_some()) {
             session.playback.set_playing(false);
         }
@@ -24,7 +24,8 @@ impl App {
         }
         self.sheets.witness = None;
         self.ui.drawer = Drawer::Closed;
-        self.focus.pending_selector = match (was, sheet) {
+        // Focus moves to the back button when a sheet opens, and to the control that opens it when it closes.
+        self.focus.pending_selector = match (previous, sheet) {
             (None, Some(_)) => Some(".back"),
             (Some(Sheet::Sweep), None) => Some(".railend [title]"),
             (Some(_), None) => Some(".verdict .link"),
@@ -32,46 +33,47 @@ impl App {
         };
     }
 
-    /// Brings what the open sheet shows up to the run.
+    /// Updates the open sheet's data, or closes the sheet if it can no longer be shown.
     pub fn refresh_sheet(&mut self) {
-        let (Some(session), Some(open)) = (self.run.session.as_ref(), self.ui.sheet) else { return };
-        let needs = if self.sheets.starts_cap_analysis(open) { cap_systems(session) } else { Vec::new() };
-        if needs.iter().any(|system| !systems::is_loaded(system)) {
-            // It opens again with the systems that it compares now.
+        let (Some(session), Some(sheet)) = (self.run.session.as_ref(), self.ui.sheet) else { return };
+        let required_systems =
+            if self.sheets.starts_cap_analysis(sheet) { cap_systems(session) } else { Vec::new() };
+        if required_systems.iter().any(|system| !systems::is_loaded(system)) {
+            // Close the sheet for now, and reopen it when the missing systems have loaded.
             self.ui.sheet = None;
-            self.defer_until_systems_loaded(&needs, &SheetMsg::Open(Some(open)).into());
-        } else if open == Sheet::Sweep {
+            self.defer_until_systems_loaded(&required_systems, &SheetMsg::Open(Some(sheet)).into());
+        } else if sheet == Sheet::Sweep {
             self.refresh_sweep();
-        } else if !self.sheets.refresh(open, session, &self.run.panels.violations) {
-            // The run has become another one, in which this did not happen.
+        } else if !self.sheets.refresh(sheet, session, &self.run.panels.violations) {
+            // An edit has removed the violation.
             self.ui.sheet = None;
         }
     }
 
-    /// Goes on with the runs that are compared while their sheet is open, for so long (ms). True where there is something new
-    /// to show.
-    pub fn advance_cap_analysis(&mut self, budget: f64) -> bool {
+    /// Runs the CAP analysis for about `budget_ms` if its sheet is open. Returns whether there are new results.
+    pub fn advance_cap_analysis(&mut self, budget_ms: f64) -> bool {
         matches!(self.ui.sheet, Some(Sheet::Cap(_)))
-            && self.sheets.advance_cap_analysis(budget, browser::now_ms)
+            && self.sheets.advance_cap_analysis(budget_ms, browser::now_ms)
     }
 
-    /// Something with the sheets.
+    /// Handles a sheet message.
     pub fn update_sheets(&mut self, msg: SheetMsg) {
         match msg {
             SheetMsg::Open(sheet) => {
-                // What is read there is not to be covered.
+                // Dismiss the toast so that it does not cover the sheet, unless it offers an undo.
                 self.ui.toast = self.ui.toast.take().filter(|toast| toast.undoable);
                 self.open_sheet(sheet);
             }
             SheetMsg::SelectModel(id) => self.sheets.selected_model = id,
             SheetMsg::GoToViolation { index, time } => {
                 self.run.pause_at(time);
-                (self.ui.selection, self.ui.tab) = (Selection::Violation(index), Tab::Inspector);
-                if let Some(Sheet::Witness(shown)) = self.ui.sheet.as_mut() {
-                    *shown = index;
+                self.ui.selection = Selection::Violation(index);
+                self.ui.tab = Tab::Inspector;
+                if let Some(Sheet::Witness(witness_index)) = self.ui.sheet.as_mut() {
+                    *witness_index = index;
                 }
             }
-            SheetMsg::GoToBreach { index, time } => {
+            SheetMsg::GoToInvariantViolation { index, time } => {
                 self.run.pause_at(time);
                 self.ui.inspect(Selection::Breach(index));
                 self.ui.sheet = None;

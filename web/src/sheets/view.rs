@@ -1,6 +1,6 @@
 //! Selects the view for the open sheet, and provides the toolbar and header that all sheets share.
 
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;
 
 use super::cap;
@@ -17,7 +17,7 @@ use crate::sweep::view::{sweep_main, sweep_side};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// What stands above and beside the stage.
+/// Renders the part of `sheet` that replaces the stage and its toolbar.
 pub fn sheet_main(
     run: &Run,
     ui: &Ui,
@@ -25,72 +25,69 @@ pub fn sheet_main(
     sweep_sheet: Option<&SweepSheet>,
     refs: &Refs,
     dispatch: &Callback<Msg>,
-    open: Sheet,
+    sheet: Sheet,
 ) -> El {
-    match open {
-        Sheet::Cap(cut) => cap::main_view(ui, sheets, dispatch, cut),
+    match sheet {
+        Sheet::Cap(partition) => cap::main_view(sheets, dispatch, partition),
         Sheet::Sweep => sweep_main(run, ui, sweep_sheet, dispatch),
         Sheet::Witness(index) => {
-            let bar =
-                sheet_toolbar(dispatch).child(steps(run, dispatch, index)).child(chart::legend(run, index));
-            fragment().child(bar).child(witness_chart(run, sheets, refs, dispatch, index))
+            let toolbar = sheet_toolbar(dispatch)
+                .child(violation_stepper(run, dispatch, index))
+                .child(chart::legend(run, index));
+            fragment().child(toolbar).child(witness_chart(run, sheets, refs, dispatch, index))
         }
     }
 }
 
-/// What stands in the right panel's place.
+/// Renders the part of `sheet` that replaces the side panel.
 pub fn sheet_side(
     run: &Run,
-    ui: &Ui,
     sheets: &SheetData,
     sweep_sheet: Option<&SweepSheet>,
     dispatch: &Callback<Msg>,
-    open: Sheet,
+    sheet: Sheet,
 ) -> El {
-    match open {
+    match sheet {
         Sheet::Witness(index) => explanation_panel(run, sheets, dispatch, index),
-        Sheet::Cap(_) => cap::side_view(run, ui, sheets, dispatch),
+        Sheet::Cap(partition) => cap::side_view(run, sheets, dispatch, partition),
         Sheet::Sweep => sweep_side(run, sweep_sheet, dispatch),
     }
 }
 
-/// The bar above a sheet, with the way back.
+/// Starts a sheet's toolbar with the button that returns to the stage.
 pub fn sheet_toolbar(dispatch: &Callback<Msg>) -> El {
     let back = el("button").class("btn sm back").emit_on_click(dispatch, SheetMsg::Open(None));
-    let back = back.child(icon("i-left", "i16")).child(plain("sheet-back"));
+    let back = back.child(icon("i-left", "i16")).child(raw_message("sheet-back"));
     el("div").class("vbar").child(back).child(el("span").class("sep"))
 }
 
-/// From one violation to the next.
-fn steps(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
+/// Renders the current violation's number between "previous" and "next" buttons.
+fn violation_stepper(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
     let violations = &run.panels.violations;
-    let to = |at: Option<usize>, name: &'static str, id: &str| {
-        let goal = at.and_then(|at| Some((at, violations.get(at)?.time)));
+    let step_button = |target_index: Option<usize>, label: &'static str, icon_id: &str| {
+        let msg = target_index
+            .and_then(|index| Some(SheetMsg::GoToViolation { index, time: violations.get(index)?.time }));
         el("button")
             .class("btn sm sq")
-            .attr("aria-label", name)
-            .bool_attr("disabled", goal.is_none())
-            .emit_on_click(
-                dispatch,
-                goal.map_or(Msg::from(StageMsg::CloseMenu), |(at, time)| {
-                    Msg::from(SheetMsg::GoToViolation { index: at, time })
-                }),
-            )
-            .child(icon(id, "i16"))
+            .attr("aria-label", label)
+            .bool_attr("disabled", msg.is_none())
+            // A disabled button never emits its message, so any harmless one will do.
+            .emit_on_click(dispatch, msg.map_or(Msg::from(StageMsg::CloseMenu), Msg::from))
+            .child(icon(icon_id, "i16"))
     };
     let args = [("number", (index + 1).to_string()), ("all", violations.len().to_string())];
     el("span")
         .class("jump")
-        .child(to(index.checked_sub(1), plain("sheet-previous"), "i-left"))
-        .child(el("span").child(say("sheet-violation", &args)))
-        .child(to(Some(index + 1), plain("sheet-next"), "i-right"))
+        .child(step_button(index.checked_sub(1), raw_message("sheet-previous"), "i-left"))
+        .child(el("span").child(translate("sheet-violation", &args)))
+        .child(step_button(Some(index + 1), raw_message("sheet-next"), "i-right"))
 }
 
-/// The head of what stands in the right panel's place.
+/// Renders the title and close button of a sheet's side panel.
 pub fn side_header(dispatch: &Callback<Msg>, title: &'static str) -> El {
     let close = el("button")
         .class("btn sm sq")
-        .attr("aria-label", plain("button-close"))
+        .attr("aria-label", raw_message("button-close"))
         .emit_on_click(dispatch, SheetMsg::Open(None));
     el("div").class("tabs named").child(el("h2").child(title)).child(close.child(icon("i-x", "i16")))
 }

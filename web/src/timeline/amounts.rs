@@ -1,56 +1,70 @@
-//! A lane of the time line that shows how much there was of something.
+//! Draws a timeline lane as a bar chart of a quantity over time, such as failed requests.
 
-use netsplit_lab::Amounts;
-use netsplit_lab::text::say;
+use netsplit_lab::AmountLane;
+use netsplit_lab::i18n::text::translate;
 
-use super::axis::Axis;
+use super::axis::{Axis, LaneArea};
 use crate::util::format;
 use crate::widgets::dom::{El, fragment};
 use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
 
-/// Amounts as bars from the lane's foot, the run's most as high as the lane; that number stands behind the newest.
-/// Beside another run's amounts those of both have one scale, and each its run's colour.
+/// The corresponding lane of the other run in a comparison.
+pub(super) struct Counterpart<'a> {
+    /// The other run's values. Both lanes use the same scale.
+    pub amounts: &'a AmountLane,
+    /// The CSS class that gives the bars being drawn the color of their own run.
+    pub run_class: &'static str,
+}
+
+/// Draws the bars, scaled so that the largest value fills the lane. A label after the last bar gives the
+/// current value of a gauge, or the peak of a counter.
 pub(super) fn amount_bars(
     axis: &Axis,
-    amounts: &Amounts,
-    (top, tall): (f64, f64),
-    beside: Option<(&Amounts, &'static str)>,
+    amounts: &AmountLane,
+    area: LaneArea,
+    counterpart: Option<Counterpart>,
 ) -> El {
-    let most_of = |amounts: &Amounts| amounts.values.iter().copied().max().unwrap_or(0);
-    let own = most_of(amounts);
-    let most = own.max(beside.map_or(0, |(other, _)| most_of(other)));
-    if own == 0 {
+    let peak_of = |amounts: &AmountLane| amounts.values.iter().copied().max().unwrap_or(0);
+    let peak = peak_of(amounts);
+    if peak == 0 {
         return fragment();
     }
-    let foot = top + tall;
-    let mut drawn = String::new();
-    // Neighbours of the same height are one bar; a small amount is seen as well.
-    let mut from = 0;
-    for (at, value) in amounts.values.iter().enumerate() {
-        if amounts.values.get(at + 1) == Some(value) {
+    let scale_max = peak.max(counterpart.as_ref().map_or(0, |counterpart| peak_of(counterpart.amounts)));
+    let bucket_x = |bucket: usize| axis.x(bucket as u64 * amounts.bucket);
+    let bottom = area.top + area.height;
+
+    // Consecutive buckets with the same value form one bar.
+    let mut path_data = String::new();
+    let mut first_bucket = 0;
+    for (bucket, value) in amounts.values.iter().enumerate() {
+        if amounts.values.get(bucket + 1) == Some(value) {
             continue;
         }
         if *value > 0 {
-            let height = (tall * *value as f64 / most as f64).max(2.0);
-            let (x, end) = (axis.x(from as u64 * amounts.bucket), axis.x((at as u64 + 1) * amounts.bucket));
-            drawn += &format!("M{x:.1} {foot}v-{height:.1}H{:.1}V{foot}z", end.max(x + 1.0));
+            // The minimum size keeps small amounts visible.
+            let height = (area.height * *value as f64 / scale_max as f64).max(2.0);
+            let left = bucket_x(first_bucket);
+            let right = bucket_x(bucket + 1).max(left + 1.0);
+            path_data += &format!("M{left:.1} {bottom}v-{height:.1}H{right:.1}V{bottom}z");
         }
-        from = at + 1;
+        first_bucket = bucket + 1;
     }
-    let words = match amounts.values.last().filter(|_| amounts.gauge) {
-        Some(now) => format::count(*now),
-        None => {
-            say("timeline-most", &[("count", own.to_string()), ("time", format::duration(amounts.bucket))])
-        }
+
+    let label = match amounts.values.last().filter(|_| amounts.gauge) {
+        Some(current) => format::count(*current),
+        None => translate(
+            "timeline-most",
+            &[("count", peak.to_string()), ("time", format::duration(amounts.bucket))],
+        ),
     };
-    let end = axis.avoid_playhead(axis.x(amounts.values.len() as u64 * amounts.bucket) + 6.0, &words);
-    let fits = axis.space_right_of(end) > estimate_text_width(&words);
-    let class = match beside {
-        Some((_, class)) => class,
-        None if amounts.lane == "failures" => "amount failures",
+    let label_x = axis.avoid_playhead(bucket_x(amounts.values.len()) + 6.0, &label);
+    let label_fits = axis.space_right_of(label_x) > estimate_text_width(&label);
+    let class = match counterpart {
+        Some(counterpart) => counterpart.run_class,
+        None if amounts.is_failures() => "amount failures",
         None => "amount",
     };
     fragment()
-        .child(path(class, drawn))
-        .child(fits.then(|| svg_text("ax", px(end), px(top + 12.0)).child(words)))
+        .child(path(class, path_data))
+        .child(label_fits.then(|| svg_text("ax", px(label_x), px(area.top + 12.0)).child(label)))
 }

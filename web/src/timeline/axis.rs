@@ -10,100 +10,131 @@ use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
 
 pub(super) const RULER_HEIGHT: f64 = 22.0;
 const LANE_HEIGHT: f64 = 24.0;
-/// Height of a further row of faults; there are so many rows at most.
-pub(super) const FAULT_ROW_HEIGHT: f64 = 18.0;
+/// Overlapping faults are stacked in rows of this height, which make their lane taller.
+const FAULT_ROW_HEIGHT: f64 = 18.0;
 const MAX_FAULT_ROWS: usize = 6;
 
-/// Width of the lane labels and of the right margin.
-pub fn gutters(slim: bool) -> (f64, f64) {
-    if slim { (0.0, 0.0) } else { (104.0, 20.0) }
+/// Returns the space to the left of the axis, for the lane labels, and the margin to its right (px).
+pub fn gutters(is_compact: bool) -> (f64, f64) {
+    if is_compact { (0.0, 0.0) } else { (104.0, 20.0) }
 }
 
-/// Where an instant is.
+/// The vertical extent of a lane's content (px).
+#[derive(Clone, Copy)]
+pub(super) struct LaneArea {
+    pub top: f64,
+    pub height: f64,
+}
+
+/// The timeline's coordinate system. Lengths are in pixels.
 pub struct Axis {
+    /// The x coordinate of time zero.
     pub(super) left: f64,
+    /// The length of the axis, without the gutters.
     pub(super) width: f64,
+    /// The time at the right end of the axis (ns).
     pub(super) duration: u64,
+    /// The width of the whole timeline, including the gutters.
     pub(super) total_width: f64,
-    /// Where the playhead is.
     playhead_x: f64,
-    /// The row of each fault in their lane, by its place in the list.
+    /// The row of each fault, in the order of `Panels::faults`. It is empty for the compact timeline.
     pub(super) fault_rows: Vec<usize>,
 }
 
 impl Axis {
-    /// The page's own.
+    /// Fits the axis to the timeline's measured width, or to the window if it has not been measured yet.
     pub(super) fn new(run: &Run, ui: &Ui) -> Self {
-        let whole = Some(ui.timeline_size.0)
-            .filter(|w| *w > 10.0)
-            .or_else(|| browser::window().inner_width().ok().and_then(|w| w.as_f64()))
+        let total_width = Some(ui.timeline_size.0)
+            .filter(|width| *width > 10.0)
+            .or_else(|| browser::window().inner_width().ok().and_then(|width| width.as_f64()))
             .unwrap_or(1200.0);
         let (left, right) = gutters(ui.compact);
-        let width = (whole - left - right).max(10.0);
+        let width = (total_width - left - right).max(10.0);
         let mut axis = Self {
             left,
             width,
             duration: run.timeline_end,
-            total_width: whole,
+            total_width,
             playhead_x: 0.0,
             fault_rows: Vec::new(),
         };
         axis.playhead_x = axis.x(run.panels.now);
         if !ui.compact {
-            axis.fault_rows = rows(&axis, &run.panels.faults);
+            axis.fault_rows = assign_fault_rows(&axis, &run.panels.faults);
         }
         axis
     }
 
-    /// Upper edge of a lane (px); the faults' lane is the first.
+    /// Returns the top edge of a lane. Lane 0 is the fault lane.
     pub fn lane_top(&self, lane: usize) -> f64 {
-        let more = self.fault_rows.iter().copied().max().unwrap_or(0);
-        RULER_HEIGHT + LANE_HEIGHT * lane as f64 + if lane > 0 { FAULT_ROW_HEIGHT * more as f64 } else { 0.0 }
+        let extra_fault_rows = self.fault_rows.iter().copied().max().unwrap_or(0);
+        let extra_height = if lane > 0 { FAULT_ROW_HEIGHT * extra_fault_rows as f64 } else { 0.0 };
+        RULER_HEIGHT + LANE_HEIGHT * lane as f64 + extra_height
     }
 
-    /// Pixels from here to the right end.
+    /// Returns the part of a lane that bands and bars fill.
+    pub(super) fn lane_area(&self, lane: usize) -> LaneArea {
+        LaneArea { top: self.lane_top(lane) + 4.0, height: 16.0 }
+    }
+
+    /// Returns the top of the row that holds the fault at `position` in `Panels::faults`.
+    pub(super) fn fault_row_top(&self, position: usize) -> f64 {
+        RULER_HEIGHT + FAULT_ROW_HEIGHT * self.fault_rows[position] as f64
+    }
+
+    /// Returns the distance from `x` to the right edge of the timeline.
     pub fn space_right_of(&self, x: f64) -> f64 {
         self.total_width - x
     }
 
-    /// Where words begin that belong at `x`: none that the playhead would cross, but behind it.
-    pub(super) fn avoid_playhead(&self, x: f64, words: &str) -> f64 {
-        let crossed = (x - 5.0..x + estimate_text_width(words) + 4.0).contains(&self.playhead_x);
-        if crossed { self.playhead_x + 6.0 } else { x }
+    /// Returns where a label that belongs at `x` should start: to the right of the playhead if that would cross it.
+    pub(super) fn avoid_playhead(&self, x: f64, label: &str) -> f64 {
+        let is_crossed = (x - 5.0..x + estimate_text_width(label) + 4.0).contains(&self.playhead_x);
+        if is_crossed { self.playhead_x + 6.0 } else { x }
     }
 
-    pub fn x(&self, at: u64) -> f64 {
-        self.left + self.width * (at as f64 / self.duration.max(1) as f64).clamp(0.0, 1.0)
+    /// Returns the x coordinate of `time` (ns), clamped to the axis.
+    pub fn x(&self, time: u64) -> f64 {
+        self.left + self.width * (time as f64 / self.duration.max(1) as f64).clamp(0.0, 1.0)
     }
 }
 
-pub fn lane_label(axis: &Axis, label: &str, at: usize) -> El {
-    let (y, whole) = (axis.lane_top(at), axis.total_width);
-    let name =
+/// Draws a lane's name and the line above the lane.
+pub fn lane_label(axis: &Axis, label: &str, lane: usize) -> El {
+    let y = axis.lane_top(lane);
+    let text =
         svg_text("ax", "16".to_owned(), px(y + 16.0)).attr("fill", "var(--ink-2)").child(label.to_owned());
-    fragment().child(path("gridl", format!("M16 {:.1}H{:.0}", y + 0.5, whole - 16.0))).child(name)
+    fragment().child(path("gridl", format!("M16 {:.1}H{:.0}", y + 0.5, axis.total_width - 16.0))).child(text)
 }
 
-pub(super) fn fault_extent(axis: &Axis, fault: &FaultBlock) -> (f64, f64) {
-    let a = axis.x(fault.from);
-    (a, (axis.x(fault.to) - a).max(7.0))
+/// The horizontal extent of a fault's block (px).
+pub(super) struct Extent {
+    pub x: f64,
+    pub width: f64,
 }
 
-/// The row of each fault: the first one in which nothing else is in force with it.
-fn rows(axis: &Axis, faults: &[FaultBlock]) -> Vec<usize> {
-    let mut order: Vec<usize> = (0..faults.len()).collect();
-    small::sort_by_key(&mut order, |at| faults[*at].from);
-    let mut ends: Vec<f64> = Vec::new();
+/// Places a fault on the axis. A minimum width keeps instantaneous faults visible.
+pub(super) fn fault_extent(axis: &Axis, fault: &FaultBlock) -> Extent {
+    let x = axis.x(fault.from);
+    Extent { x, width: (axis.x(fault.to) - x).max(7.0) }
+}
+
+/// Puts each fault, in order of start time, into the first row in which it overlaps no other. If all rows are
+/// taken, it shares the last one.
+fn assign_fault_rows(axis: &Axis, faults: &[FaultBlock]) -> Vec<usize> {
+    let mut by_start_time: Vec<usize> = (0..faults.len()).collect();
+    small::sort_by_key(&mut by_start_time, |index| faults[*index].from);
+    let mut row_ends: Vec<f64> = Vec::new();
     let mut rows = vec![0; faults.len()];
-    for at in order {
-        let (x, width) = fault_extent(axis, &faults[at]);
-        let free = ends.iter().position(|end| *end <= x);
-        let row = free.unwrap_or(ends.len()).min(MAX_FAULT_ROWS - 1);
-        if row == ends.len() {
-            ends.push(0.0);
+    for index in by_start_time {
+        let Extent { x, width } = fault_extent(axis, &faults[index]);
+        let free_row = row_ends.iter().position(|end| *end <= x);
+        let row = free_row.unwrap_or(row_ends.len()).min(MAX_FAULT_ROWS - 1);
+        if row == row_ends.len() {
+            row_ends.push(0.0);
         }
-        ends[row] = f64::max(ends[row], x + width);
-        rows[at] = row;
+        row_ends[row] = f64::max(row_ends[row], x + width);
+        rows[index] = row;
     }
     rows
 }

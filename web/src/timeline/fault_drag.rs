@@ -1,61 +1,66 @@
-//! A fault's block on the time line, moved and stretched by hand.
+//! Computes a fault's new interval when the user moves or resizes its block on the timeline.
 
-/// Which part of it a hand has.
+/// The part of a block that is being dragged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DragHandle {
-    /// All of it.
+    /// The body, which moves the fault.
     Whole,
-    /// Its beginning.
+    /// The left edge, which changes only the start.
     Start,
-    /// Its end.
+    /// The right edge, which changes only the end.
     End,
 }
 
-/// Nothing is made shorter than this (ns).
-const MIN_DURATION_NS: u64 = 1_000_000;
+const MILLISECOND_NS: u64 = 1_000_000;
+/// Resizing cannot make a fault shorter than this.
+const MIN_DURATION_NS: u64 = MILLISECOND_NS;
 
-/// A block in a hand.
+/// A drag in progress.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultDrag {
-    /// The fault's index.
+    /// The fault's index in the document.
     pub fault_index: usize,
-    /// What of it.
     pub handle: DragHandle,
-    /// Where it was taken (px).
+    /// The pointer's x coordinate when the drag started (px).
     pub start_x: f64,
-    /// Time in a pixel (ns).
+    /// The scale of the timeline.
     pub ns_per_px: f64,
-    /// From and until when it was (ns).
+    /// The fault's start and end before the drag (ns).
     pub original: (u64, u64),
-    /// And is now.
+    /// The fault's start and end at the pointer's current position (ns).
     pub current: (u64, u64),
 }
 
-/// What moves an edge about so far, and to a whole millisecond (ns).
-pub fn snap_to_millisecond(edge: u64, by: i64) -> i64 {
-    let to = edge.saturating_add_signed(by);
-    (to.saturating_add(MIN_DURATION_NS / 2) / MIN_DURATION_NS * MIN_DURATION_NS) as i64 - edge as i64
+/// Adjusts `delta_ns` so that moving `edge` (ns) by it ends on a whole millisecond.
+pub fn snap_to_millisecond(edge: u64, delta_ns: i64) -> i64 {
+    let moved = edge.saturating_add_signed(delta_ns);
+    let rounded = moved.saturating_add(MILLISECOND_NS / 2) / MILLISECOND_NS * MILLISECOND_NS;
+    rounded as i64 - edge as i64
 }
 
-/// From and until when it is after `by` (ns); `open` where nothing ends it before the run's end.
+/// Returns a fault's start and end after `handle` is dragged by `delta_ns`, staying within the run.
+///
+/// An open-ended fault lasts until the end of the run, so moving it changes only its start.
 pub fn dragged_interval(
     (from, to): (u64, u64),
-    part: DragHandle,
-    by: i64,
-    open: bool,
-    end: u64,
+    handle: DragHandle,
+    delta_ns: i64,
+    is_open_ended: bool,
+    run_end: u64,
 ) -> (u64, u64) {
     let length = to.saturating_sub(from);
-    match part {
+    match handle {
         DragHandle::Start => {
-            (from.saturating_add_signed(by).min(to.saturating_sub(MIN_DURATION_NS.min(length))), to)
+            (from.saturating_add_signed(delta_ns).min(to.saturating_sub(MIN_DURATION_NS.min(length))), to)
         }
-        DragHandle::End => (from, to.saturating_add_signed(by).clamp((from + MIN_DURATION_NS).min(end), end)),
-        DragHandle::Whole if open => {
-            (from.saturating_add_signed(by).min(end.saturating_sub(MIN_DURATION_NS)), to)
+        DragHandle::End => {
+            (from, to.saturating_add_signed(delta_ns).clamp((from + MIN_DURATION_NS).min(run_end), run_end))
+        }
+        DragHandle::Whole if is_open_ended => {
+            (from.saturating_add_signed(delta_ns).min(run_end.saturating_sub(MIN_DURATION_NS)), to)
         }
         DragHandle::Whole => {
-            let from = from.saturating_add_signed(by).min(end.saturating_sub(length));
+            let from = from.saturating_add_signed(delta_ns).min(run_end.saturating_sub(length));
             (from, from + length)
         }
     }
@@ -69,22 +74,28 @@ mod tests {
 
     #[test]
     fn blocks_move_and_stretch_within_the_run() {
-        let end = 1000 * MS;
-        let by = |ms: i64| ms * MS as i64;
-        let of = |was: (u64, u64), part, ms, open| {
-            let (from, to) = dragged_interval((was.0 * MS, was.1 * MS), part, by(ms), open, end);
+        let run_end = 1000 * MS;
+        let ms_to_ns = |ms: i64| ms * MS as i64;
+        let drag = |interval_ms: (u64, u64), handle, ms, is_open_ended| {
+            let (from, to) = dragged_interval(
+                (interval_ms.0 * MS, interval_ms.1 * MS),
+                handle,
+                ms_to_ns(ms),
+                is_open_ended,
+                run_end,
+            );
             (from / MS, to / MS)
         };
-        assert_eq!(of((100, 300), DragHandle::Whole, 50, false), (150, 350));
-        assert_eq!(of((100, 300), DragHandle::Whole, -500, false), (0, 200));
-        assert_eq!(of((100, 300), DragHandle::Whole, 5000, false), (800, 1000));
-        assert_eq!(of((100, 1000), DragHandle::Whole, 50, true), (150, 1000));
-        assert_eq!(of((100, 300), DragHandle::Start, 500, false), (299, 300));
-        assert_eq!(of((100, 300), DragHandle::End, -500, false), (100, 101));
-        assert_eq!(of((100, 300), DragHandle::End, 5000, false), (100, 1000));
+        assert_eq!(drag((100, 300), DragHandle::Whole, 50, false), (150, 350));
+        assert_eq!(drag((100, 300), DragHandle::Whole, -500, false), (0, 200));
+        assert_eq!(drag((100, 300), DragHandle::Whole, 5000, false), (800, 1000));
+        assert_eq!(drag((100, 1000), DragHandle::Whole, 50, true), (150, 1000));
+        assert_eq!(drag((100, 300), DragHandle::Start, 500, false), (299, 300));
+        assert_eq!(drag((100, 300), DragHandle::End, -500, false), (100, 101));
+        assert_eq!(drag((100, 300), DragHandle::End, 5000, false), (100, 1000));
         assert_eq!(snap_to_millisecond(2_000_000_001, 1_472_911_392), 1_472_999_999);
         assert_eq!((snap_to_millisecond(5, -50), snap_to_millisecond(3 * MS, 0)), (-5, 0));
-        // What happens at once has no length.
-        assert_eq!(of((100, 100), DragHandle::Whole, 50, false), (150, 150));
+        // An instantaneous fault stays instantaneous.
+        assert_eq!(drag((100, 100), DragHandle::Whole, 50, false), (150, 150));
     }
 }

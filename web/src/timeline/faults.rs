@@ -1,11 +1,12 @@
 //! The blocks in the fault lane, and the buttons that select, drag and remove them.
 
 use netsplit_lab::FaultBlock;
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::axis::{Axis, FAULT_ROW_HEIGHT, RULER_HEIGHT, fault_extent};
+use super::axis::{Axis, Extent, fault_extent};
+use super::click_without_bubbling;
 use super::fault_drag::DragHandle;
 use crate::app::msg::Msg;
 use crate::run::actions::RunMsg;
@@ -15,132 +16,130 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::{hatch, px, rect, svg_text};
 
-/// A fault: hatched block with its label inside or, where that is too narrow and nothing follows, behind it.
-pub(super) fn fault_block(axis: &Axis, at: usize, all: &[FaultBlock]) -> El {
-    let fault = &all[at];
-    let (x, width) = fault_extent(axis, fault);
-    let y = RULER_HEIGHT + 4.0 + FAULT_ROW_HEIGHT * axis.fault_rows[at] as f64;
-    let label = fault.label.as_str();
-    let needed = label.chars().count() as f64 * 5.9 + 12.0;
-    let beside = all.iter().zip(&axis.fault_rows).filter(|(_, row)| **row == axis.fault_rows[at]);
-    let next = beside.filter(|(f, _)| f.from > fault.from).map(|(f, _)| axis.x(f.from));
-    let next = next.fold(f64::MAX, f64::min);
-    let inside = needed <= width.min(next - x);
-    let behind = !inside && x + width + needed < next.min(axis.total_width - 16.0);
-    let label = |x: f64| svg_text("flab", px(x), px(y + 12.0)).child(label.to_owned());
-    let name = if inside {
-        fragment()
-            .child(rect("fback", x + 4.0, y + 2.0, needed - 6.0, "12".to_owned()).attr("rx", "2"))
-            .child(label(x + 7.0))
+/// Draws the hatched block of `faults[position]`. The label goes inside the block if it fits there, or else
+/// after the block if the next fault leaves room.
+pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -> El {
+    let fault = &faults[position];
+    let Extent { x, width } = fault_extent(axis, fault);
+    let y = axis.fault_row_top(position) + 4.0;
+    let next_fault_x = faults
+        .iter()
+        .zip(&axis.fault_rows)
+        .filter(|(other, row)| **row == axis.fault_rows[position] && other.from > fault.from)
+        .map(|(other, _)| axis.x(other.from))
+        .fold(f64::MAX, f64::min);
+
+    let label_width = fault.label.chars().count() as f64 * 5.9 + 12.0;
+    let label_at = |x: f64| svg_text("flab", px(x), px(y + 12.0)).child(&fault.label);
+    let label = if label_width <= width.min(next_fault_x - x) {
+        let background = rect("fback", x + 4.0, y + 2.0, label_width - 6.0, "12".to_owned()).attr("rx", "2");
+        fragment().child(background).child(label_at(x + 7.0))
     } else {
-        fragment().child(behind.then(|| label(x + width + 6.0)))
+        let fits_after = x + width + label_width < next_fault_x.min(axis.total_width - 16.0);
+        fragment().child(fits_after.then(|| label_at(x + width + 6.0)))
     };
     let class = if fault.no_effect { "fblock none" } else { "fblock" };
     fragment()
         .child(rect(class, x + 0.5, y + 0.5, width - 1.0, "15".to_owned()).attr("rx", "3"))
         .child(hatch(x, y, width, 16.0))
-        .child(name)
+        .child(label)
 }
 
+/// Renders the button that covers a fault's block, followed by a remove button if the fault is selected.
+/// `position` is the fault's position in `Panels::faults`.
 pub(super) fn fault_button(
     ui: &Ui,
     dispatch: &Callback<Msg>,
     axis: &Axis,
-    (at, fault): (usize, &FaultBlock),
+    position: usize,
+    fault: &FaultBlock,
 ) -> El {
-    let (x, width) = fault_extent(axis, fault);
+    let Extent { x, width } = fault_extent(axis, fault);
+    let top = axis.fault_row_top(position) + 3.0;
     let index = fault.index;
-    let selected = ui.selection == Selection::Fault(index);
-    let alone = |msg: Msg| {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: MouseEvent| {
-            event.stop_propagation();
-            dispatch.emit(msg.clone());
-        })
-    };
-    let top = RULER_HEIGHT + 3.0 + FAULT_ROW_HEIGHT * axis.fault_rows[at] as f64;
-    let take = || {
+    let is_selected = ui.selection == Selection::Fault(index);
+    let remove_button = || {
         let left = (x + width + 3.0).min(axis.total_width - 22.0);
         el("button")
             .class("fdel")
             .attr("data-css", format!("left:{left:.1}px;top:{top:.1}px"))
-            .attr("aria-label", say("timeline-remove", &[("what", fault.label.clone())]))
-            .attr("title", plain("fault-remove"))
-            .on_click(alone(RunMsg::RemoveFault(index).into()))
+            .attr("aria-label", translate("timeline-remove", &[("what", fault.label.clone())]))
+            .attr("title", raw_message("fault-remove"))
+            .on_click(click_without_bubbling(dispatch, RunMsg::RemoveFault(index).into()))
             .child(icon("i-x", ""))
     };
-    let scale = axis.duration as f64 / axis.width;
-    let down = {
+    let has_duration = fault.to > fault.from;
+    let description = translate(
+        if has_duration { "timeline-fault-to" } else { "timeline-fault" },
+        &[("what", fault.label.clone()), ("from", format::time(fault.from)), ("to", format::time(fault.to))],
+    );
+    let resize_handle = |class: &'static str| has_duration.then(|| el("i").class(class));
+    let button = el("button")
+        .class("fbtn")
+        .attr("data-fault", index as u64)
+        .attr("data-css", format!("left:{x:.1}px;top:{top:.1}px;width:{width:.1}px"))
+        .attr("aria-label", description)
+        .attr("aria-pressed", is_selected)
+        .on_click(click_without_bubbling(dispatch, ShellMsg::Select(Selection::Fault(index)).into()))
+        .on_key_down(key_handler(dispatch, index, axis.duration / 200))
+        .child(resize_handle("edge"))
+        .child(resize_handle("edge end"));
+    let ns_per_px = axis.duration as f64 / axis.width;
+    fragment()
+        .child(attach_dragging(button, dispatch, index, ns_per_px))
+        .child(is_selected.then(remove_button))
+}
+
+/// Adds the pointer listeners that move and resize the fault with this index.
+fn attach_dragging(button: El, dispatch: &Callback<Msg>, index: usize, ns_per_px: f64) -> El {
+    let on_down = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: PointerEvent| {
             let target: Option<Element> = event.target_dyn_into();
             let Some(target) = target.filter(|_| event.button() == 0) else { return };
             let _ = target.set_pointer_capture(event.pointer_id());
-            let part = match target.class_name().as_str() {
+            let handle = match target.class_name().as_str() {
                 "edge" => DragHandle::Start,
                 "edge end" => DragHandle::End,
                 _ => DragHandle::Whole,
             };
-            dispatch.emit(
-                RunMsg::StartFaultDrag {
-                    index,
-                    handle: part,
-                    x: f64::from(event.client_x()),
-                    ns_per_px: scale,
-                }
-                .into(),
-            );
+            let x = f64::from(event.client_x());
+            dispatch.emit(RunMsg::StartFaultDrag { index, handle, x, ns_per_px }.into());
         })
     };
-    let moved = {
+    let on_move = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: PointerEvent| {
-            // The playhead stays where it is.
+            // Keep the timeline from treating the drag as scrubbing.
             event.stop_propagation();
-            if event.buttons() & 1 == 1 {
+            let is_primary_button_down = event.buttons() & 1 == 1;
+            if is_primary_button_down {
                 dispatch.emit(RunMsg::DragFaultTo(f64::from(event.client_x())).into());
             }
         })
     };
-    let up = {
+    let on_up = {
         let dispatch = dispatch.clone();
         Callback::from(move |event: PointerEvent| {
             if event.type_() == "pointercancel" {
-                // Back where it was.
+                // Dragging to NaN restores the original interval.
                 dispatch.emit(RunMsg::DragFaultTo(f64::NAN).into());
             }
             dispatch.emit(RunMsg::EndFaultDrag.into());
         })
     };
-    let lasts = fault.to > fault.from;
-    let words = say(
-        if lasts { "timeline-fault-to" } else { "timeline-fault" },
-        &[("what", fault.label.clone()), ("from", format::time(fault.from)), ("to", format::time(fault.to))],
-    );
-    let edge = |class: &'static str| lasts.then(|| el("i").class(class));
-    let button = el("button")
-        .class("fbtn")
-        .attr("data-fault", index as u64)
-        .attr("data-css", format!("left:{x:.1}px;top:{top:.1}px;width:{width:.1}px"))
-        .attr("aria-label", words)
-        .attr("aria-pressed", selected)
-        .on_click(alone(ShellMsg::Select(Selection::Fault(index)).into()))
-        .on_key_down(block_keys(dispatch, index, axis.duration / 200))
-        .on_pointer(down, moved, up)
-        .child(edge("edge"))
-        .child(edge("edge end"));
-    fragment().child(button).child(selected.then(take))
+    button.on_pointer(on_down, on_move, on_up)
 }
 
-/// Left and right move a block, with Shift its end; Delete takes it out.
-fn block_keys(dispatch: &Callback<Msg>, index: usize, step: u64) -> Callback<KeyboardEvent> {
+/// The arrow keys move the fault by `step_ns`, or only its end if Shift is held. Delete removes the fault.
+fn key_handler(dispatch: &Callback<Msg>, index: usize, step_ns: u64) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let part = if event.shift_key() { DragHandle::End } else { DragHandle::Whole };
-        let step = step.max(1_000_000) as i64;
+        let handle = if event.shift_key() { DragHandle::End } else { DragHandle::Whole };
+        let step_ns = step_ns.max(1_000_000) as i64;
         let msg = match event.key().as_str() {
-            "ArrowLeft" => RunMsg::NudgeFault { index, handle: part, delta_ns: -step },
-            "ArrowRight" => RunMsg::NudgeFault { index, handle: part, delta_ns: step },
+            "ArrowLeft" => RunMsg::NudgeFault { index, handle, delta_ns: -step_ns },
+            "ArrowRight" => RunMsg::NudgeFault { index, handle, delta_ns: step_ns },
             "Delete" | "Backspace" => RunMsg::RemoveFault(index),
             _ => return,
         };

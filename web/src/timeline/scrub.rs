@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::text::{plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -15,79 +15,86 @@ use crate::shell::model::Ui;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 
-/// Dragging anywhere but on a fault moves the playhead.
-pub(super) fn scrub_handlers(
+/// Makes dragging anywhere in `container`, except on a button, move the playhead.
+pub(super) fn attach_scrubbing(
+    container: El,
     run: &Run,
     ui: &Ui,
     refs: &Refs,
     dispatch: &Callback<Msg>,
-) -> (Callback<PointerEvent>, Callback<PointerEvent>) {
+) -> El {
     let duration = run.timeline_end;
-    scrub_handlers_with(
-        refs,
-        dispatch,
-        gutters(ui.compact),
-        Rc::new(move |share| (share * duration as f64) as u64),
-    )
+    let time_at = Rc::new(move |share| (share * duration as f64) as u64);
+    let (on_down, on_move) = scrub_handlers_with(refs, dispatch, gutters(ui.compact), time_at);
+    let dispatch = dispatch.clone();
+    let on_up = Callback::from(move |_: PointerEvent| dispatch.emit(PlaybackMsg::SetScrubbing(false).into()));
+    container.on_pointer(on_down, on_move, on_up)
 }
 
-/// The same for a line with this space at its left and right (px), and the instant (ns) at each share of it.
+/// Returns the pointer-down and pointer-move handlers for scrubbing along any time axis.
+///
+/// The axis fills `refs.timeline` except for the two margins (px). `time_at` maps a position on it, from 0 to
+/// 1, to a time (ns).
 pub fn scrub_handlers_with(
     refs: &Refs,
     dispatch: &Callback<Msg>,
-    (left, right): (f64, f64),
-    instant: Rc<dyn Fn(f64) -> u64>,
+    (left_margin, right_margin): (f64, f64),
+    time_at: Rc<dyn Fn(f64) -> u64>,
 ) -> (Callback<PointerEvent>, Callback<PointerEvent>) {
-    let lanes = refs.timeline.clone();
+    let timeline = refs.timeline.clone();
     let seek = {
         let dispatch = dispatch.clone();
         move |event: &PointerEvent| {
-            let Some(element) = lanes.cast::<Element>() else { return };
-            let rect = element.get_bounding_client_rect();
-            let share =
-                (f64::from(event.client_x()) - rect.left() - left) / (rect.width() - left - right).max(1.0);
-            dispatch.emit(PlaybackMsg::Seek(instant(share.clamp(0.0, 1.0))).into());
+            let Some(element) = timeline.cast::<Element>() else { return };
+            let bounds = element.get_bounding_client_rect();
+            let share = (f64::from(event.client_x()) - bounds.left() - left_margin)
+                / (bounds.width() - left_margin - right_margin).max(1.0);
+            dispatch.emit(PlaybackMsg::Seek(time_at(share.clamp(0.0, 1.0))).into());
         }
     };
-    let down = {
-        let (seek, hold) = (seek.clone(), dispatch.clone());
+    let on_down = {
+        let (seek, dispatch) = (seek.clone(), dispatch.clone());
         Callback::from(move |event: PointerEvent| {
             let target: Option<Element> = event.target_dyn_into();
-            let Some(target) = target.filter(|t| t.closest("button").ok().flatten().is_none()) else {
+            let Some(target) = target.filter(|target| target.closest("button").ok().flatten().is_none())
+            else {
                 return;
             };
             if event.button() == 0 {
                 let _ = target.set_pointer_capture(event.pointer_id());
-                hold.emit(PlaybackMsg::SetScrubbing(true).into());
+                dispatch.emit(PlaybackMsg::SetScrubbing(true).into());
                 seek(&event);
             }
         })
     };
-    let moved = Callback::from(move |event: PointerEvent| {
+    let on_move = Callback::from(move |event: PointerEvent| {
         let target: Option<Element> = event.target_dyn_into();
-        if event.buttons() & 1 == 1 && target.is_some_and(|t| t.has_pointer_capture(event.pointer_id())) {
+        if event.buttons() & 1 == 1
+            && target.is_some_and(|target| target.has_pointer_capture(event.pointer_id()))
+        {
             seek(&event);
         }
     });
-    (down, moved)
+    (on_down, on_move)
 }
 
-/// A drawing that is a slider over the run's time.
+/// Starts an SVG element that acts as an accessible slider over the run's time.
 pub fn time_slider(run: &Run, dispatch: &Callback<Msg>, duration: u64) -> El {
     let now = run.panels.now;
-    let seconds = |at: u64| format!("{:.3}", at as f64 / 1e9);
-    let mut words = say("label-of", &[("number", format::time(now)), ("all", format::time(duration))]);
+    let seconds = |time: u64| format!("{:.3}", time as f64 / 1e9);
+    let mut value_text =
+        translate("label-of", &[("number", format::time(now)), ("all", format::time(duration))]);
     if !run.frame.partitions.is_empty() {
-        words = format!("{words}, {}", plain("label-partitioned"));
+        value_text = format!("{value_text}, {}", raw_message("label-partitioned"));
     }
     el("svg")
         .attr("role", "slider")
         .attr("tabindex", "0")
-        .attr("aria-label", plain("timeline-name"))
+        .attr("aria-label", raw_message("timeline-name"))
         .attr("aria-valuemin", "0")
         .attr("aria-valuemax", seconds(duration))
         .attr("aria-valuenow", seconds(now))
-        .attr("aria-valuetext", words)
+        .attr("aria-valuetext", value_text)
         .on_key_down(slider_keys(dispatch, duration))
 }
 
@@ -95,7 +102,7 @@ fn slider_keys(dispatch: &Callback<Msg>, duration: u64) -> Callback<KeyboardEven
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         let step = (duration / 100).cast_signed();
-        // Steps, not instants: the next key may come before this one is drawn.
+        // Send relative steps, because the next key press may arrive before this one has been rendered.
         let msg = match event.key().as_str() {
             "ArrowLeft" | "ArrowDown" => PlaybackMsg::SeekBy(-step),
             "ArrowRight" | "ArrowUp" => PlaybackMsg::SeekBy(step),

@@ -1,30 +1,33 @@
-//! The time line: ruler, lane of faults, the algorithm's lanes, the playhead.
+//! Renders the full timeline.
+//!
+//! From top to bottom, it has the ruler, the fault lane, the system's own lanes, the violations and the
+//! branches. In a comparison, run B's system lanes and violations follow those of run A.
 
-use netsplit_lab::declared::hues_are_shards;
-use netsplit_lab::text::plain;
-use netsplit_lab::{Amounts, Band};
+use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::{AmountLane, Band};
 use yew::prelude::*;
 
-use super::amounts;
+use super::RunRole;
+use super::amounts::{Counterpart, amount_bars};
 use super::axis::{Axis, RULER_HEIGHT, lane_label};
 use super::bands::lane_bands;
 use super::faults::{fault_block, fault_button};
-use super::scrub::{scrub_handlers, time_slider};
+use super::scrub::{attach_scrubbing, time_slider};
 use super::violations::{self, RunFindings};
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
-use crate::branches::lane::{self, branch_lane};
+use crate::branches::lane::{branch_buttons, branch_lane, branch_lane_height};
 use crate::breakpoints::view::breakpoint_markers;
 use crate::compare::model::Comparison;
-use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
 use crate::shell::model::Ui;
-use crate::story::timeline;
+use crate::story::timeline::moment_markers;
 use crate::util::{format, scale};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{path, px, rect, svg_text};
 
-/// The time line.
+/// Renders the timeline as an SVG drawing, with buttons and the playhead's canvas on top of it.
 pub fn timeline_view(
     run: &Run,
     ui: &Ui,
@@ -35,122 +38,138 @@ pub fn timeline_view(
     let Some(session) = run.session.as_ref() else { return fragment() };
     let panels = &run.panels;
     let axis = Axis::new(run, ui);
-    let (left, whole) = (axis.left, axis.total_width);
-    let right = whole - left - axis.width;
-    let lanes = &session.lanes;
-    let judged = panels.consistency.is_some() || !panels.breaches.is_empty();
-    // The lanes of the compared run stand under this one's.
-    let other = comparison.results.as_deref().zip(session.second_run());
-    let own = lanes.len() + panels.amounts.len();
-    let second = other.map_or(0, |(results, beside)| beside.lanes.len() + results.amounts.len());
-    // What broke stands below all others, of each run that is judged.
-    let (violations, breaches) = (&panels.violations[..], &panels.breaches[..]);
-    let mut broken = Vec::new();
-    if judged {
-        broken.push(RunFindings {
-            run_index: other.map(|_| 0),
-            violations,
-            breaches,
-            grades: &panels.grades,
+    let compared = comparison.results.as_deref().zip(session.second_run());
+
+    let role = if compared.is_some() { RunRole::A } else { RunRole::Only };
+    let lanes_a =
+        SystemLanes { role, band_lanes: &session.lanes, bands: &panels.bands, amounts: &panels.amounts };
+    let lanes_b = compared.map(|(results, second_run)| SystemLanes {
+        role: RunRole::B,
+        band_lanes: &second_run.lanes,
+        bands: &results.bands,
+        amounts: &results.amounts,
+    });
+
+    // A run gets a violation lane if it has a consistency check or has violated an invariant.
+    let mut findings = Vec::new();
+    if panels.consistency.is_some() || !panels.breaches.is_empty() {
+        findings.push(RunFindings::of_main_run(run, role));
+    }
+    if let Some((results, _)) = compared
+        && (results.consistency.b.is_some() || !results.breaches.is_empty())
+    {
+        findings.push(RunFindings {
+            role: RunRole::B,
+            consistency_violations: &results.violations,
+            invariant_violations: &results.breaches,
+            grades: &results.grades,
         });
     }
-    if let Some((results, _)) = other.filter(|(it, _)| it.consistency.b.is_some() || !it.breaches.is_empty())
-    {
-        let (violations, breaches) = (&results.violations[..], &results.breaches[..]);
-        broken.push(RunFindings { run_index: Some(1), violations, breaches, grades: &results.grades });
-    }
-    let first = 1 + own + second;
-    let last = first + broken.len();
-    let lines = panels.branches.len() > 1;
-    let height = axis.lane_top(last) + lane::height(&panels.branches) + 6.0;
-    let (down, moved) = scrub_handlers(run, ui, refs, dispatch);
-    let up = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: PointerEvent| dispatch.emit(PlaybackMsg::SetScrubbing(false).into()))
+
+    let first_lane_a = 1;
+    let first_lane_b = first_lane_a + lanes_a.count();
+    let first_violation_lane = first_lane_b + lanes_b.as_ref().map_or(0, SystemLanes::count);
+    let branch_lane_index = first_violation_lane + findings.len();
+    let violation_lanes = || findings.iter().zip(first_violation_lane..);
+    let has_branches = panels.branches.len() > 1;
+    let height = axis.lane_top(branch_lane_index) + branch_lane_height(&panels.branches) + 6.0;
+    let bottom = height - 4.0;
+
+    // The simulated part of the run is shaded once, and the part before the playhead twice.
+    let shade_until = |time: u64| {
+        rect("simmed", axis.left, RULER_HEIGHT, axis.x(time) - axis.left, px(height - RULER_HEIGHT - 6.0))
     };
-    let simmed = axis.x(panels.frontier) - axis.left;
-    let done = axis.x(panels.now) - axis.left;
-    let foot = height - 4.0;
-    let shards = hues_are_shards(&run.scenario);
-    let rect = |width: f64| rect("simmed", left, RULER_HEIGHT, width, px(height - RULER_HEIGHT - 6.0));
-    let tick = |tick: u64| {
-        let x = axis.x(tick);
-        let anchor = match tick {
-            0 => "start",
-            _ if x > whole - right - 8.0 => "end",
-            _ => "middle",
-        };
-        let clear = (x - axis.x(panels.now)).abs() > 52.0;
-        let label = || {
-            svg_text("ax", px(x), "13".to_owned()).attr("text-anchor", anchor).child(format::duration(tick))
-        };
-        fragment().child(clear.then(label)).child(path("gridl", format!("M{:.1} 18V{foot}", x.round() + 0.5)))
-    };
-    let named = |name: &'static str, label: &String| {
-        if other.is_some() { format!("{name}: {label}") } else { label.clone() }
-    };
-    let lane =
-        |name: &'static str, skip: usize, all: &[Band], (at, (id, label)): (usize, &(String, String))| {
-            let at = skip + at;
-            let place = (axis.lane_top(at) + 4.0, 16.0);
-            fragment()
-                .child(lane_label(&axis, &named(name, label), at))
-                .child(lane_bands(&axis, all, id, place, shards))
-        };
-    let amount = |name: &'static str, skip: usize, (at, amounts): (usize, &Amounts)| {
-        let at = skip + at;
-        let mine = name == "A";
-        let others = other.map(|(results, _)| if mine { &results.amounts } else { &panels.amounts });
-        let like = others.and_then(|all| all.iter().find(|one| one.lane == amounts.lane));
-        let beside = like.map(|like| (like, if mine { "amount ra" } else { "amount rb" }));
-        let place = (axis.lane_top(at) + 4.0, 16.0);
-        fragment()
-            .child(lane_label(&axis, &named(name, &amounts.label), at))
-            .child(amounts::amount_bars(&axis, amounts, place, beside))
-    };
-    let beside = other.map(|(results, beside)| {
-        let skip = 1 + own;
-        fragment()
-            .children(beside.lanes.iter().enumerate().map(|entry| lane("B", skip, &results.bands, entry)))
-            .children(
-                results.amounts.iter().enumerate().map(|entry| amount("B", skip + beside.lanes.len(), entry)),
-            )
-    });
+    let hues_are_shards = hues_are_shards(&run.scenario);
+    let ticks = scale::time_ticks(0, run.timeline_end, 12);
     let drawing = time_slider(run, dispatch, session.duration())
-        .attr("viewBox", format!("0 0 {whole:.0} {height:.0}"))
+        .attr("viewBox", format!("0 0 {:.0} {height:.0}", axis.total_width))
         .attr("preserveAspectRatio", "none")
-        .child(rect(simmed))
-        .child(rect(done))
-        .children(scale::time_ticks(0, run.timeline_end, 12).into_iter().map(tick))
-        .child(lane_label(&axis, plain("label-faults"), 0))
-        .children((0..panels.faults.len()).map(|at| fault_block(&axis, at, &panels.faults)))
-        .children(lanes.iter().enumerate().map(|entry| lane("A", 1, &panels.bands, entry)))
-        .children(panels.amounts.iter().enumerate().map(|entry| amount("A", 1 + lanes.len(), entry)))
-        .child(beside)
-        .children(broken.iter().enumerate().map(|(at, broken)| violations::lane(&axis, *broken, first + at)))
-        .child(lines.then(|| branch_lane(&axis, &panels.branches, last)))
-        .child(path("gridl", format!("M16 {:.1}H{:.0}", foot + 0.5, whole - 16.0)))
-        .child((!run.scenario.moments.is_empty()).then(|| timeline::moment_markers(run, &axis)))
-        .child((!run.breakpoints.list.is_empty()).then(|| breakpoint_markers(run, &axis, foot)));
-    el("div")
+        .child(shade_until(panels.frontier))
+        .child(shade_until(panels.now))
+        .children(ticks.into_iter().map(|tick| ruler_tick(&axis, tick, panels.now, bottom)))
+        .child(lane_label(&axis, raw_message("label-faults"), 0))
+        .children((0..panels.faults.len()).map(|position| fault_block(&axis, position, &panels.faults)))
+        .child(lanes_a.draw(&axis, first_lane_a, lanes_b.as_ref(), hues_are_shards))
+        .child(
+            lanes_b
+                .as_ref()
+                .map(|lanes_b| lanes_b.draw(&axis, first_lane_b, Some(&lanes_a), hues_are_shards)),
+        )
+        .children(violation_lanes().map(|(findings, lane)| violations::lane(&axis, findings, lane)))
+        .child(has_branches.then(|| branch_lane(&axis, &panels.branches, branch_lane_index)))
+        .child(path("gridl", format!("M16 {:.1}H{:.0}", bottom + 0.5, axis.total_width - 16.0)))
+        .child((!run.scenario.moments.is_empty()).then(|| moment_markers(run, &axis)))
+        .child((!run.breakpoints.list.is_empty()).then(|| breakpoint_markers(run, &axis, bottom)));
+
+    let fault_buttons = panels
+        .faults
+        .iter()
+        .enumerate()
+        .map(|(position, fault)| fault_button(ui, dispatch, &axis, position, fault));
+    let violation_buttons = violation_lanes()
+        .flat_map(|(findings, lane)| violations::buttons(run, ui, dispatch, &axis, findings, lane));
+    attach_scrubbing(el("div"), run, ui, refs, dispatch)
         .class("line-area")
         .node_ref(&refs.timeline)
         .attr("data-css", format!("--lanes-h:{height}px"))
-        .on_pointer(down, moved, up)
         .child(drawing)
-        .children(
-            panels
-                .faults
-                .iter()
-                .enumerate()
-                .map(|(at, fault)| fault_button(ui, dispatch, &axis, (at, fault))),
-        )
-        .children(
-            broken
-                .iter()
-                .enumerate()
-                .flat_map(|(at, broken)| violations::buttons(run, ui, dispatch, &axis, *broken, first + at)),
-        )
-        .child(lines.then(|| lane::buttons(run, dispatch, &axis, last)))
+        .children(fault_buttons)
+        .children(violation_buttons)
+        .child(has_branches.then(|| branch_buttons(run, dispatch, &axis, branch_lane_index)))
         .child(el("canvas").class("headc").node_ref(&refs.playhead).attr("aria-hidden", true))
+}
+
+/// Draws a tick's grid line, and its label unless the playhead at `now` would cover it.
+fn ruler_tick(axis: &Axis, tick: u64, now: u64, bottom: f64) -> El {
+    let x = axis.x(tick);
+    let anchor = match tick {
+        0 => "start",
+        _ if x > axis.left + axis.width - 8.0 => "end",
+        _ => "middle",
+    };
+    let avoids_playhead = (x - axis.x(now)).abs() > 52.0;
+    let label =
+        || svg_text("ax", px(x), "13".to_owned()).attr("text-anchor", anchor).child(format::duration(tick));
+    fragment()
+        .child(avoids_playhead.then(label))
+        .child(path("gridl", format!("M{:.1} 18V{bottom}", x.round() + 0.5)))
+}
+
+/// The lanes that one run's system declares: first its bands, then its amounts.
+struct SystemLanes<'a> {
+    role: RunRole,
+    /// The id and label of each lane of bands.
+    band_lanes: &'a [(String, String)],
+    bands: &'a [Band],
+    amounts: &'a [AmountLane],
+}
+
+impl SystemLanes<'_> {
+    fn count(&self) -> usize {
+        self.band_lanes.len() + self.amounts.len()
+    }
+
+    /// Draws the lanes, starting at the index `first_lane`. Amounts share their scale with those of `other_run`.
+    fn draw(&self, axis: &Axis, first_lane: usize, other_run: Option<&Self>, hues_are_shards: bool) -> El {
+        let band_lanes = self.band_lanes.iter().zip(first_lane..).map(|((id, label), lane)| {
+            fragment().child(lane_label(axis, &self.role.prefix_label(label), lane)).child(lane_bands(
+                axis,
+                self.bands,
+                id,
+                axis.lane_area(lane),
+                hues_are_shards,
+            ))
+        });
+        let run_class = if self.role == RunRole::B { "amount rb" } else { "amount ra" };
+        let amount_lanes =
+            self.amounts.iter().zip(first_lane + self.band_lanes.len()..).map(|(amounts, lane)| {
+                let counterpart = other_run
+                    .and_then(|other_run| other_run.amounts.iter().find(|other| other.lane == amounts.lane))
+                    .map(|amounts| Counterpart { amounts, run_class });
+                fragment()
+                    .child(lane_label(axis, &self.role.prefix_label(&amounts.label), lane))
+                    .child(amount_bars(axis, amounts, axis.lane_area(lane), counterpart))
+            });
+        fragment().children(band_lanes).children(amount_lanes)
+    }
 }

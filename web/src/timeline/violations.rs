@@ -1,10 +1,11 @@
-//! The lane of the time line that shows the operations that nothing explains.
+//! Draws the timeline lane that marks consistency violations and invariant violations.
 
 use netsplit_lab::Grade;
-use netsplit_lab::text::{counted, plain, say};
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use yew::prelude::*;
 
 use super::axis::{Axis, lane_label};
+use super::{RunRole, click_without_bubbling};
 use crate::app::msg::Msg;
 use crate::compare::model::CompareMsg;
 use crate::playback::model::PlaybackMsg;
@@ -17,239 +18,269 @@ use crate::verdict::model::grade_label_id;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{estimate_text_width, path, px, svg_text};
 
-/// Marks stand apart so much at least (px).
-const APART: f64 = 9.0;
+/// Violations that are closer than this (px) share one marker.
+const MIN_MARKER_DISTANCE: f64 = 9.0;
 
-/// A mark on the lane: a violation, or a breach of an invariant.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ViolationKind {
+    Consistency,
+    Invariant,
+}
+
+/// A violation that is drawn on the lane.
 #[derive(Clone, Copy)]
-struct Mark {
+struct Marker {
+    kind: ViolationKind,
+    /// The index among the violations of the same kind.
     index: usize,
     time: u64,
-    breach: bool,
     grade: Grade,
     x: f64,
 }
 
-/// What broke in a run.
-#[derive(Clone, Copy)]
-pub struct RunFindings<'a> {
-    /// Which of two it is, if there are two.
-    pub(super) run_index: Option<usize>,
-    /// Operations that nothing explains: event and instant (ns).
-    pub(super) violations: &'a [EventMark],
-    /// Invariants: event and instant (ns).
-    pub(super) breaches: &'a [EventMark],
-    /// What each of the ones and of the others comes to.
-    pub(super) grades: &'a Grades,
+/// The violations of one run.
+pub(super) struct RunFindings<'a> {
+    pub role: RunRole,
+    pub consistency_violations: &'a [EventMark],
+    pub invariant_violations: &'a [EventMark],
+    /// The grade of each violation in the two lists.
+    pub grades: &'a Grades,
 }
 
-impl RunFindings<'_> {
-    /// The violations and breaches that have a mark of their own.
-    fn marks(&self, axis: &Axis) -> Vec<Mark> {
-        let mark = |breach: bool| {
-            move |(index, EventMark { time, .. }): (usize, &EventMark)| Mark {
-                index,
-                time: *time,
-                breach,
-                grade: self.grade(breach, index),
-                x: axis.x(*time),
-            }
-        };
-        let mut all: Vec<Mark> = self.breaches.iter().enumerate().map(mark(true)).collect();
-        all.extend(self.violations.iter().enumerate().map(mark(false)));
-        netsplit_lab::small::sort_by_key(&mut all, |mark| mark.time);
-        let mut marks: Vec<Mark> = Vec::new();
-        for mark in all {
-            match marks.last_mut() {
-                Some(last) if mark.x - last.x < APART => {
-                    // Of those in one place the worst is shown.
-                    if mark.grade == Grade::Broken && last.grade != Grade::Broken {
-                        *last = Mark { x: last.x, ..mark };
-                    }
-                }
-                _ => marks.push(mark),
+impl<'a> RunFindings<'a> {
+    pub fn of_main_run(run: &'a Run, role: RunRole) -> Self {
+        Self {
+            role,
+            consistency_violations: &run.panels.violations,
+            invariant_violations: &run.panels.breaches,
+            grades: &run.panels.grades,
+        }
+    }
+
+    /// Returns the markers from left to right. Nearby violations are represented by the first one that breaks
+    /// a promise, or by the first one if none does.
+    fn markers(&self, axis: &Axis) -> Vec<Marker> {
+        let mut candidates = Vec::new();
+        for (kind, violations, grades) in [
+            (ViolationKind::Invariant, self.invariant_violations, &self.grades.breaches),
+            (ViolationKind::Consistency, self.consistency_violations, &self.grades.violations),
+        ] {
+            for (index, &EventMark { time, .. }) in violations.iter().enumerate() {
+                let grade = grades.get(index).copied().unwrap_or(Grade::Broken);
+                candidates.push(Marker { kind, index, time, grade, x: axis.x(time) });
             }
         }
-        marks
+        netsplit_lab::small::sort_by_key(&mut candidates, |marker| marker.time);
+
+        let mut markers: Vec<Marker> = Vec::new();
+        for marker in candidates {
+            match markers.last_mut() {
+                Some(previous) if marker.x - previous.x < MIN_MARKER_DISTANCE => {
+                    if marker.grade == Grade::Broken && previous.grade != Grade::Broken {
+                        *previous = Marker { x: previous.x, ..marker };
+                    }
+                }
+                _ => markers.push(marker),
+            }
+        }
+        markers
     }
 
-    fn grade(&self, breach: bool, index: usize) -> Grade {
-        let grades = if breach { &self.grades.breaches } else { &self.grades.violations };
-        grades.get(index).copied().unwrap_or(Grade::Broken)
-    }
-
-    /// What all of them come to, where that is one and the same.
-    fn word(&self) -> &'static str {
-        let mut all = self.grades.violations.iter().chain(&self.grades.breaches);
-        let first = all.next().copied().unwrap_or_default();
-        if all.all(|grade| *grade == first) && first != Grade::Broken { grade_label_id(first) } else { "" }
+    /// Counts the violations of each kind, and adds their grade if they all have the same one.
+    fn summary(&self) -> String {
+        let consistency_count =
+            || translate_count("violations-count", self.consistency_violations.len() as u64);
+        let invariant_count =
+            || translate_count("violations-breaches", self.invariant_violations.len() as u64);
+        let counts = match (self.consistency_violations, self.invariant_violations) {
+            ([], []) => raw_message("violations-none").to_owned(),
+            (_, []) => consistency_count(),
+            ([], _) => invariant_count(),
+            _ => format!("{}, {}", consistency_count(), invariant_count()),
+        };
+        let mut grades = self.grades.violations.iter().chain(&self.grades.breaches);
+        let first_grade = grades.next().copied().unwrap_or_default();
+        if grades.all(|grade| *grade == first_grade) { counts + &grade_suffix(first_grade) } else { counts }
     }
 }
 
-/// The mark of a grade, with the shape that it has under the stage: its outline, what is drawn into it, and its class.
-fn shape(grade: Grade, x: f64, middle: f64) -> (String, String, &'static str) {
+/// Returns a suffix that explains why a violation breaks no promise. It is empty if the violation breaks one.
+fn grade_suffix(grade: Grade) -> String {
     match grade {
-        Grade::NeverPromised => (
-            format!("M{x:.1} {:.1}l6 6-6 6-6-6z", middle - 6.0),
-            format!("M{:.1} {middle:.1}h5", x - 2.5),
-            "vmark never",
-        ),
-        Grade::AssumptionBroken => (
-            format!("M{x:.1} {:.1}l6.500 11h-13z", middle - 6.0),
-            format!("M{x:.1} {:.1}v4", middle - 2.0),
-            "vmark excused",
-        ),
-        _ => (
-            octagon(x, middle, (2.5, 6.0)),
-            format!("M{:.1} {:.1}l4.4 4.4m0-4.4l-4.4 4.4", x - 2.2, middle - 2.2),
-            "vmark",
-        ),
+        Grade::NeverPromised | Grade::AssumptionBroken => format!(", {}", raw_message(grade_label_id(grade))),
+        Grade::Broken | Grade::Kept | Grade::Undecided => String::new(),
     }
 }
 
-/// An octagon: half of an edge, and half of its width.
-fn octagon(x: f64, middle: f64, (edge, half): (f64, f64)) -> String {
-    let (long, cut) = (edge * 2.0, half - edge);
+/// The SVG paths and CSS class of a marker.
+struct MarkerShape {
+    outline: String,
+    /// The symbol inside the outline.
+    symbol: String,
+    class: &'static str,
+}
+
+impl MarkerShape {
+    /// Returns the shape that the verdict bar uses for `grade`: a diamond, a triangle or an octagon.
+    fn for_grade(grade: Grade, x: f64, y: f64) -> Self {
+        match grade {
+            Grade::NeverPromised => Self {
+                outline: format!("M{x:.1} {:.1}l6 6-6 6-6-6z", y - 6.0),
+                symbol: format!("M{:.1} {y:.1}h5", x - 2.5),
+                class: "vmark never",
+            },
+            Grade::AssumptionBroken => Self {
+                outline: format!("M{x:.1} {:.1}l6.500 11h-13z", y - 6.0),
+                symbol: format!("M{x:.1} {:.1}v4", y - 2.0),
+                class: "vmark excused",
+            },
+            _ => Self { outline: chamfered_square(x, y, 12.0, 3.5), symbol: cross(x, y), class: "vmark" },
+        }
+    }
+
+    /// Returns the hollow square that run B uses for every grade.
+    fn for_run_b(grade: Grade, x: f64, y: f64) -> Self {
+        let class = if grade == Grade::Broken { "vmark b" } else { "vmark b never" };
+        Self { outline: chamfered_square(x, y, 10.0, 0.0), symbol: cross(x, y), class }
+    }
+}
+
+/// Returns the path of a square centered on (`x`, `y`), with `corner` pixels cut off each corner.
+fn chamfered_square(x: f64, y: f64, size: f64, corner: f64) -> String {
+    let edge = size - 2.0 * corner;
     format!(
-        "M{:.1} {:.1}h{long}l{cut} {cut}v{long}l-{cut} {cut}h-{long}l-{cut} -{cut}v-{long}z",
-        x - edge,
-        middle - half
+        "M{:.1} {:.1}h{edge}l{corner} {corner}v{edge}l-{corner} {corner}h-{edge}l-{corner} -{corner}v-{edge}z",
+        x - edge / 2.0,
+        y - size / 2.0
     )
 }
 
-/// On the strip of a narrow page: a mark for each.
-pub(super) fn compact_markers(run: &Run, axis: &Axis, middle: f64) -> El {
-    let (violations, breaches) = (&run.panels.violations[..], &run.panels.breaches[..]);
-    let marks = RunFindings { run_index: None, violations, breaches, grades: &run.panels.grades }.marks(axis);
-    let mark = |mark: Mark| {
-        let (outline, _, class) = shape(mark.grade, mark.x, middle);
-        path(class, outline)
-    };
-    fragment().children(marks.into_iter().map(mark))
+fn cross(x: f64, y: f64) -> String {
+    format!("M{:.1} {:.1}l4.4 4.4m0-4.4l-4.4 4.4", x - 2.2, y - 2.2)
 }
 
-/// The lane: a mark for each, in the shape of its grade; a hollow square in the second of two runs; and how many there are.
-pub(super) fn lane(axis: &Axis, broken: RunFindings<'_>, at: usize) -> El {
-    let middle = axis.lane_top(at) + 12.0;
-    let second = broken.run_index == Some(1);
-    let mark = |Mark { x, grade, .. }: Mark| {
-        let (mut outline, mut inside, mut class) = shape(grade, x, middle);
-        if second {
-            outline = octagon(x, middle, (5.0, 5.0));
-            (_, inside, _) = shape(Grade::Broken, x, middle);
-            class = if grade == Grade::Broken { "vmark b" } else { "vmark b never" };
-        }
-        fragment().child(path(class, outline)).child(path(if second { "vcross b" } else { "vcross" }, inside))
+/// Draws the markers for the compact timeline, which has only their outlines, centered on `y`.
+pub(super) fn compact_markers(run: &Run, axis: &Axis, y: f64) -> El {
+    let markers = RunFindings::of_main_run(run, RunRole::Only).markers(axis);
+    fragment().children(markers.iter().map(|marker| {
+        let shape = MarkerShape::for_grade(marker.grade, marker.x, y);
+        path(shape.class, shape.outline)
+    }))
+}
+
+/// Draws one run's markers and their summary in the lane with index `lane`.
+pub(super) fn lane(axis: &Axis, findings: &RunFindings<'_>, lane: usize) -> El {
+    let y = axis.lane_top(lane) + 12.0;
+    let draw_marker = |&Marker { x, grade, .. }: &Marker| {
+        let (shape, symbol_class) = match findings.role {
+            RunRole::B => (MarkerShape::for_run_b(grade, x, y), "vcross b"),
+            RunRole::Only | RunRole::A => (MarkerShape::for_grade(grade, x, y), "vcross"),
+        };
+        fragment().child(path(shape.class, shape.outline)).child(path(symbol_class, shape.symbol))
     };
-    let all = broken.marks(axis);
-    let words = match (broken.violations.len() as u64, broken.breaches.len() as u64) {
-        (0, 0) => plain("violations-none").to_owned(),
-        (count, 0) => counted("violations-count", count),
-        (0, count) => counted("violations-breaches", count),
-        (count, broken) => {
-            format!("{}, {}", counted("violations-count", count), counted("violations-breaches", broken))
-        }
-    };
-    let words = match broken.word() {
-        "" => words,
-        grade => format!("{words}, {}", plain(grade)),
-    };
-    let label = plain("violations-title");
-    let label = match broken.run_index {
-        None => label.to_owned(),
-        Some(run) => format!("{}: {label}", ["A", "B"][run]),
-    };
-    let end = all.last().map_or(axis.x(0) + 4.0, |mark| mark.x + 12.0);
-    let wide = estimate_text_width(&words);
-    let (mut end, mut anchor) = (axis.avoid_playhead(end, &words), "start");
-    if axis.space_right_of(end) < wide {
-        // At the right end of a run they stand before the last mark that has room, or else end at the edge.
-        let mut from = axis.x(0);
-        (end, anchor) = (axis.total_width, "end");
-        for mark in &all {
-            let to = mark.x - 12.0;
-            if to - from > wide {
-                end = to;
-            }
-            from = mark.x + 12.0;
-        }
+    let markers = findings.markers(axis);
+    let summary = findings.summary();
+    let (summary_x, anchor) = place_summary(axis, &markers, &summary);
+    fragment()
+        .child(lane_label(axis, &findings.role.prefix_label(raw_message("violations-title")), lane))
+        .children(markers.iter().map(draw_marker))
+        .child(svg_text("ax", px(summary_x), px(y + 4.0)).attr("text-anchor", anchor).child(summary))
+}
+
+/// Returns the x coordinate and text anchor for a lane's summary.
+///
+/// The summary goes after the last marker. If it does not fit there, it goes into the last gap between markers
+/// that is wide enough. As a last resort, it ends at the right edge.
+fn place_summary(axis: &Axis, markers: &[Marker], summary: &str) -> (f64, &'static str) {
+    let width = estimate_text_width(summary);
+    let after_markers = markers.last().map_or(axis.x(0) + 4.0, |marker| marker.x + 12.0);
+    let start_x = axis.avoid_playhead(after_markers, summary);
+    if axis.space_right_of(start_x) >= width {
+        return (start_x, "start");
     }
-    let words = svg_text("ax", px(end), px(middle + 4.0)).attr("text-anchor", anchor).child(words);
-    fragment().child(lane_label(axis, &label, at)).children(all.into_iter().map(mark)).child(words)
+    let mut end_x = axis.total_width;
+    let mut gap_start = axis.x(0);
+    for marker in markers {
+        let gap_end = marker.x - 12.0;
+        if gap_end - gap_start > width {
+            end_x = gap_end;
+        }
+        gap_start = marker.x + 12.0;
+    }
+    (end_x, "end")
 }
 
-/// Buttons over the marks. The Tab key passes over them: keys go from one to the next in the inspector, and with the
-/// comma and the full stop.
+/// Renders a button over each marker, and over each operation of the witness if its sheet is open.
+///
+/// The buttons are not in the tab order. Keyboard users step through violations in the inspector, or with the
+/// comma and period keys.
 pub(super) fn buttons(
     run: &Run,
     ui: &Ui,
     dispatch: &Callback<Msg>,
     axis: &Axis,
-    broken: RunFindings<'_>,
-    at: usize,
+    findings: &RunFindings<'_>,
+    lane: usize,
 ) -> Vec<El> {
-    let top = axis.lane_top(at) + 2.0;
-    let second = broken.run_index == Some(1);
-    let button = |Mark { index, time, breach, grade, x }: Mark| {
-        let (name, all, selection, msg) = match breach {
-            false => (
-                "violations-one",
-                broken.violations.len(),
-                Selection::Violation(index),
-                Msg::from(SheetMsg::GoToViolation { index, time }),
-            ),
-            true => (
-                "violations-breach",
-                broken.breaches.len(),
-                Selection::Breach(index),
-                Msg::from(SheetMsg::GoToBreach { index, time }),
-            ),
-        };
-        let msg =
-            if second { Msg::from(CompareMsg::GoToFinding { index, is_breach: breach, time }) } else { msg };
-        let said = match grade_label_id(grade) {
-            "" | "graded-broken" => String::new(),
-            grade => format!(", {}", plain(grade)),
-        };
-        let args = [
-            ("number", (index + 1).to_string()),
-            ("all", all.to_string()),
-            ("run", ["none", "A", "B"][broken.run_index.map_or(0, |run| run + 1)].to_owned()),
-            ("time", format::time(time)),
-        ];
-        let go = {
-            let dispatch = dispatch.clone();
-            Callback::from(move |event: MouseEvent| {
-                event.stop_propagation();
-                dispatch.emit(msg.clone());
-            })
-        };
-        el("button")
-            .class("vbtn")
-            .attr("tabindex", "-1")
-            .attr("data-css", format!("left:{x:.1}px;top:{top:.1}px"))
-            .attr("aria-label", say(name, &args) + &said)
-            .attr("aria-pressed", !second && ui.selection == selection)
-            .on_click(go)
-    };
-    if second {
-        return broken.marks(axis).into_iter().map(button).collect();
+    let top = axis.lane_top(lane) + 2.0;
+    let markers = findings.markers(axis);
+    let mut buttons: Vec<El> =
+        markers.iter().map(|marker| marker_button(ui, dispatch, findings, marker, top)).collect();
+    if findings.role != RunRole::B
+        && let Some(Sheet::Witness(index)) = ui.sheet
+        && let Some(finding) = run.session.as_ref().and_then(|session| session.finding(index))
+    {
+        // The violating operation already has a marker.
+        for (operation, number) in finding.shown.iter().zip(1usize..).filter(|(operation, _)| !operation.odd)
+        {
+            let time = operation.to.unwrap_or(operation.from);
+            let button = el("button")
+                .class("wbtn")
+                .attr("tabindex", "-1")
+                .attr("data-css", format!("left:{:.1}px;top:{top:.1}px", axis.x(time)))
+                .attr("aria-label", format!("{number}: {}", operation.sentence))
+                .emit_on_click(dispatch, PlaybackMsg::PauseAt(time));
+            buttons.push(button.child(number.to_string()));
+        }
     }
-    // The operations of the violation that is explained, by their numbers; the last one is the violation itself.
-    let explained = match ui.sheet {
-        Some(Sheet::Witness(index)) => run.session.as_ref().and_then(|session| session.finding(index)),
-        _ => None,
+    buttons
+}
+
+fn marker_button(
+    ui: &Ui,
+    dispatch: &Callback<Msg>,
+    findings: &RunFindings<'_>,
+    marker: &Marker,
+    top: f64,
+) -> El {
+    let Marker { kind, index, time, grade, x } = *marker;
+    let is_run_b = findings.role == RunRole::B;
+    let (label_id, violations, selection) = match kind {
+        ViolationKind::Consistency => {
+            ("violations-one", findings.consistency_violations, Selection::Violation(index))
+        }
+        ViolationKind::Invariant => {
+            ("violations-breach", findings.invariant_violations, Selection::Breach(index))
+        }
     };
-    let shown = explained.map(|found| found.shown).unwrap_or_default();
-    let numbered = shown.iter().enumerate().filter(|(_, op)| !op.odd).map(|(at, op)| {
-        let goal = op.to.unwrap_or(op.from);
-        el("button")
-            .class("wbtn")
-            .attr("tabindex", "-1")
-            .attr("data-css", format!("left:{:.1}px;top:{top:.1}px", axis.x(goal)))
-            .attr("aria-label", format!("{}: {}", at + 1, op.sentence))
-            .emit_on_click(dispatch, PlaybackMsg::PauseAt(goal))
-            .child((at + 1).to_string())
-    });
-    broken.marks(axis).into_iter().map(button).chain(numbered).collect()
+    let msg = match kind {
+        _ if is_run_b => {
+            Msg::from(CompareMsg::GoToFinding { index, is_breach: kind == ViolationKind::Invariant, time })
+        }
+        ViolationKind::Consistency => Msg::from(SheetMsg::GoToViolation { index, time }),
+        ViolationKind::Invariant => Msg::from(SheetMsg::GoToInvariantViolation { index, time }),
+    };
+    let args = [
+        ("number", (index + 1).to_string()),
+        ("all", violations.len().to_string()),
+        ("run", findings.role.letter().unwrap_or("none").to_owned()),
+        ("time", format::time(time)),
+    ];
+    el("button")
+        .class("vbtn")
+        .attr("tabindex", "-1")
+        .attr("data-css", format!("left:{x:.1}px;top:{top:.1}px"))
+        .attr("aria-label", translate(label_id, &args) + &grade_suffix(grade))
+        .attr("aria-pressed", !is_run_b && ui.selection == selection)
+        .on_click(click_without_bubbling(dispatch, msg))
 }

@@ -1,44 +1,50 @@
-//! The three cells under the stage: operations, availability, network. They say what is known and no more.
+//! Computes the three cells of the verdict bar: correctness, availability and network health.
+//!
+//! A cell reports only what the run has shown so far. For a system without a consistency check, the first
+//! cell counts operations instead.
 
-use netsplit_lab::text::{counted, say};
-use netsplit_lab::{Breach, Consistency, FaultBlock, Frame, Grade, text};
+use netsplit_lab::check::invariants::ViolationText;
+use netsplit_lab::i18n::text::{invariant_name, translate, translate_count};
+use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::{Consistency, FaultBlock, Frame, Grade, InvariantViolation, LinkFrame, PartitionFrame};
 
 use crate::util::format;
 
-/// Clients' operations so far.
+/// Counts of client operations up to the cursor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OperationCounts {
-    /// Answered.
+    /// Operations that succeeded.
     pub ok: u64,
-    /// Refused, failed or timed out.
+    /// Operations that were refused, failed or timed out.
     pub failed: u64,
-    /// Still open.
+    /// Operations that are still in progress.
     pub open: u64,
-    /// Those of them that have waited for longer than usual.
+    /// The open operations that have waited longer than usual.
     pub overdue: u64,
-    /// What the headline counts: all after the warm-up at the end of the run, else the last second.
+    /// Whether the availability window is the whole run after the warm-up, as it is once the run has ended.
+    /// Otherwise, the window is the last second.
     pub covers_whole_run: bool,
-    /// Answered in that time.
+    /// Operations that succeeded within the window.
     pub window_ok: u64,
-    /// Not answered in that time, without those that wait.
+    /// Operations that failed within the window. Open operations do not count.
     pub window_failed: u64,
 }
 
-/// How a cell looks.
+/// The severity of a result, which determines its color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
-    /// A plain fact.
+    /// Neither good nor bad.
     Plain,
-    /// Good.
+    /// Everything works as promised.
     Ok,
-    /// Not as it should be.
+    /// Something is degraded, but no promise was violated.
     Warn,
-    /// Broken.
+    /// A promise was violated, or the network is partitioned.
     Bad,
 }
 
 impl Tone {
-    /// The class of its mark.
+    /// The CSS class that colors an icon.
     pub fn css_class(self) -> &'static str {
         match self {
             Self::Plain => "c-ink",
@@ -49,36 +55,37 @@ impl Tone {
     }
 }
 
-/// One cell.
+/// The content of one cell of the verdict bar.
 #[derive(Clone, Debug, PartialEq)]
 pub struct VerdictCell {
-    /// How it looks.
     pub tone: Tone,
-    /// Icon.
+    /// The id of the icon.
     pub icon: &'static str,
-    /// What is so.
+    /// The headline.
     pub title: String,
-    /// The same for a narrow page.
+    /// The headline for narrow screens.
     pub short_title: String,
-    /// How it is known.
+    /// The evidence for the headline.
     pub detail: String,
-    /// The message that says what this comes to ([`grade_label_id`]); nothing where that is plain.
+    /// The id of the message that qualifies the headline (see [`grade_label_id`]), or an empty string.
     pub grade_label_id: &'static str,
 }
 
-/// The cells.
+/// Returns the correctness, availability and network cells, in that order. `unanswered_grade` tells whether
+/// failing requests would violate a promise.
 pub fn verdict_cells(
     consistency: Option<&Consistency>,
     operations: &OperationCounts,
-    unanswered: Option<Grade>,
+    unanswered_grade: Option<Grade>,
     frame: &Frame,
     faults: &[FaultBlock],
 ) -> [VerdictCell; 3] {
-    let first = consistency.map_or_else(|| answered(operations), consistent);
-    [first, availability(operations, unanswered), network(frame, faults)]
+    let correctness = consistency.map_or_else(|| operations_cell(operations), consistency_cell);
+    [correctness, availability_cell(operations, unanswered_grade), network_cell(frame, faults)]
 }
 
-/// How a grade looks: each has a shape of its own.
+/// Returns the tone and icon id for a grade. Each grade has its own shape, so color is never the only cue.
+/// A property that holds is only shown as good if the system `promised` it.
 pub fn grade_style(grade: Grade, promised: bool) -> (Tone, &'static str) {
     match grade {
         Grade::Kept if promised => (Tone::Ok, "i-ok"),
@@ -90,7 +97,13 @@ pub fn grade_style(grade: Grade, promised: bool) -> (Tone, &'static str) {
     }
 }
 
-/// The message that says what a grade comes to, beside what happened; nothing where that is plain.
+/// Like [`grade_style`], for results that are always shown as if they were promised.
+pub fn promised_grade_style(grade: Grade) -> (Tone, &'static str) {
+    grade_style(grade, true)
+}
+
+/// Returns the id of the message that says whether a violation breaks a promise. The id is empty for grades
+/// without a violation.
 pub fn grade_label_id(grade: Grade) -> &'static str {
     match grade {
         Grade::Broken => "graded-broken",
@@ -100,188 +113,203 @@ pub fn grade_label_id(grade: Grade) -> &'static str {
     }
 }
 
-/// An invariant of the protocol was broken.
-pub fn breach_cell(breach: &Breach, count: u64) -> VerdictCell {
-    let grade = breach.grade;
-    let (tone, icon) = grade_style(grade, true);
-    VerdictCell {
-        tone,
-        icon,
-        title: say(
-            "cell-broken",
-            &[
-                ("what", format::sentence_case(&text::invariant(breach.invariant))),
-                ("time", format::time(breach.time)),
-            ],
-        ),
-        short_title: counted("cell-breaches", count),
-        // The title says which invariant it is.
-        detail: breach
-            .sentence
-            .split_once(": ")
-            .map_or(breach.sentence.as_str(), |(_, what)| what)
-            .to_owned(),
-        grade_label_id: if grade == Grade::Broken { "" } else { grade_label_id(grade) },
-    }
-}
-
-fn consistent(c: &Consistency) -> VerdictCell {
-    let (tone, icon) = grade_style(c.grade, c.promised);
-    let short = match c.violations as u64 {
-        0 if c.grade == Grade::Undecided => say("verdict-undecided", &[]),
-        count => counted("cell-violations", count),
+/// Builds the correctness cell for the latest of `count` invariant violations.
+pub fn invariant_cell(violation: &InvariantViolation, text: ViolationText, count: u64) -> VerdictCell {
+    let (tone, icon) = promised_grade_style(violation.grade);
+    let time = ("time", format::time(violation.time));
+    let (title, detail) = if violation.is_lost_write() {
+        // The headline says how many writes were lost, and the detail lists them.
+        let (headline, lost_writes) = match text.headline {
+            Some(headline) => (headline, text.detail),
+            None => (text.detail, String::new()),
+        };
+        (headline, translate("lost-writes-which", &[time, ("which", lost_writes)]))
+    } else {
+        let name = format::sentence_case(&invariant_name(violation.invariant));
+        (translate("cell-broken", &[("what", name), time]), text.detail)
     };
     VerdictCell {
         tone,
         icon,
-        title: c.title.clone(),
-        short_title: short,
-        detail: c.sentence.clone(),
-        grade_label_id: grade_label_id(c.grade),
+        title,
+        short_title: translate_count("cell-breaches", count),
+        detail,
+        grade_label_id: if violation.grade == Grade::Broken { "" } else { grade_label_id(violation.grade) },
     }
 }
 
-fn answered(o: &OperationCounts) -> VerdictCell {
-    let (id, open) = match (o.open, o.overdue) {
+fn consistency_cell(consistency: &Consistency) -> VerdictCell {
+    let (tone, icon) = grade_style(consistency.grade, consistency.promised);
+    let short_title = match consistency.violations as u64 {
+        0 if consistency.grade == Grade::Undecided => translate("verdict-undecided", &[]),
+        count => translate_count("cell-violations", count),
+    };
+    VerdictCell {
+        tone,
+        icon,
+        title: consistency.title.clone(),
+        short_title,
+        detail: consistency.sentence.clone(),
+        grade_label_id: grade_label_id(consistency.grade),
+    }
+}
+
+fn operations_cell(counts: &OperationCounts) -> VerdictCell {
+    let (detail_id, pending) = match (counts.open, counts.overdue) {
         (0, _) => ("cell-failed", 0),
         (open, 0) => ("cell-failed-open", open),
-        (_, waiting) => ("cell-failed-waiting", waiting),
+        (_, overdue) => ("cell-failed-waiting", overdue),
     };
     VerdictCell {
         tone: Tone::Plain,
         icon: "i-list",
-        title: counted("cell-answered", o.ok),
-        short_title: counted("cell-answered-short", o.ok),
-        detail: say(id, &[("count", o.failed.to_string()), ("all", open.to_string())]),
+        title: translate_count("cell-answered", counts.ok),
+        short_title: translate_count("cell-answered-short", counts.ok),
+        detail: translate(detail_id, &[("count", counts.failed.to_string()), ("all", pending.to_string())]),
         grade_label_id: "",
     }
 }
 
-/// Whether clients are answered. Who waits for longer than usual is not.
-fn availability(o: &OperationCounts, unanswered: Option<Grade>) -> VerdictCell {
-    let span = ("span", if o.covers_whole_run { "run" } else { "second" }.to_owned());
-    let all = o.window_ok + o.window_failed + o.overdue;
-    if o.window_ok + o.window_failed == 0 {
-        let (title, short) = if o.open > 0 {
+/// Reports the share of requests that succeeded within the window. Overdue requests count as unanswered.
+fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) -> VerdictCell {
+    let window_arg = ("span", if counts.covers_whole_run { "run" } else { "second" }.to_owned());
+    if counts.window_ok + counts.window_failed == 0 {
+        // No request has completed in the window, so there is no share to report.
+        let (title_id, short_title_id) = if counts.open > 0 {
             ("cell-unanswered", "cell-unanswered-short")
         } else {
             ("cell-unasked", "cell-unasked-short")
         };
-        let tone = if o.open > 0 && o.ok + o.failed > 0 { Tone::Warn } else { Tone::Plain };
-        let icon = if tone == Tone::Warn { "i-warn" } else { "i-list" };
-        let (title, short) = (say(title, &[span]), say(short, &[]));
+        let has_stalled = counts.open > 0 && counts.ok + counts.failed > 0;
         return VerdictCell {
-            tone,
-            icon,
-            title,
-            short_title: short,
-            detail: counted("cell-waiting", o.open),
+            tone: if has_stalled { Tone::Warn } else { Tone::Plain },
+            icon: if has_stalled { "i-warn" } else { "i-list" },
+            title: translate(title_id, &[window_arg]),
+            short_title: translate(short_title_id, &[]),
+            detail: translate_count("cell-waiting", counts.open),
             grade_label_id: "",
         };
     }
-    let (tone, icon, grade) = match unanswered {
-        _ if o.window_ok == all => (Tone::Ok, "i-ok", ""),
-        // Whoever waits may still be answered.
-        _ if o.window_failed == 0 => (Tone::Warn, "i-warn", ""),
-        None | Some(Grade::Kept | Grade::Undecided) => (Tone::Warn, "i-warn", ""),
-        Some(grade) => {
-            let (tone, icon) = grade_style(grade, true);
-            (tone, icon, grade_label_id(grade))
-        }
+
+    let total = counts.window_ok + counts.window_failed + counts.overdue;
+    let all_succeeded = counts.window_ok == total;
+    let ((tone, icon), grade_label_id) = match unanswered_grade {
+        _ if all_succeeded => ((Tone::Ok, "i-ok"), ""),
+        // Overdue requests may still succeed, so they do not violate a promise yet.
+        _ if counts.window_failed == 0 => ((Tone::Warn, "i-warn"), ""),
+        None | Some(Grade::Kept | Grade::Undecided) => ((Tone::Warn, "i-warn"), ""),
+        Some(grade) => (promised_grade_style(grade), grade_label_id(grade)),
     };
-    // Not all is less than 100%.
-    let share = o.window_ok as f64 / all as f64;
-    let share = format::percent(if o.window_ok < all { share.min(0.99) } else { share });
-    let share = ("share", share);
-    let requests =
-        [("count", o.window_ok.to_string()), ("all", all.to_string()), ("asked", o.overdue.to_string())];
+    // Never round up to 100%.
+    let share = counts.window_ok as f64 / total as f64;
+    let share_arg = ("share", format::percent(if all_succeeded { share } else { share.min(0.99) }));
+    let detail_args = [
+        ("count", counts.window_ok.to_string()),
+        ("all", total.to_string()),
+        ("asked", counts.overdue.to_string()),
+    ];
     VerdictCell {
         tone,
         icon,
-        short_title: say("cell-served-short", std::slice::from_ref(&share)),
-        title: say("cell-served", &[share, span]),
-        detail: say("cell-requests", &requests),
-        grade_label_id: grade,
+        short_title: translate("cell-served-short", std::slice::from_ref(&share_arg)),
+        title: translate("cell-served", &[share_arg, window_arg]),
+        detail: translate("cell-requests", &detail_args),
+        grade_label_id,
     }
 }
 
-/// Whether a fault does something at this instant.
+/// Whether `fault` has an effect at the time `now` (ns).
 pub fn is_fault_active(fault: &FaultBlock, now: u64) -> bool {
     fault.from <= now && now < fault.to && !fault.no_effect
 }
 
-fn network(frame: &Frame, faults: &[FaultBlock]) -> VerdictCell {
-    let active: Vec<&FaultBlock> = faults.iter().filter(|f| is_fault_active(f, frame.time)).collect();
+fn network_cell(frame: &Frame, faults: &[FaultBlock]) -> VerdictCell {
     if let Some(partition) = frame.partitions.first() {
-        let name = |id: &u32| frame.nodes.iter().find(|n| n.id == *id).map_or("?", |n| n.name.as_str());
-        let servers = |ids: &[u32]| -> String {
-            let client = |id: &&u32| frame.nodes.iter().any(|n| n.id == **id && n.client);
-            let names: Vec<&str> = ids.iter().filter(|id| !client(id)).map(name).collect();
-            if names.len() > 8 { counted("count-nodes", names.len() as u64) } else { names.join(" ") }
-        };
-        let since = faults.iter().find(|f| f.index == partition.fault).map_or(frame.time, |f| f.from);
-        let sides: Vec<String> =
-            partition.sides.iter().map(|s| servers(s)).filter(|s| !s.is_empty()).collect();
-        let also: Vec<&FaultBlock> = active.into_iter().filter(|f| f.index != partition.fault).collect();
-        let (sides, time) =
-            (sides.join(" | "), [("time", format::duration(round(frame.time.saturating_sub(since))))]);
-        return VerdictCell {
-            tone: Tone::Bad,
-            icon: "i-net",
-            title: say("cell-parted", &time),
-            short_title: say("cell-parted-short", &time),
-            detail: match also.is_empty() {
-                true => sides,
-                false => say("cell-also", &[("sides", sides), ("faults", named(&also))]),
-            },
-            grade_label_id: "",
-        };
+        return partition_cell(frame, partition, faults);
     }
-    let down = frame.nodes.iter().filter(|n| n.status == "crashed").count() as u64;
-    let cut = frame.links.iter().filter(|l| l.state == "cut").count() as u64;
-    if active.is_empty() && down == 0 && cut == 0 {
-        let text = counted("cell-messages", frame.messages.iter().filter(|m| !m.lost).count() as u64);
-        let (title, short) = (say("cell-works", &[]), say("cell-works-short", &[]));
+    let active_faults: Vec<&FaultBlock> =
+        faults.iter().filter(|fault| is_fault_active(fault, frame.time)).collect();
+    let crashed_nodes = frame.nodes.iter().filter(|node| node.status() == NodeStatus::Crashed).count() as u64;
+    let has_cut_link = frame.links.iter().any(LinkFrame::is_cut);
+    if active_faults.is_empty() && crashed_nodes == 0 && !has_cut_link {
+        let messages_in_flight = frame.messages.iter().filter(|message| !message.lost).count();
         return VerdictCell {
             tone: Tone::Ok,
             icon: "i-ok",
-            title,
-            short_title: short,
-            detail: text,
+            title: translate("cell-works", &[]),
+            short_title: translate("cell-works-short", &[]),
+            detail: translate_count("cell-messages", messages_in_flight as u64),
             grade_label_id: "",
         };
     }
-    let title = match (down, active.len() as u64) {
-        (0, n) => counted("cell-faults", n.max(1)),
-        (d, _) => counted("cell-down", d),
+    let title = if crashed_nodes > 0 {
+        translate_count("cell-down", crashed_nodes)
+    } else {
+        translate_count("cell-faults", active_faults.len().max(1) as u64)
     };
-    let text = named(&active);
     VerdictCell {
         tone: Tone::Warn,
         icon: "i-net",
         short_title: title.clone(),
         title,
-        detail: text,
+        detail: list_faults(&active_faults),
         grade_label_id: "",
     }
 }
 
-/// Three of these faults by name, and how many more there are.
-fn named(faults: &[&FaultBlock]) -> String {
-    let words = faults.iter().map(|f| f.label.as_str()).take(3).collect::<Vec<_>>().join(", ");
-    match faults.len().saturating_sub(3) {
-        0 => words,
-        more => say("step-more", &[("what", words), ("count", more.to_string())]),
+/// Reports how long `partition` has lasted, the servers on each side, and any other active faults.
+fn partition_cell(frame: &Frame, partition: &PartitionFrame, faults: &[FaultBlock]) -> VerdictCell {
+    let server_name = |id: &u32| match frame.nodes.iter().find(|node| node.id == *id) {
+        Some(node) => (!node.client).then_some(node.name.as_str()),
+        None => Some("?"),
+    };
+    let describe_side = |node_ids: &Vec<u32>| {
+        let names: Vec<&str> = node_ids.iter().filter_map(server_name).collect();
+        if names.len() > 8 { translate_count("count-nodes", names.len() as u64) } else { names.join(" ") }
+    };
+    let sides: Vec<String> =
+        partition.sides.iter().map(describe_side).filter(|side| !side.is_empty()).collect();
+    let sides = sides.join(" | ");
+    let other_faults: Vec<&FaultBlock> = faults
+        .iter()
+        .filter(|fault| fault.index != partition.fault && is_fault_active(fault, frame.time))
+        .collect();
+    let detail = if other_faults.is_empty() {
+        sides
+    } else {
+        translate("cell-also", &[("sides", sides), ("faults", list_faults(&other_faults))])
+    };
+    let start =
+        faults.iter().find(|fault| fault.index == partition.fault).map_or(frame.time, |fault| fault.from);
+    let title_args = [("time", format::duration(round_down_elapsed(frame.time.saturating_sub(start))))];
+    VerdictCell {
+        tone: Tone::Bad,
+        icon: "i-net",
+        title: translate("cell-parted", &title_args),
+        short_title: translate("cell-parted-short", &title_args),
+        detail,
+        grade_label_id: "",
     }
 }
 
-fn round(ns: u64) -> u64 {
-    if ns > 1_000_000_000 { ns / 100_000_000 * 100_000_000 } else { ns / 1_000_000 * 1_000_000 }
+/// Names the first three faults and counts the rest.
+fn list_faults(faults: &[&FaultBlock]) -> String {
+    let names = faults.iter().map(|fault| fault.label.as_str()).take(3).collect::<Vec<_>>().join(", ");
+    match faults.len().saturating_sub(3) {
+        0 => names,
+        remaining => translate("step-more", &[("what", names), ("count", remaining.to_string())]),
+    }
+}
+
+/// Rounds down to a millisecond, or to a tenth of a second above one second.
+fn round_down_elapsed(ns: u64) -> u64 {
+    let step = if ns > 1_000_000_000 { 100_000_000 } else { 1_000_000 };
+    ns / step * step
 }
 
 #[cfg(test)]
 mod tests {
-    use netsplit_lab::{NodeFrame, PartitionFrame};
+    use netsplit_lab::NodeFrame;
 
     use super::*;
 
@@ -290,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_claimed_before_anything_happened() {
+    fn an_empty_run_has_a_neutral_verdict() {
         let cells = verdict_cells(None, &OperationCounts::default(), None, &Frame::default(), &[]);
         assert_eq!(cells[0].title, "0 operations answered");
         assert_eq!(cells[1].tone, Tone::Plain);
@@ -298,8 +326,8 @@ mod tests {
     }
 
     #[test]
-    fn shares_are_of_those_that_ended_or_wait() {
-        let o = OperationCounts {
+    fn availability_counts_completed_and_overdue_requests() {
+        let counts = OperationCounts {
             ok: 10,
             failed: 4,
             open: 1,
@@ -307,15 +335,15 @@ mod tests {
             window_failed: 4,
             ..OperationCounts::default()
         };
-        let graded = |grade| verdict_cells(None, &o, grade, &Frame::default(), &[]);
-        let looks = [Grade::Broken, Grade::AssumptionBroken, Grade::NeverPromised]
-            .map(|grade| graded(Some(grade))[1].icon);
-        assert_eq!(looks, ["i-bad", "i-warn", "i-never"]);
-        let cells = graded(None);
+        let cells_with_grade = |grade| verdict_cells(None, &counts, grade, &Frame::default(), &[]);
+        let icons = [Grade::Broken, Grade::AssumptionBroken, Grade::NeverPromised]
+            .map(|grade| cells_with_grade(Some(grade))[1].icon);
+        assert_eq!(icons, ["i-bad", "i-warn", "i-never"]);
+        let cells = cells_with_grade(None);
         assert_eq!(cells[1].title, "60% answered in the last second");
         assert_eq!(cells[1].tone, Tone::Warn);
         assert!(cells[0].detail.contains("4 failed"));
-        // Nothing has failed yet, and 245 wait.
+        // No request has failed yet, but 245 are overdue.
         let spike = OperationCounts {
             ok: 900,
             open: 250,
@@ -327,8 +355,8 @@ mod tests {
         assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "75% answered in the last second"));
         assert_eq!(cells[1].detail, "735 of 980 requests, 245 waiting.");
         assert_eq!(cells[0].detail, "None failed, 245 waiting.");
-        // One of a thousand is not all.
-        let end = OperationCounts {
+        // 99.9% must not be rounded up to 100%.
+        let finished = OperationCounts {
             ok: 999,
             failed: 1,
             covers_whole_run: true,
@@ -336,39 +364,41 @@ mod tests {
             window_failed: 1,
             ..spike
         };
-        let end = OperationCounts { open: 0, overdue: 0, ..end };
-        let cells = verdict_cells(None, &end, None, &Frame::default(), &[]);
+        let finished = OperationCounts { open: 0, overdue: 0, ..finished };
+        let cells = verdict_cells(None, &finished, None, &Frame::default(), &[]);
         assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "99% answered in the whole run"));
     }
 
     #[test]
-    fn the_network_names_its_sides_and_what_is_down() {
+    fn network_cell_names_partition_sides_and_crashed_nodes() {
         let mut frame = Frame {
             time: 12_480_000_000,
             nodes: (1..=3).map(|id| node(id, if id == 3 { "crashed" } else { "up" })).collect(),
             partitions: vec![PartitionFrame { fault: 0, sides: vec![vec![1], vec![2, 3]] }],
             ..Frame::default()
         };
-        let block = FaultBlock {
+        let partition = FaultBlock {
             from: 9_280_000_000,
             to: u64::MAX,
             label: "partition".into(),
             ..FaultBlock::default()
         };
-        let cell = network(&frame, std::slice::from_ref(&block));
+        let cell = network_cell(&frame, std::slice::from_ref(&partition));
         assert_eq!((cell.title.as_str(), cell.detail.as_str()), ("Partitioned for 3.2 s", "n1 | n2 n3"));
-        // Whatever else is in force is named as well, another partition too; but not what does nothing.
-        let other = |index: usize, label: &str| FaultBlock { index, label: label.into(), ..block.clone() };
-        let idle = FaultBlock { no_effect: true, ..other(3, "Traffic spike") };
-        let all = [block.clone(), other(1, "Crash n3"), other(2, "Partition n1 n2"), idle.clone()];
-        assert_eq!(network(&frame, &all).detail, "n1 | n2 n3; also Crash n3, Partition n1 n2");
+        // Other active faults are listed too, including a second partition, but no-op faults are not.
+        let other_fault =
+            |index: usize, label: &str| FaultBlock { index, label: label.into(), ..partition.clone() };
+        let no_op = FaultBlock { no_effect: true, ..other_fault(3, "Traffic spike") };
+        let faults =
+            [partition.clone(), other_fault(1, "Crash n3"), other_fault(2, "Partition n1 n2"), no_op.clone()];
+        assert_eq!(network_cell(&frame, &faults).detail, "n1 | n2 n3; also Crash n3, Partition n1 n2");
         frame.partitions.clear();
-        assert_eq!(network(&frame, &[]).title, "1 node down");
+        assert_eq!(network_cell(&frame, &[]).title, "1 node down");
         frame.nodes.clear();
         assert!(
-            is_fault_active(&block, frame.time) && !is_fault_active(&idle, frame.time),
+            is_fault_active(&partition, frame.time) && !is_fault_active(&no_op, frame.time),
             "there is nothing to heal"
         );
-        assert_eq!(network(&frame, &[idle]).title, "Every node and link works");
+        assert_eq!(network_cell(&frame, &[no_op]).title, "Every node and link works");
     }
 }

@@ -1,6 +1,6 @@
-//! Notices above the stage: the step that an operator has to take, and settings that conflict.
+//! Notices above the stage: warnings about conflicting settings, and the remedy that an operator should apply.
 
-use netsplit_lab::operator::Remedy;
+use netsplit_lab::check::remedy::Remedy;
 use yew::prelude::*;
 
 use crate::app::msg::Msg;
@@ -19,7 +19,7 @@ pub fn operator_notices(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
             .child(icon("i-warn", "i16"))
             .child(el("p").child(sentence))
     };
-    let offer = |remedy: &Remedy| {
+    let remedy_notice = |remedy: &Remedy| {
         let name = run.find_action(&remedy.action).map_or(&remedy.action, |action| &action.label);
         let label = remedy.node.as_ref().map_or_else(|| name.clone(), |node| format!("{name} ({node})"));
         let button = el("button")
@@ -30,5 +30,5 @@ pub fn operator_notices(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         notice(&remedy.sentence).child(button.bool_attr("disabled", has_ended).child(label))
     };
     let remedy = run.panels.remedy.as_ref().filter(|_| ui.lesson.is_none());
-    fragment().children(run.panels.warnings.iter().map(notice)).child(remedy.map(offer))
+    fragment().children(run.panels.warnings.iter().map(notice)).child(remedy.map(remedy_notice))
 }

@@ -1,104 +1,117 @@
-//! The verdict under the stage: consistency, availability, network, always in this order.
+//! Renders the verdict bar under the stage. Its three cells always appear in the same order.
 
-use netsplit_lab::text::plain;
-use netsplit_lab::{Grade, LASTS, text};
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::{Consistency, FaultType, Grade, InvariantViolation};
 use yew::prelude::*;
 
-use super::model::{Tone, VerdictCell, breach_cell, is_fault_active, verdict_cells};
+use super::model::{Tone, VerdictCell, invariant_cell, is_fault_active, verdict_cells};
 use crate::app::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::run::session::panels::EventMark;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::model::{ShellMsg, Ui};
-use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::terms::link_first_term;
 
-/// The three cells.
+/// Renders the correctness, availability and network cells, each with a link to a related action.
 pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let panels = &run.panels;
-    let first = panels.consistency.as_ref();
-    let mut cells =
-        verdict_cells(first, &panels.operations, panels.availability_grade, &run.frame, &panels.faults);
-    let so_far = |marks: &[EventMark]| marks.partition_point(|mark| mark.time <= panels.now);
-    // A protocol that breaks its own invariant has no excuse in what clients happened to see; what they saw that is as bad
-    // is easier to understand, but for acknowledged writes that are gone: nothing that a client sees is worse.
-    let broken = so_far(&panels.breaches).checked_sub(1);
-    let breach = broken.and_then(|index| run.session.as_ref()?.breach(index));
-    let seen = first.filter(|first| first.violations > 0).map(|first| first.grade);
-    let breach = breach.filter(|breach| {
-        let gone = breach.invariant == LASTS;
-        seen.is_none_or(|seen| (gone || seen != breach.grade) && seen != Grade::Broken)
-    });
-    let first_is_breach = breach.is_some();
-    if let Some(breach) = breach {
-        cells[0] = breach_cell(&breach, so_far(&panels.breaches) as u64);
-        if breach.invariant == LASTS {
-            // How many there are, and which.
-            let (what, which) = breach.sentence.split_once(": ").unwrap_or((&breach.sentence, ""));
-            let args = [("time", format::time(breach.time)), ("which", which.to_owned())];
-            (cells[0].title, cells[0].detail) = (what.to_owned(), text::say("lost-writes-which", &args));
-        }
-    }
-    let shown = so_far(&panels.violations).checked_sub(1);
-    let faulty = panels.faults.iter().any(|f| is_fault_active(f, panels.now));
-    // The partition at the playhead, or the one before it.
-    let cuts = panels.faults.iter().filter(|f| f.kind == "partition" && f.from <= panels.now);
-    let latest = cuts.count().saturating_sub(1);
-    let cell = |(at, cell): (usize, &VerdictCell)| {
-        let link = |msg: Msg, words: &'static str| {
-            fragment().child(" ").child(el("button").class("link").emit_on_click(dispatch, msg).child(words))
-        };
-        let why = |index: usize| match ui.sheet {
-            Some(Sheet::Witness(_)) => fragment(),
-            _ => link(SheetMsg::Open(Some(Sheet::Witness(index))).into(), plain("verdict-why")),
-        };
-        let broke = |index: usize| {
-            let time = panels.breaches.get(index).map_or(0, |mark| mark.time);
-            link(SheetMsg::GoToBreach { index, time }.into(), plain("verdict-why"))
-        };
-        let cost = || match ui.sheet {
-            Some(Sheet::Cap(_)) => fragment(),
-            _ => link(SheetMsg::Open(Some(Sheet::Cap(latest))).into(), plain("verdict-cost")),
-        };
-        // A button has no links in it.
-        let title = if ui.compact { fragment().child(&cell.title) } else { link_first_term(&cell.title) };
-        let words = fragment()
-            .child(el("span").class("full").child(title))
-            .child(el("span").class("short").child(&cell.short_title));
-        // Where there is no room for all of it, a touch tells it.
-        let words = if ui.compact {
-            let grade = if cell.grade_label_id.is_empty() {
-                String::new()
-            } else {
-                format!(", {}", plain(cell.grade_label_id))
-            };
-            let whole = format!("{}{grade}. {}", cell.title, cell.detail);
-            el("button").class("whole").emit_on_click(dispatch, ShellMsg::ShowToast(whole)).child(words)
-        } else {
-            words
-        };
-        let name = el("b").attr("title", &cell.title).child(words);
-        let name = name
-            .child((!cell.grade_label_id.is_empty()).then(|| el("small").child(plain(cell.grade_label_id))));
-        el("div")
-            .class(if cell.tone == Tone::Bad && at < 2 { "alarm" } else { "" })
-            .child(icon(cell.icon, cell.tone.css_class()))
-            .child(name)
-            .child(
-                el("p")
-                    .attr("title", &cell.detail)
-                    .child(el("span").child(link_first_term(&cell.detail)))
-                    .child((at == 2 && faulty).then(|| link(RunMsg::HealAll.into(), plain("lesson-heal"))))
-                    .child(broken.filter(|_| at == 0 && first_is_breach).map(broke))
-                    .child(shown.filter(|_| at == 0 && !first_is_breach).map(why))
-                    .child((at == 1 && first.is_some()).then(cost)),
-            )
+    let consistency = panels.consistency.as_ref();
+    let [mut correctness, availability, network] =
+        verdict_cells(consistency, &panels.operations, panels.availability_grade, &run.frame, &panels.faults);
+    let link = |msg: Msg, label: &'static str| {
+        fragment().child(" ").child(el("button").class("link").emit_on_click(dispatch, msg).child(label))
     };
+
+    let why_msg = if let Some((index, cell)) = latest_invariant_cell(run) {
+        correctness = cell;
+        Some(SheetMsg::GoToInvariantViolation { index, time: panels.breaches[index].time })
+    } else if matches!(ui.sheet, Some(Sheet::Witness(_))) {
+        None
+    } else {
+        latest_index(&panels.violations, panels.now).map(|index| SheetMsg::Open(Some(Sheet::Witness(index))))
+    };
+    let why_link = why_msg.map(|msg| link(msg.into(), raw_message("verdict-why")));
+
+    let offers_cap_sheet = consistency.is_some() && !matches!(ui.sheet, Some(Sheet::Cap(_)));
+    let cost_link = offers_cap_sheet.then(|| {
+        link(SheetMsg::Open(Some(Sheet::Cap(latest_partition(run)))).into(), raw_message("verdict-cost"))
+    });
+
+    let has_active_fault = panels.faults.iter().any(|fault| is_fault_active(fault, panels.now));
+    let heal_link = has_active_fault.then(|| link(RunMsg::HealAll.into(), raw_message("lesson-heal")));
+
+    // A partition is not the system's failure, so the network cell never raises an alarm.
+    let alarm_class = |cell: &VerdictCell| if cell.tone == Tone::Bad { "alarm" } else { "" };
     el("section")
         .class("verdict")
-        .attr("aria-label", plain("label-verdict"))
-        .children(cells.iter().enumerate().map(cell))
+        .attr("aria-label", raw_message("label-verdict"))
+        .child(cell_view(ui, dispatch, &correctness, why_link).class(alarm_class(&correctness)))
+        .child(cell_view(ui, dispatch, &availability, cost_link).class(alarm_class(&availability)))
+        .child(cell_view(ui, dispatch, &network, heal_link).class(""))
+}
+
+/// The index of the last mark at or before `now`.
+fn latest_index(marks: &[EventMark], now: u64) -> Option<usize> {
+    marks.partition_point(|mark| mark.time <= now).checked_sub(1)
+}
+
+/// The index, among the partitions, of the last one that started at or before the playhead.
+fn latest_partition(run: &Run) -> usize {
+    let started_faults = run.panels.faults.iter().filter(|fault| fault.from <= run.panels.now);
+    started_faults.filter(|fault| fault.fault_type() == Some(FaultType::Partition)).count().saturating_sub(1)
+}
+
+/// Returns the index and cell of the latest invariant violation, if it should replace the consistency verdict.
+fn latest_invariant_cell(run: &Run) -> Option<(usize, VerdictCell)> {
+    let index = latest_index(&run.panels.breaches, run.panels.now)?;
+    let checks = run.session.as_ref()?.experiment().checks();
+    let violation = checks.invariant_violation(index)?;
+    if !takes_precedence(&violation, run.panels.consistency.as_ref()) {
+        return None;
+    }
+    let text = checks.invariant_violation_text(index)?;
+    Some((index, invariant_cell(&violation, text, index as u64 + 1)))
+}
+
+/// Decides whether to report an invariant violation instead of the consistency verdict.
+///
+/// A violated invariant matters even if no client noticed it. But an anomaly that clients saw is easier to
+/// understand, so it wins if it breaks a promise or has the same grade. Lost acknowledged writes are serious
+/// enough to win that tie.
+fn takes_precedence(violation: &InvariantViolation, consistency: Option<&Consistency>) -> bool {
+    match consistency.filter(|consistency| consistency.violations > 0) {
+        None => true,
+        Some(consistency) if consistency.grade == Grade::Broken => false,
+        Some(consistency) => violation.is_lost_write() || violation.grade != consistency.grade,
+    }
+}
+
+fn cell_view(ui: &Ui, dispatch: &Callback<Msg>, cell: &VerdictCell, link: Option<El>) -> El {
+    let grade_label = (!cell.grade_label_id.is_empty()).then(|| raw_message(cell.grade_label_id));
+    let titles = |full_title: El| {
+        fragment()
+            .child(el("span").class("full").child(full_title))
+            .child(el("span").class("short").child(&cell.short_title))
+    };
+    let title = if ui.compact {
+        // A small screen has no room for the whole text, so tapping the title shows it in a toast. The title
+        // gets no glossary link, because a button cannot contain one.
+        let grade_suffix = grade_label.map(|label| format!(", {label}")).unwrap_or_default();
+        let full_text = format!("{}{grade_suffix}. {}", cell.title, cell.detail);
+        el("button")
+            .class("whole")
+            .emit_on_click(dispatch, ShellMsg::ShowToast(full_text))
+            .child(titles(fragment().child(&cell.title)))
+    } else {
+        titles(link_first_term(&cell.title))
+    };
+    let heading = el("b")
+        .attr("title", &cell.title)
+        .child(title)
+        .child(grade_label.map(|label| el("small").child(label)));
+    let detail = el("p").attr("title", &cell.detail).child(el("span").child(link_first_term(&cell.detail)));
+    el("div").child(icon(cell.icon, cell.tone.css_class())).child(heading).child(detail.child(link))
 }

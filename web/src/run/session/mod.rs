@@ -32,8 +32,7 @@ use netsplit_lab::present::node_diff::{NodeDiff, last_node_diff};
 use netsplit_lab::run::breakpoints::{self, Breakpoint};
 use netsplit_lab::scenario::{Fault, Problems, Scenario, limits};
 use netsplit_lab::{
-    Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, InvariantViolation, LegendEntry,
-    LogEntry, WitnessContext,
+    Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, LegendEntry, LogEntry, WitnessContext,
 };
 
 use self::second_run::SecondRun;
@@ -157,11 +156,6 @@ impl Session {
     /// Checks the history up to the cursor against every consistency model, within a budget of `steps`.
     pub fn check_all_models(&self, steps: u64) -> Vec<CheckResult> {
         self.branches.current().checks().results(steps)
-    }
-
-    /// Returns the invariant violation with this index.
-    pub fn breach(&self, index: usize) -> Option<InvariantViolation> {
-        self.branches.current().checks().invariant_violation(index)
     }
 
     /// Starts an analysis of what the run's partitions cost in consistency and availability.

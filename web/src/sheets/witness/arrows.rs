@@ -1,81 +1,91 @@
-//! Transactions that contradict each other: an arrow from each to the one that must have come after it, with the letter of
-//! its reason (`explanation::witness_steps`).
+//! Draws the dependencies between the transactions of a witness.
+//!
+//! Each arrow points from a transaction to one that must come after it. Its letter refers to the matching
+//! sentence in `explanation::witness_steps`.
 
-use netsplit_lab::text::plain;
-use netsplit_lab::{Finding, Link};
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::run::checker::DependencyKind;
+use netsplit_lab::{Dependency, Finding};
 
-use super::chart::{BAR_HEIGHTS, ChartLayout};
+use super::layout::{ChartLayout, WITNESS_BAR_HEIGHT};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::decorative_svg;
 use crate::widgets::svg::{path, px, svg_text};
 
-/// How far an arrow bends away from a bar.
+/// The vertical distance between each end of an arrow and its Bézier control point (px).
 const BEND: f64 = 34.0;
+const HEAD_LENGTH: f64 = 8.0;
 
-/// The letter of a reason: "a" for the first.
-pub fn dependency_letter(at: usize) -> String {
-    char::from(b'a' + (at % 26) as u8).to_string()
+/// Returns the letter that labels a dependency: "a" for index 0, "b" for index 1, and so on.
+pub fn dependency_letter(index: usize) -> String {
+    char::from(b'a' + (index % 26) as u8).to_string()
 }
 
-/// How it is drawn: whether it is the order of real time or of a client, or a read that missed a write.
-fn look(link: &Link) -> &'static str {
-    match link.kind {
-        "rw" => "tline missed",
-        "process" | "realtime" => "tline order",
-        _ => "tline",
-    }
-}
-
-/// What the arrows mean.
+/// Renders the legend entries for the arrows.
 pub fn legend() -> El {
-    let entry = |class: &'static str, words: &'static str| {
-        let line = decorative_svg("0 0 30 16", "key wide".to_owned())
+    let entry = |class: &'static str, message_id: &'static str| {
+        let sample = decorative_svg("0 0 30 16", "key wide".to_owned())
             .child(path(class, "M2 8H22".to_owned()))
             .child(path("ahead", "M29 8l-8 -4v8z".to_owned()));
-        el("li").child(line).child(plain(words))
+        el("li").child(sample).child(raw_message(message_id))
     };
     fragment().child(entry("tline", "why-order")).child(entry("tline missed", "why-missed"))
 }
 
-/// The arrows.
-pub fn dependency_arrows(plot: &ChartLayout, found: &Finding) -> El {
-    fragment().children(found.links.iter().enumerate().filter_map(|(at, link)| arrow(plot, at, link)))
+/// Draws an arrow for each dependency in `finding`.
+pub fn dependency_arrows(layout: &ChartLayout, finding: &Finding) -> El {
+    let dependencies = finding.links.iter().enumerate();
+    fragment().children(dependencies.filter_map(|(index, dependency)| arrow(layout, index, dependency)))
 }
 
-fn arrow(plot: &ChartLayout, at: usize, link: &Link) -> Option<El> {
-    let (from, to) = (plot.bar_with_number(link.from + 1)?, plot.bar_with_number(link.to + 1)?);
-    let lane = |bar: usize| plot.lane_y(plot.context.bars[bar].client);
-    let along = |bar: usize, part: f64| plot.bar_extents[bar].0 + plot.bar_extents[bar].1 * part;
-    let (a, b, half) = (lane(from), lane(to), BAR_HEIGHTS.0 / 2.0);
-    // Down on the left, up on the right, within a lane over the bars: an arrow and its answer never lie on each other.
-    let (start, end, lift, back) = if a < b {
-        ((along(from, 0.3), a + half), (along(to, 0.3), b - half), BEND, -8.0)
-    } else if a > b {
-        ((along(from, 0.7), a - half), (along(to, 0.7), b + half), -BEND, 8.0)
+fn arrow(layout: &ChartLayout, index: usize, dependency: &Dependency) -> Option<El> {
+    let source = layout.witness_bar(dependency.from)?;
+    let target = layout.witness_bar(dependency.to)?;
+    let half_height = WITNESS_BAR_HEIGHT / 2.0;
+    let same_lane = source.operation.client == target.operation.client;
+
+    // Downward arrows attach near the left end of the bars and upward arrows near the right end, so that two
+    // opposite arrows never overlap. Within one lane, the arrow arches over the bars.
+    let (start_x, end_x) = if same_lane {
+        (source.x_at(0.6), target.x_at(0.4))
+    } else if source.y < target.y {
+        (source.x_at(0.3), target.x_at(0.3))
     } else {
-        ((along(from, 0.6), a - half), (along(to, 0.4), b - half), -BEND, -8.0)
+        (source.x_at(0.7), target.x_at(0.7))
     };
-    let alone = plot.context.bars[from].client == plot.context.bars[to].client;
-    let last = if alone { lift } else { -lift };
-    let neck = end.1 + back;
-    let middle = |a: f64, b: f64, c: f64, d: f64| (a + 3.0 * b + 3.0 * c + d) / 8.0;
-    let (x, y) = (f64::midpoint(start.0, end.0), middle(start.1, start.1 + lift, end.1 + last, neck));
-    let line = format!(
-        "M{:.1} {:.1}C{:.1} {:.1} {:.1} {:.1} {:.1} {neck:.1}",
-        start.0,
-        start.1,
-        start.0,
-        start.1 + lift,
-        end.0,
-        end.1 + last,
-        end.0
+    // The edge of each bar that the arrow attaches to: -1 for the top and 1 for the bottom.
+    let start_side = if source.y < target.y { 1.0 } else { -1.0 };
+    let end_side = if source.y > target.y { 1.0 } else { -1.0 };
+    let start_y = source.y + start_side * half_height;
+    let tip_y = target.y + end_side * half_height;
+    let start_control_y = start_y + start_side * BEND;
+    let end_control_y = tip_y + end_side * BEND;
+    let head_offset = end_side * HEAD_LENGTH;
+    let end_y = tip_y + head_offset;
+    let curve = format!(
+        "M{start_x:.1} {start_y:.1}C{start_x:.1} {start_control_y:.1} \
+         {end_x:.1} {end_control_y:.1} {end_x:.1} {end_y:.1}"
     );
-    let mark = el("circle").class("tmark").attr("cx", px(x)).attr("cy", px(y)).attr("r", "9");
+    let head = format!("M{end_x:.1} {tip_y:.1}l-4 {head_offset:.1}h8z");
+
+    // The letter sits on the cubic Bézier curve at t = 0.5.
+    let letter_x = f64::midpoint(start_x, end_x);
+    let letter_y = (start_y + 3.0 * start_control_y + 3.0 * end_control_y + end_y) / 8.0;
+    let badge = el("circle").class("tmark").attr("cx", px(letter_x)).attr("cy", px(letter_y)).attr("r", "9");
+    let letter = svg_text("tname", px(letter_x), px(letter_y + 4.0)).child(dependency_letter(index));
     Some(
         fragment()
-            .child(path(look(link), line))
-            .child(path("ahead", format!("M{:.1} {:.1}l-4 {back:.1}h8z", end.0, end.1)))
-            .child(mark)
-            .child(svg_text("tname", px(x), px(y + 4.0)).child(dependency_letter(at))),
+            .child(path(line_class(dependency), curve))
+            .child(path("ahead", head))
+            .child(badge)
+            .child(letter),
     )
+}
+
+fn line_class(dependency: &Dependency) -> &'static str {
+    match dependency.kind() {
+        Some(DependencyKind::ReadWrite) => "tline missed",
+        Some(DependencyKind::Process | DependencyKind::RealTime) => "tline order",
+        _ => "tline",
+    }
 }

@@ -1,111 +1,52 @@
-//! The operations around a violation: a lane for each client, the order that explains all but one, the two that clash,
-//! and what the key would hold.
+//! Draws the operations around a consistency violation, with one lane per client.
+//!
+//! A line through the bars shows an order that explains every operation except the violating one. Two arrows
+//! mark the pair of operations that contradict each other, and a strip below the lanes shows the key's value
+//! under that order.
 
-use netsplit_lab::text::{counted, plain, say};
-use netsplit_lab::{Around, Bar, FaultBlock, Finding};
+use netsplit_lab::Finding;
+use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;
 
 use super::arrows::{self, dependency_arrows};
-use super::folded_axis::{FoldedAxis, Segment};
+use super::background::background;
+use super::layout::{ChartLayout, PlacedBar, WITNESS_BAR_HEIGHT, label_width};
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
 use crate::sheets::model::SheetData;
-use crate::util::{format, scale};
+use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::decorative_svg;
 use crate::widgets::svg::{path, px, rect, svg_text};
 
-/// Heights: faults and ruler above the lanes, what the key holds below them.
-const TOP: f64 = 60.0;
-const FOOT: f64 = 92.0;
-/// A lane's height, least and most.
-const LANE: (f64, f64) = (56.0, 128.0);
-/// Heights of bars, of the witness and of all others.
-pub const BAR_HEIGHTS: (f64, f64) = (30.0, 22.0);
-/// From this right edge on there is room for the key in the witness's bars.
-const WIDE_CHART: f64 = 700.0;
-/// A letter's width, about.
-const LETTER: f64 = 6.6;
-
-/// What the bars of this violation mean.
+/// Renders the legend for the violation with this index. Transactions have a legend of their own.
 pub fn legend(run: &Run, index: usize) -> El {
-    let mark = |class: &'static str| {
+    let bar_sample = |class: &'static str| {
         let bar = rect(class, 1.0, 2.0, 20.0, "12".to_owned()).attr("rx", "3");
         decorative_svg("0 0 22 16", "key".to_owned()).child(bar)
     };
-    let line = decorative_svg("0 0 30 16", "key wide".to_owned())
+    let order_sample = decorative_svg("0 0 30 16", "key wide".to_owned())
         .child(path("oline", "M3 12L15 4L27 12".to_owned()))
-        .children([(3, 12), (15, 4), (27, 12)].map(|(x, y)| dot(f64::from(x), f64::from(y))));
-    let entry = |mark: El, words: &'static str| el("li").child(mark).child(plain(words));
-    let list = el("ul").class("legend").attr("aria-label", plain("label-legend"));
-    let linked = run.session.as_ref().and_then(|session| session.finding(index));
-    if linked.is_some_and(|found| !found.links.is_empty()) {
-        return list.child(entry(mark("wop write"), "lanes-transaction")).child(arrows::legend());
+        .children([(3, 12), (15, 4), (27, 12)].map(|(x, y)| order_dot(f64::from(x), f64::from(y))));
+    let entry = |sample: El, message_id: &'static str| el("li").child(sample).child(raw_message(message_id));
+    let list = el("ul").class("legend").attr("aria-label", raw_message("label-legend"));
+    let finding = run.session.as_ref().and_then(|session| session.finding(index));
+    if finding.is_some_and(|finding| !finding.links.is_empty()) {
+        return list.child(entry(bar_sample("wop write"), "lanes-transaction")).child(arrows::legend());
     }
-    list.child(entry(mark("wop write"), "lanes-write"))
-        .child(entry(mark("wop"), "lanes-read"))
-        .child(entry(mark("wop open"), "lanes-open"))
-        .child(entry(line, "lanes-order"))
+    list.child(entry(bar_sample("wop write"), "lanes-write"))
+        .child(entry(bar_sample("wop"), "lanes-read"))
+        .child(entry(bar_sample("wop open"), "lanes-open"))
+        .child(entry(order_sample, "lanes-order"))
 }
 
-fn dot(x: f64, y: f64) -> El {
+fn order_dot(x: f64, y: f64) -> El {
     el("circle").class("odot").attr("cx", px(x)).attr("cy", px(y)).attr("r", "2.8")
 }
 
-/// The drawing's measures.
-pub struct ChartLayout<'a> {
-    pub context: &'a Around,
-    axis: FoldedAxis,
-    left: f64,
-    right: f64,
-    pitch: f64,
-    /// Of each bar: left edge and width.
-    pub bar_extents: Vec<(f64, f64)>,
-}
-
-impl ChartLayout<'_> {
-    /// The middle of a client's lane.
-    pub fn lane_y(&self, client: usize) -> f64 {
-        TOP + self.pitch * (client as f64 + 0.5)
-    }
-
-    fn foot(&self) -> f64 {
-        TOP + self.pitch * self.context.clients.len() as f64
-    }
-
-    fn tall(bar: &Bar) -> f64 {
-        if bar.number > 0 { BAR_HEIGHTS.0 } else { BAR_HEIGHTS.1 }
-    }
-
-    /// The bar with this number in the witness.
-    pub fn bar_with_number(&self, number: usize) -> Option<usize> {
-        self.context.bars.iter().position(|bar| bar.number == number)
-    }
-}
-
-/// Left edge and width of each bar: wide enough for its value where the client did nothing else then.
-fn places(around: &Around, axis: &FoldedAxis, right: f64) -> Vec<(f64, f64)> {
-    let mut places: Vec<(f64, f64)> = Vec::new();
-    let mut last: Vec<Option<usize>> = vec![None; around.clients.len()];
-    for (at, bar) in around.bars.iter().enumerate() {
-        let x = axis.x(bar.from);
-        let end = bar.to.map_or(right, |to| axis.x(to));
-        let wide_layout = bar.number > 0 && bar.write && right > WIDE_CHART;
-        let named = if wide_layout { around.key.chars().count() + 3 } else { 0 };
-        let least =
-            (bar.label.chars().count() + named) as f64 * LETTER + if bar.number > 0 { 20.0 } else { 10.0 };
-        places.push((x, (end - x).max(least)));
-        if let Some(before) = last[bar.client].replace(at) {
-            let (from, width) = places[before];
-            places[before].1 = width.min((x - 3.0 - from).max(5.0));
-        }
-    }
-    places
-}
-
-/// The drawing.
+/// Renders the chart for the violation with this index.
 pub fn witness_chart(
     run: &Run,
     sheets: &SheetData,
@@ -113,278 +54,245 @@ pub fn witness_chart(
     dispatch: &Callback<Msg>,
     index: usize,
 ) -> El {
-    let holder = el("div").class("ops").node_ref(&refs.sheet).attr("tabindex", "0").attr("role", "region");
-    let holder = holder.attr("aria-label", plain("lanes-name"));
-    let found = run.session.as_ref().and_then(|session| session.finding(index));
-    let (Some(witness), Some(found)) = (&sheets.witness, found) else { return holder };
-    let around = &witness.context;
-    let (width, height) = sheets.drawing_size;
-    let narrow = width < 560.0;
-    let (left, right) = if narrow { (36.0, width - 24.0) } else { (52.0, width - 36.0) };
-    let count = around.clients.len().max(1) as f64;
-    let pitch = ((height - TOP - FOOT) / count).clamp(LANE.0, LANE.1);
-    let axis = |right: f64| FoldedAxis::new(&around.spans, left, right, if narrow { 36.0 } else { 46.0 });
-    // The words of a late bar need room behind the end of the axis.
-    let ends = places(around, &axis(right), right).into_iter().map(|(x, wide)| x + wide);
-    let right = right - (ends.fold(0.0, f64::max) - width + 6.0).clamp(0.0, right / 2.0);
-    let axis = axis(right);
-    let bars = places(around, &axis, right);
-    let plot = ChartLayout { context: around, axis, left, right, pitch, bar_extents: bars };
-    let whole = (plot.foot() + FOOT).max(height);
-    let words: Vec<&str> = found.shown.iter().map(|op| op.sentence.as_str()).collect();
+    let container = el("div")
+        .class("ops")
+        .node_ref(&refs.sheet)
+        .attr("tabindex", "0")
+        .attr("role", "region")
+        .attr("aria-label", raw_message("lanes-name"));
+    let finding = run.session.as_ref().and_then(|session| session.finding(index));
+    let (Some(witness), Some(finding)) = (&sheets.witness, finding) else { return container };
+
+    let (width, available_height) = sheets.drawing_size;
+    let layout = ChartLayout::new(&witness.context, width, available_height);
+    let height = layout.min_height().max(available_height);
+    let sentences: Vec<&str> = finding.shown.iter().map(|operation| operation.sentence.as_str()).collect();
     let drawing = el("svg")
-        .attr("viewBox", format!("0 0 {width:.0} {whole:.0}"))
-        .attr("data-css", format!("width:{width:.0}px;height:{whole:.0}px"))
+        .attr("viewBox", format!("0 0 {width:.0} {height:.0}"))
+        .attr("data-css", format!("width:{width:.0}px;height:{height:.0}px"))
         .attr("role", "img")
-        .attr("aria-label", words.join(" "))
-        .child(ground(&plot, &run.panels.faults, run.panels.now))
-        .children((0..around.bars.len()).map(|at| bar(&plot, at)))
-        .child(order(&plot))
-        .child(clash(&plot, &found))
-        .child(dependency_arrows(&plot, &found))
-        .children((0..around.bars.len()).filter(|at| around.bars[*at].number > 0).map(|at| number(&plot, at)))
-        .child(held(&plot))
-        .child(cursor(&plot, run.panels.now));
-    let button = |at: usize| {
-        let bar = &around.bars[at];
-        let ((x, wide), y) = (plot.bar_extents[at], plot.lane_y(bar.client) - BAR_HEIGHTS.0 / 2.0);
-        let goal = bar.to.unwrap_or(bar.from);
-        let sentence = found.shown.get(bar.number - 1).map_or("", |op| op.sentence.as_str()).to_owned();
-        el("button")
-            .class("obtn")
-            .attr("data-css", format!("left:{x:.1}px;top:{y:.1}px;width:{:.1}px", wide.max(28.0)))
-            .attr("aria-label", format!("{}: {sentence}", bar.number))
-            .attr("title", say("button-go", &[("time", format::time(goal))]))
-            .emit_on_click(dispatch, PlaybackMsg::PauseAt(goal))
-    };
-    let mut numbered: Vec<usize> =
-        (1..=found.shown.len()).filter_map(|number| plot.bar_with_number(number)).collect();
-    numbered.dedup();
-    holder.child(drawing).children(numbered.into_iter().map(button))
+        .attr("aria-label", sentences.join(" "))
+        .child(background(&layout, &run.panels.faults, run.panels.now))
+        .children(layout.bars.iter().map(|bar| operation_bar(bar, &layout.context.key)))
+        .child(order_line(&layout))
+        .child(contradiction_arrows(&layout, &finding))
+        .child(dependency_arrows(&layout, &finding))
+        .children(layout.bars.iter().filter(|bar| bar.is_in_witness()).map(number_badge))
+        .child(value_strip(&layout))
+        .child(playhead(&layout, run.panels.now));
+    let buttons = sentences
+        .iter()
+        .enumerate()
+        .filter_map(|(index, sentence)| Some(seek_button(dispatch, layout.witness_bar(index)?, sentence)));
+    container.child(drawing).children(buttons)
 }
 
-/// Faults, ruler, lanes and folds.
-fn ground(plot: &ChartLayout, faults: &[FaultBlock], now: u64) -> El {
-    let (around, axis, foot) = (plot.context, &plot.axis, plot.foot());
-    let mut layer = fragment();
-    // A fault is a bar on top and a wash; its label stands where it is first seen.
-    let mut free = 0.0;
-    for fault in faults.iter().filter(|fault| !fault.no_effect && fault.to > fault.from) {
-        let mut first = true;
-        for (a, b) in axis.visible_ranges(fault.from, fault.to) {
-            let b = b.max(a + 2.0);
-            layer = layer
-                .child(rect("wshade", a, TOP - 4.0, b - a, px(foot - TOP + 4.0)))
-                .child(path("wfault", format!("M{a:.1} 22H{b:.1}")));
-            if fault.from > 0 && axis.is_visible(fault.from) && first {
-                layer = layer.child(path("washedge", format!("M{a:.1} {}V{foot:.1}", TOP - 4.0)));
-            }
-            let from = format::duration(fault.from / 1_000_000 * 1_000_000);
-            let label = say("lanes-fault", &[("what", fault.label.clone()), ("time", from)]);
-            let wide = label.chars().count() as f64 * 5.8;
-            if first && a.max(free) + wide < plot.right {
-                layer = layer.child(svg_text("wfaultl", px(a.max(free)), "15".to_owned()).child(label));
-                free = a.max(free) + wide + 16.0;
-            }
-            first = false;
-        }
-    }
-    let mut free = 0.0;
-    for Segment { from, to, left: a, right: b } in axis.segments() {
-        for tick in scale::time_ticks(from, to, (((b - a) / 64.0) as usize).max(1)) {
-            let x = axis.x(tick);
-            layer = layer.child(path("gridl", format!("M{:.1} {}V{foot:.1}", x.round() + 0.5, TOP - 8.0)));
-            let clear = (x - axis.x(now)).abs() > 50.0 || !axis.is_visible(now);
-            if clear && x - 20.0 > free && x - 18.0 > a - 8.0 && x + 18.0 < b + 8.0 {
-                free = x + 22.0;
-                let label = svg_text("ax", px(x), "44".to_owned()).attr("text-anchor", "middle");
-                layer = layer.child(label.child(netsplit_lab::text::span(tick)));
-            }
-        }
-    }
-    for (at, client) in around.clients.iter().enumerate() {
-        let y = plot.lane_y(at);
-        layer = layer
-            .child(svg_text("wclient", "16".to_owned(), px(y + 5.0)).child(client))
-            .child(path("gridl", format!("M{} {:.1}H{}", plot.left, y.round() + 0.5, plot.right)));
-    }
-    for (at, (_, to, hidden)) in around.spans.iter().enumerate() {
-        let Some((next, ..)) = around.spans.get(at + 1) else { continue };
-        let (x, wide) = (axis.x(*to), axis.fold_width);
-        // Slanted hairlines from edge to edge; how long it is, and what it hides, stands above.
-        let slants = (0..((foot - TOP) / 12.0) as usize).map(|line| {
-            let y = TOP + 10.0 + line as f64 * 12.0;
-            format!("M{:.1} {y:.1}l12 -6", x + wide / 2.0 - 6.0)
-        });
-        let long = format::duration((next - to) / 10_000_000 * 10_000_000);
-        let line = |y: f64, words: String| {
-            svg_text("foldt", px(x + wide / 2.0), px(y)).attr("text-anchor", "middle").child(words)
-        };
-        layer = layer
-            .child(rect("foldb", x, TOP - 8.0, wide, px(foot - TOP + 8.0)))
-            .child(path("foldl", slants.collect()))
-            .child(line(34.0, long))
-            .child((*hidden > 0).then(|| line(46.0, counted("lanes-hidden", *hidden as u64))));
-    }
-    layer
+/// Renders a button over a bar that pauses the run at the end of the operation.
+fn seek_button(dispatch: &Callback<Msg>, bar: &PlacedBar, sentence: &str) -> El {
+    let time = bar.operation.to.unwrap_or(bar.operation.from);
+    let top = bar.y - WITNESS_BAR_HEIGHT / 2.0;
+    el("button")
+        .class("obtn")
+        .attr("data-css", format!("left:{:.1}px;top:{top:.1}px;width:{:.1}px", bar.x, bar.width.max(28.0)))
+        .attr("aria-label", format!("{}: {sentence}", bar.operation.number))
+        .attr("title", translate("button-go", &[("time", format::time(time))]))
+        .emit_on_click(dispatch, PlaybackMsg::PauseAt(time))
 }
 
-fn bar(plot: &ChartLayout, at: usize) -> El {
-    let bar = &plot.context.bars[at];
-    let ((x, wide), tall, y) = (plot.bar_extents[at], ChartLayout::tall(bar), plot.lane_y(bar.client));
-    let class = match (bar.odd, bar.write, bar.to.is_some()) {
-        (true, ..) => "wop odd",
-        (_, true, true) => "wop write",
-        (_, _, true) => "wop",
-        _ => "wop open",
+fn operation_bar(bar: &PlacedBar, key: &str) -> El {
+    let operation = bar.operation;
+    let (bar_class, label_class) = if operation.odd {
+        ("wop odd", "wlab odd")
+    } else if operation.to.is_none() {
+        ("wop open", "wlab")
+    } else if operation.write {
+        ("wop write", "wlab write")
+    } else {
+        ("wop", "wlab")
     };
-    let label = match (bar.write && !plot.context.key.is_empty(), bar.number > 0) {
-        (true, true) => format!("{} = {}", plot.context.key, bar.label),
-        _ => bar.label.clone(),
-    };
-    let fits = |label: &str| label.chars().count() as f64 * LETTER + 6.0 <= wide;
-    let label = if fits(&label) { Some(label) } else { Some(bar.label.clone()).filter(|label| fits(label)) };
-    let tone = match (bar.odd, bar.write && bar.to.is_some()) {
-        (true, _) => "wlab odd",
-        (_, true) => "wlab write",
-        _ => "wlab",
-    };
+    // Use the longest label that fits: "key = value", only the value, or none.
+    let fits = |label: &String| label_width(label) + 6.0 <= bar.width;
+    let shows_key = operation.write && bar.is_in_witness() && !key.is_empty();
+    let long_label = shows_key.then(|| format!("{key} = {}", operation.label));
+    let label = long_label.filter(fits).or_else(|| Some(operation.label.clone()).filter(fits));
     el("g")
-        .class(if bar.number > 0 { "wbar" } else { "wbar other" })
-        .child(rect(class, x, y - tall / 2.0, wide, px(tall)).attr("rx", "3"))
-        .child(label.map(|label| svg_text(tone, px(x + wide / 2.0), px(y + 4.0)).child(label)))
+        .class(if bar.is_in_witness() { "wbar" } else { "wbar other" })
+        .child(
+            rect(bar_class, bar.x, bar.y - bar.height() / 2.0, bar.width, px(bar.height())).attr("rx", "3"),
+        )
+        .child(label.map(|label| svg_text(label_class, px(bar.x_at(0.5)), px(bar.y + 4.0)).child(label)))
 }
 
-fn number(plot: &ChartLayout, at: usize) -> El {
-    let bar = &plot.context.bars[at];
-    let (x, y) = (plot.bar_extents[at].0, plot.lane_y(bar.client) - BAR_HEIGHTS.0 / 2.0);
+/// Draws an operation's number at the top left corner of its bar.
+fn number_badge(bar: &PlacedBar) -> El {
+    let y = bar.y - WITNESS_BAR_HEIGHT / 2.0;
     fragment()
-        .child(el("circle").class("wdot").attr("cx", px(x)).attr("cy", px(y)).attr("r", "10"))
-        .child(svg_text("wnum", px(x), px(y + 4.0)).child(bar.number.to_string()))
+        .child(el("circle").class("wdot").attr("cx", px(bar.x)).attr("cy", px(y)).attr("r", "10"))
+        .child(svg_text("wnum", px(bar.x), px(y + 4.0)).child(bar.operation.number.to_string()))
 }
 
-/// The order that explains all but one: a line through dots on the lower edges of the bars.
-fn order(plot: &ChartLayout) -> El {
-    let place = |(at, instant): &(usize, u64)| {
-        let bar = &plot.context.bars[*at];
-        let (x, wide) = plot.bar_extents[*at];
-        (plot.axis.x(*instant).clamp(x, x + wide), plot.lane_y(bar.client) + ChartLayout::tall(bar) / 2.0)
+/// Draws the order as a line through the linearization points, which sit on the bottom edges of the bars.
+fn order_line(layout: &ChartLayout) -> El {
+    let position = |&(bar_index, time): &(usize, u64)| {
+        let bar = &layout.bars[bar_index];
+        (layout.axis.x(time).clamp(bar.x, bar.right()), bar.y + bar.height() / 2.0)
     };
-    let dots: Vec<(f64, f64)> = plot.context.order.iter().map(place).collect();
+    let points: Vec<(f64, f64)> = layout.context.order.iter().map(position).collect();
     let mut line = String::new();
-    for (at, (x, y)) in dots.iter().enumerate() {
-        line.push_str(if at == 0 { "M" } else { "L" });
+    for (index, (x, y)) in points.iter().enumerate() {
+        line.push_str(if index == 0 { "M" } else { "L" });
         line.push_str(&px(*x));
         line.push(' ');
         line.push_str(&px(*y));
     }
-    // Where it would have to go on.
-    let odd = plot.context.bars.iter().position(|bar| bar.odd);
-    let leg = odd.zip(dots.last()).map(|(odd, (x, y))| {
-        let (from, wide) = plot.bar_extents[odd];
-        let (to, foot) =
-            (from + wide / 2.0, plot.lane_y(plot.context.bars[odd].client) + BAR_HEIGHTS.0 / 2.0 + 8.0);
-        let cross = format!("M{:.1} {:.1}l8 8m0-8l-8 8", to - 4.0, foot - 4.0);
+    // The line cannot continue to the violating operation, so its last segment ends in a cross.
+    let dead_end = layout.violating_bar().zip(points.last()).map(|(bar, (last_x, last_y))| {
+        let x = bar.x_at(0.5);
+        let y = bar.y + WITNESS_BAR_HEIGHT / 2.0 + 8.0;
+        let cross = format!("M{:.1} {:.1}l8 8m0-8l-8 8", x - 4.0, y - 4.0);
         fragment()
-            .child(path("oleg", format!("M{x:.1} {y:.1}L{to:.1} {foot:.1}")))
+            .child(path("oleg", format!("M{last_x:.1} {last_y:.1}L{x:.1} {y:.1}")))
             .child(path("ocross", cross))
     });
-    fragment().child(path("oline", line)).child(leg).children(dots.iter().map(|(x, y)| dot(*x, *y)))
-}
-
-/// Two arrows between the operations that contradict each other: real time, and the value that was seen.
-fn clash(plot: &ChartLayout, found: &Finding) -> El {
-    let odd = found.shown.iter().position(|op| op.odd);
-    let at = |place: Option<usize>| place.and_then(|place| plot.bar_with_number(place + 1));
-    let (Some(other), Some(odd)) = (at(found.clash), at(odd)) else { return fragment() };
-    let (a, b) = (plot.bar_extents[other].0 + plot.bar_extents[other].1, plot.bar_extents[odd].0);
-    let (from, to) =
-        (plot.lane_y(plot.context.bars[other].client), plot.lane_y(plot.context.bars[odd].client));
-    let half = BAR_HEIGHTS.0 / 2.0;
-    // Between the two lanes; on the same lane, or where there is no room between, below.
-    let down = to >= from;
-    let first = if down { from + half + 18.0 } else { from - half - 42.0 };
-    let second = first + 28.0;
-    let (a, b) =
-        if b - a < 24.0 { (a.min(b) - 4.0, a.max(b).max(a.min(b) + 40.0)) } else { (a + 4.0, b - 4.0) };
-    let label = |class: &'static str, y: f64, words: &str| {
-        let half = words.chars().count() as f64 * 6.2 / 2.0;
-        let low = plot.left + half;
-        let middle = f64::midpoint(a, b).clamp(low, (plot.right + 12.0 - half).max(low));
-        svg_text(class, px(middle), px(y - 6.0)).attr("text-anchor", "middle").child(words.to_owned())
-    };
-    let edge = |x: f64, y: f64, to: f64| path("aguide", format!("M{x:.1} {y:.1}V{to:.1}"));
     fragment()
-        .child(edge(a - 4.0, from + if down { half } else { -half }, if down { second } else { first }))
-        .child(edge(b + 4.0, to + if down { -half } else { half }, if down { first } else { second }))
-        .child(path("areal", format!("M{a:.1} {first:.1}H{:.1}", b - 6.0)))
-        .child(path("ahead", format!("M{b:.1} {first:.1}l-8 -4v8z")))
-        .child(path("avalue", format!("M{b:.1} {second:.1}H{:.1}", a + 6.0)))
-        .child(path("ahead bad", format!("M{a:.1} {second:.1}l8 -4v8z")))
-        .child(label("atext", first, &found.order.0))
-        .child(label("atext bad", second, &found.order.1))
+        .child(path("oline", line))
+        .child(dead_end)
+        .children(points.iter().map(|(x, y)| order_dot(*x, *y)))
 }
 
-/// What the key holds if the operations take effect along the line; nothing where they are about more than one key.
-fn held(plot: &ChartLayout) -> El {
-    let (around, axis) = (plot.context, &plot.axis);
-    if around.key.is_empty() {
+/// Draws two opposite arrows between the operations that contradict each other. One shows their order in
+/// real time, and the other shows the order that their values imply.
+fn contradiction_arrows(layout: &ChartLayout, finding: &Finding) -> El {
+    let bar = |witness_index: Option<usize>| layout.witness_bar(witness_index?);
+    let violating_index = finding.shown.iter().position(|operation| operation.odd);
+    let (Some(earlier), Some(violating)) = (bar(finding.clash), bar(violating_index)) else {
+        return fragment();
+    };
+
+    // The arrows run between the two lanes, or below the lane if both operations share one.
+    let half_height = WITNESS_BAR_HEIGHT / 2.0;
+    let goes_down = violating.y >= earlier.y;
+    let time_arrow_y =
+        if goes_down { earlier.y + half_height + 18.0 } else { earlier.y - half_height - 42.0 };
+    let value_arrow_y = time_arrow_y + 28.0;
+
+    // They span the gap between the bars, which is widened if it is too narrow.
+    let (gap_start, gap_end) = (earlier.right(), violating.x);
+    let (left, right) = if gap_end - gap_start < 24.0 {
+        let leftmost = gap_start.min(gap_end);
+        (leftmost - 4.0, gap_start.max(gap_end).max(leftmost + 40.0))
+    } else {
+        (gap_start + 4.0, gap_end - 4.0)
+    };
+
+    let guide = |x: f64, from_y: f64, to_y: f64| path("aguide", format!("M{x:.1} {from_y:.1}V{to_y:.1}"));
+    let (left_guide, right_guide) = if goes_down {
+        (
+            guide(left - 4.0, earlier.y + half_height, value_arrow_y),
+            guide(right + 4.0, violating.y - half_height, time_arrow_y),
+        )
+    } else {
+        (
+            guide(left - 4.0, earlier.y - half_height, time_arrow_y),
+            guide(right + 4.0, violating.y + half_height, value_arrow_y),
+        )
+    };
+    let label = |class: &'static str, arrow_y: f64, text: &str| {
+        let half_width = text.chars().count() as f64 * 6.2 / 2.0;
+        let min_x = layout.left + half_width;
+        let max_x = (layout.right + 12.0 - half_width).max(min_x);
+        let x = f64::midpoint(left, right).clamp(min_x, max_x);
+        svg_text(class, px(x), px(arrow_y - 6.0)).attr("text-anchor", "middle").child(text.to_owned())
+    };
+    let (time_order, value_order) = &finding.order;
+    fragment()
+        .child(left_guide)
+        .child(right_guide)
+        .child(path("areal", format!("M{left:.1} {time_arrow_y:.1}H{:.1}", right - 6.0)))
+        .child(path("ahead", format!("M{right:.1} {time_arrow_y:.1}l-8 -4v8z")))
+        .child(path("avalue", format!("M{right:.1} {value_arrow_y:.1}H{:.1}", left + 6.0)))
+        .child(path("ahead bad", format!("M{left:.1} {value_arrow_y:.1}l8 -4v8z")))
+        .child(label("atext", time_arrow_y, time_order))
+        .child(label("atext bad", value_arrow_y, value_order))
+}
+
+/// Draws the key's value over time, assuming that the operations take effect along the order line. Draws
+/// nothing if the witness involves several keys.
+fn value_strip(layout: &ChartLayout) -> El {
+    let context = layout.context;
+    if context.key.is_empty() {
         return fragment();
     }
-    let y = plot.foot() + 16.0;
-    let last = around.spans.last().map_or(0, |span| span.1);
-    let odd = around.bars.iter().find(|bar| bar.odd);
-    // From the odd one on there is no such value.
-    let until = odd.map_or(last, |bar| bar.from);
+    let top = layout.lanes_bottom() + 16.0;
+    let violating_bar = layout.violating_bar();
+    // No value is consistent with the history once the violating operation starts.
+    let axis_end = context.spans.last().map_or(0, |&(_, to, _)| to);
+    let values_end = violating_bar.map_or(axis_end, |bar| bar.operation.from);
+
     let mut layer = fragment();
-    for (at, (from, value)) in around.held.iter().enumerate() {
-        let to = around.held.get(at + 1).map_or(until, |next| next.0).min(until);
+    for (index, (from, value)) in context.held.iter().enumerate() {
+        let to =
+            context.held.get(index + 1).map_or(values_end, |&(next_change, _)| next_change.min(values_end));
         if *from >= to {
             continue;
         }
-        for (a, b) in axis.visible_ranges(*from, to).filter(|(a, b)| b - a > 2.0) {
-            let fits = value.chars().count() as f64 * LETTER + 12.0 <= b - a;
-            let name = fits.then(|| svg_text("hlab", px(a + 8.0), px(y + 16.0)).child(value));
-            layer = layer.child(rect("hval", a, y, b - a - 1.0, "24".to_owned())).child(name);
+        for part in layout.axis.visible_parts(*from, to).filter(|part| part.width() > 2.0) {
+            let fits = label_width(value) + 12.0 <= part.width();
+            let label = fits.then(|| svg_text("hlab", px(part.left + 8.0), px(top + 16.0)).child(value));
+            layer =
+                layer.child(rect("hval", part.left, top, part.width() - 1.0, "24".to_owned())).child(label);
         }
     }
-    let gap = odd.map(|bar| {
-        let (a, b) = (axis.x(bar.from), plot.right);
-        let holds =
-            around.held.iter().rev().find(|(from, _)| *from <= bar.from).map_or("", |(_, value)| value);
-        let args =
-            [("held", holds.to_owned()), ("number", bar.number.to_string()), ("value", bar.label.clone())];
-        let words = say(if holds.is_empty() { "lanes-gap" } else { "lanes-gap-yet" }, &args);
-        let short = say("lanes-gap-short", &args);
-        let fits = |words: &str| words.chars().count() as f64 * LETTER + 12.0 <= b - a;
-        let words = [words, short].into_iter().find(|words| fits(words) && !bar.write);
-        fragment()
-            .child(rect("hgap", a, y + 0.5, (b - a).max(4.0), "23".to_owned()))
-            .child(words.map(|words| svg_text("hlab bad", px(a + 8.0), px(y + 16.0)).child(words)))
-    });
-    let (fit, all) = around.fits;
-    let args = [("key", around.key.clone()), ("fit", fit.to_string()), ("count", all.to_string())];
-    let caption = match (fit, plot.right - plot.left > 420.0) {
-        (0, _) => plain("lanes-no-order").to_owned(),
-        (_, true) => say("lanes-held", &args),
-        _ => say("lanes-held-short", &args),
+
+    let (explained, total) = context.fits;
+    let args = [("key", context.key.clone()), ("fit", explained.to_string()), ("count", total.to_string())];
+    let caption = if explained == 0 {
+        raw_message("lanes-no-order").to_owned()
+    } else if layout.right - layout.left > 420.0 {
+        translate("lanes-held", &args)
+    } else {
+        translate("lanes-held-short", &args)
     };
     layer
-        .child(gap)
-        .child(svg_text("wclient", "16".to_owned(), px(y + 17.0)).child(&around.key))
-        .child(svg_text("hcap", px(plot.left), px(y + 44.0)).child(caption))
+        .child(violating_bar.map(|bar| value_gap(layout, bar, top)))
+        .child(svg_text("wclient", "16".to_owned(), px(top + 17.0)).child(&context.key))
+        .child(svg_text("hcap", px(layout.left), px(top + 44.0)).child(caption))
 }
 
-/// The playhead, where it is not folded away.
-fn cursor(plot: &ChartLayout, now: u64) -> El {
-    if !plot.axis.is_visible(now) {
+/// Draws the end of the value strip, from the start of the violating operation. For a read, the label
+/// contrasts the key's value with the value that was returned.
+fn value_gap(layout: &ChartLayout, violating_bar: &PlacedBar, top: f64) -> El {
+    let operation = violating_bar.operation;
+    let left = violating_bar.x;
+    let width = layout.right - left;
+    let last_change = layout.context.held.iter().rev().find(|(time, _)| *time <= operation.from);
+    let stored_value = last_change.map_or("", |(_, value)| value);
+    let args = [
+        ("held", stored_value.to_owned()),
+        ("number", operation.number.to_string()),
+        ("value", operation.label.clone()),
+    ];
+    let long_label = translate(if stored_value.is_empty() { "lanes-gap" } else { "lanes-gap-yet" }, &args);
+    let short_label = translate("lanes-gap-short", &args);
+    let label = [long_label, short_label]
+        .into_iter()
+        .find(|label| !operation.write && label_width(label) + 12.0 <= width);
+    fragment()
+        .child(rect("hgap", left, top + 0.5, width.max(4.0), "23".to_owned()))
+        .child(label.map(|label| svg_text("hlab bad", px(left + 8.0), px(top + 16.0)).child(label)))
+}
+
+/// Draws the playhead, unless the axis does not show its time.
+fn playhead(layout: &ChartLayout, now: u64) -> El {
+    if !layout.axis.is_visible(now) {
         return fragment();
     }
-    let (x, words) = (plot.axis.x(now), format::time(now));
-    let wide = words.chars().count() as f64 * 6.2 + 12.0;
-    let left = (x - wide / 2.0).clamp(0.0, plot.right + 28.0 - wide);
+    let x = layout.axis.x(now);
+    let label = format::time(now);
+    let flag_width = label.chars().count() as f64 * 6.2 + 12.0;
+    let flag_left = (x - flag_width / 2.0).clamp(0.0, layout.right + 28.0 - flag_width);
     fragment()
-        .child(path("nowl", format!("M{x:.1} 48V{:.1}", plot.foot())))
-        .child(rect("nowb", left, 32.0, wide, "17".to_owned()).attr("rx", "4"))
-        .child(svg_text("nowt", px(left + wide / 2.0), "44.5".to_owned()).child(words))
+        .child(path("nowl", format!("M{x:.1} 48V{:.1}", layout.lanes_bottom())))
+        .child(rect("nowb", flag_left, 32.0, flag_width, "17".to_owned()).attr("rx", "4"))
+        .child(svg_text("nowt", px(flag_left + flag_width / 2.0), "44.5".to_owned()).child(label))
 }

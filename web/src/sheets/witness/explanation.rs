@@ -1,7 +1,8 @@
-//! Why a violation is one, in sentences.
+//! The side panel of the witness sheet. It explains the violation in sentences, and shows whether the run
+//! satisfies weaker consistency models.
 
-use netsplit_lab::text::{counted, plain, say};
-use netsplit_lab::{Finding, Grade, Link, Row, Shown, text};
+use netsplit_lab::i18n::text::{has_message, raw_message, translate, translate_count};
+use netsplit_lab::{CheckResult, Dependency, Finding, Grade, WitnessOperation};
 use yew::prelude::*;
 
 use super::arrows::dependency_letter;
@@ -11,116 +12,129 @@ use crate::run::model::Run;
 use crate::sheets::model::{SheetData, SheetMsg};
 use crate::sheets::view::side_header;
 use crate::util::format;
-use crate::verdict::model::grade_style;
+use crate::verdict::model::promised_grade_style;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// The operations of a violation in sentences, numbered, which of them comes before which, and why no order explains them.
-pub fn witness_steps(dispatch: &Callback<Msg>, found: &Finding) -> El {
-    let step = |(at, op): (usize, &Shown)| {
-        let goal = op.to.unwrap_or(op.from);
-        let go = el("button")
+/// Renders the proof of a violation as a list: the numbered operations, the lettered dependencies between
+/// them, and the reason why no valid order exists.
+pub fn witness_steps(dispatch: &Callback<Msg>, finding: &Finding) -> El {
+    let operation_step = |(index, operation): (usize, &WitnessOperation)| {
+        let time = operation.to.unwrap_or(operation.from);
+        let seek_button = el("button")
             .class("k")
             .attr(
                 "aria-label",
-                say("why-go", &[("number", (at + 1).to_string()), ("time", format::time(goal))]),
+                translate("why-go", &[("number", (index + 1).to_string()), ("time", format::time(time))]),
             )
-            .emit_on_click(dispatch, PlaybackMsg::PauseAt(goal))
-            .child((at + 1).to_string());
-        el("li").child(go).child(el("p").child(&op.sentence))
+            .emit_on_click(dispatch, PlaybackMsg::PauseAt(time))
+            .child((index + 1).to_string());
+        el("li").child(seek_button).child(el("p").child(&operation.sentence))
     };
-    let link = |(at, link): (usize, &Link)| {
+    let dependency_step = |(index, dependency): (usize, &Dependency)| {
         el("li")
-            .child(el("span").class("k l").child(dependency_letter(at)))
-            .child(el("p").child(&link.sentence))
+            .child(el("span").class("k l").child(dependency_letter(index)))
+            .child(el("p").child(&dependency.sentence))
     };
     let cross = el("span").class("k x").child(icon("i-bad", "i20"));
-    let because = el("li").child(cross).child(el("p").class("strong").child(&found.because));
+    let conclusion = el("li").child(cross).child(el("p").class("strong").child(&finding.because));
     el("ol")
         .class("chain")
-        .children(found.shown.iter().enumerate().map(step))
-        .children(found.links.iter().enumerate().map(link))
-        .child(because)
+        .children(finding.shown.iter().enumerate().map(operation_step))
+        .children(finding.links.iter().enumerate().map(dependency_step))
+        .child(conclusion)
 }
 
-/// Weaker models, the strongest first: what each says about the run so far.
-fn models(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>) -> El {
-    let chosen = |row: &&Row| row.id == sheets.selected_model;
-    let chosen = sheets.model_verdicts.iter().find(chosen).or(sheets.model_verdicts.first());
-    let entry = |row: &Row| {
-        let (tone, mark) = grade_style(row.grade, true);
-        let words = match (row.grade, row.number) {
-            (Grade::Undecided, 0) => plain("why-undecided").to_owned(),
-            (_, 0) if row.promised => plain("why-promised").to_owned(),
-            (_, 0) => plain("why-kept").to_owned(),
-            (_, count) => counted("why-found", count),
+/// Returns the id of the message that defines a consistency model, or `None` if the check is not a model.
+fn model_definition_id(verdict: &CheckResult) -> Option<String> {
+    Some(format!("model-{}", verdict.id.replace('_', "-"))).filter(|id| has_message(id))
+}
+
+/// Lists the consistency models, strongest first, each with its verdict on the run up to the cursor.
+fn model_picker(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>) -> El {
+    let verdicts = &sheets.model_verdicts;
+    let selected = verdicts.iter().find(|verdict| verdict.id == sheets.selected_model).or(verdicts.first());
+    let entry = |verdict: &CheckResult| {
+        let (tone, icon_id) = promised_grade_style(verdict.grade);
+        let result = match (verdict.grade, verdict.number) {
+            (Grade::Undecided, 0) => raw_message("why-undecided").to_owned(),
+            (_, 0) if verdict.promised => raw_message("why-promised").to_owned(),
+            (_, 0) => raw_message("why-kept").to_owned(),
+            (_, count) => translate_count("why-found", count),
         };
-        let on_here = chosen.is_some_and(|chosen| chosen.id == row.id);
+        let is_selected = selected.is_some_and(|selected| selected.id == verdict.id);
         let radio = el("input")
             .attr("type", "radio")
             .attr("name", "model")
-            .value(row.id.clone())
-            .bool_attr("checked", on_here)
+            .value(verdict.id.clone())
+            .bool_attr("checked", is_selected)
             .emit_on_change(dispatch, SheetMsg::SelectModel);
         el("label")
-            .class(if on_here { "on" } else { "" })
+            .class(if is_selected { "on" } else { "" })
             .child(radio)
-            .child(el("span").child(&row.title))
-            .child(el("span").class("r").child(words).child(icon(mark, tone.css_class())))
+            .child(el("span").child(&verdict.title))
+            .child(el("span").class("r").child(result).child(icon(icon_id, tone.css_class())))
     };
-    let about = |row: &Row| {
-        let model = format!("model-{}", row.id.replace('_', "-"));
-        let model = text::has(&model).then(|| el("p").class("muted").child(text::say(&model, &[])));
-        let first = row.first.filter(|_| row.number > 0).map(|(_, time)| {
-            let go = el("button").class("link").emit_on_click(dispatch, PlaybackMsg::PauseAt(time));
-            fragment().child(" ").child(go.child(say("button-go", &[("time", format::time(time))])))
+    let details = |verdict: &CheckResult| {
+        let definition =
+            model_definition_id(verdict).map(|id| el("p").class("muted").child(translate(&id, &[])));
+        let first_violation_link = verdict.first.filter(|_| verdict.number > 0).map(|(_event, time)| {
+            let link = el("button").class("link").emit_on_click(dispatch, PlaybackMsg::PauseAt(time));
+            fragment().child(" ").child(link.child(translate("button-go", &[("time", format::time(time))])))
         });
-        let found = el("p").class("strong").child(&row.sentence).child(first);
-        el("div").class("about").attr("role", "status").child(found).child(model)
+        let result = el("p").class("strong").child(&verdict.sentence).child(first_violation_link);
+        el("div").class("about").attr("role", "status").child(result).child(definition)
     };
-    let rows =
-        sheets.model_verdicts.iter().filter(|row| text::has(&format!("model-{}", row.id.replace('_', "-"))));
+    let models = verdicts.iter().filter(|verdict| model_definition_id(verdict).is_some());
     let title = el("h3")
-        .child(plain("why-less"))
-        .child(el("small").child(say("why-until", &[("time", format::time(run.panels.now))])));
+        .child(raw_message("why-less"))
+        .child(el("small").child(translate("why-until", &[("time", format::time(run.panels.now))])));
     el("div")
         .class("models")
         .child(title)
         .child(
             el("div")
                 .attr("role", "radiogroup")
-                .attr("aria-label", plain("why-model"))
-                .children(rows.map(entry)),
+                .attr("aria-label", raw_message("why-model"))
+                .children(models.map(entry)),
         )
-        .child(chosen.map(about))
+        .child(selected.map(details))
 }
 
-/// The panel.
+/// Renders the side panel for the violation with this index.
 pub fn explanation_panel(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>, index: usize) -> El {
-    let Some(found) = run.session.as_ref().and_then(|session| session.finding(index)) else {
+    let Some(finding) = run.session.as_ref().and_then(|session| session.finding(index)) else {
         return fragment();
     };
-    let odd = found.shown.iter().find(|op| op.odd);
-    let before = odd.map_or(found.time, |op| op.from).saturating_sub(1);
+    let violating_operation = finding.shown.iter().find(|operation| operation.odd);
+    let time_before_violation =
+        violating_operation.map_or(finding.time, |operation| operation.from).saturating_sub(1);
     let body = el("div")
         .class("panel")
         .attr("role", "region")
         .attr("tabindex", "0")
-        .attr("aria-label", plain("why-title"))
+        .attr("aria-label", raw_message("why-title"))
         .child(
             el("div")
                 .class("pad")
-                .child(el("h3").child(&found.title))
-                .child(witness_steps(dispatch, &found))
-                .child(el("p").class("muted").child(&found.proof))
-                .child(run.panels.consistency.as_ref().map(|c| el("p").class("muted").child(&c.promise))),
+                .child(el("h3").child(&finding.title))
+                .child(witness_steps(dispatch, &finding))
+                .child(el("p").class("muted").child(&finding.proof))
+                .child(
+                    run.panels
+                        .consistency
+                        .as_ref()
+                        .map(|consistency| el("p").class("muted").child(&consistency.promise)),
+                ),
         )
-        .child(models(run, sheets, dispatch));
-    let jump = el("button").class("btn line").emit_on_click(dispatch, PlaybackMsg::PauseAt(found.time));
-    let fork = el("button").class("btn solid").emit_on_click(dispatch, PlaybackMsg::PauseAt(before));
-    let foot = el("div")
+        .child(model_picker(run, sheets, dispatch));
+    let jump_button =
+        el("button").class("btn line").emit_on_click(dispatch, PlaybackMsg::PauseAt(finding.time));
+    let rewind_button =
+        el("button").class("btn solid").emit_on_click(dispatch, PlaybackMsg::PauseAt(time_before_violation));
+    let footer = el("div")
         .class("foot")
-        .child(jump.child(say("button-jump", &[("time", format::time(found.time))])))
-        .child(fork.child(icon("i-fork", "i16")).child(plain("why-before")));
-    fragment().child(side_header(dispatch, plain("why-title"))).child(body).child(foot)
+        .child(jump_button.child(translate("button-jump", &[("time", format::time(finding.time))])))
+        .child(rewind_button.child(icon("i-fork", "i16")).child(raw_message("why-before")));
+    fragment().child(side_header(dispatch, raw_message("why-title"))).child(body).child(footer)
 }

@@ -1,17 +1,19 @@
-//! A time axis whose quiet parts are folded away.
+//! A time axis that skips uninteresting periods.
+//!
+//! The axis consists of segments that share one scale. Each gap between two segments is drawn as a *fold* of
+//! fixed width, however long it lasts.
 
-/// The axis: parts of time on one scale, and folds of one width between them.
+/// Maps simulated times to x coordinates.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoldedAxis {
-    /// Each part: from, to (ns) and where it begins (px).
-    parts: Vec<(u64, u64, f64)>,
-    /// Pixels for a nanosecond.
-    scale: f64,
-    /// Width of a fold (px).
+    segments: Vec<Segment>,
+    px_per_ns: f64,
+    /// The width of each fold (px).
     pub fold_width: f64,
 }
 
 /// A visible part of the axis: a time range (ns) and its edges (px).
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Segment {
     pub from: u64,
     pub to: u64,
@@ -19,56 +21,60 @@ pub struct Segment {
     pub right: f64,
 }
 
+impl Segment {
+    pub fn width(&self) -> f64 {
+        self.right - self.left
+    }
+}
+
 impl FoldedAxis {
-    /// These parts of time between two edges (px).
-    pub fn new(spans: &[(u64, u64, usize)], left: f64, right: f64, fold: f64) -> Self {
-        let long: u64 = spans.iter().map(|(from, to, _)| to - from).sum();
-        let available_width = right - left - fold * spans.len().saturating_sub(1) as f64;
-        let scale = available_width.max(1.0) / long.max(1) as f64;
+    /// Fits `spans` between the x coordinates `left` and `right`. Each span is a start time, an end time and
+    /// a count that the axis ignores, as in [`netsplit_lab::WitnessContext::spans`].
+    pub fn new(spans: &[(u64, u64, usize)], left: f64, right: f64, fold_width: f64) -> Self {
+        let visible_ns: u64 = spans.iter().map(|(from, to, _)| to - from).sum();
+        let available_width = right - left - fold_width * spans.len().saturating_sub(1) as f64;
+        let px_per_ns = available_width.max(1.0) / visible_ns.max(1) as f64;
         let mut x = left;
-        let mut parts = Vec::new();
-        for (from, to, _) in spans {
-            parts.push((*from, *to, x));
-            x += (to - from) as f64 * scale + fold;
+        let mut segments = Vec::new();
+        for &(from, to, _) in spans {
+            let width = (to - from) as f64 * px_per_ns;
+            segments.push(Segment { from, to, left: x, right: x + width });
+            x += width + fold_width;
         }
-        Self { parts, scale, fold_width: fold }
+        Self { segments, px_per_ns, fold_width }
     }
 
-    /// Where an instant is (px); one within a fold is in its midst.
+    /// Returns the x coordinate of `time`. A time inside a fold maps to the center of that fold, and a time
+    /// outside the axis maps to the nearer end.
     pub fn x(&self, time: u64) -> f64 {
-        let Some(first) = self.parts.first() else { return 0.0 };
-        let mut x = first.2;
-        for (from, to, left) in &self.parts {
-            if time < *from {
-                return if *left > first.2 { left - self.fold_width / 2.0 } else { *left };
+        for (index, segment) in self.segments.iter().enumerate() {
+            if time < segment.from {
+                return if index > 0 { segment.left - self.fold_width / 2.0 } else { segment.left };
             }
-            x = left + (time.min(*to) - from) as f64 * self.scale;
-            if time <= *to {
-                return x;
+            if time <= segment.to {
+                return segment.left + (time - segment.from) as f64 * self.px_per_ns;
             }
         }
-        x
+        self.segments.last().map_or(0.0, |segment| segment.right)
     }
 
-    /// Whether an instant is not folded away.
+    /// Whether `time` lies in one of the segments.
     pub fn is_visible(&self, time: u64) -> bool {
-        self.parts.iter().any(|(from, to, _)| (*from..=*to).contains(&time))
+        self.segments.iter().any(|segment| (segment.from..=segment.to).contains(&time))
     }
 
-    /// Each part: from, to (ns), and its edges (px).
-    pub fn segments(&self) -> impl Iterator<Item = Segment> + '_ {
-        self.parts.iter().map(|(from, to, x)| Segment {
-            from: *from,
-            to: *to,
-            left: *x,
-            right: x + (to - from) as f64 * self.scale,
+    pub fn segments(&self) -> &[Segment] {
+        &self.segments
+    }
+
+    /// Returns the parts of a time range that are not folded away.
+    pub fn visible_parts(&self, from: u64, to: u64) -> impl Iterator<Item = Segment> + '_ {
+        let overlapping =
+            self.segments.iter().filter(move |segment| from <= segment.to && to >= segment.from);
+        overlapping.map(move |segment| {
+            let (from, to) = (from.max(segment.from), to.min(segment.to));
+            Segment { from, to, left: self.x(from), right: self.x(to) }
         })
-    }
-
-    /// Parts of this stretch of time that are shown: their edges (px).
-    pub fn visible_ranges(&self, from: u64, to: u64) -> impl Iterator<Item = (f64, f64)> + '_ {
-        let touched = self.parts.iter().filter(move |(a, b, _)| from <= *b && to >= *a);
-        touched.map(move |(a, b, _)| (self.x(from.max(*a)), self.x(to.min(*b))))
     }
 }
 
@@ -77,15 +83,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parts_share_a_scale_and_what_lies_between_is_one_fold() {
+    fn segments_share_a_scale_and_gaps_become_folds() {
         let axis = FoldedAxis::new(&[(100, 200, 3), (1000, 1300, 0)], 50.0, 500.0, 50.0);
-        let x = |at: u64| axis.x(at).round() as i64;
+        let x = |time: u64| axis.x(time).round() as i64;
         assert_eq!([100, 200, 1000, 1300].map(x), [50, 150, 200, 500]);
         assert_eq!([0, 500, 9999].map(x), [50, 175, 500]);
         assert!(axis.is_visible(1000) && !axis.is_visible(201));
-        let whole = |(a, b): (f64, f64)| (a.round() as i64, b.round() as i64);
-        let pieces: Vec<_> = axis.visible_ranges(150, 1100).map(whole).collect();
-        assert_eq!(pieces, [(100, 150), (200, 300)]);
+        let edges = |part: Segment| (part.left.round() as i64, part.right.round() as i64);
+        let parts: Vec<_> = axis.visible_parts(150, 1100).map(edges).collect();
+        assert_eq!(parts, [(100, 150), (200, 300)]);
         assert!(FoldedAxis::new(&[], 0.0, 10.0, 5.0).x(7).abs() < 1e-9);
     }
 }

@@ -1,10 +1,12 @@
 //! The "Show why" sheet.
 //!
 //! A witness is the small set of operations that proves a consistency violation. `chart` draws them per
-//! client on a `folded_axis` that skips idle time, `arrows` adds the dependencies between transactions, and
-//! `explanation` describes them in sentences.
+//! client over a `background`, at the positions that `layout` computes on a `folded_axis`. `arrows` adds the
+//! dependencies between transactions, and `explanation` describes the violation in sentences.
 
 mod arrows;
+mod background;
 pub mod chart;
 pub mod explanation;
 mod folded_axis;
+mod layout;
