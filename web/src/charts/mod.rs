@@ -9,6 +9,6 @@ pub mod model;
 mod readout;
 mod theory_plot;
 mod time_axis;
-mod time_series;
+pub mod time_series;
 pub mod view;
-mod window;
+pub mod window;

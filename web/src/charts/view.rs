@@ -8,18 +8,14 @@ use super::model::{ChartMsg, ChartSettings};
 use super::readout;
 use super::theory_plot::theory_plot;
 use super::time_axis::{fault_strip, time_axis};
-pub use super::time_series::PLOT_HEIGHT;
-use super::time_series::{LineColors, TimeSeries};
-use super::window::{PLOT_LEFT, PLOT_RIGHT, TimeWindow};
+use super::time_series::{LineColors, PLOT_HEIGHT, TimeSeries};
+use super::window::TimeWindow;
 use crate::app::msg::Msg;
 use crate::run::model::Run;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 use crate::widgets::terms::heading_overlay;
-
-/// The left and right edges of the plot area, for other drawings that line up with the charts.
-pub const PLOT_X_RANGE: (f64, f64) = (PLOT_LEFT, PLOT_RIGHT);
 
 const SECOND_NS: u64 = 1_000_000_000;
 const MAX_TABLE_ROWS: usize = 60;

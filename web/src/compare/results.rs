@@ -9,12 +9,14 @@ use yew::prelude::*;
 use super::model::{CompareMsg, Comparison};
 use super::view::shows_two_runs;
 use crate::app::msg::Msg;
-use crate::charts::view::{PLOT_HEIGHT, PLOT_X_RANGE, comparison_chart};
+use crate::charts::time_series::PLOT_HEIGHT;
+use crate::charts::view::comparison_chart;
+use crate::charts::window::{PLOT_LEFT, PLOT_RIGHT};
 use crate::run::model::Run;
 use crate::run::session::second_run::ComparisonResults;
 use crate::shell::model::Ui;
 use crate::util::{format, math, scale};
-use crate::verdict::model::{Tone, grade_style};
+use crate::verdict::model::{Tone, grade_style, promised_grade_style};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::{path, px, run_marker, run_marker_icon, svg_text};
@@ -139,11 +141,10 @@ fn latency_chart(results: &ComparisonResults) -> El {
     let latencies: Vec<f64> = curves.into_iter().flatten().map(|(ms, _)| *ms).collect();
     let min_ms = latencies.iter().copied().filter(|ms| *ms > 0.0).fold(f64::MAX, f64::min);
     let max_ms = latencies.iter().copied().fold(0.0, f64::max);
-    let (plot_left, plot_right) = PLOT_X_RANGE;
     let svg = el("svg").attr("viewBox", "0 0 344 190").attr("role", "img");
     let title = svg_text("tt", "16".to_owned(), "13".to_owned()).child(raw_message("compare-curve"));
     if latencies.is_empty() {
-        let placeholder = svg_text("ax", px((plot_left + plot_right) / 2.0), "100".to_owned())
+        let placeholder = svg_text("ax", px((PLOT_LEFT + PLOT_RIGHT) / 2.0), "100".to_owned())
             .attr("text-anchor", "middle")
             .child(raw_message("label-no-values-yet"));
         let svg = svg.attr("aria-label", raw_message("compare-no-curve")).child(title).child(placeholder);
@@ -154,7 +155,7 @@ fn latency_chart(results: &ComparisonResults) -> El {
     let (axis_min, axis_max) = (ticks[0], ticks[ticks.len() - 1]);
     let x = |ms: f64| {
         let share = math::log10(ms.max(axis_min) / axis_min) / math::log10(axis_max / axis_min);
-        plot_left + (plot_right - plot_left) * share.clamp(0.0, 1.0)
+        PLOT_LEFT + (PLOT_RIGHT - PLOT_LEFT) * share.clamp(0.0, 1.0)
     };
     let y = |share: f64| CURVE_BOTTOM - share.clamp(0.0, 1.0) * (CURVE_BOTTOM - CURVE_TOP - 6.0);
 
@@ -166,7 +167,7 @@ fn latency_chart(results: &ComparisonResults) -> El {
         }
         // If some operations were never answered, the curve levels off below 100%.
         if curve.last().is_some_and(|(_, share)| *share < 1.0) {
-            path_data.push_str(&format!("H{plot_right}"));
+            path_data.push_str(&format!("H{PLOT_RIGHT}"));
         }
         path(["ln ra", "ln rb"][run_index], path_data)
     };
@@ -190,7 +191,7 @@ fn latency_chart(results: &ComparisonResults) -> El {
     let share_gridline = |share: f64| {
         let line_y = y(share).round() + 0.5;
         let label = svg_text("ax", "42".to_owned(), px(line_y + 3.5)).attr("text-anchor", "end");
-        let line = path("gridl", format!("M{plot_left} {line_y}H{plot_right}"));
+        let line = path("gridl", format!("M{PLOT_LEFT} {line_y}H{PLOT_RIGHT}"));
         fragment().child(line).child(label.child(format::percent(share)))
     };
     let describe_run = |run_index: usize| match (p99s[run_index], curves[run_index].last()) {
@@ -247,7 +248,7 @@ pub fn comparison_verdict(
             // Invariant violations come first, even if no client happened to observe them.
             _ if violation_counts[run_index] > 0 => {
                 let title = translate_count("compare-breaches", violation_counts[run_index]);
-                (grade_style(results.worst_breaches[run_index].unwrap_or(Grade::Undecided), true), title)
+                (promised_grade_style(results.worst_breaches[run_index].unwrap_or(Grade::Undecided)), title)
             }
             Some(consistency) => {
                 (grade_style(consistency.grade, consistency.promised), consistency.title.clone())

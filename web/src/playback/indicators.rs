@@ -55,7 +55,7 @@ impl App {
             Some(Indicator::Clock) | None => Indicator::Playhead,
         });
         let progress = (now as f64 / self.run.timeline_end.max(1) as f64).min(1.0);
-        let (left, right) = axis::gutters(self.ui.compact);
+        let axis::Gutters { left, right } = axis::gutters(self.ui.compact);
         let lookahead = session.lookahead.as_ref().filter(|_| self.ui.mode == Mode::Story);
         let x = match lookahead {
             Some(lookahead) => timeline::playhead_x(lookahead, now, self.ui.timeline_size.0),

@@ -16,7 +16,7 @@ use crate::app::surfaces::Refs;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
 use crate::shell::model::Ui;
-use crate::timeline::axis::Axis;
+use crate::timeline::axis::{Axis, Gutters};
 use crate::timeline::scrub::{scrub_handlers_with, time_slider};
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
@@ -134,7 +134,8 @@ pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>)
             snap_points.iter().find(|(marker_share, _)| (share - marker_share).abs() < snap_distance);
         snapped.map_or_else(|| plan.time_after(start_time, share * total_secs), |(_, target)| *target)
     });
-    let (on_down, on_move) = scrub_handlers_with(refs, dispatch, (PADDING, PADDING), time_at);
+    let (on_down, on_move) =
+        scrub_handlers_with(refs, dispatch, Gutters { left: PADDING, right: PADDING }, time_at);
     let on_up = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: PointerEvent| dispatch.emit(PlaybackMsg::SetScrubbing(false).into()))

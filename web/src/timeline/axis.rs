@@ -14,9 +14,16 @@ const LANE_HEIGHT: f64 = 24.0;
 const FAULT_ROW_HEIGHT: f64 = 18.0;
 const MAX_FAULT_ROWS: usize = 6;
 
-/// Returns the space to the left of the axis, for the lane labels, and the margin to its right (px).
-pub fn gutters(is_compact: bool) -> (f64, f64) {
-    if is_compact { (0.0, 0.0) } else { (104.0, 20.0) }
+/// The space on each side of a time axis (px).
+#[derive(Clone, Copy)]
+pub struct Gutters {
+    pub left: f64,
+    pub right: f64,
+}
+
+/// Returns the timeline's gutters. The left one holds the lane labels, which the compact timeline omits.
+pub fn gutters(is_compact: bool) -> Gutters {
+    if is_compact { Gutters { left: 0.0, right: 0.0 } } else { Gutters { left: 104.0, right: 20.0 } }
 }
 
 /// The vertical extent of a lane's content (px).
@@ -48,7 +55,7 @@ impl Axis {
             .filter(|width| *width > 10.0)
             .or_else(|| browser::window().inner_width().ok().and_then(|width| width.as_f64()))
             .unwrap_or(1200.0);
-        let (left, right) = gutters(ui.compact);
+        let Gutters { left, right } = gutters(ui.compact);
         let width = (total_width - left - right).max(10.0);
         let mut axis = Self {
             left,

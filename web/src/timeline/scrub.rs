@@ -6,7 +6,7 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::axis::gutters;
+use super::axis::{Gutters, gutters};
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
 use crate::playback::model::PlaybackMsg;
@@ -33,12 +33,12 @@ pub(super) fn attach_scrubbing(
 
 /// Returns the pointer-down and pointer-move handlers for scrubbing along any time axis.
 ///
-/// The axis fills `refs.timeline` except for the two margins (px). `time_at` maps a position on it, from 0 to
+/// The axis fills `refs.timeline` except for its `gutters`. `time_at` maps a position on it, from 0 to
 /// 1, to a time (ns).
 pub fn scrub_handlers_with(
     refs: &Refs,
     dispatch: &Callback<Msg>,
-    (left_margin, right_margin): (f64, f64),
+    gutters: Gutters,
     time_at: Rc<dyn Fn(f64) -> u64>,
 ) -> (Callback<PointerEvent>, Callback<PointerEvent>) {
     let timeline = refs.timeline.clone();
@@ -47,8 +47,8 @@ pub fn scrub_handlers_with(
         move |event: &PointerEvent| {
             let Some(element) = timeline.cast::<Element>() else { return };
             let bounds = element.get_bounding_client_rect();
-            let share = (f64::from(event.client_x()) - bounds.left() - left_margin)
-                / (bounds.width() - left_margin - right_margin).max(1.0);
+            let share = (f64::from(event.client_x()) - bounds.left() - gutters.left)
+                / (bounds.width() - gutters.left - gutters.right).max(1.0);
             dispatch.emit(PlaybackMsg::Seek(time_at(share.clamp(0.0, 1.0))).into());
         }
     };
