@@ -95,7 +95,7 @@ impl App {
         indicators.label_left = left;
         context.set_stroke_style_str(&theme.text);
         context.set_line_width(1.5);
-        polyline_path(context, &[(x, 12.0), (x, height - 4.0)], false);
+        polyline_path(context, &[(x, 12.0), (x, height - 4.0)]);
         context.stroke();
         rounded_rect_path(context, left, 0.0, LABEL_WIDTH, LABEL_HEIGHT, 4.0);
         context.set_fill_style_str(&theme.text);

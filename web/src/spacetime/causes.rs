@@ -1,8 +1,12 @@
 //! The side panel with the selected event's causal chain and logical clocks.
 
-use netsplit_lab::causes::Step;
-use netsplit_lab::text;
-use netsplit_lab::text::{counted, plain, say};
+use std::ops::Range;
+
+use netsplit_lab::StringId;
+use netsplit_lab::catalog::ids::{EventKind, IntervalStyle};
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::present::causality::{CausalPast, CausalStep};
+use netsplit_lab::present::spacetime::Lane;
 use yew::prelude::*;
 
 use super::model::{CauseGroup, Diagram, DiagramMsg, group_repeated_causes};
@@ -12,8 +16,8 @@ use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::{decorative_svg, icon, message_glyph};
 
-/// Kinds of file, and the ids of their names.
-const FILES: [(&str, &str); 8] = [
+/// The formats for [`DiagramMsg::Export`], each with the message id of its button.
+const EXPORT_FORMATS: [(&str, &str); 8] = [
     ("svg", "save-diagram-svg"),
     ("png", "save-diagram-png"),
     ("stage-svg", "save-stage-svg"),
@@ -24,163 +28,180 @@ const FILES: [(&str, &str); 8] = [
     ("prometheus", "save-numbers"),
 ];
 
-/// Why the selected event happened.
+/// The legend's icon for each kind of interval, as an SVG path.
+const INTERVAL_ICONS: [(IntervalStyle, &str); 3] = [
+    (IntervalStyle::Lease, "M1 2H23V12H1Z"),
+    (IntervalStyle::Lock, "M1 7H23"),
+    (IntervalStyle::Wait, "M1 2H23V12H1ZM7 2 1 8M13 2 3 12M19 2 9 12M23 4 15 12"),
+];
+const CLOCK_UNCERTAINTY_ICON: &str = "M1 3v8M23 3v8M1 7H8M14 7H23M8 7a3 3 0 1 0 6 0a3 3 0 1 0-6 0";
+
+/// Renders the panel that explains why the selected event happened, followed by the legend and export buttons.
 pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> El {
-    let Some((past, step)) = diagram.causal_past.as_ref().zip(diagram.selected_step()) else {
+    let Some((past, selected)) = diagram.causal_past.as_ref().zip(diagram.selected_step()) else {
         return fragment()
-            .child(el("p").class("empty").child(plain("why-none")))
-            .child(key(diagram))
-            .child(files(dispatch));
+            .child(el("p").class("empty").child(raw_message("why-none")))
+            .child(interval_legend(diagram))
+            .child(export_buttons(dispatch));
     };
-    let others = past.of - past.events.len();
-    let about = say(
-        "why-past",
-        &[
-            ("number", past.events.len().to_string()),
-            ("events", past.of.to_string()),
-            ("others", others.to_string()),
-        ],
-    );
-    let row = |(at, step): (usize, &Step)| {
-        let kind = step.message.and_then(|kind| run.session.as_ref()?.legend.get(usize::from(kind)).cloned());
-        let mark = match &kind {
-            Some(kind) => message_glyph(&kind.role, &kind.shape),
-            None => icon(if step.kind == "fault" { "i-bolt" } else { "i-message" }, "i16"),
-        };
-        el("li").key(step.event.to_string()).child(
-            el("button")
-                .attr("aria-current", if step.event == past.event { "true" } else { "false" })
-                .emit_on_click(dispatch, DiagramMsg::SelectEvent(step.event))
-                .child(el("i").child((at + 1).to_string()))
-                .child(mark)
-                .child(
-                    el("span")
-                        .child(el("b").child(step.name.clone()))
-                        .child(" ")
-                        .child(step.sentence.clone()),
-                )
-                .child(el("time").child(format::time(step.time))),
-        )
+    let title =
+        translate("why-event", &[("who", selected.name.clone()), ("what", selected.sentence.clone())]);
+    let counts = [
+        ("number", past.events.len().to_string()),
+        ("events", past.of.to_string()),
+        ("others", (past.of - past.events.len()).to_string()),
+    ];
+    let button = |label_id: &'static str, msg: DiagramMsg| {
+        el("button").class("btn sm").emit_on_click(dispatch, msg).child(raw_message(label_id))
     };
-    // What comes again and again is told once; the rest is there on demand.
-    let round = |CauseGroup { start: at, len: long, repeats: times }| {
-        let steps = |from: usize, to: usize| (from..to).map(|at| row((at, &past.chain[at])));
-        let again = || {
-            let (steps_, count) = (counted("count-steps", long as u64), times.to_string());
-            let words = text::say("causes-again", &[("steps", steps_), ("times", count)]);
-            let rest = el("ol").children(steps(at + long, at + long * (times + 1)));
-            let key = format!("again {}", past.chain[at].event);
-            el("li").key(key).child(el("details").child(el("summary").child(words)).child(rest))
-        };
-        fragment().children(steps(at, at + long)).child((times > 0).then(again))
-    };
-    let clock = diagram.data.logical(past.event).map(|clock| {
-        let name = |node: u32| {
-            let lane = diagram.data.lanes.iter().find(|lane| lane.node == node);
-            lane.map_or(plain("why-faults"), |lane| lane.name.as_str())
-        };
-        let vector: Vec<String> =
-            clock.vector.iter().map(|(node, count)| format!("{} {count}", name(*node))).collect();
-        el("dl")
-            .class("clocks")
-            .child(el("dt").child(plain("why-lamport")))
-            .child(el("dd").child(clock.lamport.to_string()))
-            .child(el("dt").child(plain("why-vector")))
-            .child(el("dd").child(vector.join(", ")))
-            .child(el("dt").child(plain("why-own")))
-            .child(el("dd").child(own_clock(diagram, step)))
-            .child(had(diagram, step))
-    });
-    let args = [("who", step.name.clone()), ("what", step.sentence.clone())];
-    let act = |label: &'static str, msg: DiagramMsg| {
-        el("button").class("btn sm").emit_on_click(dispatch, msg).child(plain(label))
-    };
+    let groups = group_repeated_causes(&past.chain);
     el("div")
         .class("because")
-        .child(el("h3").attr("aria-live", "polite").child(say("why-event", &args).trim_end().to_owned()))
-        .child(el("p").child(about))
-        .child((past.older > 0).then(|| act("why-older", DiagramMsg::LoadOlderCauses)))
+        .child(el("h3").attr("aria-live", "polite").child(title.trim_end().to_owned()))
+        .child(el("p").child(translate("why-past", &counts)))
+        .child((past.older > 0).then(|| button("why-older", DiagramMsg::LoadOlderCauses)))
         .child(
             el("ol")
                 .class("causes")
-                .attr("aria-label", plain("why-causes"))
-                .children(group_repeated_causes(&past.chain).into_iter().map(round)),
+                .attr("aria-label", raw_message("why-causes"))
+                .children(groups.into_iter().map(|group| cause_group(run, past, group, dispatch))),
         )
         .child(
             el("div")
                 .class("row")
-                .child(act("why-here", DiagramMsg::GoToSelected))
-                .child(act("why-all", DiagramMsg::ClearSelection)),
+                .child(button("why-here", DiagramMsg::GoToSelected))
+                .child(button("why-all", DiagramMsg::ClearSelection)),
         )
-        .child(clock)
-        .child(el("p").class("small").child(plain("why-clocks")))
-        .child(key(diagram))
-        .child(files(dispatch))
+        .child(clock_list(diagram, selected))
+        .child(el("p").class("small").child(raw_message("why-clocks")))
+        .child(interval_legend(diagram))
+        .child(export_buttons(dispatch))
 }
 
-/// What the node's own wall clock showed, between the readings of its lane.
-fn own_clock(diagram: &Diagram, step: &Step) -> String {
-    let lane = diagram.data.lanes.iter().find(|lane| lane.node == step.node);
-    let readings = lane.map_or(&[][..], |lane| &lane.clock);
-    let after = readings.partition_point(|(at, _)| *at <= step.time);
-    match (after.checked_sub(1).and_then(|at| readings.get(at)), readings.get(after)) {
-        (Some((a, own_a)), Some((b, own_b))) if b > a => {
-            let share = (step.time - a) as f64 / (b - a) as f64;
-            format::time((*own_a as f64 + (*own_b as f64 - *own_a as f64) * share) as u64)
+/// Renders a group's steps once, followed by its repetitions in a collapsed `<details>` element.
+fn cause_group(run: &Run, past: &CausalPast, group: CauseGroup, dispatch: &Callback<Msg>) -> El {
+    let CauseGroup { start, len, repeats } = group;
+    let items = |indices: Range<usize>| indices.map(|index| cause_item(run, past, index, dispatch));
+    let repetitions = || {
+        let args = [("steps", translate_count("count-steps", len as u64)), ("times", repeats.to_string())];
+        let summary = el("summary").child(translate("causes-again", &args));
+        let steps = el("ol").children(items(start + len..start + len * (repeats + 1)));
+        el("li")
+            .key(format!("again {}", past.chain[start].event))
+            .child(el("details").child(summary).child(steps))
+    };
+    fragment().children(items(start..start + len)).child((repeats > 0).then(repetitions))
+}
+
+/// Renders one step of the chain as a button that selects its event.
+fn cause_item(run: &Run, past: &CausalPast, index: usize, dispatch: &Callback<Msg>) -> El {
+    let step = &past.chain[index];
+    let message_kind = step.message.and_then(|kind| run.session.as_ref()?.legend.get(usize::from(kind)));
+    let symbol = match message_kind {
+        Some(kind) => message_glyph(&kind.role, &kind.shape),
+        None if step.event_kind() == Some(EventKind::Schedule) => icon("i-bolt", "i16"),
+        None => icon("i-message", "i16"),
+    };
+    let description =
+        el("span").child(el("b").child(step.name.clone())).child(" ").child(step.sentence.clone());
+    el("li").key(step.event.to_string()).child(
+        el("button")
+            .attr("aria-current", if step.event == past.event { "true" } else { "false" })
+            .emit_on_click(dispatch, DiagramMsg::SelectEvent(step.event))
+            .child(el("i").child((index + 1).to_string()))
+            .child(symbol)
+            .child(description)
+            .child(el("time").child(format::time(step.time))),
+    )
+}
+
+fn find_lane(diagram: &Diagram, node: u32) -> Option<&Lane> {
+    diagram.data.lanes.iter().find(|lane| lane.node == node)
+}
+
+/// Renders an event's Lamport, vector and local clocks, or nothing if the event is outside the window.
+fn clock_list(diagram: &Diagram, step: &CausalStep) -> Option<El> {
+    let logical_time = diagram.data.logical_time(step.event)?;
+    let name_of =
+        |node: u32| find_lane(diagram, node).map_or(raw_message("why-faults"), |lane| lane.name.as_str());
+    let vector: Vec<String> =
+        logical_time.vector.iter().map(|(node, count)| format!("{} {count}", name_of(*node))).collect();
+    let lane = find_lane(diagram, step.node);
+    let local_time = match lane.and_then(|lane| local_time(lane, step.time)) {
+        Some(time) => format::time(time),
+        None => raw_message("why-unknown").to_owned(),
+    };
+    let list = el("dl")
+        .class("clocks")
+        .child(el("dt").child(raw_message("why-lamport")))
+        .child(el("dd").child(logical_time.lamport.to_string()))
+        .child(el("dt").child(raw_message("why-vector")))
+        .child(el("dd").child(vector.join(", ")))
+        .child(el("dt").child(raw_message("why-own")))
+        .child(el("dd").child(local_time))
+        .child(lane.and_then(|lane| active_intervals(lane, step.time)));
+    Some(list)
+}
+
+/// Returns what a node's own clock showed at `time`, interpolating between the lane's samples.
+fn local_time(lane: &Lane, time: u64) -> Option<u64> {
+    let next_index = lane.clock.partition_point(|(sample_time, _)| *sample_time <= time);
+    let &(start_time, start_reading) = lane.clock.get(next_index.checked_sub(1)?)?;
+    match lane.clock.get(next_index) {
+        Some(&(end_time, end_reading)) if end_time > start_time => {
+            let fraction = (time - start_time) as f64 / (end_time - start_time) as f64;
+            Some((start_reading as f64 + (end_reading as f64 - start_reading as f64) * fraction) as u64)
         }
-        (Some((at, own)), None) if *at == step.time => format::time(*own),
-        _ => plain("why-unknown").to_owned(),
+        None if start_time == time => Some(start_reading),
+        _ => None,
     }
 }
 
-/// What the node had for a time when that happened.
-fn had(diagram: &Diagram, step: &Step) -> Option<El> {
-    let lane = diagram.data.lanes.iter().find(|lane| lane.node == step.node)?;
-    let spans = lane.spans.iter().filter(|span| (span.from..=span.to).contains(&step.time));
-    let words: Vec<&str> = spans.map(|span| span.label.as_str()).collect();
-    let row = || {
-        let name = el("dt").child(text::say("lasting-had", &[]));
-        fragment().child(name).child(el("dd").class("had").child(words.join(", ")))
-    };
-    (!words.is_empty()).then(row)
+/// Renders a row with the leases, locks and waits that a node had at `time`, if any.
+fn active_intervals(lane: &Lane, time: u64) -> Option<El> {
+    let active = lane.spans.iter().filter(|interval| (interval.from..=interval.to).contains(&time));
+    let labels: Vec<&str> = active.map(|interval| interval.label.as_str()).collect();
+    if labels.is_empty() {
+        return None;
+    }
+    let term = el("dt").child(translate("lasting-had", &[]));
+    Some(fragment().child(term).child(el("dd").class("had").child(labels.join(", "))))
 }
 
-/// What stands on the lines, where anything does.
-fn key(diagram: &Diagram) -> Option<El> {
+/// Renders a legend for the kinds of bar in the diagram, if it has any.
+fn interval_legend(diagram: &Diagram) -> Option<El> {
+    let item = |id: &str, svg_path: &'static str| {
+        let symbol = decorative_svg("0 0 24 14", format!("on-{id}")).child(el("path").attr("d", svg_path));
+        el("li").child(symbol).child(translate(&format!("lasting-{id}"), &[]))
+    };
     let lanes = &diagram.data.lanes;
-    let drawn = |form: &&str| match *form {
-        "clock" => lanes.iter().any(|lane| !lane.readings.is_empty()),
-        form => lanes.iter().flat_map(|lane| &lane.spans).any(|span| span.form == form),
-    };
-    let forms: Vec<&str> = ["lease", "lock", "wait", "clock"].into_iter().filter(drawn).collect();
-    let row = |form: &str| {
-        let d = match form {
-            "lease" => "M1 2H23V12H1Z",
-            "lock" => "M1 7H23",
-            "wait" => "M1 2H23V12H1ZM7 2 1 8M13 2 3 12M19 2 9 12M23 4 15 12",
-            _ => "M1 3v8M23 3v8M1 7H8M14 7H23M8 7a3 3 0 1 0 6 0a3 3 0 1 0-6 0",
-        };
-        let drawing = decorative_svg("0 0 24 14", format!("on-{form}")).child(el("path").attr("d", d));
-        el("li").child(drawing).child(text::say(&format!("lasting-{form}"), &[]))
-    };
-    let name = text::say("lasting-key", &[]);
-    let list =
-        || el("ul").class("lasting").attr("aria-label", name).children(forms.iter().map(|form| row(form)));
-    (!forms.is_empty()).then(list)
+    let mut items = Vec::new();
+    for (form, svg_path) in INTERVAL_ICONS {
+        if lanes.iter().flat_map(|lane| &lane.spans).any(|interval| interval.form() == form) {
+            items.push(item(form.id(), svg_path));
+        }
+    }
+    if lanes.iter().any(|lane| !lane.readings.is_empty()) {
+        items.push(item("clock", CLOCK_UNCERTAINTY_ICON));
+    }
+    if items.is_empty() {
+        return None;
+    }
+    Some(el("ul").class("lasting").attr("aria-label", translate("lasting-key", &[])).children(items))
 }
 
-fn files(dispatch: &Callback<Msg>) -> El {
-    let file = |(id, name): (&'static str, &'static str)| {
+fn export_buttons(dispatch: &Callback<Msg>) -> El {
+    let button = |(format, label_id): (&'static str, &'static str)| {
         el("button")
             .class("btn sm")
-            .attr("data-save", id)
-            .emit_on_click(dispatch, DiagramMsg::Export(id))
-            .child(plain(name))
+            .attr("data-save", format)
+            .emit_on_click(dispatch, DiagramMsg::Export(format))
+            .child(raw_message(label_id))
     };
     el("div")
         .class("files")
         .attr("role", "group")
-        .attr("aria-label", plain("button-save"))
-        .child(el("h4").child(plain("button-save")))
-        .children(FILES.map(file))
+        .attr("aria-label", raw_message("button-save"))
+        .child(el("h4").child(raw_message("button-save")))
+        .children(EXPORT_FORMATS.map(button))
 }

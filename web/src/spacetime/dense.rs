@@ -1,183 +1,187 @@
-//! The diagram's messages and events where there are thousands of them: one image, made in memory. (As paths, without a
-//! graphics card, a picture of 20,000 events takes the better part of a second.)
+//! Rasterizes the diagram's messages and events when there are thousands of them.
+//!
+//! Without a GPU, drawing 20,000 events as canvas paths takes most of a second. Even rasterizing them takes
+//! longer than one animation frame, so the work is done in slices, and the previous image is shown meanwhile.
 
-use netsplit_lab::Legend;
-use netsplit_lab::spacetime::Arrow;
-use netsplit_raster::{Colour, Raster};
+use netsplit_lab::present::spacetime::MessageArrow;
+use netsplit_raster::{Color, Raster};
 use wasm_bindgen::{Clamped, JsCast};
-use web_sys::{CanvasRenderingContext2d as Canvas, HtmlCanvasElement, ImageData};
+use web_sys::{HtmlCanvasElement, ImageData};
 
-use super::model::{Diagram, DiagramVersion, MARGIN_LEFT};
-use super::render::{arrow_path, is_in_pass};
+use super::model::{Diagram, DiagramVersion, MARGIN_LEFT, NO_NODE, Projection, TimeWindow};
+use super::render::{LOST_ARROW_FRACTION, Painter, Pass, arrow_path};
 use crate::browser;
-use crate::stage::theme::Theme;
 
-/// Above so many messages or events the picture is made this way.
-const MANY: usize = 2_000;
-/// How much of its ground a line covers, and an event (of 255): thousands cross.
-const COVER: u8 = 120;
-/// Radius of an event and of the end of a lost message (px).
-const DOT: f64 = 1.1;
-/// A lost message ends so far on its way.
-const LOST: f64 = 0.82;
+/// With more messages or events than this, the diagram is rasterized.
+const DENSE_THRESHOLD: usize = 2_000;
+/// The opacity of a message's line, out of 255. It is low because thousands of lines overlap.
+const LINE_ALPHA: u8 = 120;
+/// The radius of the dot for an event or the end of a lost message, in CSS pixels.
+const DOT_RADIUS: f64 = 1.1;
+/// The wall-clock time to spend on one slice.
+const SLICE_MS: f64 = 3.0;
+const ITEMS_PER_CLOCK_CHECK: usize = 256;
 
-/// So long is drawn at a time (wall ms), and so many messages and events between two looks at the clock.
-const SLICE: (f64, usize) = (3.0, 256);
-
-/// What an image shows.
+/// A cache key with everything that an image depends on.
 #[derive(Clone, Copy, PartialEq)]
-struct Shown {
-    /// Which run, and which making of its diagram.
-    of: DiagramVersion,
-    /// From where (ns), and how much (ns).
-    part: (u64, u64),
-    /// The selected event, and how many belong to its causal past.
-    past: Option<(u64, usize)>,
-    /// Size (px of the screen).
+struct ImageKey {
+    version: DiagramVersion,
+    window: TimeWindow,
+    /// The selected event and the size of its causal past.
+    selection: Option<(u64, usize)>,
+    /// The width and height in device pixels.
     size: (usize, usize),
-    /// The theme's ink.
-    ink: Colour,
+    /// One of the theme's colors, to detect a change of theme.
+    theme_color: Color,
 }
 
-/// An image that is laid over the diagram, made bit by bit: all of it takes longer than a picture may.
+/// The image for one drawing pass.
 #[derive(Default)]
 struct Layer {
+    /// The image under construction.
     raster: Raster,
+    /// An offscreen canvas with the last finished image.
     canvas: Option<HtmlCanvasElement>,
-    shown: Option<Shown>,
-    /// What is being made, and how many messages and events are drawn.
-    making: Option<(Shown, usize)>,
+    finished: Option<ImageKey>,
+    /// The key of the unfinished image in `raster`, and the number of items drawn so far.
+    in_progress: Option<(ImageKey, usize)>,
 }
 
-/// The images: of all or of what is not in the causal past, and of what is.
+/// Draws a dense diagram from cached images.
 #[derive(Default)]
-pub struct DenseRenderer([Layer; 2]);
+pub struct DenseRenderer {
+    /// The image for [`Pass::All`] or [`Pass::Unrelated`].
+    base: Layer,
+    causal_past: Layer,
+}
 
 impl DenseRenderer {
-    /// Whether there is so much to be drawn.
+    /// Returns whether the diagram has too many messages or events to draw them as paths.
     pub fn is_needed(diagram: &Diagram) -> bool {
-        diagram.data.events.len().max(diagram.data.arrows.len()) > MANY
+        diagram.data.events.len().max(diagram.data.arrows.len()) > DENSE_THRESHOLD
     }
 
-    /// Draws messages and events, or only those of a part: what belongs to the causal past, or what does not. False
-    /// where it is an older image as yet, and is to be drawn again.
-    pub fn draw(
-        &mut self,
-        context: &Canvas,
-        diagram: &Diagram,
-        legend: &[Legend],
-        theme: &Theme,
-        (size, ratio): ((f64, f64), f64),
-        part: Option<bool>,
-    ) -> bool {
-        let past = part == Some(true);
-        let layer = &mut self.0[usize::from(past)];
-        let wanted = Shown {
-            of: diagram.version,
-            part: (diagram.window_start, diagram.window_length),
-            past: diagram.causal_past.as_ref().map(|past| (past.event, past.events.len())),
-            size: ((size.0 * ratio) as usize, (size.1 * ratio) as usize),
-            ink: theme.text_muted_rgb,
+    /// Draws the messages and events of one pass. Returns `false` if the image is not up to date yet, in which
+    /// case the caller should draw again.
+    pub fn draw(&mut self, painter: &Painter<'_>, pass: Pass) -> bool {
+        let Painter { diagram, width, height, pixel_ratio, .. } = *painter;
+        let layer = if pass == Pass::CausalPast { &mut self.causal_past } else { &mut self.base };
+        let wanted = ImageKey {
+            version: diagram.version,
+            window: diagram.window(),
+            selection: diagram.causal_past.as_ref().map(|past| (past.event, past.events.len())),
+            size: ((width * pixel_ratio) as usize, (height * pixel_ratio) as usize),
+            theme_color: painter.theme.text_muted_rgb,
         };
-        if layer.shown != Some(wanted) {
-            layer.make(wanted, diagram, legend, theme, (size, ratio), part);
+        if layer.finished != Some(wanted) {
+            layer.rasterize_slice(wanted, painter, pass);
         }
-        // Moved and stretched, an older image shows the same, though not all of it.
-        let serves = |shown: &&Shown| {
-            (shown.of.layout, shown.size, shown.ink) == (wanted.of.layout, wanted.size, wanted.ink)
-                && (!past || shown.past == wanted.past)
+        // An image of another window is still correct if it is shifted and stretched, though incomplete.
+        let is_usable = |key: &ImageKey| {
+            key.version.layout == wanted.version.layout
+                && key.size == wanted.size
+                && key.theme_color == wanted.theme_color
+                && (pass != Pass::CausalPast || key.selection == wanted.selection)
         };
-        if let (Some(shown), Some(canvas)) = (layer.shown.as_ref().filter(serves), &layer.canvas) {
-            let stretch = shown.part.1 as f64 / wanted.part.1 as f64;
-            let x = diagram.projection(size).x(shown.part.0) - MARGIN_LEFT * stretch;
-            let width = size.0 * stretch;
-            let _ = context.draw_image_with_html_canvas_element_and_dw_and_dh(canvas, x, 0.0, width, size.1);
+        if let (Some(key), Some(image)) = (layer.finished.filter(is_usable), &layer.canvas) {
+            let stretch = key.window.length as f64 / wanted.window.length as f64;
+            let x = painter.projection.x(key.window.start) - MARGIN_LEFT * stretch;
+            let canvas = painter.canvas;
+            let _ = canvas.draw_image_with_html_canvas_element_and_dw_and_dh(
+                image,
+                x,
+                0.0,
+                width * stretch,
+                height,
+            );
         }
-        layer.shown == Some(wanted)
+        layer.finished == Some(wanted)
     }
 }
 
 impl Layer {
-    fn make(
-        &mut self,
-        wanted: Shown,
-        diagram: &Diagram,
-        legend: &[Legend],
-        theme: &Theme,
-        (size, ratio): ((f64, f64), f64),
-        part: Option<bool>,
-    ) {
-        let (shown, mut done) = match self.making.take() {
-            // What was begun before the hand moved on is finished first, or nothing ever would be.
-            Some((shown, done)) if (Shown { part: wanted.part, ..shown }) == wanted => (shown, done),
+    /// Works on the image for one slice, and publishes it if that completes it.
+    fn rasterize_slice(&mut self, wanted: ImageKey, painter: &Painter<'_>, pass: Pass) {
+        let (key, mut drawn) = match self.in_progress.take() {
+            // If only the window has changed, finish the old image. Otherwise none would finish during a drag.
+            Some((key, drawn)) if (ImageKey { window: wanted.window, ..key }) == wanted => (key, drawn),
             _ => {
                 self.raster.clear(wanted.size.0, wanted.size.1);
                 (wanted, 0)
             }
         };
-        let places = diagram.projection_for(shown.part, size);
-        let colors: Vec<Colour> = legend.iter().map(|kind| theme.role_color(&kind.role).rgb).collect();
-        let dot = self.raster.stamp((DOT * ratio) as f32, 0.0);
-        let at = |time: u64, node: u32| ((places.x(time) * ratio) as f32, (places.y(node) * ratio) as f32);
+        let Painter { diagram, theme, pixel_ratio, .. } = *painter;
+        let projection = diagram.projection_for(key.window, (painter.width, painter.height));
+        let kind_colors: Vec<Color> =
+            painter.legend.iter().map(|entry| theme.role_color(entry.role()).rgb).collect();
+        let dot_stamp = self.raster.stamp((DOT_RADIUS * pixel_ratio) as f32, 0.0);
+
+        // The items are all arrows, followed by all events.
         let (arrows, events) = (&diagram.data.arrows, &diagram.data.events);
-        let all = arrows.len() + events.len();
-        let end = browser::now_ms() + SLICE.0;
-        while done < all {
-            if browser::now_ms() > end {
-                self.making = Some((shown, done));
+        let item_count = arrows.len() + events.len();
+        let deadline = browser::now_ms() + SLICE_MS;
+        while drawn < item_count {
+            if browser::now_ms() > deadline {
+                self.in_progress = Some((key, drawn));
                 return;
             }
-            let slice = done..(done + SLICE.1).min(all);
-            done = slice.end;
-            for number in slice {
-                let Some(arrow) = arrows.get(number) else {
-                    let event = &events[number - arrows.len()];
-                    if event.node != u32::MAX && is_in_pass(diagram, event.event, part) {
-                        let (x, y) = at(event.time, event.node);
-                        self.raster.put(dot, x, y, theme.text_muted_rgb);
+            let batch = drawn..(drawn + ITEMS_PER_CLOCK_CHECK).min(item_count);
+            drawn = batch.end;
+            for index in batch {
+                let Some(arrow) = arrows.get(index) else {
+                    let dot = &events[index - arrows.len()];
+                    if dot.node != NO_NODE && painter.includes_event(pass, dot.event) {
+                        let (x, y) = to_device((projection.x(dot.time), projection.y(dot.node)), pixel_ratio);
+                        self.raster.draw_dot(dot_stamp, x, y, theme.text_muted_rgb);
                     }
                     continue;
                 };
-                if part.is_some_and(|part| inside(diagram, arrow) != part) {
+                if !painter.includes_arrow(pass, arrow) {
                     continue;
                 }
-                let scaled = |(x, y): &(f64, f64)| ((x * ratio) as f32, (y * ratio) as f32);
-                let mut points: Vec<(f32, f32)> = arrow_path(arrow, &places).0.iter().map(scaled).collect();
-                let mut color = colors.get(usize::from(arrow.kind)).copied().unwrap_or(theme.text_faint_rgb);
-                if arrow.lost {
-                    color = theme.text_faint_rgb;
-                    if arrow.held.is_none() {
-                        let short = |a: f32, b: f32| a + (b - a) * LOST as f32;
-                        let (from, to) = (points[0], points[1]);
-                        points[1] = (short(from.0, to.0), short(from.1, to.1));
-                    }
-                }
-                points.windows(2).for_each(|ends| self.raster.line(ends[0], ends[1], color, COVER));
-                if let Some(end) = points.last().filter(|_| arrow.lost) {
-                    self.raster.put(dot, end.0, end.1, theme.fault_rgb);
+                let points = device_path(arrow, &projection, pixel_ratio);
+                let kind_color = kind_colors.get(usize::from(arrow.kind)).copied();
+                let color = kind_color.filter(|_| !arrow.lost).unwrap_or(theme.text_faint_rgb);
+                points.windows(2).for_each(|ends| self.raster.draw_line(ends[0], ends[1], color, LINE_ALPHA));
+                if let Some(&(x, y)) = points.last().filter(|_| arrow.lost) {
+                    self.raster.draw_dot(dot_stamp, x, y, theme.fault_rgb);
                 }
             }
         }
+        self.publish(key);
+    }
+
+    /// Copies the raster to the offscreen canvas. Copying it straight to the diagram's canvas would replace the
+    /// pixels there instead of blending with them.
+    fn publish(&mut self, key: ImageKey) {
         if self.canvas.is_none() {
-            let made = browser::document().create_element("canvas");
-            self.canvas = made.ok().and_then(|made| made.dyn_into().ok());
+            let element = browser::document().create_element("canvas");
+            self.canvas = element.ok().and_then(|element| element.dyn_into().ok());
         }
-        let (width, height) = shown.size;
+        let (width, height) = key.size;
         let pixels = Clamped(self.raster.pixels.as_slice());
         let image = ImageData::new_with_u8_clamped_array_and_sh(pixels, width as u32, height as u32);
-        // What lies below it is already there: a canvas of its own takes the image, and is laid over it.
         if let (Some(canvas), Ok(image)) = (&self.canvas, image)
-            && let Some(own) = browser::resize_canvas(canvas, (width as f64, height as f64), 1.0)
+            && let Some(context) = browser::resize_canvas(canvas, (width as f64, height as f64), 1.0)
         {
-            let _ = own.put_image_data(&image, 0.0, 0.0);
+            let _ = context.put_image_data(&image, 0.0, 0.0);
         }
-        self.shown = Some(shown);
+        self.finished = Some(key);
     }
 }
 
-/// Whether a message belongs to the causal past of the selected event.
-fn inside(diagram: &Diagram, arrow: &Arrow) -> bool {
-    arrow.event > 0
-        && is_in_pass(diagram, arrow.event, Some(true))
-        && (arrow.sent < diagram.window_start || is_in_pass(diagram, arrow.cause, Some(true)))
+fn to_device((x, y): (f64, f64), pixel_ratio: f64) -> (f32, f32) {
+    ((x * pixel_ratio) as f32, (y * pixel_ratio) as f32)
+}
+
+/// Returns a message's points in device pixels. A lost message ends short of its receiver's line.
+fn device_path(arrow: &MessageArrow, projection: &Projection<'_>, pixel_ratio: f64) -> Vec<(f32, f32)> {
+    let (points, _) = arrow_path(arrow, projection);
+    let mut points: Vec<_> = points.iter().map(|point| to_device(*point, pixel_ratio)).collect();
+    if arrow.lost && arrow.held.is_none() {
+        let shorten = |start: f32, end: f32| start + (end - start) * LOST_ARROW_FRACTION as f32;
+        let (start, end) = (points[0], points[1]);
+        points[1] = (shorten(start.0, end.0), shorten(start.1, end.1));
+    }
+    points
 }

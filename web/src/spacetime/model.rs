@@ -1,67 +1,100 @@
-//! The space-time diagram: which part of the run it shows, what is selected, where things are. Plain Rust.
+//! The state of the space-time diagram: the visible time window, its data, and the selected event.
+//!
+//! The data for a window is built by replaying that part of the run, a few events at a time. Events are
+//! identified by their number in the run, and times are nanoseconds of simulated time. This module does not use
+//! the DOM, so it can be tested natively.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use netsplit_lab::causes::{Past, Step};
-use netsplit_lab::spacetime::{Dot, Lane, Making, SpaceTime, row};
-use netsplit_lab::{Experiment, causes};
+use netsplit_lab::Experiment;
+use netsplit_lab::present::causality::{self, CausalPast, CausalStep};
+use netsplit_lab::present::spacetime::{EventDot, Lane, SpaceTime, SpaceTimeBuilder, lane_index};
 
-/// Most events in a picture.
-const MOST: usize = 20_000;
-/// Events that it shows at first.
-const SHOWN: u64 = 160;
-/// The shortest and the longest part that it shows (ns).
-const SPANS: (u64, u64) = (20_000, 120_000_000_000);
-/// Where in the picture the cursor is put when it left.
-const CURSOR: f64 = 0.72;
-/// Room at the left for names, above for the axis, and around (px).
+/// The maximum number of events in the diagram.
+const MAX_EVENTS: usize = 20_000;
+/// The initial window is sized to contain about this many events.
+const INITIAL_EVENTS: u64 = 160;
+const MIN_WINDOW_NS: u64 = 20_000;
+const MAX_WINDOW_NS: u64 = 120_000_000_000;
+/// When the cursor leaves the window, the window jumps to put it at this fraction of the width.
+const CURSOR_FRACTION: f64 = 0.72;
+const ZOOM_STEP_FACTOR: f64 = 1.5;
+/// The distance by which a click may miss an event, in CSS pixels.
+const HIT_TOLERANCE: f64 = 14.0;
+/// The longest cycle that is recognized in a causal chain. A heartbeat's round trip takes four steps.
+const MAX_CYCLE_LEN: usize = 6;
+
+/// The space for the lanes' names, in CSS pixels.
 pub const MARGIN_LEFT: f64 = 58.0;
-/// Room for the axis (px).
+/// The space for the buttons and the time axis, in CSS pixels.
 pub const MARGIN_TOP: f64 = 70.0;
-/// Room at the right (px).
 pub const MARGIN_RIGHT: f64 = 20.0;
-/// Room below (px).
 pub const MARGIN_BOTTOM: f64 = 14.0;
-/// A click is meant for an event that is so near (px).
-const NEAR: f64 = 14.0;
 
-/// What a hand does to the diagram.
+/// The node id of events that have no lane, such as faults.
+pub const NO_NODE: u32 = u32::MAX;
+
+/// A user action in the diagram. An `anchor` is the fraction of the width that stays fixed while zooming.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DiagramMsg {
-    /// Selects an event by its number.
     SelectEvent(u64),
-    /// Selects what is at a place (px), or nothing.
-    Click { x: f64, y: f64 },
-    /// Nothing is selected any more.
+    /// Selects the event at a point, in CSS pixels, or clears the selection if there is none.
+    Click {
+        x: f64,
+        y: f64,
+    },
     ClearSelection,
-    /// To the next event of the lane, or the previous one.
-    StepAlongLane { forward: bool },
-    /// To the other end of a message: where it arrives, or where it was sent.
-    FollowMessage { forward: bool },
-    /// Closer, or farther away; around a share of the width.
-    Zoom { zoom_in: bool, anchor: f64 },
-    /// By this factor closer; around a share of the width.
-    Scale { factor: f64, anchor: f64 },
-    /// Moved by a share of the width.
+    /// Selects the next or the previous event in the same lane.
+    StepAlongLane {
+        forward: bool,
+    },
+    /// Selects the arrival of a message that the selected event sent or, going backward, the event's cause.
+    FollowMessage {
+        forward: bool,
+    },
+    /// Zooms by one step.
+    Zoom {
+        zoom_in: bool,
+        anchor: f64,
+    },
+    /// Zooms by a factor, where more than 1 zooms in.
+    Scale {
+        factor: f64,
+        anchor: f64,
+    },
+    /// Moves the window by a fraction of its length.
     Pan(f64),
-    /// The cursor goes to the selected event.
+    /// Moves the playback cursor to the selected event.
     GoToSelected,
-    /// Older causes of the chain.
+    /// Extends the causal chain further into the past.
     LoadOlderCauses,
-    /// Saved as a file: "svg", "png", "stage-svg", "stage-png", "jsonl", "shiviz", "csv", "prometheus".
+    /// Downloads a file. The formats are listed in `causes::EXPORT_FORMATS`.
     Export(&'static str),
 }
 
 impl DiagramMsg {
-    /// It comes many times a second: only the picture is to be made anew at once.
+    /// Returns whether the message arrives many times a second, and should therefore only redraw the canvas.
     pub fn is_continuous(&self) -> bool {
         matches!(self, Self::Scale { .. } | Self::Pan(_))
     }
 }
 
-/// From (ns), to (ns), and the frontier (ns) where it goes so far: there will be more.
-type Part = (u64, u64, u64);
+/// A range of simulated time.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct TimeWindow {
+    pub start: u64,
+    pub length: u64,
+}
+
+/// The part of the run that a build covers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct BuildRange {
+    start: u64,
+    end: u64,
+    /// Whether the simulation had got no further than `end`. If so, the data is rebuilt once it advances.
+    ends_at_frontier: bool,
+}
 
 /// Counters that tell the image cache what changed.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -75,278 +108,320 @@ pub struct DiagramVersion {
 /// A pointer that is pressed on the diagram.
 #[derive(Clone, Copy)]
 pub struct DiagramPress {
-    /// Its last x coordinate (px).
+    /// Its last x coordinate, in CSS pixels.
     pub x: f64,
     /// Whether it has moved far enough to count as a drag.
     pub dragged: bool,
 }
 
-/// The diagram.
+/// One of the pointers that may form a pinch.
+pub struct Touch {
+    pub pointer_id: i32,
+    /// Its last x coordinate, in CSS pixels.
+    pub x: f64,
+}
+
+/// The state of the diagram.
 #[derive(Default)]
 pub struct Diagram {
-    /// What is shown.
+    /// The result of the latest build, which can lag behind the window.
     pub data: SpaceTime,
-    /// From where (ns), and how much (ns).
     pub window_start: u64,
-    /// How much of time is shown (ns); 0 before it was shown first.
+    /// The length of the window, or 0 if the diagram has not been shown yet.
     pub window_length: u64,
-    /// The selected event and what happened before it.
-    pub causal_past: Option<Past>,
-    /// What `data` was made of.
-    built: Option<Part>,
-    /// What is being made to take its place.
-    pending_build: Option<(Part, Box<Making>)>,
+    /// The selected event, with the events that happened before it in Lamport's sense.
+    pub causal_past: Option<CausalPast>,
+    /// The range that `data` covers.
+    built: Option<BuildRange>,
+    /// The build that will replace `data`.
+    pending_build: Option<(BuildRange, Box<SpaceTimeBuilder>)>,
+    /// The time of the playback cursor when a build was last requested.
     cursor: u64,
-    /// Which run, and which making of its diagram.
     pub version: DiagramVersion,
-    /// It is to be drawn anew.
     pub needs_redraw: bool,
-    /// It has been moved since what it shows was made.
+    /// Whether the user has moved the window since the last build started.
     pub panning: bool,
-    /// The fingers on it: which, and where (px).
-    pub touches: Rc<RefCell<Vec<(i32, f64)>>>,
-    /// Where the pointer that drags it was (px), and whether it has moved.
+    /// The pointers that are down. This and `press` are shared with the event handlers.
+    pub touches: Rc<RefCell<Vec<Touch>>>,
+    /// The click or drag in progress.
     pub press: Rc<Cell<Option<DiagramPress>>>,
 }
 
 impl Diagram {
-    /// The run has become another one.
+    /// Marks the data as out of date and clears the selection, because the run was edited.
     pub fn invalidate(&mut self) {
-        (self.built, self.pending_build, self.causal_past, self.needs_redraw) = (None, None, None, true);
+        self.built = None;
+        self.pending_build = None;
+        self.causal_past = None;
+        self.needs_redraw = true;
         self.version.layout += 1;
     }
 
-    /// Another run is open.
+    /// Starts over for a different run.
     pub fn reset(&mut self) {
-        let (fingers, held) = (self.touches.clone(), self.press.clone());
         *self = Self {
             needs_redraw: true,
             version: DiagramVersion { layout: self.version.layout + 1, data: 0 },
-            touches: fingers,
-            press: held,
+            touches: self.touches.clone(),
+            press: self.press.clone(),
             ..Self::default()
         };
     }
 
-    /// Does something to a picture of this size (px). Gives the event that this selects.
-    pub fn update(&mut self, msg: &DiagramMsg, x: &Experiment, size: (f64, f64)) -> Option<u64> {
-        self.panning |= msg.is_continuous();
-        let picked = match *msg {
-            DiagramMsg::SelectEvent(event) => Some(event),
-            DiagramMsg::Click { x, y } => self.event_at(x, y, size),
-            DiagramMsg::StepAlongLane { forward } => return self.next_on_lane(forward),
-            DiagramMsg::FollowMessage { forward } => return self.other_end_of_message(forward),
-            DiagramMsg::Zoom { zoom_in: closer, anchor: share } => {
-                return self.looked(|it| it.zoom(closer, share));
-            }
-            DiagramMsg::Scale { factor, anchor: share } => return self.looked(|it| it.scale(factor, share)),
-            DiagramMsg::Pan(share) => return self.looked(|it| it.pan(share)),
-            DiagramMsg::LoadOlderCauses => {
-                self.load_older_causes(x);
-                return None;
-            }
-            DiagramMsg::ClearSelection => None,
-            DiagramMsg::GoToSelected | DiagramMsg::Export(_) => return None,
-        };
-        if picked.is_none() {
-            self.causal_past = None;
-            self.needs_redraw = true;
-        }
-        picked
+    pub fn window(&self) -> TimeWindow {
+        TimeWindow { start: self.window_start, length: self.window_length }
     }
 
-    /// Another part of the run is shown: nothing is selected by that.
-    fn looked(&mut self, look: impl FnOnce(&mut Self)) -> Option<u64> {
-        look(self);
-        self.needs_redraw = true;
+    pub fn window_end(&self) -> u64 {
+        self.window_start + self.window_length
+    }
+
+    /// Handles a message, given the canvas size. Returns the event that the caller should select, if any.
+    pub fn update(&mut self, msg: &DiagramMsg, experiment: &Experiment, size: (f64, f64)) -> Option<u64> {
+        self.panning |= msg.is_continuous();
+        match *msg {
+            DiagramMsg::SelectEvent(event) => return Some(event),
+            DiagramMsg::StepAlongLane { forward } => return self.next_on_lane(forward),
+            DiagramMsg::FollowMessage { forward } => return self.other_end_of_message(forward),
+            DiagramMsg::Click { x, y } => match self.event_at(x, y, size) {
+                Some(event) => return Some(event),
+                None => self.clear_selection(),
+            },
+            DiagramMsg::ClearSelection => self.clear_selection(),
+            DiagramMsg::Zoom { zoom_in: true, anchor } => self.zoom(ZOOM_STEP_FACTOR, anchor),
+            DiagramMsg::Zoom { zoom_in: false, anchor } => self.zoom(1.0 / ZOOM_STEP_FACTOR, anchor),
+            DiagramMsg::Scale { factor, anchor } => self.zoom(factor, anchor),
+            DiagramMsg::Pan(fraction) => self.pan(fraction),
+            DiagramMsg::LoadOlderCauses => self.load_older_causes(experiment),
+            DiagramMsg::GoToSelected | DiagramMsg::Export(_) => {}
+        }
         None
     }
 
-    /// Makes what is shown, if that is another part of the run by now.
-    pub fn build_now(&mut self, x: &Experiment) {
-        while !self.start_build(x) {
-            self.continue_build(x, u64::MAX);
+    /// Brings the data up to date with the window, however long that takes.
+    pub fn build_now(&mut self, experiment: &Experiment) {
+        while !self.start_build(experiment) {
+            self.continue_build(experiment, u64::MAX);
         }
-        self.continue_build(x, u64::MAX);
+        self.continue_build(experiment, u64::MAX);
     }
 
-    /// Begins to make what is shown, if that is another part of the run by now. False where an earlier part that
-    /// touches it is still being made: that is shown first, or a hand that never rests would never see anything.
-    pub fn start_build(&mut self, x: &Experiment) -> bool {
-        let now = x.now();
-        if self.window_length == 0 {
-            self.window_length = (SHOWN * now / x.events().max(1)).clamp(SPANS.0, SPANS.1);
-            self.cursor = u64::MAX;
-        }
-        if self.cursor != now {
-            self.cursor = now;
-            let edge = self.window_length / 50;
-            if now < self.window_start || now > (self.window_start + self.window_length).saturating_sub(edge)
-            {
-                self.window_start = now.saturating_sub((self.window_length as f64 * CURSOR) as u64);
-            }
-        }
-        // Only what was simulated can be shown.
-        let to = (self.window_start + self.window_length).min(x.frontier());
-        let wanted = (self.window_start, to, if to == x.frontier() { to } else { 0 });
+    /// Starts a build for the window, unless the data is up to date or that build is already running.
+    ///
+    /// Returns `false` if a build for an overlapping range has to finish first. Restarting it instead would
+    /// mean that nothing appears for as long as the user keeps dragging.
+    pub fn start_build(&mut self, experiment: &Experiment) -> bool {
+        self.follow_cursor(experiment);
+        // The frontier is the latest time that has been simulated.
+        let frontier = experiment.frontier();
+        let start = self.window_start;
+        let end = self.window_end().min(frontier);
+        let wanted = BuildRange { start, end, ends_at_frontier: end == frontier };
         match &self.pending_build {
-            Some((part, _)) if *part == wanted => true,
-            Some((part, _)) if part.0 < to && self.window_start < part.1 => false,
+            Some((pending, _)) if *pending == wanted => true,
+            Some((pending, _)) if pending.start < end && start < pending.end => false,
             _ => {
-                let new = || (wanted, Box::new(Making::new(x, self.window_start, to, MOST)));
-                self.pending_build = (self.built != Some(wanted)).then(new);
+                self.pending_build = (self.built != Some(wanted))
+                    .then(|| (wanted, Box::new(SpaceTimeBuilder::new(experiment, start, end, MAX_EVENTS))));
                 true
             }
         }
     }
 
-    /// Simulates so many events for what is being made; true where it is there now.
-    pub fn continue_build(&mut self, x: &Experiment, budget: u64) -> bool {
-        let Some((part, mut making)) = self.pending_build.take() else { return false };
-        if !making.go_on(x, budget) {
-            self.pending_build = Some((part, making));
+    /// Chooses the initial window, and moves the window if the playback cursor has moved out of it.
+    fn follow_cursor(&mut self, experiment: &Experiment) {
+        let now = experiment.now();
+        let is_first_view = self.window_length == 0;
+        if is_first_view {
+            let length = INITIAL_EVENTS * now / experiment.events().max(1);
+            self.window_length = length.clamp(MIN_WINDOW_NS, MAX_WINDOW_NS);
+        }
+        if is_first_view || self.cursor != now {
+            self.cursor = now;
+            let right_margin = self.window_length / 50;
+            if now < self.window_start || now > self.window_end().saturating_sub(right_margin) {
+                self.window_start = now.saturating_sub((self.window_length as f64 * CURSOR_FRACTION) as u64);
+            }
+        }
+    }
+
+    /// Replays up to `event_budget` events for the pending build. Returns whether that completed it.
+    pub fn continue_build(&mut self, experiment: &Experiment, event_budget: u64) -> bool {
+        let Some((range, mut builder)) = self.pending_build.take() else { return false };
+        if !builder.advance(experiment, event_budget) {
+            self.pending_build = Some((range, builder));
             return false;
         }
-        let before = self.data.lanes.len();
-        (self.built, self.data, self.needs_redraw) = (Some(part), making.done(x), true);
+        let old_lane_count = self.data.lanes.len();
+        self.data = builder.finish(experiment);
+        self.built = Some(range);
+        self.needs_redraw = true;
         self.version.data += 1;
-        // With other lanes an older image has things elsewhere.
-        self.version.layout += u64::from(before != self.data.lanes.len());
+        if self.data.lanes.len() != old_lane_count {
+            self.version.layout += 1;
+        }
         true
     }
 
-    /// Whether something is being made.
     pub fn is_building(&self) -> bool {
         self.pending_build.is_some()
     }
 
-    /// The selected event's number.
     pub fn selected_event(&self) -> Option<u64> {
         self.causal_past.as_ref().map(|past| past.event)
     }
 
-    /// Selects an event; the picture moves where it is outside.
-    pub fn select_event(&mut self, x: &Experiment, event: u64) {
-        let first = self.data.events.first().map_or(event, |dot| dot.event).min(event);
-        let near = event.saturating_sub(causes::NEAR);
-        self.causal_past = causes::past(x, event, first.max(near));
+    /// Returns the selected event's step in its causal chain.
+    pub fn selected_step(&self) -> Option<&CausalStep> {
+        let past = self.causal_past.as_ref()?;
+        past.chain.iter().find(|step| step.event == past.event)
+    }
+
+    /// Selects an event and computes its causal past. Centers the window on the event if it is not visible.
+    pub fn select_event(&mut self, experiment: &Experiment, event: u64) {
+        let first_visible = self.data.events.first().map_or(event, |dot| dot.event).min(event);
+        let lookback_limit = event.saturating_sub(causality::DEFAULT_LOOKBACK_EVENTS);
+        self.causal_past = causality::causal_past(experiment, event, first_visible.max(lookback_limit));
         self.needs_redraw = true;
-        if let Some(last) = self.causal_past.as_ref().and_then(|past| past.chain.last())
-            && (last.time < self.window_start || last.time > self.window_start + self.window_length)
+        if let Some(step) = self.causal_past.as_ref().and_then(|past| past.chain.last())
+            && (step.time < self.window_start || step.time > self.window_end())
         {
-            self.window_start = last.time.saturating_sub(self.window_length / 2);
-            self.build_now(x);
+            self.window_start = step.time.saturating_sub(self.window_length / 2);
+            self.build_now(experiment);
         }
     }
 
-    /// Adds older causes to the chain.
-    pub fn load_older_causes(&mut self, x: &Experiment) {
+    fn clear_selection(&mut self) {
+        self.causal_past = None;
+        self.needs_redraw = true;
+    }
+
+    /// Prepends the next batch of older causes to the chain.
+    fn load_older_causes(&mut self, experiment: &Experiment) {
         let Some(past) = self.causal_past.as_mut() else { return };
-        let mut chain = causes::chain(x, past.older, causes::STEPS);
+        let mut chain = causality::causal_chain(experiment, past.older, causality::MAX_CHAIN_STEPS);
         past.older = chain.first().map_or(0, |step| step.cause);
         chain.append(&mut past.chain);
         past.chain = chain;
         self.needs_redraw = true;
     }
 
-    fn dot(&self, event: u64) -> Option<&Dot> {
-        let at = self.data.events.partition_point(|dot| dot.event < event);
-        self.data.events.get(at).filter(|dot| dot.event == event)
+    fn find_dot(&self, event: u64) -> Option<&EventDot> {
+        let index = self.data.events.partition_point(|dot| dot.event < event);
+        self.data.events.get(index).filter(|dot| dot.event == event)
     }
 
-    /// The event that the keys start from: the selected one, or the last one up to the cursor.
-    fn start(&self) -> Option<&Dot> {
-        match self.selected_event() {
-            Some(event) => self.dot(event),
-            None => {
-                let up_to = self.data.events.partition_point(|dot| dot.time <= self.cursor);
-                self.data.events[..up_to].iter().rev().find(|dot| dot.node != u32::MAX)
-            }
+    /// Returns the starting point for the arrow keys: the selected event, or the last one up to the cursor.
+    fn navigation_origin(&self) -> Option<&EventDot> {
+        if let Some(event) = self.selected_event() {
+            return self.find_dot(event);
         }
+        let past_count = self.data.events.partition_point(|dot| dot.time <= self.cursor);
+        self.data.events[..past_count].iter().rev().find(|dot| dot.node != NO_NODE)
     }
 
-    /// The next event of the lane, or the previous one.
-    pub fn next_on_lane(&self, forward: bool) -> Option<u64> {
-        let here = self.start()?;
+    /// Returns the next or previous event in the selected event's lane. Without a selection, returns the last
+    /// event up to the cursor.
+    fn next_on_lane(&self, forward: bool) -> Option<u64> {
+        let origin = self.navigation_origin()?;
         if self.causal_past.is_none() {
-            return Some(here.event);
+            return Some(origin.event);
         }
-        let own = |dot: &&Dot| dot.node == here.node;
-        let at = self.data.events.partition_point(|dot| dot.event < here.event);
-        let found = if forward {
-            self.data.events.get(at + 1..)?.iter().find(own)
+        let in_same_lane = |dot: &&EventDot| dot.node == origin.node;
+        let index = self.data.events.partition_point(|dot| dot.event < origin.event);
+        let next = if forward {
+            self.data.events.get(index + 1..)?.iter().find(in_same_lane)
         } else {
-            self.data.events[..at].iter().rev().find(own)
+            self.data.events[..index].iter().rev().find(in_same_lane)
         };
-        found.map(|dot| dot.event)
+        next.map(|dot| dot.event)
     }
 
-    /// Where what the event sent arrives first, or else what it caused; backwards where it was caused.
-    pub fn other_end_of_message(&self, forward: bool) -> Option<u64> {
-        let here = self.start()?;
+    /// Going forward, returns the arrival of a message that the event sent, or else any event that it caused.
+    /// Going backward, returns its cause.
+    fn other_end_of_message(&self, forward: bool) -> Option<u64> {
+        let origin = self.navigation_origin()?;
+        // Event number 0 means "none".
         if !forward {
-            return Some(here.cause).filter(|cause| *cause > 0);
+            return Some(origin.cause).filter(|cause| *cause > 0);
         }
-        let arrived = self.data.arrows.iter().find(|arrow| arrow.cause == here.event && arrow.event > 0);
-        let caused = || self.data.events.iter().find(|dot| dot.cause == here.event).map(|dot| dot.event);
-        arrived.map(|arrow| arrow.event).or_else(caused)
+        let delivered = self.data.arrows.iter().find(|arrow| arrow.cause == origin.event && arrow.event > 0);
+        let any_effect =
+            || self.data.events.iter().find(|dot| dot.cause == origin.event).map(|dot| dot.event);
+        delivered.map(|arrow| arrow.event).or_else(any_effect)
     }
 
-    /// Shows more or less of time; the instant at this share of the width stays where it is.
-    pub fn zoom(&mut self, closer: bool, share: f64) {
-        self.scale(if closer { 1.5 } else { 1.0 / 1.5 }, share);
+    /// Divides the window's length by `factor`, keeping the time at the fraction `anchor` of the width fixed.
+    fn zoom(&mut self, factor: f64, anchor: f64) {
+        let anchor_time = self.window_start as f64 + self.window_length as f64 * anchor;
+        let length = self.window_length as f64 / factor.clamp(0.01, 100.0);
+        self.window_length = (length as u64).clamp(MIN_WINDOW_NS, MAX_WINDOW_NS);
+        self.window_start = (anchor_time - self.window_length as f64 * anchor).max(0.0) as u64;
+        self.needs_redraw = true;
     }
 
-    /// Shows less of time by a factor, or more where it is below 1.
-    pub fn scale(&mut self, factor: f64, share: f64) {
-        let fixed = self.window_start as f64 + self.window_length as f64 * share;
-        let span = self.window_length as f64 / factor.clamp(0.01, 100.0);
-        self.window_length = (span as u64).clamp(SPANS.0, SPANS.1);
-        self.window_start = (fixed - self.window_length as f64 * share).max(0.0) as u64;
+    fn pan(&mut self, fraction: f64) {
+        self.window_start = (self.window_start as f64 + self.window_length as f64 * fraction).max(0.0) as u64;
+        self.needs_redraw = true;
     }
 
-    /// Moves by a share of the width.
-    pub fn pan(&mut self, share: f64) {
-        self.window_start = (self.window_start as f64 + self.window_length as f64 * share).max(0.0) as u64;
-    }
-
-    /// The selected event as a step.
-    pub fn selected_step(&self) -> Option<&Step> {
-        let past = self.causal_past.as_ref()?;
-        past.chain.iter().find(|step| step.event == past.event)
-    }
-
-    /// The event at a place (px) in a picture of this size.
-    pub fn event_at(&self, x: f64, y: f64, size: (f64, f64)) -> Option<u64> {
-        let places = self.projection(size);
-        let far = |dot: &&Dot| {
-            let (dx, dy) = (places.x(dot.time) - x, places.y(dot.node) - y);
+    /// Returns the event at a point on a canvas of the given size.
+    fn event_at(&self, x: f64, y: f64, size: (f64, f64)) -> Option<u64> {
+        let projection = self.projection(size);
+        let distance_squared = |dot: &&EventDot| {
+            let (dx, dy) = (projection.x(dot.time) - x, projection.y(dot.node) - y);
             dx * dx + dy * dy
         };
-        let dots = self.data.events.iter().filter(|dot| dot.node != u32::MAX);
-        let found = dots.min_by(|a, b| far(a).total_cmp(&far(b)));
-        found.filter(|dot| far(dot) <= NEAR * NEAR).map(|dot| dot.event)
+        let dots = self.data.events.iter().filter(|dot| dot.node != NO_NODE);
+        let nearest = dots.min_by(|a, b| distance_squared(a).total_cmp(&distance_squared(b)))?;
+        (distance_squared(&nearest) <= HIT_TOLERANCE * HIT_TOLERANCE).then_some(nearest.event)
     }
 
-    /// The share of what is shown that a place is at (px), in a picture so wide.
-    pub fn fraction_at(x: f64, width: f64) -> f64 {
-        ((x - MARGIN_LEFT) / (width - MARGIN_LEFT - MARGIN_RIGHT).max(1.0)).clamp(0.0, 1.0)
+    /// Converts an x coordinate on a canvas of the given width to a fraction of the window, from 0 to 1.
+    pub fn fraction_at(x: f64, canvas_width: f64) -> f64 {
+        ((x - MARGIN_LEFT) / plot_width(canvas_width)).clamp(0.0, 1.0)
     }
 
-    /// Where things are in a picture of this size.
+    /// Returns the projection of the current window onto a canvas of the given size.
     pub fn projection(&self, size: (f64, f64)) -> Projection<'_> {
-        self.projection_for((self.window_start, self.window_length), size)
+        self.projection_for(self.window(), size)
     }
 
-    /// Where things would be if it showed another part: from where (ns), and how much (ns).
-    pub fn projection_for(&self, (from, span): (u64, u64), size: (f64, f64)) -> Projection<'_> {
+    /// Returns the projection of any window onto a canvas of the given size.
+    pub fn projection_for(&self, window: TimeWindow, (width, height): (f64, f64)) -> Projection<'_> {
         let lanes = &self.data.lanes[..];
         Projection {
-            from: from as f64,
-            scale: (size.0 - MARGIN_LEFT - MARGIN_RIGHT).max(1.0) / span.max(1) as f64,
-            lane_height: (size.1 - MARGIN_TOP - MARGIN_BOTTOM).max(1.0) / lanes.len().max(1) as f64,
+            start_time: window.start as f64,
+            pixels_per_ns: plot_width(width) / window.length.max(1) as f64,
+            lane_height: (height - MARGIN_TOP - MARGIN_BOTTOM).max(1.0) / lanes.len().max(1) as f64,
             lanes,
         }
+    }
+}
+
+/// Returns the width between the left and right margins.
+pub fn plot_width(canvas_width: f64) -> f64 {
+    (canvas_width - MARGIN_LEFT - MARGIN_RIGHT).max(1.0)
+}
+
+/// Maps times and nodes to canvas coordinates, in CSS pixels.
+#[derive(Clone, Copy, Debug)]
+pub struct Projection<'a> {
+    start_time: f64,
+    pixels_per_ns: f64,
+    lanes: &'a [Lane],
+    pub lane_height: f64,
+}
+
+impl Projection<'_> {
+    /// Returns the x coordinate of a time.
+    pub fn x(&self, time: u64) -> f64 {
+        MARGIN_LEFT + (time as f64 - self.start_time) * self.pixels_per_ns
+    }
+
+    /// Returns the y coordinate of a node's line, in the middle of its lane.
+    pub fn y(&self, node: u32) -> f64 {
+        MARGIN_TOP + self.lane_height * (lane_index(self.lanes, node) as f64 + 0.5)
     }
 }
 
@@ -360,56 +435,30 @@ pub struct CauseGroup {
     pub repeats: usize,
 }
 
-/// Longest round of causes that is recognised: a heartbeat there and back is four steps.
-const ROUND: usize = 6;
-
-/// A chain of causes in parts. Where the same steps come again and again, as heartbeats do, they are told once; the last step
-/// is never among them, for it is what was asked.
-pub fn group_repeated_causes(chain: &[Step]) -> Vec<CauseGroup> {
-    // Numbers in sentences (terms, entries) count on.
-    let same = |a: &Step, b: &Step| {
-        let words = |step: &Step| step.sentence.replace(|c: char| c.is_ascii_digit(), "");
-        a.node == b.node && a.kind == b.kind && a.message == b.message && words(a) == words(b)
-    };
+/// Splits a causal chain into groups, folding any cycle of steps that occurs at least three times in a row, as
+/// heartbeats do. The last step is the selected event, and is never folded.
+pub fn group_repeated_causes(chain: &[CausalStep]) -> Vec<CauseGroup> {
     let last = chain.len().saturating_sub(1);
-    let mut rounds = Vec::new();
-    let mut at = 0;
-    while at < chain.len() {
-        let again = |long: usize| {
-            let next = |step: usize| {
-                let (one, other) = (chain.get(step), chain.get(step + long).filter(|_| step + long < last));
-                one.zip(other).is_some_and(|(one, other)| same(one, other))
-            };
-            (at..).take_while(|step| next(*step)).count() / long
+    let mut groups = Vec::new();
+    let mut start = 0;
+    while start < chain.len() {
+        let cycle_of = |len: usize| {
+            let recurs =
+                |&index: &usize| index + len < last && is_repetition(&chain[index], &chain[index + len]);
+            CauseGroup { start, len, repeats: (start..).take_while(recurs).count() / len }
         };
-        let found = (1..=ROUND).map(|long| (long, again(long))).find(|(_, times)| *times > 1);
-        let (long, times) = found.unwrap_or((1, 0));
-        rounds.push(CauseGroup { start: at, len: long, repeats: times });
-        at += long * (times + 1);
+        let shortest_cycle = (1..=MAX_CYCLE_LEN).map(cycle_of).find(|group| group.repeats > 1);
+        let group = shortest_cycle.unwrap_or(CauseGroup { start, len: 1, repeats: 0 });
+        groups.push(group);
+        start += group.len * (group.repeats + 1);
     }
-    rounds
+    groups
 }
 
-/// From instants and nodes to places in the picture (px).
-#[derive(Clone, Copy, Debug)]
-pub struct Projection<'a> {
-    from: f64,
-    scale: f64,
-    lanes: &'a [Lane],
-    /// Height of a lane.
-    pub lane_height: f64,
-}
-
-impl Projection<'_> {
-    /// Of an instant (ns).
-    pub fn x(&self, time: u64) -> f64 {
-        MARGIN_LEFT + (time as f64 - self.from) * self.scale
-    }
-
-    /// Of a node's line.
-    pub fn y(&self, node: u32) -> f64 {
-        MARGIN_TOP + self.lane_height * (row(self.lanes, node) as f64 + 0.5)
-    }
+/// Returns whether two steps are the same apart from numbers, such as terms and log indices.
+fn is_repetition(a: &CausalStep, b: &CausalStep) -> bool {
+    let without_digits = |step: &CausalStep| step.sentence.replace(|c: char| c.is_ascii_digit(), "");
+    a.node == b.node && a.kind == b.kind && a.message == b.message && without_digits(a) == without_digits(b)
 }
 
 #[cfg(test)]
@@ -419,57 +468,67 @@ mod tests {
     use super::*;
 
     fn raft() -> (Experiment, Diagram) {
-        let mut x = Experiment::open(&default_scenario("leader_election", "raft")).expect("valid");
-        x.seek(3_000_000_000);
+        let mut experiment = Experiment::open(&default_scenario("leader_election", "raft")).expect("valid");
+        experiment.seek(3_000_000_000);
         let mut diagram = Diagram::default();
-        diagram.build_now(&x);
-        (x, diagram)
+        diagram.build_now(&experiment);
+        (experiment, diagram)
     }
 
     #[test]
     fn initial_window_shows_the_cursor_and_a_readable_number_of_events() {
-        let (mut x, mut diagram) = raft();
-        let shown = |d: &Diagram| d.window_start <= d.cursor && d.cursor <= d.window_start + d.window_length;
-        assert!(shown(&diagram) && (40..400).contains(&diagram.data.events.len()));
-        x.seek(1_000_000_000);
-        diagram.build_now(&x);
-        assert!(shown(&diagram) && diagram.cursor == 1_000_000_000);
-        // Zooming keeps the instant under the pointer.
+        let (mut experiment, mut diagram) = raft();
+        let shows_cursor =
+            |diagram: &Diagram| (diagram.window_start..=diagram.window_end()).contains(&diagram.cursor);
+        assert!(shows_cursor(&diagram) && (40..400).contains(&diagram.data.events.len()));
+        experiment.seek(1_000_000_000);
+        diagram.build_now(&experiment);
+        assert!(shows_cursor(&diagram) && diagram.cursor == 1_000_000_000);
+        // Zooming keeps the time under the pointer fixed.
         let before = diagram.projection((800.0, 400.0)).x(1_000_000_000);
-        diagram.zoom(true, (before - MARGIN_LEFT) / (800.0 - MARGIN_LEFT - MARGIN_RIGHT));
+        diagram.zoom(ZOOM_STEP_FACTOR, (before - MARGIN_LEFT) / (800.0 - MARGIN_LEFT - MARGIN_RIGHT));
         let after = diagram.projection((800.0, 400.0)).x(1_000_000_000);
         assert!((before - after).abs() < 1.0, "{before} {after}");
     }
 
     #[test]
     fn keys_walk_along_lanes_and_messages() {
-        let (x, mut diagram) = raft();
-        let first = diagram.next_on_lane(true).expect("there is one");
-        diagram.select_event(&x, first);
+        let (experiment, mut diagram) = raft();
+        let first = diagram.next_on_lane(true).expect("an event precedes the cursor");
+        diagram.select_event(&experiment, first);
         let node = diagram.selected_step().expect("selected").node;
         for _ in 0..4 {
-            let back = diagram.next_on_lane(false).expect("there are more");
-            assert!(back < diagram.selected_event().expect("selected"));
-            diagram.select_event(&x, back);
+            let previous = diagram.next_on_lane(false).expect("the lane has earlier events");
+            assert!(previous < diagram.selected_event().expect("selected"));
+            diagram.select_event(&experiment, previous);
             assert_eq!(diagram.selected_step().expect("selected").node, node);
         }
-        // Down a message and up again.
-        let sender = diagram.data.arrows.iter().find(|a| a.event > 0 && diagram.dot(a.cause).is_some());
-        let (sender, arrived) = sender.map(|a| (a.cause, a.event)).expect("some message is whole");
-        diagram.select_event(&x, arrived);
+        // Follow a message to its arrival and back.
+        let arrow = diagram
+            .data
+            .arrows
+            .iter()
+            .find(|arrow| arrow.event > 0 && diagram.find_dot(arrow.cause).is_some());
+        let (sender, arrived) = arrow
+            .map(|arrow| (arrow.cause, arrow.event))
+            .expect("a message was sent and delivered in the window");
+        diagram.select_event(&experiment, arrived);
         assert_eq!(diagram.other_end_of_message(false), Some(sender));
-        diagram.select_event(&x, sender);
-        let down = diagram.other_end_of_message(true).expect("it sent something");
-        diagram.select_event(&x, down);
+        diagram.select_event(&experiment, sender);
+        let arrival = diagram.other_end_of_message(true).expect("the event sent a message");
+        diagram.select_event(&experiment, arrival);
         assert_eq!(diagram.other_end_of_message(false), Some(sender));
-        // A click finds it again.
-        let places = diagram.projection((900.0, 500.0));
-        let dot = diagram.dot(down).expect("shown").clone();
-        assert_eq!(diagram.event_at(places.x(dot.time), places.y(dot.node), (900.0, 500.0)), Some(down));
+        // A click on an event finds it, and a click between lanes does not.
+        let projection = diagram.projection((900.0, 500.0));
+        let dot = diagram.find_dot(arrival).expect("in the window").clone();
+        assert_eq!(
+            diagram.event_at(projection.x(dot.time), projection.y(dot.node), (900.0, 500.0)),
+            Some(arrival)
+        );
         assert_eq!(
             diagram.event_at(
-                places.x(dot.time),
-                places.y(dot.node) + 0.5 * places.lane_height,
+                projection.x(dot.time),
+                projection.y(dot.node) + 0.5 * projection.lane_height,
                 (900.0, 500.0)
             ),
             None
@@ -478,23 +537,28 @@ mod tests {
 
     #[test]
     fn messages_select_zoom_and_pan() {
-        let (x, mut diagram) = raft();
+        let (experiment, mut diagram) = raft();
         let size = (900.0, 500.0);
-        let first =
-            diagram.update(&DiagramMsg::StepAlongLane { forward: true }, &x, size).expect("there is one");
-        diagram.select_event(&x, first);
-        let (from, span) = (diagram.window_start, diagram.window_length);
-        assert_eq!(diagram.update(&DiagramMsg::Zoom { zoom_in: true, anchor: 0.5 }, &x, size), None);
-        assert!(diagram.window_length < span && diagram.selected_event() == Some(first) && !diagram.panning);
-        diagram.update(&DiagramMsg::Pan(0.5), &x, size);
-        assert!(diagram.window_start > from && diagram.panning);
-        assert_eq!(diagram.update(&DiagramMsg::Click { x: -99.0, y: -99.0 }, &x, size), None);
+        let first = diagram
+            .update(&DiagramMsg::StepAlongLane { forward: true }, &experiment, size)
+            .expect("an event precedes the cursor");
+        diagram.select_event(&experiment, first);
+        let initial = diagram.window();
+        assert_eq!(diagram.update(&DiagramMsg::Zoom { zoom_in: true, anchor: 0.5 }, &experiment, size), None);
+        assert!(
+            diagram.window_length < initial.length
+                && diagram.selected_event() == Some(first)
+                && !diagram.panning
+        );
+        diagram.update(&DiagramMsg::Pan(0.5), &experiment, size);
+        assert!(diagram.window_start > initial.start && diagram.panning);
+        assert_eq!(diagram.update(&DiagramMsg::Click { x: -99.0, y: -99.0 }, &experiment, size), None);
         assert!(diagram.causal_past.is_none() && diagram.needs_redraw);
     }
 
     #[test]
     fn repeated_causes_are_grouped() {
-        let step = |event: u64, node: u32, sentence: &str| Step {
+        let step = |event: u64, node: u32, sentence: &str| CausalStep {
             event,
             time: event,
             node,
@@ -505,9 +569,9 @@ mod tests {
             cause: event - 1,
         };
         let mut chain = vec![step(1, 0, "starts")];
-        for at in 0..4 {
-            chain.push(step(2 + at * 2, 1, &format!("heard heartbeat {at}")));
-            chain.push(step(3 + at * 2, 0, "heard ack"));
+        for round in 0..4 {
+            chain.push(step(2 + round * 2, 1, &format!("heard heartbeat {round}")));
+            chain.push(step(3 + round * 2, 0, "heard ack"));
         }
         chain.push(step(10, 2, "crashed"));
         let group = |(start, len, repeats)| CauseGroup { start, len, repeats };
@@ -516,16 +580,16 @@ mod tests {
     }
 
     #[test]
-    fn older_causes_come_when_asked_for() {
-        let (x, mut diagram) = raft();
-        let last = diagram.next_on_lane(true).expect("there is one");
-        diagram.select_event(&x, last);
+    fn older_causes_are_loaded_on_request() {
+        let (experiment, mut diagram) = raft();
+        let last = diagram.next_on_lane(true).expect("an event precedes the cursor");
+        diagram.select_event(&experiment, last);
         let (before, older) =
-            diagram.causal_past.as_ref().map(|p| (p.chain.len(), p.older)).expect("selected");
-        diagram.load_older_causes(&x);
+            diagram.causal_past.as_ref().map(|past| (past.chain.len(), past.older)).expect("selected");
+        diagram.load_older_causes(&experiment);
         let past = diagram.causal_past.as_ref().expect("selected");
         assert_eq!(past.chain.len() > before, older > 0);
-        assert!(past.chain.windows(2).all(|two| two[0].event < two[1].event));
+        assert!(past.chain.windows(2).all(|pair| pair[0].event < pair[1].event));
         diagram.invalidate();
         assert!(diagram.causal_past.is_none() && diagram.needs_redraw);
     }

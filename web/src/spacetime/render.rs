@@ -1,279 +1,358 @@
-//! The space-time diagram on its canvas.
+//! Draws the space-time diagram on its canvas. All lengths are in CSS pixels.
 
-use netsplit_lab::spacetime::{Arrow, Lane};
-use netsplit_lab::{FaultBlock, Legend};
+use std::f64::consts::TAU;
+
+use netsplit_lab::present::spacetime::{Lane, MessageArrow};
+use netsplit_lab::{FaultBlock, LegendEntry};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
 use super::dense::DenseRenderer;
 use super::intervals;
-use super::model::{Diagram, MARGIN_BOTTOM, MARGIN_LEFT, MARGIN_RIGHT, MARGIN_TOP, Projection};
+use super::model::{Diagram, MARGIN_BOTTOM, MARGIN_LEFT, MARGIN_RIGHT, MARGIN_TOP, NO_NODE, Projection};
 use crate::stage::render::shapes::{polyline_path, set_dash};
-use crate::stage::theme::Theme;
+use crate::stage::theme::{MESSAGE_ROLES, Theme};
 use crate::util::format;
 
-/// Labels on the axis.
-const TICKS: u64 = 6;
-/// With lanes lower than this, not each has its name.
-const NAME: f64 = 14.0;
-const ROLES: [&str; 6] = ["append", "vote_request", "vote", "client", "data", "gossip"];
+/// The number of intervals between the labels of the time axis.
+const AXIS_INTERVALS: u64 = 6;
+/// If the labels are closer together than this, they get more digits.
+const PRECISE_LABELS_BELOW_NS: u64 = 100_000_000;
+/// The space that a lane's name or a step's number needs.
+const LABEL_SPACE: f64 = 14.0;
+/// If lanes are lower than this, only those with a name get a line.
+const MIN_LINE_SPACING: f64 = 4.0;
+/// The opacity of everything outside the selected event's causal past.
+const FADED_OPACITY: f64 = 0.22;
+/// The fraction of its arrow at which a lost message ends.
+pub const LOST_ARROW_FRACTION: f64 = 0.82;
+const ARROWHEAD_LENGTH: f64 = 7.0;
+const ARROWHEAD_HALF_WIDTH: f64 = 3.0;
 
-/// Draws it anew. False where not all of it is there as yet: it is to be drawn again.
-pub fn draw_diagram(
-    canvas: &Canvas,
-    (diagram, dense): (&Diagram, &mut DenseRenderer),
-    legend: &[Legend],
-    faults: &[FaultBlock],
-    (theme, shards): (&Theme, bool),
-    (size, ratio): ((f64, f64), f64),
-) -> bool {
-    let places = diagram.projection(size);
-    let mut whole = true;
-    canvas.set_global_alpha(1.0);
-    canvas.set_fill_style_str(&theme.background);
-    canvas.fill_rect(0.0, 0.0, size.0, size.1);
-    axis(canvas, diagram, theme, &places, size);
-    for fault in faults {
-        // Shaded while it lasts, with its name on top.
-        let (from, to) =
-            (places.x(fault.from).max(MARGIN_LEFT), places.x(fault.to).min(size.0 - MARGIN_RIGHT));
-        if to > from || (fault.from == fault.to && (MARGIN_LEFT..size.0 - MARGIN_RIGHT).contains(&from)) {
-            canvas.set_fill_style_str(&theme.fault);
-            canvas.set_global_alpha(0.07);
-            canvas.fill_rect(from, MARGIN_TOP, (to - from).max(1.0), size.1 - MARGIN_TOP - MARGIN_BOTTOM);
-            canvas.set_global_alpha(1.0);
-            canvas.set_text_align("left");
-            let _ = canvas.fill_text(&fault.label, from + 3.0, MARGIN_TOP - 4.0);
-        }
-    }
-    lanes(canvas, diagram, theme, &places, size);
-    let words = intervals::draw_bars(canvas, diagram, (theme, shards), &places, size);
-    // What does not belong to the causal past fades: first the rest, then that.
-    let some = diagram.causal_past.is_some();
-    for part in if some { [Some(false), Some(true)] } else { [None, None] } {
-        canvas.set_global_alpha(if part == Some(false) { 0.22 } else { 1.0 });
-        if DenseRenderer::is_needed(diagram) {
-            whole &= dense.draw(canvas, diagram, legend, theme, (size, ratio), part);
-        } else {
-            arrows(canvas, diagram, legend, theme, &places, part);
-            dots(canvas, diagram, theme, &places, part);
-        }
-        if part.is_none() {
-            break;
-        }
-    }
-    canvas.set_global_alpha(1.0);
-    intervals::draw_labels(canvas, theme, &words);
-    chain(canvas, diagram, theme, &places);
-    // Nothing lies over the names.
-    canvas.set_fill_style_str(&theme.background);
-    canvas.fill_rect(0.0, MARGIN_TOP, MARGIN_LEFT - 8.0, size.1);
-    names(canvas, diagram, theme, &places);
-    whole
+/// The events and messages that are drawn in one pass. With a selection, there are two passes.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Pass {
+    All,
+    /// Everything outside the selected event's causal past.
+    Unrelated,
+    CausalPast,
 }
 
-fn axis(canvas: &Canvas, diagram: &Diagram, theme: &Theme, places: &Projection<'_>, size: (f64, f64)) {
-    canvas.set_font(&format!("11px {}", theme.font));
-    canvas.set_text_align("center");
-    canvas.set_line_width(1.0);
-    for tick in 0..=TICKS {
-        let time = diagram.window_start + diagram.window_length / TICKS * tick;
-        let x = places.x(time);
-        canvas.set_stroke_style_str(&theme.line_faint);
-        polyline_path(canvas, &[(x, MARGIN_TOP), (x, size.1 - MARGIN_BOTTOM)], false);
-        canvas.stroke();
-        canvas.set_fill_style_str(&theme.text_muted);
-        let fine = diagram.window_length / TICKS < 100_000_000;
-        let label = if fine { format::precise_time(time) } else { format::time(time) };
-        let _ = canvas.fill_text(&label, x, MARGIN_TOP - 18.0);
-    }
+/// The inputs for drawing the diagram.
+#[derive(Clone, Copy)]
+pub struct Painter<'a> {
+    pub canvas: &'a Canvas,
+    pub diagram: &'a Diagram,
+    /// The projection of the diagram's window onto the canvas.
+    pub projection: Projection<'a>,
+    pub legend: &'a [LegendEntry],
+    pub faults: &'a [FaultBlock],
+    pub theme: &'a Theme,
+    /// Whether hues identify shards instead of terms.
+    pub hues_are_shards: bool,
+    pub width: f64,
+    pub height: f64,
+    /// The number of device pixels per CSS pixel.
+    pub pixel_ratio: f64,
 }
 
-fn lanes(canvas: &Canvas, diagram: &Diagram, theme: &Theme, places: &Projection<'_>, size: (f64, f64)) {
-    // Of lanes that would run into each other, those with names have lines.
-    let each = if places.lane_height < 4.0 { named(places) } else { 1 };
-    for (at, lane) in diagram.data.lanes.iter().enumerate() {
-        let y = places.y(lane.node);
+impl Painter<'_> {
+    /// Draws the whole diagram. Returns `false` if `dense` has not finished, and another call is needed.
+    pub fn draw(&self, dense: &mut DenseRenderer) -> bool {
+        let Self { canvas, diagram, theme, .. } = *self;
+        canvas.set_global_alpha(1.0);
+        canvas.set_fill_style_str(&theme.background);
+        canvas.fill_rect(0.0, 0.0, self.width, self.height);
+        self.draw_time_axis();
+        self.draw_faults();
+        self.draw_lanes();
+        let interval_labels = intervals::draw_bars(self);
+
+        let passes: &[Pass] =
+            if diagram.causal_past.is_some() { &[Pass::Unrelated, Pass::CausalPast] } else { &[Pass::All] };
+        let mut is_complete = true;
+        for &pass in passes {
+            canvas.set_global_alpha(if pass == Pass::Unrelated { FADED_OPACITY } else { 1.0 });
+            if DenseRenderer::is_needed(diagram) {
+                is_complete &= dense.draw(self, pass);
+            } else {
+                canvas.set_line_width(if pass == Pass::CausalPast { 2.0 } else { 1.2 });
+                self.draw_messages(pass);
+                self.draw_lost_messages(pass);
+                self.draw_events(pass);
+            }
+        }
+        canvas.set_global_alpha(1.0);
+        intervals::draw_labels(canvas, theme, &interval_labels);
+        self.draw_causal_chain();
+        self.draw_lane_names();
+        is_complete
+    }
+
+    fn is_in_causal_past(&self, event: u64) -> bool {
+        self.diagram.causal_past.as_ref().is_some_and(|past| past.events.binary_search(&event).is_ok())
+    }
+
+    /// Returns whether an event is drawn in this pass.
+    pub fn includes_event(&self, pass: Pass, event: u64) -> bool {
+        pass == Pass::All || self.is_in_causal_past(event) == (pass == Pass::CausalPast)
+    }
+
+    /// Returns whether a message is drawn in this pass. It belongs to the causal past if its arrival does, and
+    /// its sending either does too or happened before the window.
+    pub fn includes_arrow(&self, pass: Pass, arrow: &MessageArrow) -> bool {
+        if pass == Pass::All {
+            return true;
+        }
+        let has_arrived = arrow.event > 0;
+        let in_causal_past = has_arrived
+            && self.is_in_causal_past(arrow.event)
+            && (arrow.sent < self.diagram.window_start || self.is_in_causal_past(arrow.cause));
+        in_causal_past == (pass == Pass::CausalPast)
+    }
+
+    /// Draws vertical grid lines with their times.
+    fn draw_time_axis(&self) {
+        let Self { canvas, diagram, theme, .. } = *self;
+        canvas.set_font(&format!("11px {}", theme.font));
+        canvas.set_text_align("center");
         canvas.set_line_width(1.0);
-        canvas.set_stroke_style_str(&theme.line_strong);
-        // Who may yet be added has no line.
-        if let Some(born) = born(lane, diagram).filter(|_| at % each == 0) {
-            polyline_path(canvas, &[(places.x(born).max(MARGIN_LEFT), y), (size.0 - MARGIN_RIGHT, y)], false);
-            canvas.stroke();
-        }
-        for (from, to) in &lane.down {
-            let (from, to) = (places.x(*from).max(MARGIN_LEFT), places.x(*to));
-            canvas.set_line_width(4.0);
-            canvas.set_stroke_style_str(&theme.background);
-            polyline_path(canvas, &[(from, y), (to, y)], false);
-            canvas.stroke();
-            canvas.set_line_width(1.5);
-            canvas.set_stroke_style_str(&theme.fault);
-            set_dash(canvas, &[2.0, 4.0]);
-            polyline_path(canvas, &[(from, y), (to, y)], false);
-            canvas.stroke();
-            set_dash(canvas, &[]);
-            cross(canvas, from, y, 4.0);
-        }
-        for (from, to) in &lane.paused {
-            canvas.set_line_width(5.0);
-            canvas.set_global_alpha(0.4);
-            canvas.set_stroke_style_str(&theme.fault);
-            polyline_path(canvas, &[(places.x(*from).max(MARGIN_LEFT), y), (places.x(*to), y)], false);
-            canvas.stroke();
-            canvas.set_global_alpha(1.0);
+        let interval = diagram.window_length / AXIS_INTERVALS;
+        for tick in 0..=AXIS_INTERVALS {
+            let time = diagram.window_start + interval * tick;
+            let x = self.projection.x(time);
+            canvas.set_stroke_style_str(&theme.line_faint);
+            stroke_line(canvas, (x, MARGIN_TOP), (x, self.height - MARGIN_BOTTOM));
+            canvas.set_fill_style_str(&theme.text_muted);
+            let label = if interval < PRECISE_LABELS_BELOW_NS {
+                format::precise_time(time)
+            } else {
+                format::time(time)
+            };
+            let _ = canvas.fill_text(&label, x, MARGIN_TOP - 18.0);
         }
     }
-}
 
-/// When the node of a lane came, where that is before the picture's end.
-fn born(lane: &Lane, diagram: &Diagram) -> Option<u64> {
-    lane.born.filter(|born| *born < diagram.window_start + diagram.window_length)
-}
-
-/// One of so many lanes has its name beside it.
-fn named(places: &Projection<'_>) -> usize {
-    (NAME / places.lane_height).ceil().max(1.0) as usize
-}
-
-fn names(canvas: &Canvas, diagram: &Diagram, theme: &Theme, places: &Projection<'_>) {
-    canvas.set_font(&format!("600 12px {}", theme.font));
-    canvas.set_text_align("right");
-    let each = named(places);
-    for lane in diagram.data.lanes.iter().step_by(each) {
-        let there = born(lane, diagram).is_some();
-        canvas.set_fill_style_str(if there { &theme.text } else { &theme.text_faint });
-        let _ = canvas.fill_text(&lane.name, MARGIN_LEFT - 12.0, places.y(lane.node) + 4.0);
-    }
-}
-
-fn cross(canvas: &Canvas, x: f64, y: f64, by: f64) {
-    polyline_path(canvas, &[(x - by, y - by), (x + by, y + by)], false);
-    canvas.stroke();
-    polyline_path(canvas, &[(x - by, y + by), (x + by, y - by)], false);
-    canvas.stroke();
-}
-
-/// Whether an event belongs to the part that is drawn now.
-pub(super) fn is_in_pass(diagram: &Diagram, event: u64, part: Option<bool>) -> bool {
-    let Some(wanted) = part else { return true };
-    diagram.causal_past.as_ref().is_some_and(|past| past.events.binary_search(&event).is_ok()) == wanted
-}
-
-fn arrows(
-    canvas: &Canvas,
-    diagram: &Diagram,
-    legend: &[Legend],
-    theme: &Theme,
-    places: &Projection<'_>,
-    part: Option<bool>,
-) {
-    canvas.set_line_width(if part == Some(true) { 2.0 } else { 1.2 });
-    let mine = |arrow: &&Arrow| match part {
-        None => true,
-        Some(wanted) => {
-            let inside = arrow.event > 0
-                && is_in_pass(diagram, arrow.event, Some(true))
-                && (arrow.sent < diagram.window_start || is_in_pass(diagram, arrow.cause, Some(true)));
-            inside == wanted
+    /// Shades the time during which each fault is active, and draws its name above.
+    fn draw_faults(&self) {
+        let canvas = self.canvas;
+        let plot_right = self.width - MARGIN_RIGHT;
+        let plot_height = self.height - MARGIN_TOP - MARGIN_BOTTOM;
+        for fault in self.faults {
+            let left = self.projection.x(fault.from).max(MARGIN_LEFT);
+            let right = self.projection.x(fault.to).min(plot_right);
+            let is_instantaneous = fault.from == fault.to;
+            if right > left || (is_instantaneous && (MARGIN_LEFT..plot_right).contains(&left)) {
+                canvas.set_fill_style_str(&self.theme.fault);
+                canvas.set_global_alpha(0.07);
+                canvas.fill_rect(left, MARGIN_TOP, (right - left).max(1.0), plot_height);
+                canvas.set_global_alpha(1.0);
+                canvas.set_text_align("left");
+                let _ = canvas.fill_text(&fault.label, left + 3.0, MARGIN_TOP - 4.0);
+            }
         }
-    };
-    // One path for each colour: thousands of strokes would take too long.
-    for (at, role) in ROLES.iter().enumerate() {
-        let ink = theme.message_colors.get(at).map_or(theme.text_muted.as_str(), |ink| ink.css.as_str());
-        canvas.set_stroke_style_str(ink);
-        canvas.set_fill_style_str(ink);
-        let own = |kind: u8| legend.get(usize::from(kind)).is_some_and(|kind| kind.role == *role);
-        let all = || diagram.data.arrows.iter().filter(|arrow| !arrow.lost && own(arrow.kind)).filter(mine);
+    }
+
+    /// Draws each node's line, which is dotted while the node is down and thick while it is paused.
+    fn draw_lanes(&self) {
+        let Self { canvas, theme, projection, .. } = *self;
+        let lanes_per_line =
+            if projection.lane_height < MIN_LINE_SPACING { self.lanes_per_name() } else { 1 };
+        let clamped_x = |time: u64| projection.x(time).max(MARGIN_LEFT);
+        for (index, lane) in self.diagram.data.lanes.iter().enumerate() {
+            let y = projection.y(lane.node);
+            canvas.set_line_width(1.0);
+            canvas.set_stroke_style_str(&theme.line_strong);
+            if let Some(joined) = self.join_time(lane).filter(|_| index % lanes_per_line == 0) {
+                stroke_line(canvas, (clamped_x(joined), y), (self.width - MARGIN_RIGHT, y));
+            }
+            for &(from, to) in &lane.down {
+                let (start, end) = ((clamped_x(from), y), (projection.x(to), y));
+                // Erase the solid line first.
+                canvas.set_line_width(4.0);
+                canvas.set_stroke_style_str(&theme.background);
+                stroke_line(canvas, start, end);
+                canvas.set_line_width(1.5);
+                canvas.set_stroke_style_str(&theme.fault);
+                set_dash(canvas, &[2.0, 4.0]);
+                stroke_line(canvas, start, end);
+                set_dash(canvas, &[]);
+                stroke_cross(canvas, start, 4.0);
+            }
+            for &(from, to) in &lane.paused {
+                canvas.set_line_width(5.0);
+                canvas.set_global_alpha(0.4);
+                canvas.set_stroke_style_str(&theme.fault);
+                stroke_line(canvas, (clamped_x(from), y), (projection.x(to), y));
+                canvas.set_global_alpha(1.0);
+            }
+        }
+    }
+
+    /// Returns when a lane's node first started, or `None` if it has not by the end of the window.
+    fn join_time(&self, lane: &Lane) -> Option<u64> {
+        lane.born.filter(|time| *time < self.diagram.window_end())
+    }
+
+    /// Returns n such that naming every n-th lane keeps the names from overlapping.
+    fn lanes_per_name(&self) -> usize {
+        (LABEL_SPACE / self.projection.lane_height).ceil().max(1.0) as usize
+    }
+
+    /// Draws the nodes' names, erasing anything that extends into the left margin.
+    fn draw_lane_names(&self) {
+        let Self { canvas, theme, .. } = *self;
+        canvas.set_fill_style_str(&theme.background);
+        canvas.fill_rect(0.0, MARGIN_TOP, MARGIN_LEFT - 8.0, self.height);
+        canvas.set_font(&format!("600 12px {}", theme.font));
+        canvas.set_text_align("right");
+        for lane in self.diagram.data.lanes.iter().step_by(self.lanes_per_name()) {
+            let has_joined = self.join_time(lane).is_some();
+            canvas.set_fill_style_str(if has_joined { &theme.text } else { &theme.text_faint });
+            let _ = canvas.fill_text(&lane.name, MARGIN_LEFT - 12.0, self.projection.y(lane.node) + 4.0);
+        }
+    }
+
+    /// Draws an arrow for each message that was not lost. Arrows of the same color share one path, because
+    /// thousands of separate strokes would be too slow.
+    fn draw_messages(&self, pass: Pass) {
+        let canvas = self.canvas;
+        let kind_roles: Vec<_> = self.legend.iter().map(LegendEntry::role).collect();
+        for (index, (role, _)) in MESSAGE_ROLES.iter().enumerate() {
+            let color =
+                self.theme.message_colors.get(index).map_or(&self.theme.text_muted, |color| &color.css);
+            canvas.set_stroke_style_str(color);
+            canvas.set_fill_style_str(color);
+            let arrows = self.diagram.data.arrows.iter().filter(|arrow| {
+                !arrow.lost
+                    && kind_roles.get(usize::from(arrow.kind)) == Some(role)
+                    && self.includes_arrow(pass, arrow)
+            });
+            canvas.begin_path();
+            for arrow in arrows.clone() {
+                let (points, _) = arrow_path(arrow, &self.projection);
+                add_polyline(canvas, &points);
+            }
+            canvas.stroke();
+            canvas.begin_path();
+            for arrow in arrows {
+                let (points, arrives) = arrow_path(arrow, &self.projection);
+                if arrives && let [.., before_tip, tip] = points[..] {
+                    add_arrowhead(canvas, before_tip, tip);
+                }
+            }
+            canvas.fill();
+        }
+    }
+
+    /// Draws each lost message as a dashed line that ends in a cross.
+    fn draw_lost_messages(&self, pass: Pass) {
+        let canvas = self.canvas;
+        let arrows =
+            self.diagram.data.arrows.iter().filter(|arrow| arrow.lost && self.includes_arrow(pass, arrow));
+        canvas.set_stroke_style_str(&self.theme.text_faint);
+        set_dash(canvas, &[3.0, 3.0]);
         canvas.begin_path();
-        for arrow in all() {
-            line(canvas, &arrow_path(arrow, places).0);
+        for arrow in arrows.clone() {
+            add_polyline(canvas, &self.lost_arrow_path(arrow));
         }
         canvas.stroke();
+        set_dash(canvas, &[]);
+        canvas.set_stroke_style_str(&self.theme.fault);
+        for end in arrows.filter_map(|arrow| self.lost_arrow_path(arrow).pop()) {
+            stroke_cross(canvas, end, 3.0);
+        }
+    }
+
+    /// Returns the points of a lost message, which ends short of its receiver's line.
+    fn lost_arrow_path(&self, arrow: &MessageArrow) -> Vec<(f64, f64)> {
+        let (mut points, _) = arrow_path(arrow, &self.projection);
+        if arrow.held.is_some() {
+            return points;
+        }
+        let ((start_x, start_y), (end_x, end_y)) = (points[0], points[1]);
+        let shorten = |start: f64, end: f64| start + (end - start) * LOST_ARROW_FRACTION;
+        // A message that was dropped as it was sent would be vertical, so give it a slant.
+        let x = if end_x - start_x < 6.0 { start_x + 10.0 } else { shorten(start_x, end_x) };
+        points[1] = (x, shorten(start_y, end_y));
+        points
+    }
+
+    /// Draws each event as a small square on its node's line.
+    fn draw_events(&self, pass: Pass) {
+        let Self { canvas, projection, .. } = *self;
+        canvas.set_fill_style_str(&self.theme.text);
         canvas.begin_path();
-        for arrow in all() {
-            let (points, arrives) = arrow_path(arrow, places);
-            let last = &points[points.len() - 2..];
-            if arrives {
-                head(canvas, last[0], last[1]);
+        let half_size = if projection.lane_height < LABEL_SPACE { 1.0 } else { 2.2 };
+        for dot in &self.diagram.data.events {
+            if dot.node != NO_NODE && self.includes_event(pass, dot.event) {
+                let (x, y) = (projection.x(dot.time), projection.y(dot.node));
+                canvas.rect(x - half_size, y - half_size, 2.0 * half_size, 2.0 * half_size);
             }
         }
         canvas.fill();
     }
-    canvas.set_stroke_style_str(&theme.text_faint);
-    set_dash(canvas, &[3.0, 3.0]);
-    let lost = || diagram.data.arrows.iter().filter(|arrow| arrow.lost).filter(mine);
-    // A lost message never came to its receiver's line.
-    let ends = |arrow: &Arrow| {
-        let mut points = arrow_path(arrow, places).0;
-        if arrow.held.is_some() {
-            return points;
+
+    /// Draws the steps of the selected event's causal chain as circles, numbered as in the side panel.
+    fn draw_causal_chain(&self) {
+        let Self { canvas, theme, projection, .. } = *self;
+        let Some(past) = &self.diagram.causal_past else { return };
+        canvas.set_text_align("center");
+        let (mut previous_x, mut previous_y) = (f64::NEG_INFINITY, f64::NEG_INFINITY);
+        let mut number_below = false;
+        for (index, step) in past.chain.iter().enumerate().filter(|(_, step)| step.node != NO_NODE) {
+            let (x, y) = (projection.x(step.time), projection.y(step.node));
+            // Numbers that would overlap alternate between above and below the line.
+            let is_near_previous = (previous_y - y).abs() < 1.0 && x - previous_x < LABEL_SPACE;
+            number_below = is_near_previous && !number_below;
+            (previous_x, previous_y) = (x, y);
+
+            let is_selected = step.event == past.event;
+            let radius = if is_selected { 7.0 } else { 4.0 };
+            canvas.begin_path();
+            let _ = canvas.arc(x, y, radius, 0.0, TAU);
+            canvas.set_fill_style_str(if is_selected { &theme.focus } else { &theme.background });
+            canvas.fill();
+            canvas.set_line_width(2.0);
+            canvas.set_stroke_style_str(&theme.text);
+            canvas.stroke();
+            canvas.set_font(&format!("600 11px {}", theme.font));
+            canvas.set_fill_style_str(&theme.text);
+            let baseline = if number_below { y + radius + 12.0 } else { y - radius - 4.0 };
+            let _ = canvas.fill_text(&(index + 1).to_string(), x, baseline);
         }
-        let (from, to) = (points[0], points[1]);
-        let at = |a: f64, b: f64| a + (b - a) * 0.82;
-        // What was lost as it was sent is drawn as a stub.
-        let x = if to.0 - from.0 < 6.0 { from.0 + 10.0 } else { at(from.0, to.0) };
-        points[1] = (x, at(from.1, to.1));
-        points
-    };
-    canvas.begin_path();
-    lost().for_each(|arrow| line(canvas, &ends(arrow)));
+    }
+}
+
+/// Returns the points of a message's arrow, and whether it reaches the receiver.
+pub fn arrow_path(arrow: &MessageArrow, projection: &Projection<'_>) -> (Vec<(f64, f64)>, bool) {
+    arrow.path(|time| projection.x(time), |node| projection.y(node))
+}
+
+/// Draws a line in the current stroke style.
+pub fn stroke_line(canvas: &Canvas, from: (f64, f64), to: (f64, f64)) {
+    polyline_path(canvas, &[from, to]);
     canvas.stroke();
-    set_dash(canvas, &[]);
-    canvas.set_stroke_style_str(&theme.fault);
-    lost().filter_map(|arrow| ends(arrow).pop()).for_each(|to| cross(canvas, to.0, to.1, 3.0));
 }
 
-/// Where an arrow goes, and whether it reaches its receiver.
-pub(super) fn arrow_path(arrow: &Arrow, places: &Projection<'_>) -> (Vec<(f64, f64)>, bool) {
-    arrow.way(|time| places.x(time), |node| places.y(node))
+fn stroke_cross(canvas: &Canvas, (x, y): (f64, f64), half_size: f64) {
+    stroke_line(canvas, (x - half_size, y - half_size), (x + half_size, y + half_size));
+    stroke_line(canvas, (x - half_size, y + half_size), (x + half_size, y - half_size));
 }
 
-fn line(canvas: &Canvas, points: &[(f64, f64)]) {
-    canvas.move_to(points[0].0, points[0].1);
-    points[1..].iter().for_each(|point| canvas.line_to(point.0, point.1));
+/// Adds a polyline to the current path.
+fn add_polyline(canvas: &Canvas, points: &[(f64, f64)]) {
+    let (start_x, start_y) = points[0];
+    canvas.move_to(start_x, start_y);
+    points[1..].iter().for_each(|&(x, y)| canvas.line_to(x, y));
 }
 
-fn head(canvas: &Canvas, from: (f64, f64), to: (f64, f64)) {
-    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let long = (dx * dx + dy * dy).sqrt().max(0.001);
-    let (ux, uy) = (dx / long, dy / long);
-    canvas.move_to(to.0, to.1);
-    canvas.line_to(to.0 - 7.0 * ux + 3.0 * uy, to.1 - 7.0 * uy - 3.0 * ux);
-    canvas.line_to(to.0 - 7.0 * ux - 3.0 * uy, to.1 - 7.0 * uy + 3.0 * ux);
-}
-
-fn dots(canvas: &Canvas, diagram: &Diagram, theme: &Theme, places: &Projection<'_>, part: Option<bool>) {
-    canvas.set_fill_style_str(&theme.text);
-    canvas.begin_path();
-    let half = if places.lane_height < NAME { 1.0 } else { 2.2 };
-    let shown = diagram.data.events.iter().filter(|dot| dot.node != u32::MAX);
-    for dot in shown.filter(|dot| is_in_pass(diagram, dot.event, part)) {
-        canvas.rect(places.x(dot.time) - half, places.y(dot.node) - half, 2.0 * half, 2.0 * half);
-    }
-    canvas.fill();
-}
-
-/// The steps of the chain, numbered.
-fn chain(canvas: &Canvas, diagram: &Diagram, theme: &Theme, places: &Projection<'_>) {
-    let Some(past) = &diagram.causal_past else { return };
-    canvas.set_text_align("center");
-    // Numbers that would lie on each other go above and below the line in turn.
-    let (mut before, mut below) = ((f64::NEG_INFINITY, f64::NEG_INFINITY), false);
-    for (at, step) in past.chain.iter().enumerate().filter(|(_, step)| step.node != u32::MAX) {
-        let (x, y) = (places.x(step.time), places.y(step.node));
-        below = !below && (before.1 - y).abs() < 1.0 && x - before.0 < NAME;
-        before = (x, y);
-        let last = step.event == past.event;
-        let r = if last { 7.0 } else { 4.0 };
-        canvas.begin_path();
-        let _ = canvas.arc(x, y, r, 0.0, std::f64::consts::TAU);
-        canvas.set_fill_style_str(if last { &theme.focus } else { &theme.background });
-        canvas.fill();
-        canvas.set_line_width(2.0);
-        canvas.set_stroke_style_str(&theme.text);
-        canvas.stroke();
-        canvas.set_font(&format!("600 11px {}", theme.font));
-        canvas.set_fill_style_str(&theme.text);
-        let _ = canvas.fill_text(&(at + 1).to_string(), x, if below { y + r + 12.0 } else { y - r - 4.0 });
-    }
+/// Adds a triangle to the current path, pointing away from `from`.
+fn add_arrowhead(canvas: &Canvas, from: (f64, f64), (tip_x, tip_y): (f64, f64)) {
+    let (dx, dy) = (tip_x - from.0, tip_y - from.1);
+    let length = (dx * dx + dy * dy).sqrt().max(0.001);
+    let (unit_x, unit_y) = (dx / length, dy / length);
+    let (base_x, base_y) = (tip_x - ARROWHEAD_LENGTH * unit_x, tip_y - ARROWHEAD_LENGTH * unit_y);
+    canvas.move_to(tip_x, tip_y);
+    canvas.line_to(base_x + ARROWHEAD_HALF_WIDTH * unit_y, base_y - ARROWHEAD_HALF_WIDTH * unit_x);
+    canvas.line_to(base_x - ARROWHEAD_HALF_WIDTH * unit_y, base_y + ARROWHEAD_HALF_WIDTH * unit_x);
 }

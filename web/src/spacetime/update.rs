@@ -1,80 +1,81 @@
-//! The space-time diagram: what hands do to it, and when it is drawn.
+//! Handles input for the space-time diagram, and schedules its building and drawing.
 
-use netsplit_lab::declared::hues_are_shards;
+use netsplit_lab::catalog::defaults::hues_are_shards;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlCanvasElement, WheelEvent};
 use yew::html::Scope;
 
 use super::dense::DenseRenderer;
-use super::model::{Diagram, DiagramMsg, MARGIN_LEFT, MARGIN_RIGHT};
-use super::render;
+use super::model::{Diagram, DiagramMsg, MARGIN_LEFT, MARGIN_RIGHT, NO_NODE};
+use super::render::Painter;
 use crate::app::App;
 use crate::app::listeners::cancelable_handler;
 use crate::app::msg::BrowserMsg;
 use crate::browser;
 use crate::browser::Listener;
 use crate::shell::model::{Selection, Tab};
-use crate::util::math;
+use crate::stage::wheel;
 
-/// While it glides, who reads it is told of what it shows this often (wall ms).
-const GLIDE: f64 = 100.0;
-/// So long is made of it at a time (wall ms), and so many events between two looks at the clock.
-const SLICE: (f64, u64) = (3.0, 256);
+/// The minimum wall-clock time between DOM renders while new data keeps arriving.
+const RENDER_INTERVAL_MS: f64 = 100.0;
+/// The wall-clock time to spend on one slice of a build.
+const SLICE_MS: f64 = 3.0;
+const EVENTS_PER_CLOCK_CHECK: u64 = 256;
 
-/// What the diagram is drawn with.
+/// The diagram's browser-side state.
 #[derive(Default)]
 pub struct DiagramCanvas {
     dense: DenseRenderer,
+    /// The width and height in CSS pixels.
     size: (f64, f64),
-    /// When its reader was last told of what it shows (wall ms), and whether more has come since.
-    at: f64,
+    /// The wall-clock time at which new data last triggered a DOM render.
+    last_render_ms: f64,
+    /// Whether a build has finished since the DOM was rendered.
     pub has_new_data: bool,
-    /// The diagram, once it was there, with the ear for the wheel over it.
-    wheel: Option<(Element, Listener)>,
+    /// The diagram's element with its wheel listener, while the element exists.
+    wheel_listener: Option<(Element, Listener)>,
 }
 
 impl App {
+    /// Handles a message for the diagram. Selecting an event pauses playback.
     pub fn update_diagram(&mut self, msg: &DiagramMsg) {
         let Some(session) = self.run.session.as_mut() else { return };
         match *msg {
             DiagramMsg::GoToSelected => {
-                if let Some((event, time)) = self.diagram.selected_step().map(|step| (step.event, step.time))
-                {
-                    session.go_to_event(event, time);
+                if let Some(step) = self.diagram.selected_step() {
+                    session.go_to_event(step.event, step.time);
                 }
             }
-            DiagramMsg::Export(kind) => self.export_file(kind),
+            DiagramMsg::Export(format) => self.export_file(format),
             _ => {
-                let Some(event) = self.diagram.update(msg, session.experiment(), self.diagram_canvas.size)
-                else {
-                    return;
-                };
+                let size = self.diagram_canvas.size;
+                let Some(event) = self.diagram.update(msg, session.experiment(), size) else { return };
                 session.playback.set_playing(false);
                 self.diagram.select_event(session.experiment(), event);
-                // The stage and the event log show the same.
+                // Mirror the selection in the event log and on the stage.
                 self.run.selected_event = Some(event);
-                let node =
-                    self.diagram.selected_step().map(|step| step.node).filter(|node| *node != u32::MAX);
-                if let Some(node) = node {
-                    self.ui.selection = Selection::Node(node);
+                if let Some(step) = self.diagram.selected_step().filter(|step| step.node != NO_NODE) {
+                    self.ui.selection = Selection::Node(step.node);
                 }
             }
         }
     }
 
-    /// After the page was made: listens to the wheel over it. Yew's own listeners cannot keep the page from scrolling.
+    /// Attaches a wheel listener to the diagram's element, if a render has replaced that. Yew's own listeners
+    /// are passive, so they cannot stop the page from scrolling.
     pub fn attach_diagram_wheel(&mut self, link: &Scope<Self>) {
-        let diagram = self.refs.diagram.cast::<Element>().and_then(|canvas| canvas.parent_element());
-        if diagram.as_ref() != self.diagram_canvas.wheel.as_ref().map(|(known, _)| known) {
-            self.diagram_canvas.wheel = diagram.map(|diagram| {
-                let wheel = cancelable_handler(link, Self::captures_wheel, BrowserMsg::DiagramWheel);
-                let listener = Listener::new(&diagram, "wheel", wheel);
-                (diagram, listener)
+        let element = self.refs.diagram.cast::<Element>().and_then(|canvas| canvas.parent_element());
+        let attached_to = self.diagram_canvas.wheel_listener.as_ref().map(|(element, _)| element);
+        if element.as_ref() != attached_to {
+            self.diagram_canvas.wheel_listener = element.map(|element| {
+                let handler = cancelable_handler(link, Self::captures_wheel, BrowserMsg::DiagramWheel);
+                let listener = Listener::new(&element, "wheel", handler);
+                (element, listener)
             });
         }
     }
 
-    /// A panel that comes into sight shows the event that was picked in another one.
+    /// Makes the current tab, the diagram or the event log, show the event that was selected in the other.
     pub fn reveal_selected_event(&mut self) {
         let (Some(session), Some(event)) = (self.run.session.as_ref(), self.run.selected_event) else {
             return;
@@ -92,56 +93,55 @@ impl App {
         }
     }
 
-    /// The wheel over it: up is closer, sideways moves; with a trackpad, two fingers do.
+    /// Zooms on vertical scrolling, and pans on horizontal scrolling or with Shift held.
     pub fn on_diagram_wheel(&mut self, event: &Event) {
-        let (Some(wheel), Some(canvas)) =
-            (event.dyn_ref::<WheelEvent>(), self.refs.diagram.cast::<Element>())
-        else {
-            return;
-        };
+        let Some(wheel_event) = event.dyn_ref::<WheelEvent>() else { return };
+        let Some(canvas) = self.refs.diagram.cast::<Element>() else { return };
         if !self.captures_wheel(event) {
             return;
         }
-        let unit = [1.0, 16.0, 100.0][wheel.delta_mode().min(2) as usize];
-        let (dx, dy) = (wheel.delta_x() * unit, wheel.delta_y() * unit);
+        let (dx, dy) = wheel::delta_in_pixels(wheel_event);
         let rect = canvas.get_bounding_client_rect();
-        let msg = if wheel.shift_key() || dx.abs() > dy.abs() {
-            let by = if dx == 0.0 { dy } else { dx };
-            DiagramMsg::Pan(by / rect.width().max(1.0))
+        let msg = if wheel_event.shift_key() || dx.abs() > dy.abs() {
+            let distance = if dx == 0.0 { dy } else { dx };
+            DiagramMsg::Pan(distance / rect.width().max(1.0))
         } else {
-            let share = Diagram::fraction_at(f64::from(wheel.client_x()) - rect.left(), rect.width());
-            DiagramMsg::Scale { factor: math::pow(2.0, -dy.clamp(-240.0, 240.0) / 300.0), anchor: share }
+            let anchor = Diagram::fraction_at(f64::from(wheel_event.client_x()) - rect.left(), rect.width());
+            DiagramMsg::Scale { factor: wheel::zoom_factor(dy), anchor }
         };
         self.update_diagram(&msg);
     }
 
-    /// While time glides under a hand the picture moves with it, and what is missing at its edges comes bit by bit.
-    /// True where what it shows has come, and who reads it was not told just now.
-    pub fn poll_diagram(&mut self, wall: f64) -> bool {
+    /// Does one animation frame's share of building, so that the edges fill in while the user pans. Returns
+    /// whether the DOM should be rendered for new data.
+    pub fn poll_diagram(&mut self, wall_ms: f64) -> bool {
         if self.ui.shows_diagram() && (self.diagram.panning || self.diagram.is_building()) {
             self.build_diagram_slice();
         }
-        let should_render = self.diagram_canvas.has_new_data && wall - self.diagram_canvas.at > GLIDE;
+        let canvas = &mut self.diagram_canvas;
+        let should_render = canvas.has_new_data && wall_ms - canvas.last_render_ms > RENDER_INTERVAL_MS;
         if should_render {
-            (self.diagram_canvas.has_new_data, self.diagram_canvas.at) = (false, wall);
+            canvas.has_new_data = false;
+            canvas.last_render_ms = wall_ms;
         }
         should_render
     }
 
-    /// Makes some of what it shows; called as often as the panels are made.
+    /// Spends up to one slice on building the data for the current window, if the diagram is visible.
     pub fn build_diagram_slice(&mut self) {
-        if self.ui.shows_diagram()
-            && let Some(session) = self.run.session.as_ref()
-        {
-            let (x, end) = (session.experiment(), browser::now_ms() + SLICE.0);
-            self.diagram.panning &= !self.diagram.start_build(x);
-            while self.diagram.is_building() && browser::now_ms() < end {
-                self.diagram_canvas.has_new_data |= self.diagram.continue_build(x, SLICE.1);
-            }
+        let Some(session) = self.run.session.as_ref().filter(|_| self.ui.shows_diagram()) else { return };
+        let experiment = session.experiment();
+        let deadline = browser::now_ms() + SLICE_MS;
+        if self.diagram.start_build(experiment) {
+            self.diagram.panning = false;
+        }
+        while self.diagram.is_building() && browser::now_ms() < deadline {
+            self.diagram_canvas.has_new_data |=
+                self.diagram.continue_build(experiment, EVENTS_PER_CLOCK_CHECK);
         }
     }
 
-    /// Draws it where anything changed, and puts the cursor's line where it belongs.
+    /// Redraws the diagram if it is visible and has changed, and moves its cursor line.
     pub fn draw_diagram_if_open(&mut self) {
         if self.ui.shows_diagram() {
             self.draw_diagram();
@@ -151,30 +151,36 @@ impl App {
     fn draw_diagram(&mut self) {
         let Some(canvas) = self.refs.diagram.cast::<HtmlCanvasElement>() else { return };
         let Some(session) = self.run.session.as_ref() else { return };
-        if let Some(around) =
-            canvas.parent_element().filter(|_| self.diagram.needs_redraw || self.diagram_canvas.size.0 < 2.0)
+        // Measuring forces a page layout, so do it only before a redraw or while the size is unknown.
+        if (self.diagram.needs_redraw || self.diagram_canvas.size.0 < 2.0)
+            && let Some(container) = canvas.parent_element()
         {
-            self.diagram_canvas.size = browser::client_size(&around);
+            self.diagram_canvas.size = browser::client_size(&container);
         }
+        let size @ (width, height) = self.diagram_canvas.size;
         if std::mem::take(&mut self.diagram.needs_redraw)
-            && let Some(context) =
-                browser::resize_canvas(&canvas, self.diagram_canvas.size, browser::pixel_ratio())
+            && let Some(context) = browser::resize_canvas(&canvas, size, browser::pixel_ratio())
         {
-            let faults = &self.run.panels.faults;
-            self.diagram.needs_redraw = !render::draw_diagram(
-                &context,
-                (&self.diagram, &mut self.diagram_canvas.dense),
-                &session.legend,
-                faults,
-                (self.stage.renderer.theme(), hues_are_shards(&session.scenario)),
-                (self.diagram_canvas.size, browser::pixel_ratio()),
-            );
+            let painter = Painter {
+                canvas: &context,
+                diagram: &self.diagram,
+                projection: self.diagram.projection(size),
+                legend: &session.legend,
+                faults: &self.run.panels.faults,
+                theme: self.stage.renderer.theme(),
+                hues_are_shards: hues_are_shards(&session.scenario),
+                width,
+                height,
+                pixel_ratio: browser::pixel_ratio(),
+            };
+            let is_complete = painter.draw(&mut self.diagram_canvas.dense);
+            self.diagram.needs_redraw = !is_complete;
         }
-        if let Some(line) = self.refs.diagram_cursor.cast::<Element>() {
-            let x = self.diagram.projection(self.diagram_canvas.size).x(session.now());
-            let inside = x >= MARGIN_LEFT && x <= self.diagram_canvas.size.0 - MARGIN_RIGHT;
-            browser::set_style(&line, "transform", &format!("translateX({x:.1}px)"));
-            browser::set_style(&line, "visibility", if inside { "visible" } else { "hidden" });
+        if let Some(cursor) = self.refs.diagram_cursor.cast::<Element>() {
+            let x = self.diagram.projection(size).x(session.now());
+            let is_visible = x >= MARGIN_LEFT && x <= width - MARGIN_RIGHT;
+            browser::set_style(&cursor, "transform", &format!("translateX({x:.1}px)"));
+            browser::set_style(&cursor, "visibility", if is_visible { "visible" } else { "hidden" });
         }
     }
 }

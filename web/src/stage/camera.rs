@@ -1,22 +1,21 @@
-//! How the laid-out stage is looked at: pan and zoom, and nodes that a hand has moved.
+//! Applies panning, zooming and the user's node moves to the automatic layout.
 
 use netsplit_lab::small::Map;
 
-use super::layout::{Layout, NodePosition};
+use super::layout::Layout;
 
-/// The least and the most magnification.
-pub const ZOOM: (f64, f64) = (0.5, 12.0);
-/// Nodes grow with the magnification up to this radius (px).
-const LARGEST: f64 = 46.0;
+const MIN_ZOOM: f64 = 0.5;
+const MAX_ZOOM: f64 = 12.0;
+/// Zooming in enlarges nodes only up to this radius, in CSS pixels.
+const MAX_NODE_RADIUS: f64 = 46.0;
 
-/// Pan and zoom: a point of the layout appears at `point * zoom + (x, y)`.
+/// The pan and zoom of a stage. A point of the layout appears on screen at `point * zoom + (x, y)`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Camera {
-    /// Shift (px).
+    /// The horizontal offset, in CSS pixels.
     pub x: f64,
-    /// Shift (px).
+    /// The vertical offset, in CSS pixels.
     pub y: f64,
-    /// Magnification.
     pub zoom: f64,
 }
 
@@ -27,65 +26,68 @@ impl Default for Camera {
 }
 
 impl Camera {
-    /// Where a point of the layout appears.
+    /// Converts a point from layout to screen coordinates.
     pub fn to_screen(self, (x, y): (f64, f64)) -> (f64, f64) {
         (x * self.zoom + self.x, y * self.zoom + self.y)
     }
 
-    /// Which point of the layout appears there.
+    /// Converts a point from screen to layout coordinates.
     pub fn to_layout(self, (x, y): (f64, f64)) -> (f64, f64) {
         ((x - self.x) / self.zoom, (y - self.y) / self.zoom)
     }
 
-    /// Magnifies by a factor; what is at `(x, y)` stays there.
+    /// Multiplies the zoom by `factor`, keeping the screen point (`x`, `y`) fixed.
     pub fn zoom_at(&mut self, x: f64, y: f64, factor: f64) {
-        let meant = self.to_layout((x, y));
-        self.zoom = (self.zoom * factor).clamp(ZOOM.0, ZOOM.1);
-        (self.x, self.y) = (x - meant.0 * self.zoom, y - meant.1 * self.zoom);
+        let (layout_x, layout_y) = self.to_layout((x, y));
+        self.zoom = (self.zoom * factor).clamp(MIN_ZOOM, MAX_ZOOM);
+        self.x = x - layout_x * self.zoom;
+        self.y = y - layout_y * self.zoom;
     }
 
-    /// Keeps the middle of the stage within the layout, so that it cannot be lost.
+    /// Limits panning so that the layout always covers the center of the stage.
     pub fn clamp_to(&mut self, width: f64, height: f64) {
-        let within = |shift: f64, size: f64| shift.clamp(size / 2.0 - size * self.zoom, size / 2.0);
-        (self.x, self.y) = (within(self.x, width), within(self.y, height));
+        let clamp = |offset: f64, size: f64| offset.clamp(size / 2.0 - size * self.zoom, size / 2.0);
+        self.x = clamp(self.x, width);
+        self.y = clamp(self.y, height);
     }
 
-    /// Whether it shows the whole layout as it is.
+    /// Returns whether the camera is neither panned nor zoomed.
     pub fn is_identity(&self) -> bool {
         *self == Self::default()
     }
 }
 
-/// Places of nodes that a hand has moved, as shares of the stage's width and height.
+/// The nodes that the user has moved, by id. Positions are `(x, y)` fractions of the stage's width and height,
+/// so that they survive a resize.
 pub type MovedNodes = Map<u32, (f64, f64)>;
 
-/// The layout as it is seen.
-pub fn transform_layout(flat: &Layout, camera: Camera, moved: &MovedNodes) -> Layout {
-    let mut seen = flat.clone();
-    if camera.is_identity() && moved.is_empty() {
-        return seen;
+/// Returns the layout as it appears on screen.
+pub fn transform_layout(base: &Layout, camera: Camera, moved_nodes: &MovedNodes) -> Layout {
+    let mut layout = base.clone();
+    if camera.is_identity() && moved_nodes.is_empty() {
+        return layout;
     }
-    for (place, id) in seen.positions.iter_mut().zip(&seen.node_ids) {
-        let own = moved.get(id).map(|(x, y)| (x * flat.width, y * flat.height));
-        (place.x, place.y) = camera.to_screen(own.unwrap_or((place.x, place.y)));
-        let grown = (place.radius * camera.zoom).min(LARGEST.max(place.radius));
-        let beside: f64 = if own.is_some() { 0.0 } else { place.free_right * camera.zoom };
-        *place = NodePosition { radius: grown, free_right: beside, ..*place };
+    for (node, id) in layout.positions.iter_mut().zip(&layout.node_ids) {
+        let moved_to = moved_nodes.get(id).map(|(x, y)| (x * base.width, y * base.height));
+        (node.x, node.y) = camera.to_screen(moved_to.unwrap_or((node.x, node.y)));
+        node.radius = (node.radius * camera.zoom).min(MAX_NODE_RADIUS.max(node.radius));
+        node.free_right = if moved_to.is_some() { 0.0 } else { node.free_right * camera.zoom };
     }
-    if let Some(ring) = seen.ring.as_mut() {
+    if let Some(ring) = layout.ring.as_mut() {
         (ring.x, ring.y) = camera.to_screen((ring.x, ring.y));
         ring.radius *= camera.zoom;
         ring.band *= camera.zoom;
     }
-    seen
+    layout
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::stage::layout::NodePosition;
 
     #[test]
-    fn what_is_under_the_pointer_stays_there() {
+    fn zooming_keeps_the_point_under_the_pointer_fixed() {
         let mut camera = Camera::default();
         for (x, y, factor) in [(100.0, 50.0, 2.0), (300.0, 200.0, 1.7), (10.0, 400.0, 0.4), (0.0, 0.0, 99.0)]
         {
@@ -93,15 +95,15 @@ mod tests {
             camera.zoom_at(x, y, factor);
             let after = camera.to_layout((x, y));
             assert!((before.0 - after.0).abs() < 1e-9 && (before.1 - after.1).abs() < 1e-9);
-            assert!((ZOOM.0..=ZOOM.1).contains(&camera.zoom));
+            assert!((MIN_ZOOM..=MAX_ZOOM).contains(&camera.zoom));
         }
     }
 
     #[test]
-    fn the_layout_cannot_be_lost() {
+    fn the_layout_cannot_be_panned_out_of_view() {
         for zoom in [0.5, 1.0, 4.0] {
-            for far in [-1e6, 0.0, 1e6] {
-                let mut camera = Camera { x: far, y: -far, zoom };
+            for offset in [-1e6, 0.0, 1e6] {
+                let mut camera = Camera { x: offset, y: -offset, zoom };
                 camera.clamp_to(800.0, 600.0);
                 let (x, y) = camera.to_layout((400.0, 300.0));
                 assert!((-1e-6..=800.0 + 1e-6).contains(&x) && (-1e-6..=600.0 + 1e-6).contains(&y));
@@ -110,10 +112,10 @@ mod tests {
     }
 
     #[test]
-    fn nodes_go_where_they_are_put_and_grow_only_so_far() {
-        let place = |x: f64, r: f64| NodePosition { x, y: 100.0, radius: r, free_right: 50.0 };
-        let flat = Layout {
-            positions: vec![place(100.0, 10.0), place(300.0, 34.0)],
+    fn moved_nodes_follow_the_camera_and_radii_are_capped() {
+        let node = |x: f64, radius: f64| NodePosition { x, y: 100.0, radius, free_right: 50.0 };
+        let base = Layout {
+            positions: vec![node(100.0, 10.0), node(300.0, 34.0)],
             node_ids: vec![7, 9],
             width: 400.0,
             height: 200.0,
@@ -121,14 +123,14 @@ mod tests {
         };
         let mut moved = MovedNodes::new();
         moved.insert(9, (0.5, 0.25));
-        let seen = transform_layout(&flat, Camera { x: -10.0, y: 0.0, zoom: 2.0 }, &moved);
+        let layout = transform_layout(&base, Camera { x: -10.0, y: 0.0, zoom: 2.0 }, &moved);
         assert_eq!(
-            (seen.positions[0].x, seen.positions[0].y, seen.positions[0].radius),
+            (layout.positions[0].x, layout.positions[0].y, layout.positions[0].radius),
             (190.0, 200.0, 20.0)
         );
         assert_eq!(
-            (seen.positions[1].x, seen.positions[1].y, seen.positions[1].radius),
-            (390.0, 100.0, LARGEST)
+            (layout.positions[1].x, layout.positions[1].y, layout.positions[1].radius),
+            (390.0, 100.0, MAX_NODE_RADIUS)
         );
     }
 }

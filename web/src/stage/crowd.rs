@@ -1,45 +1,71 @@
-//! A crowd in numbers: how many nodes are in which state. Plain Rust.
+//! Counts the servers of a large cluster by state, for the legend.
 
-use netsplit_lab::{Frame, NodeFrame, small, text};
+use netsplit_lab::catalog::ids::Dot;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::{Frame, NodeFrame, small};
 
-/// Nodes of a crowd that look the same.
+/// How a node's dot looks. The legend lists groups in this order, which starts with unaffected nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DotStyle {
+    Faint,
+    Fresh,
+    Full,
+    Ring,
+    Crashed,
+}
+
+impl DotStyle {
+    fn of(node: &NodeFrame) -> Self {
+        match node.dot() {
+            _ if node.status() == NodeStatus::Crashed => Self::Crashed,
+            Dot::Faint => Self::Faint,
+            Dot::Fresh => Self::Fresh,
+            Dot::Full => Self::Full,
+            Dot::Ring => Self::Ring,
+        }
+    }
+
+    pub fn css_class(self) -> &'static str {
+        match self {
+            Self::Faint => "faint",
+            Self::Fresh => "fresh",
+            Self::Full => "full",
+            Self::Ring => "ring",
+            Self::Crashed => "crashed",
+        }
+    }
+}
+
+/// Servers that have the same state and appearance.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StateGroup {
-    /// What they are, in words.
+    /// The translated name of the state.
     pub state: String,
-    /// Their hue class.
     pub hue: u32,
-    /// How their dots look: "", "faint", "fresh", "ring", "crashed".
-    pub dot_style: String,
-    /// How many they are.
+    pub dot_style: DotStyle,
     pub count: u64,
 }
 
-/// The groups of a picture without its clients: those to whom nothing has happened first, then those to whom something just has.
+/// Groups a frame's servers, sorted by dot style and then by hue. All crashed servers form one group.
 pub fn group_by_state(frame: &Frame) -> Vec<StateGroup> {
     let mut groups: Vec<StateGroup> = Vec::new();
-    let servers = frame.nodes.iter().filter(|node| !node.client && node.status != "absent");
-    for node in servers {
-        let dot = if node.status == "crashed" { "crashed" } else { node.dot.as_str() };
-        let same = |group: &&mut StateGroup| {
-            group.dot_style == dot && (dot == "crashed" || group.state == node.state && group.hue == node.hue)
-        };
-        match groups.iter_mut().find(same) {
+    for node in frame.nodes.iter().filter(|node| !node.client && node.is_present()) {
+        let dot_style = DotStyle::of(node);
+        let crashed = dot_style == DotStyle::Crashed;
+        let existing = groups.iter_mut().find(|group| {
+            group.dot_style == dot_style && (crashed || (group.state == node.state && group.hue == node.hue))
+        });
+        match existing {
             Some(group) => group.count += 1,
-            None => groups.push(group(node, dot)),
+            None => {
+                let state = if crashed { translate("status-crashed", &[]) } else { node.state.clone() };
+                groups.push(StateGroup { state, hue: node.hue, dot_style, count: 1 });
+            }
         }
     }
-    let order = ["faint", "fresh", "", "ring", "crashed"];
-    small::sort_by_key(&mut groups, |group| {
-        order.iter().position(|dot| *dot == group.dot_style).map_or(0, |at| at as u64) << 32
-            | u64::from(group.hue)
-    });
+    small::sort_by_key(&mut groups, |group| ((group.dot_style as u64) << 32) | u64::from(group.hue));
     groups
-}
-
-fn group(node: &NodeFrame, dot: &str) -> StateGroup {
-    let state = if dot == "crashed" { text::say("status-crashed", &[]) } else { node.state.clone() };
-    StateGroup { state, hue: node.hue, dot_style: dot.to_owned(), count: 1 }
 }
 
 #[cfg(test)]
@@ -47,18 +73,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_node_is_counted_once_and_clients_are_not() {
+    fn each_server_is_counted_once_and_clients_are_ignored() {
         let node = |state: &str, dot: &str, status: &str| NodeFrame {
             state: state.to_owned(),
             dot: dot.to_owned(),
             status: status.to_owned(),
             ..NodeFrame::default()
         };
-        let mut nodes = vec![node("Spreads it", "", "up"), node("Not told", "faint", "up")];
-        nodes.extend([node("Not told", "faint", "crashed"), node("Not told", "faint", "up")]);
+        let mut nodes = vec![node("Infected", "", "up"), node("Susceptible", "faint", "up")];
+        nodes.extend([node("Susceptible", "faint", "crashed"), node("Susceptible", "faint", "up")]);
         nodes.push(NodeFrame { client: true, ..node("Client", "", "up") });
         let groups = group_by_state(&Frame { nodes, ..Frame::default() });
-        let found: Vec<(&str, u64)> = groups.iter().map(|it| (it.state.as_str(), it.count)).collect();
-        assert_eq!(found, [("Not told", 2), ("Spreads it", 1), ("crashed", 1)]);
+        let counts: Vec<(&str, u64)> =
+            groups.iter().map(|group| (group.state.as_str(), group.count)).collect();
+        assert_eq!(counts, [("Susceptible", 2), ("Infected", 1), ("crashed", 1)]);
     }
 }

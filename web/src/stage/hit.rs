@@ -1,153 +1,176 @@
-//! What is under a point, and which nodes a line parts.
+//! Geometry for the stage: hit testing, and lines that separate nodes into two sides.
+//!
+//! Points are `(x, y)` in CSS pixels, with y pointing down. A node index is a position in `Frame::nodes`.
+
+use std::f64::consts::PI;
 
 use super::layout::{Layout, NodePosition};
+use super::render::Line;
 use crate::util::math;
 
-/// How far beside a message a click still means it.
-const REACH: f64 = 11.0;
+/// The distance by which a click may miss its target.
+const HIT_TOLERANCE: f64 = 11.0;
+/// The number of directions that [`separating_line`] tries.
+const DIRECTION_COUNT: i32 = 72;
+/// Vertical lines look best, so they win against a gap that is wider by up to this many pixels.
+const VERTICAL_BONUS: f64 = 6.0;
+const MIN_LINE_LENGTH: f64 = 20.0;
+const EPSILON: f64 = 1e-9;
 
-/// The nearest of `glyphs` (x, y, index) within reach.
-pub fn message_at(glyphs: &[(f32, f32, u32)], x: f64, y: f64) -> Option<usize> {
-    let distance = |g: &(f32, f32, u32)| (f64::from(g.0) - x).hypot(f64::from(g.1) - y);
-    let nearest = glyphs.iter().min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
-    (distance(nearest) <= REACH).then_some(nearest.2 as usize)
+/// Returns the index of the message at a point, given the drawn messages as `(x, y, index)`.
+pub fn message_at(positions: &[(f32, f32, u32)], x: f64, y: f64) -> Option<usize> {
+    let distance = |&(message_x, message_y, _): &(f32, f32, u32)| {
+        (f64::from(message_x) - x).hypot(f64::from(message_y) - y)
+    };
+    let nearest = positions.iter().min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
+    let (_, _, index) = *nearest;
+    (distance(nearest) <= HIT_TOLERANCE).then_some(index as usize)
 }
 
-/// The node (position in the frame) at a point; what lies outside its outline counts a little as well.
+/// Returns the index of the node at a point.
 pub fn node_at(layout: &Layout, x: f64, y: f64) -> Option<usize> {
-    let distance = |place: &NodePosition| (place.x - x).hypot(place.y - y) - place.radius;
-    let there = layout.positions.iter().enumerate().filter(|(_, place)| place.radius > 0.0);
-    let (at, place) = there.min_by(|a, b| distance(a.1).total_cmp(&distance(b.1)))?;
-    (distance(place) <= REACH).then_some(at)
+    let distance = |node: &NodePosition| (node.x - x).hypot(node.y - y) - node.radius;
+    let placed = layout.positions.iter().enumerate().filter(|(_, node)| node.is_placed());
+    let (index, nearest) = placed.min_by(|(_, a), (_, b)| distance(a).total_cmp(&distance(b)))?;
+    (distance(nearest) <= HIT_TOLERANCE).then_some(index)
 }
 
-/// The one of `links` (nodes' numbers) that runs through a point.
+/// Returns the link at a point. Links are pairs of node ids.
 pub fn link_at(layout: &Layout, links: &[(u32, u32)], x: f64, y: f64) -> Option<(u32, u32)> {
-    let mut best: Option<(f64, (u32, u32))> = None;
-    for (a, b) in links {
-        let (Some(from), Some(to)) = (layout.position_of(*a), layout.position_of(*b)) else { continue };
+    let mut nearest = None;
+    let mut min_distance = f64::INFINITY;
+    for &(a, b) in links {
+        let (Some(from), Some(to)) = (layout.position_of(a), layout.position_of(b)) else { continue };
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let length = (dx * dx + dy * dy).sqrt();
-        let along = ((x - from.x) * dx + (y - from.y) * dy) / (length * length).max(1.0);
-        let off = ((x - from.x) * dy - (y - from.y) * dx).abs() / length.max(1.0);
-        if (0.0..=1.0).contains(&along) && off <= REACH && best.is_none_or(|(known, _)| off < known) {
-            best = Some((off, (*a, *b)));
+        // Project the point onto the link.
+        let fraction = ((x - from.x) * dx + (y - from.y) * dy) / (length * length).max(1.0);
+        let distance = ((x - from.x) * dy - (y - from.y) * dx).abs() / length.max(1.0);
+        if (0.0..=1.0).contains(&fraction) && distance <= HIT_TOLERANCE && distance < min_distance {
+            min_distance = distance;
+            nearest = Some((a, b));
         }
     }
-    best.map(|(_, pair)| pair)
+    nearest
 }
 
-/// On which side of the line from `a` to `b` a place is: positive left as seen on the way (screen, y down).
-pub fn side_of_line(a: (f64, f64), b: (f64, f64), place: &NodePosition) -> f64 {
-    (b.1 - a.1) * (place.x - a.0) - (b.0 - a.0) * (place.y - a.1)
+pub fn midpoint(a: (f64, f64), b: (f64, f64)) -> (f64, f64) {
+    ((a.0 + b.0) / 2.0, (a.1 + b.1) / 2.0)
 }
 
-/// The nodes (positions in the frame) on the smaller side of a line; nothing where all are on one side.
+/// Returns a positive number if a node is on the left when looking from `a` to `b`.
+pub fn side_of_line(a: (f64, f64), b: (f64, f64), node: &NodePosition) -> f64 {
+    (b.1 - a.1) * (node.x - a.0) - (b.0 - a.0) * (node.y - a.1)
+}
+
+/// Returns the indices of the nodes on the side of a line that has fewer nodes, which may be none.
 pub fn smaller_side(layout: &Layout, a: (f64, f64), b: (f64, f64)) -> Vec<usize> {
-    let on_side = |positive: bool| -> Vec<usize> {
-        let there = layout.positions.iter().enumerate().filter(|(_, place)| place.radius > 0.0);
-        there.filter(|(_, place)| (side_of_line(a, b, place) > 0.0) == positive).map(|(at, _)| at).collect()
-    };
-    let (one, other) = (on_side(true), on_side(false));
-    if one.is_empty() || other.is_empty() {
-        Vec::new()
-    } else if one.len() <= other.len() {
-        one
-    } else {
-        other
+    let mut left = Vec::new();
+    let mut right = Vec::new();
+    for (index, node) in layout.positions.iter().enumerate().filter(|(_, node)| node.is_placed()) {
+        if side_of_line(a, b, node) > 0.0 { left.push(index) } else { right.push(index) }
     }
+    if left.len() <= right.len() { left } else { right }
 }
 
-/// How far along `way` it crosses `line` (0 to 1).
-pub fn crossing(way: ((f64, f64), (f64, f64)), line: ((f64, f64), (f64, f64))) -> Option<f64> {
-    let (a, b) = way;
-    let (c, d) = line;
-    let (rx, ry, sx, sy) = (b.0 - a.0, b.1 - a.1, d.0 - c.0, d.1 - c.1);
-    let area = rx * sy - ry * sx;
-    if area.abs() < 1e-9 {
+/// Returns the fraction of `segment`, from 0 to 1, at which it crosses the infinite extension of `line`.
+pub fn crossing(segment: Line, line: Line) -> Option<f64> {
+    let vector = |(from, to): Line| (to.0 - from.0, to.1 - from.1);
+    let cross_product = |a: (f64, f64), b: (f64, f64)| a.0 * b.1 - a.1 * b.0;
+    let denominator = cross_product(vector(segment), vector(line));
+    if denominator.abs() < EPSILON {
+        // The two are parallel.
         return None;
     }
-    let at = ((c.0 - a.0) * sy - (c.1 - a.1) * sx) / area;
-    (0.0..=1.0).contains(&at).then_some(at)
+    let between_starts = vector((segment.0, line.0));
+    let fraction = cross_product(between_starts, vector(line)) / denominator;
+    (0.0..=1.0).contains(&fraction).then_some(fraction)
 }
 
-/// A line that parts these places (true against false), as wide apart as may be, from edge to edge of the
-/// stage, above the tools. Nothing where no straight line does.
+/// An infinite line, consisting of the points with `x * cos(angle) + y * sin(angle) = offset`.
+#[derive(Clone, Copy)]
+struct InfiniteLine {
+    angle: f64,
+    offset: f64,
+}
+
+/// Returns a line across the stage that separates the nodes marked `true` from those marked `false`, or `None`
+/// if there is no such line.
+///
+/// Both groups are projected onto a number of axes. The line runs through the widest gap between them.
 pub fn separating_line(
-    places: &[(NodePosition, bool)],
-    (width, height): (f64, f64),
-    under: f64,
-) -> Option<((f64, f64), (f64, f64))> {
-    let mut best: Option<(f64, f64, f64)> = None;
-    for step in 0..72 {
-        let angle = f64::from(step) * std::f64::consts::PI / 72.0;
-        let (nx, ny) = (math::cos(angle), math::sin(angle));
-        let along = |place: &NodePosition| place.x * nx + place.y * ny;
-        let edge = |yes: bool| {
-            let side = places.iter().filter(move |(_, group)| *group == yes);
-            side.fold((f64::MAX, f64::MIN), |(low, high), (place, _)| {
-                (low.min(along(place) - place.radius), high.max(along(place) + place.radius))
+    nodes: &[(NodePosition, bool)],
+    stage_size: (f64, f64),
+    bottom_inset: f64,
+) -> Option<Line> {
+    let mut best = None;
+    let mut best_score = f64::NEG_INFINITY;
+    for step in 0..DIRECTION_COUNT {
+        let angle = f64::from(step) * PI / f64::from(DIRECTION_COUNT);
+        let (axis_x, axis_y) = (math::cos(angle), math::sin(angle));
+        let extent_on_axis = |side: bool| {
+            let members = nodes.iter().filter(move |(_, node_side)| *node_side == side);
+            members.fold((f64::MAX, f64::MIN), |(min, max), (node, _)| {
+                let center = node.x * axis_x + node.y * axis_y;
+                (min.min(center - node.radius), max.max(center + node.radius))
             })
         };
-        let ((a_low, a_high), (b_low, b_high)) = (edge(true), edge(false));
-        let (gap, middle) = if a_high < b_low {
-            (b_low - a_high, (a_high + b_low) / 2.0)
-        } else {
-            (a_low - b_high, (b_high + a_low) / 2.0)
-        };
-        // Upright lines look best: a small bonus.
-        let worth = gap + 6.0 * nx.abs();
-        if gap > 0.0 && best.is_none_or(|(known, ..)| worth > known) {
-            best = Some((worth, angle, middle));
+        let (a_min, a_max) = extent_on_axis(true);
+        let (b_min, b_max) = extent_on_axis(false);
+        let (gap_start, gap_end) = if a_max < b_min { (a_max, b_min) } else { (b_max, a_min) };
+        let gap = gap_end - gap_start;
+        let score = gap + VERTICAL_BONUS * axis_x.abs();
+        if gap > 0.0 && score > best_score {
+            best_score = score;
+            best = Some(InfiniteLine { angle, offset: (gap_start + gap_end) / 2.0 });
         }
     }
-    let (_, angle, middle) = best?;
-    clip(angle, middle, (width, height), under)
+    clip_to_stage(best?, stage_size, bottom_inset)
 }
 
-/// The part of the line `x cos + y sin = middle` that is on the stage, 16 px from its edges and clear of what lies over them.
-fn clip(
-    angle: f64,
-    middle: f64,
-    (width, height): (f64, f64),
-    under: f64,
-) -> Option<((f64, f64), (f64, f64))> {
-    let (nx, ny) = (math::cos(angle), math::sin(angle));
-    let (left, right, top, bottom) =
-        (16.0, width - 16.0, 56.0f64.min(height * 0.1), height - 56.0f64.min(height * 0.1).max(under + 14.0));
-    let mut ends: Vec<(f64, f64)> = Vec::new();
-    if nx.abs() > 1e-9 {
+/// Returns the part of a line that is inside the stage's margins, unless it is too short.
+fn clip_to_stage(line: InfiniteLine, (width, height): (f64, f64), bottom_inset: f64) -> Option<Line> {
+    const MARGIN_X: f64 = 16.0;
+    const MAX_MARGIN_Y: f64 = 56.0;
+    let (left, right) = (MARGIN_X, width - MARGIN_X);
+    let margin_y = MAX_MARGIN_Y.min(height * 0.1);
+    let (top, bottom) = (margin_y, height - margin_y.max(bottom_inset + 14.0));
+
+    let (normal_x, normal_y) = (math::cos(line.angle), math::sin(line.angle));
+    let mut intersections: Vec<(f64, f64)> = Vec::new();
+    if normal_x.abs() > EPSILON {
         for y in [top, bottom] {
-            let x = (middle - y * ny) / nx;
+            let x = (line.offset - y * normal_y) / normal_x;
             if (left..=right).contains(&x) {
-                ends.push((x, y));
+                intersections.push((x, y));
             }
         }
     }
-    if ny.abs() > 1e-9 {
+    if normal_y.abs() > EPSILON {
         for x in [left, right] {
-            let y = (middle - x * nx) / ny;
+            let y = (line.offset - x * normal_x) / normal_y;
             if (top..=bottom).contains(&y) {
-                ends.push((x, y));
+                intersections.push((x, y));
             }
         }
     }
-    let first = *ends.first()?;
-    let far = |p: &(f64, f64)| (p.0 - first.0).hypot(p.1 - first.1);
-    let last = *ends.iter().max_by(|a, b| far(a).total_cmp(&far(b)))?;
-    (far(&last) > 20.0).then_some((first, last))
+    // A line through a corner meets two edges there, so take the intersection farthest from the first.
+    let start = *intersections.first()?;
+    let distance = |(x, y): &(f64, f64)| (x - start.0).hypot(y - start.1);
+    let end = *intersections.iter().max_by(|a, b| distance(a).total_cmp(&distance(b)))?;
+    (distance(&end) > MIN_LINE_LENGTH).then_some((start, end))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn at(x: f64, y: f64) -> NodePosition {
+    fn node(x: f64, y: f64) -> NodePosition {
         NodePosition { x, y, radius: 10.0, ..NodePosition::default() }
     }
 
     #[test]
-    fn the_nearest_message_within_reach_is_meant() {
+    fn a_click_hits_the_nearest_message_within_the_tolerance() {
         let glyphs = [(10.0, 10.0, 0), (18.0, 10.0, 1)];
         assert_eq!(message_at(&glyphs, 17.0, 11.0), Some(1));
         assert_eq!(message_at(&glyphs, 60.0, 60.0), None);
@@ -155,34 +178,43 @@ mod tests {
     }
 
     #[test]
-    fn a_line_parts_the_smaller_side_off() {
-        let layout =
-            Layout { positions: vec![at(10.0, 50.0), at(90.0, 20.0), at(90.0, 80.0)], ..Layout::default() };
+    fn the_smaller_side_does_not_depend_on_the_direction_of_the_line() {
+        let layout = Layout {
+            positions: vec![node(10.0, 50.0), node(90.0, 20.0), node(90.0, 80.0)],
+            ..Layout::default()
+        };
         assert_eq!(smaller_side(&layout, (50.0, 0.0), (50.0, 100.0)), [0]);
         assert_eq!(smaller_side(&layout, (50.0, 100.0), (50.0, 0.0)), [0]);
         assert!(smaller_side(&layout, (0.0, 0.0), (0.0, 100.0)).is_empty());
     }
 
     #[test]
-    fn a_way_crosses_a_line_somewhere_or_not() {
+    fn short_and_parallel_segments_do_not_cross_a_line() {
         let line = ((50.0, 0.0), (50.0, 100.0));
-        assert!(crossing(((0.0, 50.0), (100.0, 50.0)), line).is_some_and(|at| (at - 0.5).abs() < 1e-9));
+        assert!(
+            crossing(((0.0, 50.0), (100.0, 50.0)), line)
+                .is_some_and(|fraction| (fraction - 0.5).abs() < 1e-9)
+        );
         assert_eq!(crossing(((0.0, 50.0), (40.0, 50.0)), line), None);
         assert_eq!(crossing(((0.0, 0.0), (0.0, 50.0)), line), None);
     }
 
     #[test]
-    fn a_parting_line_is_found_where_there_is_one() {
-        let apart = [(at(100.0, 200.0), true), (at(300.0, 100.0), false), (at(300.0, 300.0), false)];
-        let (a, b) = separating_line(&apart, (400.0, 400.0), 0.0).expect("there is one");
-        for (place, group) in &apart {
-            assert_eq!(side_of_line(a, b, place) > 0.0, (side_of_line(a, b, &apart[0].0) > 0.0) == *group);
+    fn a_separating_line_is_found_if_one_exists() {
+        let separable =
+            [(node(100.0, 200.0), true), (node(300.0, 100.0), false), (node(300.0, 300.0), false)];
+        let (a, b) = separating_line(&separable, (400.0, 400.0), 0.0).expect("the nodes are separable");
+        for (position, group) in &separable {
+            assert_eq!(
+                side_of_line(a, b, position) > 0.0,
+                (side_of_line(a, b, &separable[0].0) > 0.0) == *group
+            );
         }
         let mixed = [
-            (at(100.0, 100.0), true),
-            (at(300.0, 300.0), true),
-            (at(100.0, 300.0), false),
-            (at(300.0, 100.0), false),
+            (node(100.0, 100.0), true),
+            (node(300.0, 300.0), true),
+            (node(100.0, 300.0), false),
+            (node(300.0, 100.0), false),
         ];
         assert_eq!(separating_line(&mixed, (400.0, 400.0), 0.0), None);
     }

@@ -1,65 +1,65 @@
-//! The arrows walk among nodes, Home and End go to the first and the last one: those of a crowd, which is one stop for Tab, and those that a tool waits for.
+//! Moves the keyboard focus between nodes with the arrow keys, Home and End.
+//!
+//! These keys apply in a crowd, where Tab stops at only one node, and while a fault tool is active.
 
 use web_sys::Element;
 
-use super::neighbors;
+use super::neighbors::{self, nearest_in_direction};
 use crate::app::App;
 use crate::browser;
 
-/// The half of the run beside the one that is shown.
+/// Selects the pane of the second run in a comparison.
 pub const SECOND_PANE_SELECTOR: &str = ".half+.half";
 
-/// A step from one node to another.
+/// A request to focus another node.
 pub struct FocusMove {
-    /// In the run beside the one that is shown.
     in_second_run: bool,
-    /// The node that it leads to; none at the edge.
-    to: Option<u32>,
+    /// The node's id, or `None` if there is no node in that direction.
+    node_id: Option<u32>,
 }
 
 impl App {
-    /// Where a key leads from the node in focus. Nothing where it is not meant for nodes.
+    /// Returns the move for a navigation key, or `None` if `target` is not a node to which such keys apply.
     pub fn focus_move_for_key(&self, target: &Element, key: &str) -> Option<FocusMove> {
-        // While a tool waits for nodes, the arrows walk among few ones as well.
-        let among = if self.stage.tool.is_some() { ".nodes" } else { ".crowd" };
-        if !browser::is_inside(target, among) {
+        let container = if self.stage.tool.is_some() { ".nodes" } else { ".crowd" };
+        if !browser::is_inside(target, container) {
             return None;
         }
-        let beside = browser::is_inside(target, SECOND_PANE_SELECTOR);
-        let (frame, stage) = match beside {
-            true => (&self.comparison.frame, &self.comparison.renderer),
-            false => (&self.run.frame, &self.stage.renderer),
+        let in_second_run = browser::is_inside(target, SECOND_PANE_SELECTOR);
+        let (frame, layout) = if in_second_run {
+            (&self.comparison.frame, &self.comparison.renderer.layout)
+        } else {
+            (&self.run.frame, &self.stage.renderer.layout)
         };
-        let id: u32 = target.get_attribute("data-node")?.parse().ok()?;
-        let from = frame.nodes.iter().position(|node| node.id == id)?;
-        let placed = |at: &usize| stage.layout.positions.get(*at).is_some_and(|place| place.radius > 0.0);
+        let current_id: u32 = target.get_attribute("data-node")?.parse().ok()?;
+        let current = frame.nodes.iter().position(|node| node.id == current_id)?;
+        let is_placed = |index: &usize| layout.positions.get(*index).is_some_and(|node| node.is_placed());
         let next = match key {
-            "ArrowLeft" => neighbors::nearest_in_direction(&stage.layout, from, (-1.0, 0.0)),
-            "ArrowRight" => neighbors::nearest_in_direction(&stage.layout, from, (1.0, 0.0)),
-            "ArrowUp" => neighbors::nearest_in_direction(&stage.layout, from, (0.0, -1.0)),
-            "Home" => (0..frame.nodes.len()).find(placed),
-            "End" => (0..frame.nodes.len()).rev().find(placed),
-            _ => neighbors::nearest_in_direction(&stage.layout, from, (0.0, 1.0)),
+            "Home" => (0..frame.nodes.len()).find(is_placed),
+            "End" => (0..frame.nodes.len()).rev().find(is_placed),
+            "ArrowLeft" => nearest_in_direction(layout, current, neighbors::LEFT),
+            "ArrowRight" => nearest_in_direction(layout, current, neighbors::RIGHT),
+            "ArrowUp" => nearest_in_direction(layout, current, neighbors::UP),
+            _ => nearest_in_direction(layout, current, neighbors::DOWN),
         };
-        Some(FocusMove {
-            in_second_run: beside,
-            to: next.and_then(|at| frame.nodes.get(at)).map(|node| node.id),
-        })
+        let node_id = next.and_then(|index| frame.nodes.get(index)).map(|node| node.id);
+        Some(FocusMove { in_second_run, node_id })
     }
 
-    /// The focus takes a step.
-    pub fn move_node_focus(&mut self, step: &FocusMove) {
-        let Some(node) = step.to else { return };
-        let half = if step.in_second_run { SECOND_PANE_SELECTOR } else { "" };
-        self.stage.focused_node = node;
-        if !browser::focus(&format!("{half} .nodes [data-node='{node}']")) {
-            self.focus.pending_selector = Some(if step.in_second_run {
+    /// Focuses the node's button. If that does not exist yet, it is focused after the next render.
+    pub fn move_node_focus(&mut self, focus_move: &FocusMove) {
+        let Some(id) = focus_move.node_id else { return };
+        let pane = if focus_move.in_second_run { SECOND_PANE_SELECTOR } else { "" };
+        self.stage.focused_node = id;
+        if !browser::focus(&format!("{pane} .nodes [data-node='{id}']")) {
+            self.focus.pending_selector = Some(if focus_move.in_second_run {
                 ".half+.half .nodes [tabindex='0']"
             } else {
                 ".nodes [tabindex='0']"
             });
         }
-        // Those around it may get buttons.
-        (self.surfaces.stage.buttons_placed, self.surfaces.second_stage.buttons_placed) = (false, false);
+        // The node's neighbors may get new buttons, which have to be positioned.
+        self.surfaces.stage.buttons_placed = false;
+        self.surfaces.second_stage.buttons_placed = false;
     }
 }

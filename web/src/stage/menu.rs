@@ -1,4 +1,4 @@
-//! The menu of what can be done to a node, a link or a message: by the right button, a long press, or its key.
+//! Opens the context menu of a node, link or message, on a right click, a long press or the menu key.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent};
@@ -8,42 +8,36 @@ use crate::browser;
 use crate::faults::tool::Hit;
 
 impl App {
-    /// Whether there is a menu where the browser would show its own one.
+    /// Returns whether the browser's own context menu should be suppressed for this event.
     pub fn captures_context_menu(&self, event: &Event) -> bool {
         self.context_menu_target(event).is_some()
     }
 
-    /// The node or the canvas that a menu is asked for.
+    /// Returns the event's target if it is a node's button or a canvas, and the run is editable.
     fn context_menu_target(&self, event: &Event) -> Option<Element> {
         let target: Element = event.target()?.dyn_into().ok()?;
-        let known = target.has_attribute("data-name") || target.tag_name() == "CANVAS";
-        (known && self.ui.options.editable).then_some(target)
+        let is_on_stage = target.has_attribute("data-name") || target.tag_name() == "CANVAS";
+        (is_on_stage && self.ui.options.editable).then_some(target)
     }
 
-    /// The browser would show its own menu now.
+    /// Handles a `contextmenu` event.
     pub fn on_context_menu(&mut self, event: &Event) {
-        let (Some(mouse), Some(target)) = (event.dyn_ref::<MouseEvent>(), self.context_menu_target(event))
-        else {
-            return;
-        };
-        let (mut x, mut y) = (f64::from(mouse.client_x()), f64::from(mouse.client_y()));
-        let hit = match target.get_attribute("data-name") {
-            Some(name) => {
-                // By the keyboard, on the node in focus.
-                let rect = target.get_bounding_client_rect();
-                (x, y) = (rect.x() + rect.width() / 2.0, rect.y() + rect.height() / 2.0);
-                Some(Hit::Node(name))
-            }
-            None => {
-                let rect = target.get_bounding_client_rect();
-                self.stage.hit_test(&self.run, x - rect.left(), y - rect.top())
-            }
-        };
+        let Some(mouse) = event.dyn_ref::<MouseEvent>() else { return };
+        let Some(target) = self.context_menu_target(event) else { return };
+        let rect = target.get_bounding_client_rect();
         self.stage.cancel_gesture();
-        self.open_context_menu(hit, x, y);
+        if let Some(name) = target.get_attribute("data-name") {
+            // The event came from the keyboard, so open the menu at the center of the focused button.
+            let (x, y) = (rect.x() + rect.width() / 2.0, rect.y() + rect.height() / 2.0);
+            self.open_context_menu(Some(Hit::Node(name)), x, y);
+        } else {
+            let (x, y) = (f64::from(mouse.client_x()), f64::from(mouse.client_y()));
+            let hit = self.stage.hit_test(&self.run, x - rect.left(), y - rect.top());
+            self.open_context_menu(hit, x, y);
+        }
     }
 
-    /// A finger that rests on something opens its menu. True then.
+    /// Handles the long-press timer, and returns whether that left a menu open.
     pub fn on_long_press(&mut self) -> bool {
         let Some((x, y)) = self.stage.take_long_press() else { return false };
         let rect = self.stage_canvas().map(|canvas| canvas.get_bounding_client_rect());
@@ -52,6 +46,7 @@ impl App {
         self.stage.menu.is_some()
     }
 
+    /// Opens and focuses the menu for `hit`, if any, at a point in viewport coordinates.
     fn open_context_menu(&mut self, hit: Option<Hit>, x: f64, y: f64) {
         let Some(hit) = hit else { return };
         self.focus.opener = browser::document().active_element();

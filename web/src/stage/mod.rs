@@ -30,3 +30,4 @@ pub mod render;
 pub mod theme;
 mod update;
 pub mod view;
+pub mod wheel;

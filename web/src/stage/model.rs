@@ -1,8 +1,10 @@
-//! The stage as hands have it: what pointers come to, the armed tool, the open menu, the node where the arrows are. Plain
-//! Rust.
+//! The stage's interaction state: pointer gestures, the active fault tool, the context menu and the legend.
+//!
+//! This module does not use the DOM, so it can be tested natively. Points are `(x, y)` in CSS pixels from the
+//! stage's top left corner.
 
 use netsplit_lab::Frame;
-use netsplit_lab::numbers::typed;
+use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::{Duration, Fault};
 use serde_json::Value;
@@ -12,35 +14,34 @@ use super::render::{Line, Overlay, Renderer};
 use crate::faults::tool::{ActiveTool, Hit};
 use crate::run::model::Run;
 
-/// How far a press may wander and still be a click (px).
-const CLICK: f64 = 6.0;
-/// How near to its end a partition's line is taken (px).
-const GRIP: f64 = 16.0;
-/// One step of the keyboard (px), and the factor of one step of magnification.
-const STEP: f64 = 16.0;
-const FACTOR: f64 = 1.3;
+/// The distance at which a press becomes a drag, in CSS pixels.
+const DRAG_THRESHOLD: f64 = 6.0;
+/// How close a press has to be to the end of a partition line to grab it, in CSS pixels.
+const HANDLE_RADIUS: f64 = 16.0;
+/// How far an arrow key moves a node, in CSS pixels. It pans the stage twice as far.
+const ARROW_KEY_STEP: f64 = 16.0;
+const ZOOM_STEP_FACTOR: f64 = 1.3;
+/// How long a message kind stays in the legend after its last message, in wall-clock milliseconds.
+const LEGEND_LINGER_MS: f64 = 3000.0;
 
-/// A kind of message that has left the stage is in the legend for so long (wall ms).
-const MOMENT: f64 = 3000.0;
-
-/// What a hand does to the stage.
+/// A user action on the stage.
 #[derive(Clone, Debug)]
 pub enum StageMsg {
-    /// Arms a tool, or none.
+    /// Activates the tool for a kind of fault. `None`, or the kind that is already active, deactivates it.
     SelectTool(Option<String>),
-    /// An amount of the armed tool.
-    SetToolParam { id: String, value: Value },
-    /// How long what the armed tool does lasts, as text.
+    /// Sets a parameter of the active tool.
+    SetToolParam {
+        id: String,
+        value: Value,
+    },
+    /// Sets the duration of the active tool's fault, as the user typed it.
     SetToolDuration(String),
-    /// What is picked is all.
+    /// Applies the active tool to the nodes picked so far.
     ApplyTool,
-    /// A click on something.
+    /// A click on an object, or on the background.
     Click(Option<Hit>),
-    /// A pointer.
     Pointer(PointerInput),
-    /// A step of magnification; none for the whole layout, tidy.
     Zoom(ZoomStep),
-    /// The menu is done.
     CloseMenu,
 }
 
@@ -53,334 +54,361 @@ pub enum ZoomStep {
     Reset,
 }
 
-/// What a pointer did.
+/// The type of a pointer event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PointerPhase {
-    /// It went down.
     Down,
-    /// It moved while down.
+    /// The pointer moved while it was pressed.
     Move,
-    /// It came up.
     Up,
-    /// The browser took it away.
+    /// The browser canceled the gesture.
     Cancel,
 }
 
-/// A pointer on the stage.
+/// A mouse, pen or touch event on the stage.
 #[derive(Clone, Copy, Debug)]
 pub struct PointerInput {
-    /// What it did.
     pub phase: PointerPhase,
-    /// The browser's number for it.
+    /// The event's `pointerId`.
     pub id: i32,
-    /// Where (px).
     pub x: f64,
-    /// Where (px).
     pub y: f64,
-    /// It is a finger.
     pub is_touch: bool,
 }
 
-/// A menu of what can be done to something on the stage.
+/// An open context menu. Its position is in viewport coordinates.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ContextMenu {
-    /// What it is about.
     pub target: Hit,
-    /// Where on the page (px).
     pub x: f64,
-    /// Where on the page (px).
     pub y: f64,
 }
 
-/// What a press has become.
+/// The gesture in progress.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Gesture {
-    /// Nothing is pressed.
     #[default]
     Idle,
-    /// Maybe a click, on a node or not.
-    Press { position: (f64, f64), node: Option<u32> },
-    /// The stage is being moved.
-    Pan((f64, f64)),
-    /// A node is being moved.
-    Node(u32),
-    /// A line is being drawn from there.
-    Cut((f64, f64)),
-    /// One end of a partition's line is being moved: the fault's index and the other end.
-    MoveLineEnd { fault_index: usize, fixed_end: (f64, f64) },
-    /// Two fingers.
+    /// A press that has not moved yet, and may become a click or a drag.
+    Press {
+        position: (f64, f64),
+        node: Option<u32>,
+    },
+    Pan {
+        last_position: (f64, f64),
+    },
+    MoveNode(u32),
+    /// The user is drawing a new partition line.
+    DrawLine {
+        start: (f64, f64),
+    },
+    /// The user is dragging one end of an existing partition line.
+    MoveLineEnd {
+        fault_index: usize,
+        fixed_end: (f64, f64),
+    },
     Pinch,
 }
 
-/// What a press came to when it ended (px).
+/// A completed gesture that the app has to act on.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum GestureResult {
-    /// A click.
-    Click { x: f64, y: f64 },
-    /// A line was drawn.
+    Click {
+        x: f64,
+        y: f64,
+    },
+    /// The user drew a new partition line.
     LineDrawn(Line),
-    /// The line of a partition was put elsewhere: the fault's index, and where it is now.
-    LineMoved { fault_index: usize, line: Line },
+    /// The user moved the line of an existing partition.
+    LineMoved {
+        fault_index: usize,
+        line: Line,
+    },
 }
 
-/// The stage with what hands have on it.
+struct PressedPointer {
+    id: i32,
+    position: (f64, f64),
+}
+
+/// The state of the main stage.
 #[derive(Default)]
 pub struct StageState {
-    /// The picture: its layout and how that is looked at.
     pub renderer: Renderer,
-    /// What is drawn besides the run.
     pub overlay: Overlay,
-    /// The armed tool.
     pub tool: Option<ActiveTool>,
-    /// The open menu.
     pub menu: Option<ContextMenu>,
-    /// A finger has opened the menu and is still on it, or was just now: it does not choose yet.
+    /// Whether the menu ignores clicks. Otherwise, lifting the finger that opened it would choose an item.
     pub menu_locked: bool,
-    /// The node of a crowd that Tab stops at.
+    /// The id of the node that is a crowd's only tab stop.
     pub focused_node: u32,
-    /// Kinds of message that were on the stage a moment ago, by their numbers, and when last (wall ms).
-    kinds: Vec<(u8, f64)>,
-    /// The same of lost ones.
-    lost: Option<f64>,
+    /// The message kinds in the legend, each with the wall-clock time in milliseconds when it was last visible.
+    legend_kinds: Vec<(u8, f64)>,
+    /// When a lost message was last visible, if the legend has an entry for lost messages.
+    lost_last_seen_ms: Option<f64>,
     gesture: Gesture,
-    /// The latest press was a finger's.
-    touched: bool,
-    fingers: Vec<(i32, (f64, f64))>,
+    last_press_was_touch: bool,
+    pointers: Vec<PressedPointer>,
 }
 
 fn distance(a: (f64, f64), b: (f64, f64)) -> f64 {
-    let (x, y) = (a.0 - b.0, a.1 - b.1);
-    (x * x + y * y).sqrt()
+    let (dx, dy) = (a.0 - b.0, a.1 - b.1);
+    (dx * dx + dy * dy).sqrt()
 }
 
 impl StageState {
-    /// Does something to the armed tool, or to how the stage is looked at. Gives the fault that this comes to.
+    /// Handles a tool or zoom message. Returns the fault to inject if the message completes one.
     pub fn update(&mut self, msg: StageMsg, run: &Run) -> Option<Fault> {
         match (msg, self.tool.as_mut()) {
             (StageMsg::SelectTool(kind), _) => self.select_tool(kind, run),
             (StageMsg::Zoom(step), _) => self.apply_zoom_step(step),
-            (StageMsg::SetToolParam { id, value }, Some(active_tool)) => {
-                drop(active_tool.params.insert(id, value))
+            (StageMsg::SetToolParam { id, value }, Some(tool)) => {
+                tool.params.insert(id, value);
             }
-            (StageMsg::SetToolDuration(text), Some(active_tool)) => {
-                active_tool.duration = typed(&text).parse::<Duration>().ok().filter(|d| d.0 > 0);
+            (StageMsg::SetToolDuration(text), Some(tool)) => {
+                let duration = normalize_input(&text).parse::<Duration>().ok();
+                tool.duration = duration.filter(|duration| duration.0 > 0);
             }
-            (StageMsg::ApplyTool, Some(active_tool)) => return active_tool.finish(),
-            (StageMsg::Click(Some(hit)), Some(active_tool)) => return active_tool.click(&hit),
+            (StageMsg::ApplyTool, Some(tool)) => return tool.finish(),
+            (StageMsg::Click(Some(hit)), Some(tool)) => return tool.click(&hit),
             _ => {}
         }
         None
     }
 
-    /// Arms a tool; the armed one again is put away.
     fn select_tool(&mut self, kind: Option<String>, run: &Run) {
-        let again = self.tool.as_ref().map(|active_tool| &active_tool.decl.kind) == kind.as_ref();
-        self.tool = kind.filter(|_| !again).and_then(|kind| run.find_tool(&kind)).map(ActiveTool::new);
+        let already_active = self.tool.as_ref().map(|tool| &tool.decl.kind) == kind.as_ref();
+        self.tool =
+            kind.filter(|_| !already_active).and_then(|kind| run.find_tool(&kind)).map(ActiveTool::new);
         self.overlay.dragged_line = None;
     }
 
-    /// A drag draws a cut.
-    fn cutting(&self) -> bool {
-        self.tool.as_ref().is_some_and(|active_tool| active_tool.decl.target == TargetKind::Groups)
+    fn tool_draws_lines(&self) -> bool {
+        self.tool.as_ref().is_some_and(|tool| tool.decl.target == TargetKind::Groups)
     }
 
-    /// Looks at what is on the stage (wall ms). While time passes, a kind is remembered for a moment: a legend that changes with
-    /// each message cannot be read. While somebody is `reading` it, it stays as it is: no word moves away from under a pointer.
-    pub fn update_legend(&mut self, frame: &Frame, playing: bool, wall: f64, reading: bool) {
-        if reading {
+    /// Updates which message kinds the legend lists.
+    ///
+    /// During playback, entries linger so that the legend does not flicker. While the user is pointing at the
+    /// legend (`in_use`), it does not change at all.
+    pub fn update_legend(&mut self, frame: &Frame, playing: bool, wall_ms: f64, in_use: bool) {
+        if in_use {
             return;
         }
-        let stays = |seen: f64| playing && wall - seen < MOMENT;
-        self.kinds.retain(|(_, seen)| stays(*seen));
-        self.lost = self.lost.filter(|seen| stays(*seen));
+        let lingers = |last_seen: f64| playing && wall_ms - last_seen < LEGEND_LINGER_MS;
+        self.legend_kinds.retain(|(_, last_seen)| lingers(*last_seen));
+        self.lost_last_seen_ms = self.lost_last_seen_ms.filter(|last_seen| lingers(*last_seen));
         for message in &frame.messages {
             if message.lost {
-                self.lost = Some(wall);
+                self.lost_last_seen_ms = Some(wall_ms);
             }
-            match self.kinds.iter_mut().find(|(kind, _)| *kind == message.kind) {
-                Some((_, seen)) => *seen = wall,
-                None => self.kinds.push((message.kind, wall)),
+            match self.legend_kinds.iter_mut().find(|(kind, _)| *kind == message.kind) {
+                Some((_, last_seen)) => *last_seen = wall_ms,
+                None => self.legend_kinds.push((message.kind, wall_ms)),
             }
         }
     }
 
-    /// Whether messages of this kind are on the stage, by its number; without one, lost messages.
-    pub fn legend_shows(&self, kind: Option<usize>) -> bool {
-        kind.map_or(self.lost.is_some(), |kind| {
-            self.kinds.iter().any(|(known, _)| usize::from(*known) == kind)
-        })
+    /// Returns whether the legend lists the message kind with this index.
+    pub fn legend_shows_kind(&self, index: usize) -> bool {
+        self.legend_kinds.iter().any(|(kind, _)| usize::from(*kind) == index)
     }
 
-    /// What is at a point: a node, else a message, else a link that is drawn.
+    /// Returns whether the legend has an entry for lost messages.
+    pub fn legend_shows_lost(&self) -> bool {
+        self.lost_last_seen_ms.is_some()
+    }
+
+    /// Returns the object at a point. Nodes take precedence over messages, and messages over links. A lost
+    /// message cannot be hit.
     pub fn hit_test(&self, run: &Run, x: f64, y: f64) -> Option<Hit> {
-        let frame = &run.frame;
-        if let Some(node) = hit::node_at(&self.renderer.layout, x, y).and_then(|at| frame.nodes.get(at)) {
+        let Renderer { layout, message_positions, drawn_links, .. } = &self.renderer;
+        let Frame { nodes, messages, .. } = &run.frame;
+        if let Some(node) = hit::node_at(layout, x, y).and_then(|index| nodes.get(index)) {
             return Some(Hit::Node(node.name.clone()));
         }
-        if let Some(found) =
-            hit::message_at(&self.renderer.message_positions, x, y).and_then(|at| frame.messages.get(at))
+        if let Some(message) = hit::message_at(message_positions, x, y).and_then(|index| messages.get(index))
         {
-            return Some(Hit::Message(run.with_message_id(found).id)).filter(|_| !found.lost);
+            return (!message.lost).then(|| Hit::Message(run.with_message_id(message).id));
         }
-        let (a, b) = hit::link_at(&self.renderer.layout, &self.renderer.drawn_links, x, y)?;
-        let name = |id: u32| frame.nodes.iter().find(|node| node.id == id).map(|node| node.name.clone());
-        Some(Hit::Link { from: name(a)?, to: name(b)? })
+        let (from, to) = hit::link_at(layout, drawn_links, x, y)?;
+        let name_of = |id: u32| nodes.iter().find(|node| node.id == id).map(|node| node.name.clone());
+        Some(Hit::Link { from: name_of(from)?, to: name_of(to)? })
     }
 
-    /// A pointer is down.
+    /// Returns whether any pointer is down.
     pub fn is_pressed(&self) -> bool {
-        !self.fingers.is_empty()
+        !self.pointers.is_empty()
     }
 
-    /// A pointer went down, or moved while it was.
+    /// Starts or continues a gesture.
     pub fn on_pointer_down_or_move(&mut self, pointer: PointerInput, frame: &Frame) {
-        let at = (pointer.x, pointer.y);
         match pointer.phase {
-            PointerPhase::Down => self.press(pointer, at, frame),
-            _ => self.drag(pointer, at),
+            PointerPhase::Down => self.press(pointer, frame),
+            _ => self.drag(pointer),
         }
     }
 
-    fn press(&mut self, pointer: PointerInput, at: (f64, f64), frame: &Frame) {
-        self.fingers.retain(|(id, _)| *id != pointer.id);
-        self.fingers.push((pointer.id, at));
+    fn press(&mut self, pointer: PointerInput, frame: &Frame) {
+        let position = (pointer.x, pointer.y);
+        self.pointers.retain(|pressed| pressed.id != pointer.id);
+        self.pointers.push(PressedPointer { id: pointer.id, position });
         self.overlay.dragged_line = None;
-        self.touched = pointer.is_touch;
-        let end = || {
-            let lines = self.renderer.partition_lines.iter();
-            let free = lines.filter(|_| self.tool.is_none());
-            free.flat_map(|(fault, (a, b))| [(*fault, *a, *b), (*fault, *b, *a)])
-                .find(|(_, end, _)| distance(*end, at) < GRIP)
-        };
-        let node = || {
-            let found = hit::node_at(&self.renderer.layout, at.0, at.1);
-            found.and_then(|at| frame.nodes.get(at)).map(|node| node.id)
-        };
-        self.gesture = match (self.fingers.len(), end()) {
-            (1, Some((fault, _, other))) => Gesture::MoveLineEnd { fault_index: fault, fixed_end: other },
-            (1, None) => Gesture::Press { position: at, node: node() },
-            _ => Gesture::Pinch,
+        self.last_press_was_touch = pointer.is_touch;
+        self.gesture = if self.pointers.len() > 1 {
+            Gesture::Pinch
+        } else if let Some(gesture) = self.grab_line_end(position) {
+            gesture
+        } else {
+            let index = hit::node_at(&self.renderer.layout, pointer.x, pointer.y);
+            Gesture::Press {
+                position,
+                node: index.and_then(|index| frame.nodes.get(index)).map(|node| node.id),
+            }
         };
     }
 
-    fn drag(&mut self, pointer: PointerInput, at: (f64, f64)) {
-        let Some(finger) = self.fingers.iter().position(|(id, _)| *id == pointer.id) else { return };
-        let last = std::mem::replace(&mut self.fingers[finger].1, at);
-        if let Gesture::Press { position: from, node } = self.gesture {
-            if distance(from, at) < CLICK {
+    /// Returns the gesture that moves the end of a partition line at `position`, unless a tool is active.
+    fn grab_line_end(&self, position: (f64, f64)) -> Option<Gesture> {
+        if self.tool.is_some() {
+            return None;
+        }
+        for &(fault_index, (a, b)) in &self.renderer.partition_lines {
+            for (grabbed_end, fixed_end) in [(a, b), (b, a)] {
+                if distance(grabbed_end, position) < HANDLE_RADIUS {
+                    return Some(Gesture::MoveLineEnd { fault_index, fixed_end });
+                }
+            }
+        }
+        None
+    }
+
+    fn drag(&mut self, pointer: PointerInput) {
+        let position = (pointer.x, pointer.y);
+        let Some(pressed) = self.pointers.iter_mut().find(|pressed| pressed.id == pointer.id) else { return };
+        let previous = std::mem::replace(&mut pressed.position, position);
+        if let Gesture::Press { position: start, node } = self.gesture {
+            if distance(start, position) < DRAG_THRESHOLD {
                 return;
             }
             self.gesture = match node {
-                _ if self.cutting() => Gesture::Cut(from),
-                Some(node) if self.tool.is_none() => Gesture::Node(node),
-                _ => Gesture::Pan(from),
+                _ if self.tool_draws_lines() => Gesture::DrawLine { start },
+                Some(node) if self.tool.is_none() => Gesture::MoveNode(node),
+                _ => Gesture::Pan { last_position: start },
             };
         }
         match self.gesture {
-            Gesture::Pan(from) => {
-                self.pan(at.0 - from.0, at.1 - from.1);
-                self.gesture = Gesture::Pan(at);
+            Gesture::Pan { last_position } => {
+                self.pan(position.0 - last_position.0, position.1 - last_position.1);
+                self.gesture = Gesture::Pan { last_position: position };
             }
-            Gesture::Node(node) => self.put_node(node, at),
-            Gesture::Cut(from) | Gesture::MoveLineEnd { fixed_end: from, .. } => {
-                self.overlay.dragged_line = Some((from, at))
+            Gesture::MoveNode(node) => self.move_node(node, position),
+            Gesture::DrawLine { start } | Gesture::MoveLineEnd { fixed_end: start, .. } => {
+                self.overlay.dragged_line = Some((start, position));
             }
             Gesture::Pinch => {
-                let other = self.fingers.iter().find(|(id, _)| *id != pointer.id);
-                let Some((_, other)) = other.copied() else { return };
-                let middle = |a: (f64, f64)| ((a.0 + other.0) / 2.0, (a.1 + other.1) / 2.0);
-                let (old, new) = (middle(last), middle(at));
-                self.pan(new.0 - old.0, new.1 - old.1);
-                self.zoom(new, distance(at, other) / distance(last, other).max(1.0));
+                let other_finger = self.pointers.iter().find(|pressed| pressed.id != pointer.id);
+                let Some(other) = other_finger.map(|pressed| pressed.position) else { return };
+                let old_center = hit::midpoint(previous, other);
+                let center = hit::midpoint(position, other);
+                self.pan(center.0 - old_center.0, center.1 - old_center.1);
+                self.zoom(center, distance(position, other) / distance(previous, other).max(1.0));
             }
             Gesture::Idle | Gesture::Press { .. } => {}
         }
     }
 
-    /// A pointer came up, or was taken away: what its press came to.
+    /// Ends the gesture when a pointer is released or canceled.
     pub fn on_pointer_up(&mut self, pointer: PointerInput) -> Option<GestureResult> {
-        let at = (pointer.x, pointer.y);
-        self.fingers.retain(|(id, _)| *id != pointer.id);
+        let position = (pointer.x, pointer.y);
+        self.pointers.retain(|pressed| pressed.id != pointer.id);
         self.overlay.dragged_line = None;
         match std::mem::take(&mut self.gesture) {
             _ if pointer.phase == PointerPhase::Cancel => None,
-            Gesture::Press { .. } => Some(GestureResult::Click { x: at.0, y: at.1 }),
-            Gesture::Cut(from) => Some(GestureResult::LineDrawn((from, at))),
-            Gesture::MoveLineEnd { fault_index: fault, fixed_end: from } if distance(from, at) > CLICK => {
-                Some(GestureResult::LineMoved { fault_index: fault, line: (from, at) })
+            Gesture::Press { .. } => Some(GestureResult::Click { x: pointer.x, y: pointer.y }),
+            Gesture::DrawLine { start } => Some(GestureResult::LineDrawn((start, position))),
+            Gesture::MoveLineEnd { fault_index, fixed_end }
+                if distance(fixed_end, position) > DRAG_THRESHOLD =>
+            {
+                Some(GestureResult::LineMoved { fault_index, line: (fixed_end, position) })
             }
             _ => None,
         }
     }
 
-    /// What is pressed comes to nothing.
+    /// Ends the gesture without a result.
     pub fn cancel_gesture(&mut self) {
         self.gesture = Gesture::Idle;
     }
 
-    /// Where a finger rests on the stage (px); its press is none any more.
+    /// If a finger is down and has not moved, cancels its gesture and returns its position.
     pub fn take_long_press(&mut self) -> Option<(f64, f64)> {
-        let Gesture::Press { position: at, .. } = self.gesture else { return None };
-        if !self.touched {
+        let Gesture::Press { position, .. } = self.gesture else { return None };
+        if !self.last_press_was_touch {
             return None;
         }
         self.cancel_gesture();
-        Some(at)
+        Some(position)
     }
 
-    /// Opens the menu of something, at a point of the page (px).
+    /// Opens the context menu for `hit` at a point in viewport coordinates.
     pub fn open_menu(&mut self, hit: Hit, x: f64, y: f64) {
         self.menu = Some(ContextMenu { target: hit, x, y });
-        self.menu_locked = self.touched && self.is_pressed();
+        self.menu_locked = self.last_press_was_touch && self.is_pressed();
     }
 
-    /// A line on the stage as the layout has it, whatever the camera does.
-    pub fn line_to_layout(&self, line: Line) -> Line {
-        (self.renderer.camera.to_layout(line.0), self.renderer.camera.to_layout(line.1))
+    /// Converts a line from screen coordinates to layout coordinates, which do not depend on the camera.
+    pub fn line_to_layout(&self, (start, end): Line) -> Line {
+        (self.renderer.camera.to_layout(start), self.renderer.camera.to_layout(end))
     }
 
-    fn pan(&mut self, x: f64, y: f64) {
-        self.renderer.camera.x += x;
-        self.renderer.camera.y += y;
+    fn pan(&mut self, dx: f64, dy: f64) {
+        self.renderer.camera.x += dx;
+        self.renderer.camera.y += dy;
         self.renderer.layout_stale = true;
     }
 
-    /// Magnifies by a factor; what is at a point (px) stays there.
-    pub fn zoom(&mut self, at: (f64, f64), factor: f64) {
-        self.renderer.camera.zoom_at(at.0, at.1, factor);
+    /// Multiplies the zoom by `factor`, keeping the given point fixed.
+    pub fn zoom(&mut self, (x, y): (f64, f64), factor: f64) {
+        self.renderer.camera.zoom_at(x, y, factor);
         self.renderer.layout_stale = true;
     }
 
-    fn put_node(&mut self, node: u32, at: (f64, f64)) {
-        let (x, y) = self.renderer.camera.to_layout(at);
-        let (width, height) = (self.renderer.layout.width.max(1.0), self.renderer.layout.height.max(1.0));
-        let place = ((x / width).clamp(0.02, 0.98), (y / height).clamp(0.02, 0.98));
-        self.renderer.moved_nodes.insert(node, place);
-        self.renderer.layout_stale = true;
+    fn move_node(&mut self, id: u32, position: (f64, f64)) {
+        let renderer = &mut self.renderer;
+        let (x, y) = renderer.camera.to_layout(position);
+        // Keep the node's center slightly inside the stage.
+        let fraction = |coordinate: f64, size: f64| (coordinate / size.max(1.0)).clamp(0.02, 0.98);
+        renderer
+            .moved_nodes
+            .insert(id, (fraction(x, renderer.layout.width), fraction(y, renderer.layout.height)));
+        renderer.layout_stale = true;
     }
 
-    /// A step of magnification about the middle; none for the whole layout as it was.
     fn apply_zoom_step(&mut self, step: ZoomStep) {
-        let middle = (self.renderer.layout.width / 2.0, self.renderer.layout.height / 2.0);
+        let center = (self.renderer.layout.width / 2.0, self.renderer.layout.height / 2.0);
         match step {
-            ZoomStep::In => self.zoom(middle, FACTOR),
-            ZoomStep::Out => self.zoom(middle, 1.0 / FACTOR),
+            ZoomStep::In => self.zoom(center, ZOOM_STEP_FACTOR),
+            ZoomStep::Out => self.zoom(center, 1.0 / ZOOM_STEP_FACTOR),
             ZoomStep::Reset => self.renderer.reset_view(),
         }
     }
 
-    /// An arrow key moves a node, else the stage.
+    /// Moves a node in the direction of an arrow key, or pans the view if there is no node.
     pub fn move_by_arrow_key(&mut self, key: &str, node: Option<u32>) {
-        let (x, y) = match key {
-            "ArrowLeft" => (-STEP, 0.0),
-            "ArrowRight" => (STEP, 0.0),
-            "ArrowUp" => (0.0, -STEP),
-            "ArrowDown" => (0.0, STEP),
+        let (dx, dy) = match key {
+            "ArrowLeft" => (-ARROW_KEY_STEP, 0.0),
+            "ArrowRight" => (ARROW_KEY_STEP, 0.0),
+            "ArrowUp" => (0.0, -ARROW_KEY_STEP),
+            "ArrowDown" => (0.0, ARROW_KEY_STEP),
             _ => return,
         };
-        match node.and_then(|node| self.renderer.layout.position_of(node).map(|place| (node, place))) {
-            Some((node, place)) => self.put_node(node, (place.x + x, place.y + y)),
-            None => self.pan(-x * 2.0, -y * 2.0),
+        if let Some(id) = node
+            && let Some(position) = self.renderer.layout.position_of(id)
+        {
+            self.move_node(id, (position.x + dx, position.y + dy));
+        } else {
+            self.pan(-dx * 2.0, -dy * 2.0);
         }
     }
 }
@@ -393,106 +421,102 @@ mod tests {
     use super::*;
     use crate::run::session::Session;
 
-    /// Raft, laid out on 800 × 600.
-    fn stage_state() -> (Run, StageState) {
+    /// Returns a Raft run on a stage of 800 × 600 pixels.
+    fn raft_stage() -> (Run, StageState) {
         let session = Session::open(default_scenario("leader_election", "raft")).expect("valid");
         let run = Run::with_session(session);
-        let mut stage_state = StageState::default();
-        stage_state.renderer.update_layout(&run.frame, 800.0, 600.0);
-        (run, stage_state)
+        let mut stage = StageState::default();
+        stage.renderer.update_layout(&run.frame, 800.0, 600.0);
+        (run, stage)
     }
 
     fn pointer(phase: PointerPhase, (x, y): (f64, f64)) -> PointerInput {
         PointerInput { phase, id: 1, x, y, is_touch: true }
     }
 
-    fn place(run: &Run, stage_state: &StageState, name: &str) -> (f64, f64) {
-        let place =
-            run.node_id(name).and_then(|id| stage_state.renderer.layout.position_of(id)).expect("laid out");
-        (place.x, place.y)
+    fn node_position(run: &Run, stage: &StageState, name: &str) -> (f64, f64) {
+        let position =
+            run.node_id(name).and_then(|id| stage.renderer.layout.position_of(id)).expect("laid out");
+        (position.x, position.y)
     }
 
-    /// Presses, moves and lets go.
-    fn stroke(
-        run: &Run,
-        stage_state: &mut StageState,
-        from: (f64, f64),
-        to: (f64, f64),
-    ) -> Option<GestureResult> {
-        stage_state.on_pointer_down_or_move(pointer(PointerPhase::Down, from), &run.frame);
-        stage_state.on_pointer_down_or_move(pointer(PointerPhase::Move, to), &run.frame);
-        assert!(stage_state.is_pressed());
-        stage_state.on_pointer_up(pointer(PointerPhase::Up, to))
+    /// Presses at `from`, moves to `to` and releases.
+    fn drag(run: &Run, stage: &mut StageState, from: (f64, f64), to: (f64, f64)) -> Option<GestureResult> {
+        stage.on_pointer_down_or_move(pointer(PointerPhase::Down, from), &run.frame);
+        stage.on_pointer_down_or_move(pointer(PointerPhase::Move, to), &run.frame);
+        assert!(stage.is_pressed());
+        stage.on_pointer_up(pointer(PointerPhase::Up, to))
     }
 
     #[test]
-    fn a_press_is_a_click_or_moves_a_node_or_the_stage() {
-        let (run, mut stage_state) = stage_state();
-        let n1 = place(&run, &stage_state, "n1");
+    fn a_press_becomes_a_click_a_node_move_or_a_pan() {
+        let (run, mut stage) = raft_stage();
+        let n1 = node_position(&run, &stage, "n1");
         assert_eq!(
-            stroke(&run, &mut stage_state, n1, (n1.0 + 2.0, n1.1)),
+            drag(&run, &mut stage, n1, (n1.0 + 2.0, n1.1)),
             Some(GestureResult::Click { x: n1.0 + 2.0, y: n1.1 })
         );
-        assert_eq!(stage_state.hit_test(&run, n1.0, n1.1), Some(Hit::Node("n1".to_owned())));
-        assert_eq!(stroke(&run, &mut stage_state, n1, (400.0, 300.0)), None);
-        stage_state.renderer.update_layout(&run.frame, 800.0, 600.0);
-        assert!(distance(place(&run, &stage_state, "n1"), (400.0, 300.0)) < 1.0);
-        assert_eq!(stroke(&run, &mut stage_state, (3.0, 3.0), (23.0, 3.0)), None);
-        assert!((stage_state.renderer.camera.x - 20.0).abs() < 1e-9);
-        stage_state.update(StageMsg::Zoom(ZoomStep::Reset), &run);
-        assert!(stage_state.renderer.moved_nodes.is_empty() && stage_state.renderer.camera.is_identity());
+        assert_eq!(stage.hit_test(&run, n1.0, n1.1), Some(Hit::Node("n1".to_owned())));
+        assert_eq!(drag(&run, &mut stage, n1, (400.0, 300.0)), None);
+        stage.renderer.update_layout(&run.frame, 800.0, 600.0);
+        assert!(distance(node_position(&run, &stage, "n1"), (400.0, 300.0)) < 1.0);
+        assert_eq!(drag(&run, &mut stage, (3.0, 3.0), (23.0, 3.0)), None);
+        assert!((stage.renderer.camera.x - 20.0).abs() < 1e-9);
+        stage.update(StageMsg::Zoom(ZoomStep::Reset), &run);
+        assert!(stage.renderer.moved_nodes.is_empty() && stage.renderer.camera.is_identity());
     }
 
     #[test]
-    fn an_armed_tool_makes_a_fault_of_clicks_and_lines() {
-        let (run, mut stage_state) = stage_state();
-        let arm = |kind: &str| StageMsg::SelectTool(Some(kind.to_owned()));
-        let hit = |name: &str| StageMsg::Click(Some(Hit::Node(name.to_owned())));
-        assert_eq!(stage_state.update(hit("n2"), &run), None, "no tool is armed");
-        stage_state.update(arm("crash"), &run);
-        stage_state.update(StageMsg::SetToolDuration("2s".to_owned()), &run);
-        let fault = stage_state.update(hit("n2"), &run).expect("a fault");
+    fn the_active_tool_turns_clicks_and_lines_into_faults() {
+        let (run, mut stage) = raft_stage();
+        let select = |kind: &str| StageMsg::SelectTool(Some(kind.to_owned()));
+        let click = |name: &str| StageMsg::Click(Some(Hit::Node(name.to_owned())));
+        assert_eq!(stage.update(click("n2"), &run), None, "no tool is active");
+        stage.update(select("crash"), &run);
+        stage.update(StageMsg::SetToolDuration("2s".to_owned()), &run);
+        let fault = stage.update(click("n2"), &run).expect("a fault");
         assert_eq!((fault.kind.as_str(), fault.target), ("crash", Target::Node("n2".to_owned())));
-        stage_state.update(arm("crash"), &run);
-        assert!(stage_state.tool.is_none(), "the same again puts it away");
-        stage_state.update(arm("partition"), &run);
+        stage.update(select("crash"), &run);
+        assert!(stage.tool.is_none(), "selecting the active tool deactivates it");
+        stage.update(select("partition"), &run);
         let line = ((400.0, 10.0), (400.0, 590.0));
-        assert_eq!(stroke(&run, &mut stage_state, line.0, line.1), Some(GestureResult::LineDrawn(line)));
-        stage_state.update(hit("n2"), &run);
-        assert!(stage_state.update(StageMsg::ApplyTool, &run).is_some());
+        assert_eq!(drag(&run, &mut stage, line.0, line.1), Some(GestureResult::LineDrawn(line)));
+        stage.update(click("n2"), &run);
+        assert!(stage.update(StageMsg::ApplyTool, &run).is_some());
     }
 
     #[test]
-    fn the_legend_has_what_is_on_the_stage_and_was_just_now() {
-        let (run, mut stage_state) = stage_state();
+    fn the_legend_lists_current_and_recent_message_kinds() {
+        let (run, mut stage) = raft_stage();
         let message = |kind: u8, lost: bool| netsplit_lab::MessageFrame { kind, lost, ..Default::default() };
+        let (playing, in_use) = (true, true);
         let busy = Frame { messages: vec![message(2, false), message(0, true)], ..run.frame.clone() };
-        stage_state.update_legend(&busy, true, 100.0, false);
+        stage.update_legend(&busy, playing, 100.0, !in_use);
         assert!(
-            stage_state.legend_shows(Some(2))
-                && stage_state.legend_shows(Some(0))
-                && stage_state.legend_shows(None)
-                && !stage_state.legend_shows(Some(1))
+            stage.legend_shows_kind(2)
+                && stage.legend_shows_kind(0)
+                && stage.legend_shows_lost()
+                && !stage.legend_shows_kind(1)
         );
-        stage_state.update_legend(&run.frame, true, 2000.0, false);
-        assert!(stage_state.legend_shows(Some(2)));
-        // Where time stands still, nothing but what is there.
-        stage_state.update_legend(&run.frame, false, 2001.0, true);
-        assert!(stage_state.legend_shows(Some(0)), "somebody reads it");
-        stage_state.update_legend(&run.frame, false, 2001.0, false);
-        assert!(!stage_state.legend_shows(Some(2)) && !stage_state.legend_shows(None));
+        stage.update_legend(&run.frame, playing, 2000.0, !in_use);
+        assert!(stage.legend_shows_kind(2));
+        // Entries do not linger while playback is paused.
+        stage.update_legend(&run.frame, !playing, 2001.0, in_use);
+        assert!(stage.legend_shows_kind(0), "the legend does not change while it is in use");
+        stage.update_legend(&run.frame, !playing, 2001.0, !in_use);
+        assert!(!stage.legend_shows_kind(2) && !stage.legend_shows_lost());
     }
 
     #[test]
-    fn a_finger_that_rests_opens_a_menu_and_does_not_choose_in_it() {
-        let (run, mut stage_state) = stage_state();
-        let n1 = place(&run, &stage_state, "n1");
-        stage_state.on_pointer_down_or_move(pointer(PointerPhase::Down, n1), &run.frame);
-        assert_eq!(stage_state.take_long_press(), Some(n1));
-        stage_state.open_menu(Hit::Node("n1".to_owned()), n1.0, n1.1);
-        assert!(stage_state.menu_locked && stage_state.take_long_press().is_none());
-        assert_eq!(stage_state.on_pointer_up(pointer(PointerPhase::Up, n1)), None);
-        stage_state.open_menu(Hit::Node("n1".to_owned()), n1.0, n1.1);
-        assert!(!stage_state.menu_locked, "no finger is down");
+    fn a_long_press_opens_a_locked_menu() {
+        let (run, mut stage) = raft_stage();
+        let n1 = node_position(&run, &stage, "n1");
+        stage.on_pointer_down_or_move(pointer(PointerPhase::Down, n1), &run.frame);
+        assert_eq!(stage.take_long_press(), Some(n1));
+        stage.open_menu(Hit::Node("n1".to_owned()), n1.0, n1.1);
+        assert!(stage.menu_locked && stage.take_long_press().is_none());
+        assert_eq!(stage.on_pointer_up(pointer(PointerPhase::Up, n1)), None);
+        stage.open_menu(Hit::Node("n1".to_owned()), n1.0, n1.1);
+        assert!(!stage.menu_locked, "no finger is down");
     }
 }

@@ -1,76 +1,86 @@
-//! From node to node by arrow keys.
+//! Finds the node that an arrow key leads to. Nodes are identified by their index in `Frame::nodes`.
 
-use super::layout::{Layout, NodePosition};
+use super::layout::Layout;
 
-/// Right, down, left, up.
-const WAYS: [(f64, f64); 4] = [(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)];
+/// A unit vector in screen coordinates.
+type Direction = (f64, f64);
 
-/// Where the arrows lead from a node, and itself (positions in the frame).
+pub const RIGHT: Direction = (1.0, 0.0);
+pub const DOWN: Direction = (0.0, 1.0);
+pub const LEFT: Direction = (-1.0, 0.0);
+pub const UP: Direction = (0.0, -1.0);
+
+/// Returns a node followed by its nearest neighbor in each direction.
 pub fn with_neighbors(layout: &Layout, from: usize) -> Vec<usize> {
-    let nearest = WAYS.iter().filter_map(|way| nearest_in_direction(layout, from, *way));
-    std::iter::once(from).chain(nearest).collect()
+    let neighbors =
+        [RIGHT, DOWN, LEFT, UP].iter().filter_map(|direction| nearest_in_direction(layout, from, *direction));
+    std::iter::once(from).chain(neighbors).collect()
 }
 
-/// The nearest node (position in the frame) in a direction. What lies aside counts double.
-pub fn nearest_in_direction(layout: &Layout, from: usize, way: (f64, f64)) -> Option<usize> {
-    let start = layout.positions.get(from)?;
-    let mut best: Option<(f64, usize)> = None;
-    for (at, place) in
-        layout.positions.iter().enumerate().filter(|(at, place)| *at != from && place.radius > 0.0)
-    {
-        let (along, aside) = apart(start, place, way);
-        let far = along + 2.0 * aside;
-        if along > 1.0 && aside <= along * 2.0 && best.is_none_or(|(known, _)| far < known) {
-            best = Some((far, at));
+/// Returns the nearest node in a direction.
+///
+/// A candidate may be up to twice as far sideways as it is ahead. Sideways distance counts double, which favors
+/// nodes in the same row or column.
+pub fn nearest_in_direction(layout: &Layout, from: usize, (unit_x, unit_y): Direction) -> Option<usize> {
+    let origin = layout.positions.get(from)?;
+    let mut nearest = None;
+    let mut min_distance = f64::INFINITY;
+    for (index, node) in layout.positions.iter().enumerate() {
+        if index == from || !node.is_placed() {
+            continue;
+        }
+        let (dx, dy) = (node.x - origin.x, node.y - origin.y);
+        let ahead = dx * unit_x + dy * unit_y;
+        let sideways = (dx * unit_y - dy * unit_x).abs();
+        let distance = ahead + 2.0 * sideways;
+        if ahead > 1.0 && sideways <= ahead * 2.0 && distance < min_distance {
+            min_distance = distance;
+            nearest = Some(index);
         }
     }
-    best.map(|(_, at)| at)
-}
-
-/// How far a place is along a way, and beside it.
-fn apart(from: &NodePosition, to: &NodePosition, way: (f64, f64)) -> (f64, f64) {
-    let (dx, dy) = (to.x - from.x, to.y - from.y);
-    (dx * way.0 + dy * way.1, (dx * way.1 - dy * way.0).abs())
+    nearest
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::stage::layout::NodePosition;
 
     #[test]
-    fn arrows_reach_the_nearest_and_stop_at_the_edge() {
-        let at = |x: f64, y: f64| NodePosition { x, y, radius: 5.0, ..NodePosition::default() };
-        let places = vec![at(0.0, 0.0), at(20.0, 2.0), at(50.0, 0.0), at(1.0, 30.0), at(20.0, 30.0)];
-        let layout = Layout { positions: places, ..Layout::default() };
-        assert_eq!(nearest_in_direction(&layout, 0, (1.0, 0.0)), Some(1));
-        assert_eq!(nearest_in_direction(&layout, 1, (1.0, 0.0)), Some(2));
-        assert_eq!(nearest_in_direction(&layout, 0, (0.0, 1.0)), Some(3));
-        assert_eq!(nearest_in_direction(&layout, 4, (-1.0, 0.0)), Some(3));
-        assert_eq!(nearest_in_direction(&layout, 4, (0.0, -1.0)), Some(1));
-        assert_eq!(nearest_in_direction(&layout, 2, (1.0, 0.0)), None);
+    fn arrow_keys_reach_the_nearest_node_and_stop_at_the_edge() {
+        let node = |x: f64, y: f64| NodePosition { x, y, radius: 5.0, ..NodePosition::default() };
+        let positions =
+            vec![node(0.0, 0.0), node(20.0, 2.0), node(50.0, 0.0), node(1.0, 30.0), node(20.0, 30.0)];
+        let layout = Layout { positions, ..Layout::default() };
+        assert_eq!(nearest_in_direction(&layout, 0, RIGHT), Some(1));
+        assert_eq!(nearest_in_direction(&layout, 1, RIGHT), Some(2));
+        assert_eq!(nearest_in_direction(&layout, 0, DOWN), Some(3));
+        assert_eq!(nearest_in_direction(&layout, 4, LEFT), Some(3));
+        assert_eq!(nearest_in_direction(&layout, 4, UP), Some(1));
+        assert_eq!(nearest_in_direction(&layout, 2, RIGHT), None);
     }
 
     #[test]
-    fn every_node_of_a_grid_is_reached() {
-        let places = (0..100)
-            .map(|at| NodePosition {
-                x: f64::from(at % 10) * 20.0,
-                y: f64::from(at / 10) * 20.0,
+    fn every_node_of_a_grid_is_reachable() {
+        let positions = (0..100)
+            .map(|index| NodePosition {
+                x: f64::from(index % 10) * 20.0,
+                y: f64::from(index / 10) * 20.0,
                 radius: 5.0,
                 ..NodePosition::default()
             })
             .collect();
-        let layout = Layout { positions: places, ..Layout::default() };
-        let mut seen = vec![0];
-        let mut open = vec![0];
-        while let Some(at) = open.pop() {
-            for next in with_neighbors(&layout, at) {
-                if !seen.contains(&next) {
-                    seen.push(next);
-                    open.push(next);
+        let layout = Layout { positions, ..Layout::default() };
+        let mut visited = vec![0];
+        let mut pending = vec![0];
+        while let Some(index) = pending.pop() {
+            for next in with_neighbors(&layout, index) {
+                if !visited.contains(&next) {
+                    visited.push(next);
+                    pending.push(next);
                 }
             }
         }
-        assert_eq!(seen.len(), 100);
+        assert_eq!(visited.len(), 100);
     }
 }

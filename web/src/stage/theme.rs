@@ -1,126 +1,142 @@
-//! The colours of the style sheet, read once per theme.
+//! The style sheet's colors, in the forms that canvas drawing needs. They are read whenever the theme changes.
+//!
+//! A *hue* is a number that a system assigns to a node or a log entry, such as a term or a shard. Hue 0 is
+//! neutral, and the others cycle through a small palette.
 
-/// A colour.
+use netsplit_lab::catalog::ids::Role;
+
+const TERM_COLOR_COUNT: u32 = 5;
+const SHARD_COLOR_COUNT: u32 = 6;
+/// How much of a node's color is mixed into the background for its interior.
+const FILL_OPACITY: f64 = 0.13;
+
+/// Each message role with the suffix of its CSS property, `--msg-…`.
+pub const MESSAGE_ROLES: [(Role, &str); 6] = [
+    (Role::Append, "append"),
+    (Role::VoteRequest, "voteq"),
+    (Role::Vote, "vote"),
+    (Role::Client, "client"),
+    (Role::Data, "data"),
+    (Role::Gossip, "gossip"),
+];
+
+/// A color as red, green and blue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Rgb(pub u8, pub u8, pub u8);
 
 impl Rgb {
-    /// Reads "#rrggbb", "#rgb" or "rgb(r, g, b)".
+    /// Parses `#rrggbb`, `#rgb` or `rgb(r, g, b)`.
     pub fn parse(text: &str) -> Option<Self> {
-        if let Some((_, parts)) = text.split_once("rgb") {
-            let mut parts = parts.split(|c: char| !c.is_ascii_digit()).filter_map(|part| part.parse().ok());
-            return Some(Self(parts.next()?, parts.next()?, parts.next()?));
+        if let Some((_, arguments)) = text.split_once("rgb") {
+            let mut channels =
+                arguments.split(|c: char| !c.is_ascii_digit()).filter_map(|number| number.parse().ok());
+            return Some(Self(channels.next()?, channels.next()?, channels.next()?));
         }
         let digits = text.trim().strip_prefix('#')?;
-        let part = |from: usize, len: usize| u8::from_str_radix(digits.get(from..from + len)?, 16).ok();
+        let hex = |start: usize, len: usize| u8::from_str_radix(digits.get(start..start + len)?, 16).ok();
         match digits.len() {
-            6 => Some(Self(part(0, 2)?, part(2, 2)?, part(4, 2)?)),
-            3 => Some(Self(part(0, 1)? * 17, part(1, 1)? * 17, part(2, 1)? * 17)),
+            6 => Some(Self(hex(0, 2)?, hex(2, 2)?, hex(4, 2)?)),
+            3 => Some(Self(hex(0, 1)? * 0x11, hex(1, 1)? * 0x11, hex(2, 1)? * 0x11)),
             _ => None,
         }
     }
 
-    /// This share of it on `ground`.
-    pub fn blend_over(self, ground: Self, share: f64) -> Self {
-        let mix = |a: u8, b: u8| (f64::from(a) * share + f64::from(b) * (1.0 - share)).round() as u8;
-        Self(mix(self.0, ground.0), mix(self.1, ground.1), mix(self.2, ground.2))
+    /// Returns the result of painting this color over `background` with an opacity from 0 to 1.
+    pub fn blend_over(self, background: Self, opacity: f64) -> Self {
+        let mix = |a: u8, b: u8| (f64::from(a) * opacity + f64::from(b) * (1.0 - opacity)).round() as u8;
+        Self(mix(self.0, background.0), mix(self.1, background.1), mix(self.2, background.2))
     }
 
-    /// Red, green, blue.
     pub fn to_array(self) -> [u8; 3] {
         [self.0, self.1, self.2]
     }
 
-    /// For a canvas.
+    /// Formats the color as `#rrggbb`.
     pub fn to_css(self) -> String {
         format!("#{:02x}{:02x}{:02x}", self.0, self.1, self.2)
     }
 }
 
-/// A colour with what is made of it.
+/// A palette color and its variants.
 #[derive(Clone, Debug, Default)]
 pub struct Color {
-    /// For strokes and fills.
+    /// The color itself, for strokes and solid fills.
     pub css: String,
-    /// The inside of a node.
+    /// A light tint for the interior of a node.
     pub fill: String,
-    /// Text on a filled mark.
+    /// The color for text on a solid fill.
     pub text: String,
-    /// For dots: red, green, blue.
+    /// The color itself, for the rasterizer.
     pub rgb: [u8; 3],
 }
 
-/// All colours that the stage uses.
+/// The colors and the font of the current theme. Strings are CSS values.
 #[derive(Clone, Debug, Default)]
 pub struct Theme {
-    /// Ground.
+    /// The background of the stage.
     pub background: String,
-    /// Raised ground.
+    /// The background of a group's box.
     pub surface: String,
-    /// A box at rest.
+    /// The interior of a node without a hue.
     pub raised: String,
-    /// Text.
     pub text: String,
-    /// Text on ink.
+    /// The color for text on a background of `text`.
     pub text_inverse: String,
-    /// Softer.
+    /// The color for secondary text.
     pub text_muted: String,
-    /// Softest.
+    /// The color for the least important text.
     pub text_faint: String,
-    /// Hairline.
+    /// The color for grid lines and empty slots.
     pub line_faint: String,
-    /// Line.
+    /// The color for links.
     pub line: String,
-    /// Edge of a box.
+    /// The color for outlines.
     pub line_strong: String,
-    /// Faults.
+    /// The color for faults and lost messages.
     pub fault: String,
-    /// Focus and selection.
+    /// The color for the focus and the selection.
     pub focus: String,
-    /// By message role: append, vote_request, vote, client, data, gossip.
+    /// One color for each of [`MESSAGE_ROLES`].
     pub message_colors: Vec<Color>,
-    /// Neutral, then terms.
+    /// The neutral color, followed by the palette for terms.
     pub term_colors: Vec<Color>,
-    /// Neutral, then shards.
+    /// The neutral color, followed by the palette for shards.
     pub shard_colors: Vec<Color>,
-    /// Text, for dots.
+
+    // Copies of the colors above, for the rasterizer.
     pub text_muted_rgb: [u8; 3],
-    /// The strongest, for dots that are to be seen first.
     pub text_rgb: [u8; 3],
-    /// A line, for dots that are hardly there.
     pub line_strong_rgb: [u8; 3],
-    /// The softest, for dots.
     pub text_faint_rgb: [u8; 3],
-    /// Faults, for dots.
     pub fault_rgb: [u8; 3],
-    /// The font.
+
+    /// The font family.
     pub font: String,
 }
 
 impl Theme {
-    /// Reads the custom properties through `get`.
-    pub fn from_css(get: impl Fn(&str) -> String) -> Self {
-        let rgb = |name: &str| Rgb::parse(&get(name)).unwrap_or(Rgb(128, 128, 128));
+    /// Builds a theme from CSS custom properties. A color that cannot be parsed becomes gray.
+    pub fn from_css(read_property: impl Fn(&str) -> String) -> Self {
+        let rgb = |name: &str| Rgb::parse(&read_property(name)).unwrap_or(Rgb(128, 128, 128));
         let css = |name: &str| rgb(name).to_css();
-        let stage = rgb("--stage");
-        let ink = |name: &str| {
-            let color = rgb(name);
-            let on = if color == rgb("--yellow") { "--on-yellow" } else { "--on-cat" };
+        let background = rgb("--stage");
+        let color = |name: &str| {
+            let base = rgb(name);
+            let text_property = if base == rgb("--yellow") { "--on-yellow" } else { "--on-cat" };
             Color {
-                css: color.to_css(),
-                fill: color.blend_over(stage, 0.13).to_css(),
-                text: css(on),
-                rgb: color.to_array(),
+                css: base.to_css(),
+                fill: base.blend_over(background, FILL_OPACITY).to_css(),
+                text: css(text_property),
+                rgb: base.to_array(),
             }
         };
-        let set = |prefix: &str, count: usize| {
-            let mut all = vec![ink("--ink-2")];
-            all.extend((1..=count).map(|at| ink(&format!("--{prefix}-{at}"))));
-            all
+        let palette = |prefix: &str, count: u32| {
+            let mut colors = vec![color("--ink-2")];
+            colors.extend((1..=count).map(|number| color(&format!("--{prefix}-{number}"))));
+            colors
         };
-        let roles = ["append", "voteq", "vote", "client", "data", "gossip"];
         Self {
-            background: stage.to_css(),
+            background: background.to_css(),
             surface: css("--surface"),
             raised: css("--raised"),
             text: css("--ink"),
@@ -132,47 +148,46 @@ impl Theme {
             line_strong: css("--line-3"),
             fault: css("--fault"),
             focus: css("--focus"),
-            message_colors: roles.iter().map(|role| ink(&format!("--msg-{role}"))).collect(),
-            term_colors: set("term", 5),
-            shard_colors: set("shard", 6),
+            message_colors: MESSAGE_ROLES.iter().map(|(_, name)| color(&format!("--msg-{name}"))).collect(),
+            term_colors: palette("term", TERM_COLOR_COUNT),
+            shard_colors: palette("shard", SHARD_COLOR_COUNT),
             text_muted_rgb: rgb("--ink-2").to_array(),
             text_rgb: rgb("--ink").to_array(),
             line_strong_rgb: rgb("--line-3").to_array(),
             text_faint_rgb: rgb("--ink-3").to_array(),
             fault_rgb: rgb("--fault").to_array(),
-            font: get("--font-ui"),
+            font: read_property("--font-ui"),
         }
     }
 
-    /// The colour of a hue class: 0 is neutral, the others go round.
-    pub fn hue_color(&self, hue: u32, shards: bool) -> &Color {
-        let set = if shards { &self.shard_colors } else { &self.term_colors };
-        &set[hue_index(hue, shards) as usize]
+    /// Returns a hue's color from the shard or the term palette.
+    pub fn hue_color(&self, hue: u32, hues_are_shards: bool) -> &Color {
+        let palette = if hues_are_shards { &self.shard_colors } else { &self.term_colors };
+        &palette[hue_index(hue, hues_are_shards) as usize]
     }
 
-    /// The colour of a message's role.
-    pub fn role_color(&self, role: &str) -> &Color {
-        let at = match role {
-            "append" => 0,
-            "vote_request" => 1,
-            "vote" => 2,
-            "data" => 4,
-            "gossip" => 5,
-            _ => 3,
-        };
-        &self.message_colors[at]
+    /// Returns a hue's color from the shard palette.
+    pub fn shard_color(&self, hue: u32) -> &Color {
+        let hues_are_shards = true;
+        self.hue_color(hue, hues_are_shards)
+    }
+
+    /// Returns the color for messages with this role.
+    pub fn role_color(&self, role: Role) -> &Color {
+        let index = MESSAGE_ROLES.iter().position(|(other, _)| *other == role);
+        &self.message_colors[index.unwrap_or(0)]
     }
 }
 
-/// The class of a hue: 0, or 1 to 5 (terms) or 6 (shards), going round.
-pub fn hue_index(hue: u32, shards: bool) -> u32 {
-    let count = if shards { 6 } else { 5 };
+/// Returns a hue's index in its palette: 0 for neutral, otherwise 1 to 5 for terms or 1 to 6 for shards.
+pub fn hue_index(hue: u32, hues_are_shards: bool) -> u32 {
+    let count = if hues_are_shards { SHARD_COLOR_COUNT } else { TERM_COLOR_COUNT };
     if hue == 0 { 0 } else { (hue - 1) % count + 1 }
 }
 
-/// The style sheet's name of a hue: `t3` for a term, `s3` for a shard.
-pub fn hue_class(hue: u32, shards: bool) -> String {
-    format!("{}{}", if shards { 's' } else { 't' }, hue_index(hue, shards))
+/// Returns a hue's CSS class, such as `t3` for a term or `s3` for a shard.
+pub fn hue_class(hue: u32, hues_are_shards: bool) -> String {
+    format!("{}{}", if hues_are_shards { 's' } else { 't' }, hue_index(hue, hues_are_shards))
 }
 
 #[cfg(test)]
@@ -180,7 +195,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn colours_are_read_and_mixed() {
+    fn colors_are_parsed_and_blended() {
         assert_eq!(Rgb::parse(" #459ddb"), Some(Rgb(0x45, 0x9d, 0xdb)));
         assert_eq!(Rgb::parse("#fff"), Some(Rgb(255, 255, 255)));
         assert_eq!(Rgb::parse("rgb(1, 20, 255)"), Some(Rgb(1, 20, 255)));
@@ -189,12 +204,12 @@ mod tests {
     }
 
     #[test]
-    fn hues_go_round_and_zero_is_neutral() {
+    fn hues_wrap_around_and_zero_is_neutral() {
         let theme = Theme::from_css(|_| "#123456".to_owned());
         assert_eq!(
             (hue_index(0, false), hue_index(5, false), hue_index(6, false), hue_index(6, true)),
             (0, 5, 1, 6)
         );
-        assert_eq!(theme.hue_color(1234, true).css, "#123456");
+        assert_eq!(theme.shard_color(1234).css, "#123456");
     }
 }

@@ -1,17 +1,17 @@
 //! The DOM around the stage's canvases: node buttons, the legend and the zoom controls.
 
-use netsplit_lab::Frame;
-use netsplit_lab::declared::hues_are_shards;
-use netsplit_lab::text::{counted, plain, say};
+use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::{Frame, LegendEntry};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::crowd::{self, StateGroup};
+use super::crowd::{self, DotStyle, StateGroup};
 use super::layout::is_huge_graph;
 use super::model::{PointerInput, PointerPhase, StageMsg, StageState, ZoomStep};
 use super::neighbors::with_neighbors;
-use super::render::{Renderer, sole_balancer};
+use super::render::{CROWD_THRESHOLD, Renderer, sole_balancer};
 use super::theme;
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
@@ -28,227 +28,257 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::{decorative_svg, icon, message_glyph};
 use crate::widgets::terms::link_first_term;
 
-/// Nodes that always have a button; of more, those around the one where the arrows are have one as well.
-const BUTTONS: usize = 256;
-/// With more than so many, Tab stops at one of them.
-const CROWD: usize = 60;
+/// The number of nodes that always have a button. Beyond that, only the focused node and its neighbors do.
+const MAX_BUTTONS: usize = 256;
 
-/// The stage.
-pub fn stage_view(run: &Run, ui: &Ui, stage_state: &StageState, refs: &Refs, dispatch: &Callback<Msg>) -> El {
-    let active_tool = stage_state.tool.as_ref();
-    let (down, moved, up) = pointer(refs, dispatch);
-    let behind = run.session.as_ref().and_then(|session| session.playback.achieved_fraction());
-    let goal = run.session.as_ref().and_then(|session| session.seek_target);
-    let saying = if sole_balancer(&run.frame).is_some() { "sr" } else { "saying" };
-    let slow = |text: String| el("p").class("slow").attr("role", "status").child(text);
+/// Renders the main stage: its canvases, node buttons and status lines.
+pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch: &Callback<Msg>) -> El {
+    let handlers = pointer_handlers(refs, dispatch);
+    let session = run.session.as_ref();
+    let status = |text: String| el("p").class("slow").attr("role", "status").child(text);
+    let lag_notice = session
+        .and_then(|session| session.playback.achieved_fraction())
+        .map(|fraction| status(translate("stage-behind", &[("speed", format::speed(fraction))])));
+    let seek_notice = session
+        .and_then(|session| session.seek_target)
+        .map(|time| status(translate("stage-goal", &[("time", format::time(time))])));
+    let open_error = run
+        .open_error
+        .as_ref()
+        .map(|error| el("p").class("saying err").attr("role", "alert").child(error_toast(error).text));
+    // A sole balancer's decision is drawn on the canvas, so only screen readers need the element.
+    let decision_class = if sole_balancer(&run.frame).is_some() { "sr" } else { "saying" };
     el("div")
-        .class(if active_tool.is_some() { "stage aim" } else { "stage" })
+        .class(if stage.tool.is_some() { "stage aim" } else { "stage" })
         .attr("role", "group")
         .attr("aria-label", describe_stage(&run.frame))
-        .on_pointer(down, moved, up)
+        .on_pointer(handlers.on_down, handlers.on_move, handlers.on_up)
         .child(el("canvas").node_ref(&refs.stage_lower).attr("aria-hidden", true))
         .child(el("canvas").class("above").node_ref(&refs.stage_upper).attr("aria-hidden", true))
-        .child(node_buttons(run, ui, stage_state, (&run.frame, &stage_state.renderer), dispatch))
-        .child(run.frame.line.as_ref().map(|line| el("p").class(saying).child(line)))
-        .child(behind.map(|share| slow(say("stage-behind", &[("speed", format::speed(share))]))))
-        .child(goal.map(|goal| slow(say("stage-goal", &[("time", format::time(goal))]))))
-        .child(run.open_error.as_ref().map(|trouble| {
-            el("p").class("saying err").attr("role", "alert").child(error_toast(trouble).text)
-        }))
+        .child(node_buttons(run, ui, stage, (&run.frame, &stage.renderer), dispatch))
+        .child(run.frame.line.as_ref().map(|decision| el("p").class(decision_class).child(decision)))
+        .child(lag_notice)
+        .child(seek_notice)
+        .child(open_error)
 }
 
-/// What has a row of its own above the stage: the legend, or the armed tool, and how one looks at it.
-pub fn stage_toolbar(run: &Run, ui: &Ui, stage_state: &StageState, dispatch: &Callback<Msg>) -> El {
-    let first = match &stage_state.tool {
-        Some(active_tool) => {
-            let kind = active_tool.decl.kind.as_str();
-            let idle = no_op_warning(&run.scenario, kind).map(|why| el("span").class("c-warn").child(why));
-            let spared =
-                || unaffected_nodes_note(kind, &run.frame).map(|who| el("span").class("muted").child(who));
-            tool_options(active_tool, &run.frame, idle.or_else(spared), dispatch)
+/// Renders the bar above the stage: the legend or the active tool's options, and the view buttons.
+pub fn stage_toolbar(run: &Run, ui: &Ui, stage: &StageState, dispatch: &Callback<Msg>) -> El {
+    let content = match &stage.tool {
+        Some(tool) => {
+            let kind = tool.decl.kind.as_str();
+            let warning =
+                no_op_warning(&run.scenario, kind).map(|text| el("span").class("c-warn").child(text));
+            let note =
+                || unaffected_nodes_note(kind, &run.frame).map(|text| el("span").class("muted").child(text));
+            tool_options(tool, &run.frame, warning.or_else(note), dispatch)
         }
-        None => legend(run, ui, stage_state),
+        None => legend(run, ui, stage),
     };
     el("div")
-        .class(if stage_state.tool.is_some() { "bar aims" } else { "bar" })
-        .child(first)
+        .class(if stage.tool.is_some() { "bar aims" } else { "bar" })
+        .child(content)
         .child(view_buttons(ui, dispatch))
 }
 
-type PointerCallback = Callback<PointerEvent>;
-
-/// What pointers do on the stage and on its nodes.
-fn pointer(refs: &Refs, dispatch: &Callback<Msg>) -> (PointerCallback, PointerCallback, PointerCallback) {
-    let canvas = refs.stage_lower.clone();
-    let emit_pointer = {
-        let dispatch = dispatch.clone();
-        move |phase: PointerPhase, event: &PointerEvent| {
-            let rect = canvas.cast::<Element>().map(|canvas| canvas.get_bounding_client_rect());
-            let (left, top) = rect.map_or((0.0, 0.0), |rect| (rect.left(), rect.top()));
-            let (x, y) = (f64::from(event.client_x()) - left, f64::from(event.client_y()) - top);
-            dispatch.emit(
-                StageMsg::Pointer(PointerInput {
-                    phase,
-                    id: event.pointer_id(),
-                    x,
-                    y,
-                    is_touch: event.pointer_type() == "touch",
-                })
-                .into(),
-            );
-        }
-    };
-    let down = {
-        let emit_pointer = emit_pointer.clone();
-        Callback::from(move |event: PointerEvent| {
-            let target: Option<Element> = event.target().and_then(|target| target.dyn_into().ok());
-            let Some(target) = target.filter(|target| target.tag_name() == "CANVAS") else { return };
-            if event.button() == 0 {
-                let _ = target.set_pointer_capture(event.pointer_id());
-                emit_pointer(PointerPhase::Down, &event);
-            }
-        })
-    };
-    let moved = {
-        let emit_pointer = emit_pointer.clone();
-        Callback::from(move |event: PointerEvent| {
-            if event.buttons() & 1 == 1 {
-                emit_pointer(PointerPhase::Move, &event);
-            }
-        })
-    };
-    let up = Callback::from(move |event: PointerEvent| {
-        let phase = if event.type_() == "pointercancel" { PointerPhase::Cancel } else { PointerPhase::Up };
-        emit_pointer(phase, &event);
-    });
-    (down, moved, up)
+/// The pointer event handlers of an element that contains a canvas.
+pub struct PointerHandlers {
+    pub on_down: Callback<PointerEvent>,
+    pub on_move: Callback<PointerEvent>,
+    /// Handles both `pointerup` and `pointercancel`.
+    pub on_up: Callback<PointerEvent>,
 }
 
-/// How the stage is looked at.
-fn view_buttons(ui: &Ui, dispatch: &Callback<Msg>) -> El {
-    let tool = |id: &str, label: &'static str, title: &'static str, msg: Msg| {
-        let button =
-            el("button").class("btn sq sm").attr("aria-label", plain(label)).attr("title", plain(title));
-        button.emit_on_click(dispatch, msg).child(icon(id, "i16"))
+/// Captures the pointer if its primary button was pressed on a canvas, and returns whether it was.
+pub fn capture_canvas_press(event: &PointerEvent) -> bool {
+    let target: Option<Element> = event.target().and_then(|target| target.dyn_into().ok());
+    let Some(canvas) = target.filter(|target| target.tag_name() == "CANVAS" && event.button() == 0) else {
+        return false;
     };
-    let full = ui.fullscreen;
-    let wide = tool("i-fit", "stage-full", "stage-full", ShellMsg::SetFullscreen(!full).into())
-        .attr("aria-pressed", full);
+    let _ = canvas.set_pointer_capture(event.pointer_id());
+    true
+}
+
+/// Returns handlers that dispatch pointer events in stage coordinates.
+fn pointer_handlers(refs: &Refs, dispatch: &Callback<Msg>) -> PointerHandlers {
+    let canvas = refs.stage_lower.clone();
+    let dispatch = dispatch.clone();
+    let emit = move |phase: PointerPhase, event: &PointerEvent| {
+        let rect = canvas.cast::<Element>().map(|canvas| canvas.get_bounding_client_rect());
+        let (left, top) = rect.map_or((0.0, 0.0), |rect| (rect.left(), rect.top()));
+        let input = PointerInput {
+            phase,
+            id: event.pointer_id(),
+            x: f64::from(event.client_x()) - left,
+            y: f64::from(event.client_y()) - top,
+            is_touch: event.pointer_type() == "touch",
+        };
+        dispatch.emit(StageMsg::Pointer(input).into());
+    };
+    let on_down = {
+        let emit = emit.clone();
+        Callback::from(move |event: PointerEvent| {
+            if capture_canvas_press(&event) {
+                emit(PointerPhase::Down, &event);
+            }
+        })
+    };
+    let on_move = {
+        let emit = emit.clone();
+        Callback::from(move |event: PointerEvent| {
+            let primary_button_down = event.buttons() & 1 == 1;
+            if primary_button_down {
+                emit(PointerPhase::Move, &event);
+            }
+        })
+    };
+    let on_up = Callback::from(move |event: PointerEvent| {
+        let phase = if event.type_() == "pointercancel" { PointerPhase::Cancel } else { PointerPhase::Up };
+        emit(phase, &event);
+    });
+    PointerHandlers { on_down, on_move, on_up }
+}
+
+/// Renders the buttons for comparing, zooming and full screen.
+fn view_buttons(ui: &Ui, dispatch: &Callback<Msg>) -> El {
+    let button = |icon_id: &str, label_id: &'static str, title_id: &'static str, msg: Msg| {
+        el("button")
+            .class("btn sq sm")
+            .attr("aria-label", raw_message(label_id))
+            .attr("title", raw_message(title_id))
+            .emit_on_click(dispatch, msg)
+            .child(icon(icon_id, "i16"))
+    };
+    let zoom = |step: ZoomStep| Msg::from(StageMsg::Zoom(step));
+    let toggle_fullscreen = ShellMsg::SetFullscreen(!ui.fullscreen).into();
     el("div")
         .class("look")
         .attr("role", "group")
-        .attr("aria-label", plain("stage-view"))
+        .attr("aria-label", raw_message("stage-view"))
         .child((ui.mode == Mode::Workbench).then(|| compare_button(dispatch)))
-        .child(tool("i-minus", "stage-zoom-out", "stage-zoom-out-key", StageMsg::Zoom(ZoomStep::Out).into()))
-        .child(tool("i-plus", "stage-zoom-in", "stage-zoom-in-key", StageMsg::Zoom(ZoomStep::In).into()))
-        .child(tool("i-tidy", "stage-tidy", "stage-tidy-key", StageMsg::Zoom(ZoomStep::Reset).into()))
-        .child(wide)
+        .child(button("i-minus", "stage-zoom-out", "stage-zoom-out-key", zoom(ZoomStep::Out)))
+        .child(button("i-plus", "stage-zoom-in", "stage-zoom-in-key", zoom(ZoomStep::In)))
+        .child(button("i-tidy", "stage-tidy", "stage-tidy-key", zoom(ZoomStep::Reset)))
+        .child(
+            button("i-fit", "stage-full", "stage-full", toggle_fullscreen)
+                .attr("aria-pressed", ui.fullscreen),
+        )
 }
 
-/// What a stage shows, in words.
+/// Returns a stage's accessible name, which counts the nodes and mentions any partition.
 pub fn describe_stage(frame: &Frame) -> String {
-    let (nodes, clients) = (top_bar::server_count(frame), top_bar::client_count(frame));
-    let args = [("nodes", counted("count-nodes", nodes)), ("clients", counted("count-clients", clients))];
-    let words = say("stage-is", &args);
-    if frame.partitions.is_empty() { words } else { format!("{words}, {}", plain("label-partitioned")) }
+    let args = [
+        ("nodes", translate_count("count-nodes", top_bar::server_count(frame))),
+        ("clients", translate_count("count-clients", top_bar::client_count(frame))),
+    ];
+    let description = translate("stage-is", &args);
+    if frame.partitions.is_empty() {
+        description
+    } else {
+        format!("{description}, {}", raw_message("label-partitioned"))
+    }
 }
 
-/// The nodes' buttons: of the run that is shown, or of the one beside it, with its picture and its stage.
+/// Renders the transparent buttons that make nodes available to the keyboard and to screen readers.
+///
+/// `frame` and `renderer` belong either to the main run or to the second run of a comparison.
 pub fn node_buttons(
     run: &Run,
     ui: &Ui,
-    stage_state: &StageState,
-    (frame, stage): (&Frame, &Renderer),
+    stage: &StageState,
+    (frame, renderer): (&Frame, &Renderer),
     dispatch: &Callback<Msg>,
 ) -> El {
-    let present = || frame.nodes.iter().enumerate().filter(|(_, node)| node.status != "absent");
-    let crowd = present().nth(CROWD).is_some();
-    let focused_index = present()
-        .find(|(_, node)| node.id == stage_state.focused_node)
-        .or(present().next())
-        .map(|(at, _)| at);
-    let many = focused_index.filter(|_| present().nth(BUTTONS).is_some());
-    let beside = !std::ptr::eq(frame, &run.frame);
-    let near = many.map_or_else(Vec::new, |at| with_neighbors(&stage.layout, at));
-    // What is selected is so in both, by its name.
+    let present = || frame.nodes.iter().enumerate().filter(|(_, node)| node.is_present());
+    // In a crowd, only the focused node is a tab stop.
+    let is_crowd = present().nth(CROWD_THRESHOLD).is_some();
+    let focused = present().find(|(_, node)| node.id == stage.focused_node).or(present().next());
+    let focused_index = focused.map(|(index, _)| index);
+    let near_focus = match focused_index {
+        Some(index) if present().nth(MAX_BUTTONS).is_some() => with_neighbors(&renderer.layout, index),
+        _ => Vec::new(),
+    };
+    let is_second_run = !std::ptr::eq(frame, &run.frame);
+    // The selection applies to both runs, whose nodes are matched by name.
     let selected = match ui.selection {
         Selection::Node(id) => run.frame.nodes.iter().find(|node| node.id == id),
         _ => None,
     };
-    let mut list = el("div").class(if crowd { "nodes crowd" } else { "nodes" });
-    for (order, (at, node)) in present().enumerate() {
-        if order >= BUTTONS && !near.contains(&at) {
+    let mut buttons = el("div").class(if is_crowd { "nodes crowd" } else { "nodes" });
+    for (order, (index, node)) in present().enumerate() {
+        if order >= MAX_BUTTONS && !near_focus.contains(&index) {
             continue;
         }
-        let picked = stage_state
-            .tool
-            .as_ref()
-            .is_some_and(|active_tool| active_tool.picked_nodes.contains(&node.name));
-        let mut words = node.name_in_words.clone();
-        if beside {
-            words = format!("{words}, {}", plain("compare-run"));
+        let is_picked = stage.tool.as_ref().is_some_and(|tool| tool.picked_nodes.contains(&node.name));
+        let is_selected = selected.is_some_and(|selected| selected.name == node.name);
+        let mut label = node.name_in_words.clone();
+        if is_second_run {
+            label = format!("{label}, {}", raw_message("compare-run"));
         }
         let button = el("button")
             .key(node.id.to_string())
             .attr("data-node", u64::from(node.id))
             .attr("data-name", &node.name)
-            .attr("aria-label", words)
-            .attr("tabindex", roving_tabindex(!crowd || focused_index == Some(at)))
-            .attr("aria-pressed", picked || selected.is_some_and(|selected| selected.name == node.name))
+            .attr("aria-label", label)
+            .attr("tabindex", roving_tabindex(!is_crowd || focused_index == Some(index)))
+            .attr("aria-pressed", is_picked || is_selected)
             .emit_on_click(dispatch, StageMsg::Click(Some(Hit::Node(node.name.clone()))));
-        list = list.child(button);
+        buttons = buttons.child(button);
     }
-    list
+    buttons
 }
 
-/// The kinds of message that are on the stage.
-fn legend(run: &Run, ui: &Ui, stage_state: &StageState) -> El {
+/// Renders the legend: a crowd's node states, and the message kinds that are currently visible.
+fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
-    let entry = |(at, kind): (usize, &netsplit_lab::Legend)| {
-        let same = |other: &&netsplit_lab::Legend| other.role == kind.role && other.shape == kind.shape;
-        // Kinds that look the same share an entry; its title names them all.
-        if session.legend[..at].iter().any(|other| same(&other)) {
-            return None;
-        }
-        let alike = || session.legend.iter().enumerate().filter(|(_, kind)| same(kind));
-        if !alike().any(|(at, _)| stage_state.legend_shows(Some(at))) {
-            return None;
-        }
-        let all: Vec<&str> = alike().map(|(_, kind)| kind.label.as_str()).collect();
-        Some(
-            // Whoever has the focus in it keeps it when others come and go.
-            el("li")
-                .key(format!("{} {}", kind.role, kind.shape))
-                .attr("title", all.join(", "))
-                .child(message_glyph(&kind.role, &kind.shape))
-                .child(link_first_term(&kind.label)),
-        )
+    let is_crowd = run.frame.nodes.len() > CROWD_THRESHOLD;
+    let groups = if is_crowd { crowd::group_by_state(&run.frame) } else { Vec::new() };
+    // A count is not informative if all nodes are in the same state.
+    let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };
+    let hues_are_shards = hues_are_shards(&run.scenario);
+    let kind_count = if is_huge_graph(&run.frame) { 0 } else { session.legend.len() };
+    let lost_item = || {
+        el("li").key(String::new()).child(message_glyph("fault", "cross")).child(raw_message("stage-lost"))
     };
-    // Of a crowd: how many are what. Where everybody is the same that says nothing.
-    let crowd = run.frame.nodes.len() > CROWD;
-    let groups = if crowd { crowd::group_by_state(&run.frame) } else { Vec::new() };
-    let shards = hues_are_shards(&run.scenario);
-    let group = |group: &StateGroup| {
-        let dot = el("circle").attr("r", if group.dot_style == "faint" { "2.2" } else { "5" });
-        let look = if group.dot_style.is_empty() { "full" } else { group.dot_style.as_str() };
-        let drawing =
-            decorative_svg("-7 -7 14 14", format!("dot {look} {}", theme::hue_class(group.hue, shards)))
-                .child(dot);
-        let count = el("b").child(format::count(group.count));
-        el("li")
-            .key(format!("{} {look}", group.state))
-            .child(drawing)
-            .child(link_first_term(&group.state))
-            .child(count)
-    };
-    let many = groups.len() > 1;
     el("ul")
         .class("legend")
         .optional_attr("tabindex", ui.compact.then_some("0"))
-        .attr("aria-label", plain("label-legend"))
-        .children(groups.iter().filter(|_| many).map(group))
-        .children(session.legend.iter().enumerate().filter(|_| !is_huge_graph(&run.frame)).filter_map(entry))
-        .child(stage_state.legend_shows(None).then(|| {
-            el("li").key(String::new()).child(message_glyph("fault", "cross")).child(plain("stage-lost"))
-        }))
+        .attr("aria-label", raw_message("label-legend"))
+        .children(groups.iter().map(|group| state_group_item(group, hues_are_shards)))
+        .children((0..kind_count).filter_map(|index| message_kind_item(&session.legend, index, stage)))
+        .child(stage.legend_shows_lost().then(lost_item))
+}
+
+/// Renders the legend item for the message kind at `index`.
+///
+/// Kinds with the same glyph share one item, which belongs to the first of them and lists them all in its
+/// tooltip. Returns `None` for the others, or if none of them is visible.
+fn message_kind_item(kinds: &[LegendEntry], index: usize, stage: &StageState) -> Option<El> {
+    let kind = &kinds[index];
+    let same_glyph =
+        || kinds.iter().enumerate().filter(|(_, other)| other.role == kind.role && other.shape == kind.shape);
+    let is_first = same_glyph().next().is_some_and(|(first, _)| first == index);
+    if !is_first || !same_glyph().any(|(index, _)| stage.legend_shows_kind(index)) {
+        return None;
+    }
+    let labels: Vec<&str> = same_glyph().map(|(_, other)| other.label.as_str()).collect();
+    // The key lets the item keep the focus while other items come and go.
+    let item = el("li")
+        .key(format!("{} {}", kind.role, kind.shape))
+        .attr("title", labels.join(", "))
+        .child(message_glyph(&kind.role, &kind.shape))
+        .child(link_first_term(&kind.label));
+    Some(item)
+}
+
+/// Renders a legend item with a group's dot, state and count.
+fn state_group_item(group: &StateGroup, hues_are_shards: bool) -> El {
+    let style_class = group.dot_style.css_class();
+    let classes = format!("dot {style_class} {}", theme::hue_class(group.hue, hues_are_shards));
+    let circle = el("circle").attr("r", if group.dot_style == DotStyle::Faint { "2.2" } else { "5" });
+    el("li")
+        .key(format!("{} {style_class}", group.state))
+        .child(decorative_svg("-7 -7 14 14", classes).child(circle))
+        .child(link_first_term(&group.state))
+        .child(el("b").child(format::count(group.count)))
 }

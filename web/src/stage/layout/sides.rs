@@ -1,45 +1,45 @@
-//! Clients stand on their own side of a partition, so that one line shows who reaches whom.
+//! Moves clients to their own side of a partition, so that one straight line can show the partition.
 
 use netsplit_lab::Frame;
 
 use super::{Area, Layout, NodePosition};
 use crate::stage::hit;
 
-/// The two sides of the one partition in force; nothing where there are more of either.
+/// Returns the node ids on each side if there is exactly one partition, with two sides. Otherwise returns an
+/// empty slice.
 pub(super) fn partition_sides(frame: &Frame) -> &[Vec<u32>] {
     match frame.partitions.as_slice() {
-        [only] if only.sides.len() == 2 => &only.sides,
+        [partition] if partition.sides.len() == 2 => &partition.sides,
         _ => &[],
     }
 }
 
-/// Moves clients (positions in the frame) to the other edge where only that lets a line part the sides. Servers stay.
-pub(super) fn move_clients_to_their_side(
-    layout: &mut Layout,
-    frame: &Frame,
-    clients: &[usize],
-    area: Area,
-    phone: bool,
-) {
+/// Gathers each side's clients at one edge of the stage, if that is necessary and sufficient for a line to
+/// separate the sides. `clients` holds node indices. Servers never move.
+pub(super) fn move_clients_to_their_side(layout: &mut Layout, frame: &Frame, clients: &[usize], area: Area) {
     let [first, second] = partition_sides(frame) else { return };
-    // `size` 0 asks of the nodes' centres only, as a line that a hand has drawn does.
-    let parted = |layout: &Layout, size: f64| {
-        let both = first.iter().map(|id| (id, true)).chain(second.iter().map(|id| (id, false)));
-        let places = both.filter_map(|(id, side)| {
-            layout.position_of(*id).map(|at| (NodePosition { radius: at.radius * size, ..at }, side))
+    let is_separable = |layout: &Layout, radius_factor: f64| {
+        let members = first.iter().map(|id| (id, true)).chain(second.iter().map(|id| (id, false)));
+        let nodes = members.filter_map(|(id, on_first_side)| {
+            let position = layout.position_of(*id)?;
+            Some((NodePosition { radius: position.radius * radius_factor, ..position }, on_first_side))
         });
-        hit::separating_line(&places.collect::<Vec<_>>(), (layout.width, layout.height), layout.bottom_inset)
+        hit::separating_line(&nodes.collect::<Vec<_>>(), (layout.width, layout.height), layout.bottom_inset)
             .is_some()
     };
-    // A lone client leaves no room at the other edge, and many need more than a column.
-    if !(2..=area.client_rows()).contains(&clients.len()) || parted(layout, 0.0) {
+    // With one client, no space is reserved at the other edge. With many, one column is not enough.
+    if !(2..=area.clients_per_column()).contains(&clients.len()) {
         return;
     }
-    for right in [second, first] {
-        let mut moved = layout.clone();
-        moved.place_clients(clients, &|order| right.contains(&frame.nodes[clients[order]].id), area, phone);
-        if parted(&moved, 1.0) {
-            *layout = moved;
+    // A line that the user drew only has to separate the nodes' centers, so ignore their radii here.
+    if is_separable(layout, 0.0) {
+        return;
+    }
+    for right_side in [second, first] {
+        let mut candidate = layout.clone();
+        candidate.place_clients(clients, &|order| right_side.contains(&frame.nodes[clients[order]].id), area);
+        if is_separable(&candidate, 1.0) {
+            *layout = candidate;
             return;
         }
     }

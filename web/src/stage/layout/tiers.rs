@@ -1,64 +1,83 @@
-//! Nodes in columns by their tier, as requests go.
+//! The tiered layout, in which requests flow from left to right: clients, load balancers, backends.
+//!
+//! Each tier is one column of nodes, or several adjacent columns if one is not enough. All lengths are in CSS
+//! pixels.
 
 use netsplit_lab::NodeFrame;
+use netsplit_lab::catalog::ids::Body;
 
 use super::{Area, Layout, NodePosition};
 
-/// Between the last column and the stage's edge (px).
-const EDGE: f64 = 10.0;
+/// The minimum distance between a tier and the edge of the stage.
+const EDGE_MARGIN: f64 = 10.0;
+/// A tier gets another column instead of rows lower than this, as long as it has the width for that.
+const MIN_ROW_HEIGHT: f64 = 20.0;
 
 impl Layout {
-    /// Places all these nodes.
-    pub(super) fn place_tiers(&mut self, nodes: &[(usize, &NodeFrame)], area: Area, phone: bool) {
-        let tiers: Vec<u8> = (0..=u8::MAX).filter(|tier| nodes.iter().any(|n| n.1.tier == *tier)).collect();
-        let count = tiers.len();
-        let queues = nodes.iter().any(|n| n.1.queue.is_some());
-        let right_margin = if queues { if phone { 46.0 } else { 130.0 } } else { 40.0 };
-        let (from, to) = (area.left + if phone { 24.0 } else { 56.0 }, area.right - right_margin);
-        for (at, tier) in tiers.iter().enumerate() {
-            let members: Vec<&(usize, &NodeFrame)> = nodes.iter().filter(|n| n.1.tier == *tier).collect();
-            let x = if count < 2 {
-                (from + to) / 2.0
+    /// Places `nodes`, given with their node indices, in evenly spaced tiers.
+    pub(super) fn place_tiers(&mut self, nodes: &[(usize, &NodeFrame)], area: Area) {
+        let tiers: Vec<u8> =
+            (0..=u8::MAX).filter(|tier| nodes.iter().any(|(_, node)| node.tier == *tier)).collect();
+        // Queues are drawn to the right of their nodes.
+        let has_queues = nodes.iter().any(|(_, node)| node.queue.is_some());
+        let queue_margin = if self.is_phone() { 46.0 } else { 130.0 };
+        let first_x = area.left + if self.is_phone() { 24.0 } else { 56.0 };
+        let last_x = area.right - if has_queues { queue_margin } else { 40.0 };
+        let max_tier_width = (last_x - first_x) / (tiers.len().max(2) - 1) as f64 * 0.8;
+        for (order, tier) in tiers.iter().enumerate() {
+            let members: Vec<_> = nodes.iter().filter(|(_, node)| node.tier == *tier).copied().collect();
+            let x = if tiers.len() < 2 {
+                (first_x + last_x) / 2.0
             } else {
-                from + (to - from) * at as f64 / (count - 1) as f64
+                first_x + (last_x - first_x) * order as f64 / (tiers.len() - 1) as f64
             };
-            // As far apart each way, where rows of 20 px would need more columns than there is room for.
-            let wide = (to - from) / (count.max(2) - 1) as f64 * 0.8;
-            let square = (wide * area.height() / members.len().max(1) as f64).sqrt();
-            let rows_max = (area.height() / square.min(20.0)).floor().max(1.0) as usize;
-            let columns = members.len().div_ceil(rows_max);
-            let rows = members.len().div_ceil(columns.max(1)).max(1);
-            let pitch = (area.height() / rows as f64).min(if phone { 90.0 } else { 110.0 });
-            let top = (area.top + area.bottom) / 2.0 - pitch * (rows as f64 - 1.0) / 2.0;
-            for (order, (node, shown)) in members.iter().copied().enumerate() {
-                let largest: f64 = match shown.body.as_str() {
-                    "balancer" => 38.0,
-                    "client" => 20.0,
-                    _ => 33.0,
-                };
-                let largest = if phone { largest * 0.72 } else { largest };
-                let flat = if shown.body == "backend" { 0.66 } else { 0.4 };
-                let r = largest.min(pitch * flat).min(wide / columns.max(1) as f64 / 2.6).max(1.5);
-                let gap = (r * 0.6).min(8.0);
-                let (row, col) = (order % rows, order / rows);
-                let shift = (col as f64 - (columns as f64 - 1.0) / 2.0) * (r * 2.0 + gap);
-                let most = (columns as f64 - 1.0) * (r + gap / 2.0) + r + EDGE;
-                let middle = x.max(area.left + most).min((self.width - most).max(area.left + most));
-                self.positions[*node] = NodePosition {
-                    x: middle + shift,
-                    y: top + pitch * row as f64,
-                    radius: r,
-                    ..NodePosition::default()
-                };
-            }
+            self.place_tier(&members, x, max_tier_width, area);
         }
-        // What a queue may take without touching the next column.
-        let edges: Vec<(f64, f64)> =
-            nodes.iter().map(|(at, _)| self.positions[*at]).map(|p| (p.x, p.radius)).collect();
-        for (node, _) in nodes {
-            let NodePosition { x, radius: r, .. } = self.positions[*node];
-            let next = edges.iter().filter(|(other, _)| *other > x + r).map(|(other, r)| other - r);
-            self.positions[*node].free_right = next.fold(self.width, f64::min) - x - r;
+        self.measure_free_space(nodes);
+    }
+
+    /// Places one tier's nodes in columns around `x`.
+    fn place_tier(&mut self, members: &[(usize, &NodeFrame)], x: f64, max_width: f64, area: Area) {
+        let square_cell_size = (max_width * area.height() / members.len().max(1) as f64).sqrt();
+        let max_rows = (area.height() / square_cell_size.min(MIN_ROW_HEIGHT)).floor().max(1.0) as usize;
+        let columns = members.len().div_ceil(max_rows);
+        let rows = members.len().div_ceil(columns.max(1)).max(1);
+        let row_height = (area.height() / rows as f64).min(if self.is_phone() { 90.0 } else { 110.0 });
+        let first_row_y = (area.top + area.bottom) / 2.0 - row_height * (rows as f64 - 1.0) / 2.0;
+        let column_width = max_width / columns.max(1) as f64;
+
+        for (order, &(index, node)) in members.iter().enumerate() {
+            let full_radius: f64 = match node.body() {
+                Body::Balancer => 38.0,
+                Body::Client => 20.0,
+                Body::Ring | Body::Backend => 33.0,
+            };
+            let max_radius = if self.is_phone() { full_radius * 0.72 } else { full_radius };
+            // A backend's box is flat, so it can be wider at the same row height.
+            let radius_per_row_height = if node.body() == Body::Backend { 0.66 } else { 0.4 };
+            let radius = max_radius.min(row_height * radius_per_row_height).min(column_width / 2.6).max(1.5);
+            let gap = (radius * 0.6).min(8.0);
+
+            // Shift the whole tier inward if it would extend past an edge.
+            let half_extent = (columns as f64 - 1.0) * (radius + gap / 2.0) + radius + EDGE_MARGIN;
+            let min_x = area.left + half_extent;
+            let center_x = x.max(min_x).min((self.width - half_extent).max(min_x));
+
+            let (row, column) = (order % rows, order / rows);
+            let offset_x = (column as f64 - (columns as f64 - 1.0) / 2.0) * (radius * 2.0 + gap);
+            let y = first_row_y + row_height * row as f64;
+            self.positions[index] = NodePosition::new(center_x + offset_x, y, radius);
+        }
+    }
+
+    /// Sets each node's `free_right`, which limits the length of its queue.
+    fn measure_free_space(&mut self, nodes: &[(usize, &NodeFrame)]) {
+        for &(index, _) in nodes {
+            let NodePosition { x, radius, .. } = self.positions[index];
+            let others = nodes.iter().map(|&(other, _)| &self.positions[other]);
+            let left_edges = others.filter(|other| other.x > x + radius).map(|other| other.x - other.radius);
+            let next_edge = left_edges.fold(self.width, f64::min);
+            self.positions[index].free_right = next_edge - x - radius;
         }
     }
 }

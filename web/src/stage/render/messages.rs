@@ -1,8 +1,14 @@
-//! Messages: glyphs with tails, or, in a crowd, dots.
+//! Draws messages as glyphs, as dots if there are many, or as one stroke per link if there are very many.
+//!
+//! A message travels along a *route* between two nodes, and its *progress* on that route runs from 0 to 1. A
+//! message is *blocked* if the network drops it, or if its connection holds it back and retransmits it. It
+//! then stops at an obstacle, such as a partition line. Lengths are in CSS pixels.
 
+use netsplit_lab::catalog::ids::{Role, Shape};
+use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::small::Map;
-use netsplit_lab::{Frame, Legend, MessageFrame};
-use netsplit_raster::{Disc, Field, Traveller, Way};
+use netsplit_lab::{Frame, LegendEntry, MessageFrame};
+use netsplit_raster::{MovingDot, Route, Scene};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
 use super::shapes::{self, circle_path, polyline_path};
@@ -10,258 +16,306 @@ use super::{CROWD_THRESHOLD, Overlay, Renderer};
 use crate::stage::hit;
 use crate::util::math;
 
-/// Above this many glyphs there are no tails.
-const TAILS: usize = 60;
-/// A glyph keeps so far from the ends of its link (px), and so far beside it.
-const GAP: f64 = 6.0;
-const BESIDE: f64 = 5.0;
-/// Radius of a dot (px), and of one among more than so many.
-const DOT: f64 = 2.4;
-const FINE: (usize, f64) = (2_000, 1.7);
-/// The widest stroke that stands for a link's traffic (px).
-const STROKE: u32 = 6;
-/// What stops a message does so here, where no line is drawn; one that was lost on arrival stays at the door.
-const HALFWAY: f64 = 0.45;
-const DOOR: f64 = 0.93;
-/// A lost message fades for so long (wall ms).
-const FADE: f64 = 420.0;
+/// Glyphs have tails for up to this many messages.
+const MAX_TAILS: usize = 60;
+const MAX_TAIL_LENGTH: f64 = 44.0;
+/// The distance between the end of a route and its node.
+const NODE_GAP: f64 = 6.0;
+/// The sideways offset of a route, which keeps the two directions of a link apart.
+const SIDE_OFFSET: f64 = 5.0;
+const DOT_RADIUS: f64 = 2.4;
+const SMALL_DOT_RADIUS: f64 = 1.7;
+/// With more messages than this, dots are small.
+const SMALL_DOT_THRESHOLD: usize = 2_000;
+/// The number of different stroke widths for a link's traffic.
+const TRAFFIC_LEVELS: u32 = 6;
+/// The progress at which a blocked message stops if no partition line crosses its route.
+const MIDWAY: f64 = 0.45;
+/// The progress at which a message stops if its receiver cannot accept it.
+const AT_RECEIVER: f64 = 0.93;
+/// How far in front of a partition line a blocked message stops.
+const PARTITION_GAP: f64 = 24.0;
+/// How long a blocked message takes to reach its obstacle, in nanoseconds of simulated time.
+const APPROACH_NS: f64 = 8e6;
+/// How long a lost message takes to fade out, in wall-clock milliseconds.
+const FADE_MS: f64 = 420.0;
+/// Once more lost messages than this are tracked, those older than `FORGET_LOST_MS` are forgotten.
+const MAX_TRACKED_LOST: usize = 400;
+const FORGET_LOST_MS: f64 = 2000.0;
+
+/// Identifies a message across frames.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct MessageKey {
+    from: u32,
+    to: u32,
+    sent: u64,
+}
+
+/// The cross in front of a lost message.
+struct LossMarker {
+    x: f64,
+    y: f64,
+    opacity: f64,
+}
 
 impl Renderer {
-    fn way(&self, message: &MessageFrame) -> Option<Way> {
-        let disc = |id: u32| {
-            self.layout.position_of(id).map(|place| Disc { x: place.x, y: place.y, r: place.radius })
-        };
-        Way::new(disc(message.from)?, disc(message.to)?, GAP, BESIDE)
+    fn route(&self, from: u32, to: u32) -> Option<Route> {
+        let source = self.layout.position_of(from)?.disc();
+        let target = self.layout.position_of(to)?.disc();
+        Route::new(source, target, NODE_GAP, SIDE_OFFSET)
     }
 
-    /// How far along its way a message is shown.
-    fn share(&self, message: &MessageFrame, way: &Way, frame: &Frame, over: &Overlay) -> f64 {
-        if over.reduced_motion {
+    /// Returns the progress at which a message is drawn.
+    fn progress(&self, message: &MessageFrame, route: &Route, frame: &Frame, overlay: &Overlay) -> f64 {
+        if overlay.reduced_motion {
             return 0.5;
         }
-        if !stops(message) {
-            return progress(message, frame.time);
+        if !is_blocked(message) {
+            return unblocked_progress(message, frame.time);
         }
-        // It comes to the cut; to a machine that is dead, or else about halfway.
-        let wall = self.cut_lines.iter().find_map(|cut| hit::crossing((way.from, way.to), *cut));
-        let dead = || frame.nodes.iter().any(|node| node.id == message.to && node.status == "crashed");
-        let short = if message.held && dead() { DOOR } else { HALFWAY };
-        up_to(message, frame.time, wall.map_or(short, |at| (at - 24.0 / way.length).max(0.04)))
+        let crossing =
+            self.partition_lines.iter().find_map(|(_, line)| hit::crossing((route.from, route.to), *line));
+        let receiver_crashed =
+            || frame.nodes.iter().any(|node| node.id == message.to && node.status() == NodeStatus::Crashed);
+        let obstacle = match crossing {
+            Some(crossing) => (crossing - PARTITION_GAP / route.length).max(0.04),
+            None if message.held && receiver_crashed() => AT_RECEIVER,
+            None => MIDWAY,
+        };
+        blocked_progress(message, frame.time, obstacle)
     }
 
-    /// A glyph for each message.
-    pub(super) fn draw_glyphs(&mut self, canvas: &Canvas, frame: &Frame, legend: &[Legend], over: &Overlay) {
+    /// Draws each message as a glyph, and records the positions for hit testing.
+    pub(super) fn draw_glyphs(
+        &mut self,
+        canvas: &Canvas,
+        frame: &Frame,
+        legend: &[LegendEntry],
+        overlay: &Overlay,
+    ) {
         self.message_positions.clear();
-        let count = frame.messages.len();
-        let mut crosses: Vec<(f64, f64, f64)> = Vec::new();
-        for (at, message) in frame.messages.iter().enumerate() {
-            let Some(way) = self.way(message) else { continue };
-            let share = self.share(message, &way, frame, over);
-            let (x, y) = way.at(share);
-            let kind = legend.get(message.kind as usize);
-            let (role, shape) = kind.map_or(("client", "circle"), |k| (k.role.as_str(), k.shape.as_str()));
-            self.message_positions.push((x as f32, y as f32, at as u32));
-            let Some(alpha) = self.opacity(message, frame, over) else { continue };
-            let ink = self.theme.role_color(role);
-            let (ux, uy) = way.along;
-            if over.reduced_motion {
-                arrow(canvas, way.from, way.to, &ink.css);
-            } else if count <= TAILS {
-                let tail = (way.length * share).min(44.0) / 3.0;
-                canvas.set_stroke_style_str(&ink.css);
-                canvas.set_line_width(2.0);
-                for (step, strength) in [0.75, 0.42, 0.18].into_iter().enumerate() {
-                    let near = tail * step as f64;
-                    canvas.set_global_alpha(strength * alpha);
-                    let far = near + tail;
-                    polyline_path(
-                        canvas,
-                        &[(x - ux * near, y - uy * near), (x - ux * far, y - uy * far)],
-                        false,
-                    );
-                    canvas.stroke();
-                }
+        let mut loss_markers = Vec::new();
+        for (index, message) in frame.messages.iter().enumerate() {
+            let Some(route) = self.route(message.from, message.to) else { continue };
+            let progress = self.progress(message, &route, frame, overlay);
+            let (x, y) = route.point_at(progress);
+            self.message_positions.push((x as f32, y as f32, index as u32));
+            let Some(opacity) = self.opacity(message, frame, overlay) else { continue };
+            let entry = legend.get(message.kind as usize);
+            let color = self.theme.role_color(entry.map_or(Role::Client, LegendEntry::role));
+            let shape = entry.map_or(Shape::Circle, LegendEntry::shape);
+            if overlay.reduced_motion {
+                draw_arrow(canvas, route.from, route.to, &color.css);
+            } else if frame.messages.len() <= MAX_TAILS {
+                draw_tail(canvas, &route, progress, &color.css, opacity);
             }
-            canvas.set_global_alpha(alpha);
-            shapes::draw_message_glyph(canvas, &self.theme, ink, shape, x, y, math::atan2(uy, ux));
+            let (direction_x, direction_y) = route.along;
+            let angle = math::atan2(direction_y, direction_x);
+            canvas.set_global_alpha(opacity);
+            shapes::draw_message_glyph(canvas, &self.theme, color, shape, x, y, angle);
             canvas.set_global_alpha(1.0);
-            if over.selected_message.as_ref().is_some_and(|selected| selected.same(message)) {
-                self.halo(canvas, x, y);
+            if overlay.selected_message.as_ref().is_some_and(|selected| selected.is_same_message(message)) {
+                self.draw_selection_ring(canvas, x, y);
             }
             if message.lost {
-                crosses.push((x + ux * 15.0, y + uy * 15.0, alpha * 2.0));
+                let (x, y) = (x + direction_x * 15.0, y + direction_y * 15.0);
+                loss_markers.push(LossMarker { x, y, opacity: opacity * 2.0 });
             }
         }
-        for (x, y, alpha) in crosses {
-            canvas.set_global_alpha(alpha);
+        // The crosses come last, so that no glyph covers them.
+        for LossMarker { x, y, opacity } in loss_markers {
+            canvas.set_global_alpha(opacity);
             shapes::draw_cross(canvas, &self.theme, x, y, 3.4);
         }
         canvas.set_global_alpha(1.0);
-        if self.lost_since.len() > 400 {
-            self.lost_since.retain(|_, born| over.wall_ms - *born < 2000.0);
+        if self.lost_since.len() > MAX_TRACKED_LOST {
+            self.lost_since.retain(|_, fade_start| overlay.wall_ms - *fade_start < FORGET_LOST_MS);
         }
     }
 
-    /// 1 for a message on its way; a lost one fades, and then there is nothing to draw.
-    fn opacity(&mut self, message: &MessageFrame, frame: &Frame, over: &Overlay) -> Option<f64> {
+    /// Returns a message's opacity, or `None` if it was lost and has faded out.
+    fn opacity(&mut self, message: &MessageFrame, frame: &Frame, overlay: &Overlay) -> Option<f64> {
         if !message.lost {
             return Some(1.0);
         }
-        let name = (message.from, message.to, message.sent);
-        let moving = message.due == message.sent && dying(message, frame.time) < 1.0;
-        if !over.playing || moving {
-            self.lost_since.remove(&name);
+        let key = MessageKey { from: message.from, to: message.to, sent: message.sent };
+        // The fade starts only when playback is running and the message has reached its obstacle.
+        let is_moving = is_blocked(message) && approach_fraction(message, frame.time) < 1.0;
+        if !overlay.playing || is_moving {
+            self.lost_since.remove(&key);
         }
-        let born = *self.lost_since.slot(name, || over.wall_ms);
-        let left = 1.0 - (over.wall_ms - born) / FADE;
-        (left > 0.0).then(|| if left > 0.4 { 0.5 } else { 0.5 * left / 0.4 })
+        let fade_start = *self.lost_since.get_or_insert_with(key, || overlay.wall_ms);
+        // A lost message is half transparent, and fades to nothing in the last 40% of the time.
+        let remaining = 1.0 - (overlay.wall_ms - fade_start) / FADE_MS;
+        (remaining > 0.0).then(|| if remaining > 0.4 { 0.5 } else { 0.5 * remaining / 0.4 })
     }
 
-    fn halo(&self, canvas: &Canvas, x: f64, y: f64) {
+    fn draw_selection_ring(&self, canvas: &Canvas, x: f64, y: f64) {
         circle_path(canvas, x, y, 11.0);
         canvas.set_stroke_style_str(&self.theme.focus);
         canvas.set_line_width(2.0);
         canvas.stroke();
     }
 
-    /// A dot for each message, into the image.
+    /// Draws each message into the raster image, as a dot or, if it was lost, as a ring.
     pub(super) fn rasterize_messages(
         &mut self,
         frame: &Frame,
-        legend: &[Legend],
-        over: &Overlay,
-        ratio: f64,
+        legend: &[LegendEntry],
+        overlay: &Overlay,
+        pixel_ratio: f64,
     ) {
-        let r = if frame.messages.len() > FINE.0 { FINE.1 } else { DOT } * ratio;
-        let dot = self.raster.stamp(r as f32, 0.0);
-        let ring = self.raster.stamp((r * 1.7) as f32, (1.5 * ratio) as f32);
-        let mut looks: Vec<_> =
-            legend.iter().map(|kind| (dot, self.theme.role_color(&kind.role).rgb)).collect();
-        let lost = looks.len() as u32;
-        looks.push((ring, self.theme.fault_rgb));
-        let mut travellers = std::mem::take(&mut self.message_dots);
-        travellers.clear();
-        travellers.extend(frame.messages.iter().map(|message| {
-            let (look, share) = match message.lost {
-                false if over.reduced_motion => (message.kind.into(), 0.5),
-                false if !stops(message) => (message.kind.into(), progress(message, frame.time)),
-                _ => {
-                    let look = if message.lost { lost } else { message.kind.into() };
-                    let way = self.way(message);
-                    (look, way.map_or(0.0, |way| self.share(message, &way, frame, over)))
-                }
+        let radius = if frame.messages.len() > SMALL_DOT_THRESHOLD { SMALL_DOT_RADIUS } else { DOT_RADIUS };
+        let device_radius = radius * pixel_ratio;
+        let dot_stamp = self.raster.stamp(device_radius as f32, 0.0);
+        let ring_stamp = self.raster.stamp((device_radius * 1.7) as f32, (1.5 * pixel_ratio) as f32);
+        // There is one style per message kind, followed by the style for lost messages.
+        let mut styles: Vec<_> =
+            legend.iter().map(|entry| (dot_stamp, self.theme.role_color(entry.role()).rgb)).collect();
+        let lost_style = styles.len() as u32;
+        styles.push((ring_stamp, self.theme.fault_rgb));
+
+        let mut dots = std::mem::take(&mut self.message_dots);
+        dots.clear();
+        dots.extend(frame.messages.iter().map(|message| {
+            // The first two cases are the common ones, and avoid computing a route.
+            let progress = if !message.lost && overlay.reduced_motion {
+                0.5
+            } else if !message.lost && !is_blocked(message) {
+                unblocked_progress(message, frame.time)
+            } else {
+                let route = self.route(message.from, message.to);
+                route.map_or(0.0, |route| self.progress(message, &route, frame, overlay))
             };
-            Traveller { from: message.from, to: message.to, share, look }
+            let style = if message.lost { lost_style } else { message.kind.into() };
+            MovingDot { from: message.from, to: message.to, share: progress, look: style }
         }));
-        let shade = Some(&self.node_mask).filter(|_| frame.nodes.len() > CROWD_THRESHOLD);
-        let field = Field { discs: &self.discs, shade, looks: &looks, gap: GAP, beside: BESIDE, ratio };
+        let scene = Scene {
+            discs: &self.discs,
+            shade: (frame.nodes.len() > CROWD_THRESHOLD).then_some(&self.node_mask),
+            looks: &styles,
+            gap: NODE_GAP,
+            beside: SIDE_OFFSET,
+            ratio: pixel_ratio,
+        };
         self.message_positions.clear();
-        self.raster.travel(&field, &travellers, &mut self.message_positions);
-        self.message_dots = travellers;
+        self.raster.draw_moving_dots(&scene, &dots, &mut self.message_positions);
+        self.message_dots = dots;
     }
 
-    /// A stroke for each way that messages are on, the wider the more of them there are.
+    /// Draws one stroke per route, whose width shows the number of messages on it.
     pub(super) fn draw_traffic(&mut self, canvas: &Canvas, frame: &Frame) {
         self.message_positions.clear();
-        let mut ways: Map<(u32, u32), u32> = Map::new();
+        let mut counts: Map<(u32, u32), u32> = Map::new();
         for message in &frame.messages {
-            *ways.slot((message.from, message.to), || 0) += 1;
+            *counts.get_or_insert_with((message.from, message.to), || 0) += 1;
         }
-        let most = ways.values().copied().max().unwrap_or(1);
+        let max_count = counts.values().copied().max().unwrap_or(1);
+        let level_of = |count: u32| 1 + (count - 1) * TRAFFIC_LEVELS / max_count;
         canvas.set_stroke_style_str(&self.theme.text_faint);
-        // Thousands of them cross.
-        canvas.set_global_alpha(if ways.len() > 400 { 0.3 } else { 0.6 });
-        for width in 1..=STROKE {
+        // Many strokes overlap, so they have to be more transparent.
+        canvas.set_global_alpha(if counts.len() > 400 { 0.3 } else { 0.6 });
+        for level in 1..=TRAFFIC_LEVELS {
             canvas.begin_path();
-            let class = |count: u32| 1 + (count - 1) * STROKE / most;
-            for ((from, to), _) in ways.iter().filter(|(_, count)| class(**count) == width) {
-                let disc = |id: u32| {
-                    self.layout.position_of(id).map(|place| Disc { x: place.x, y: place.y, r: place.radius })
-                };
-                let Some(way) = disc(*from).zip(disc(*to)).and_then(|(a, b)| Way::new(a, b, GAP, BESIDE))
-                else {
-                    continue;
-                };
-                canvas.move_to(way.from.0, way.from.1);
-                canvas.line_to(way.to.0, way.to.1);
+            for ((from, to), _) in counts.iter().filter(|(_, count)| level_of(**count) == level) {
+                let Some(route) = self.route(*from, *to) else { continue };
+                canvas.move_to(route.from.0, route.from.1);
+                canvas.line_to(route.to.0, route.to.1);
             }
-            canvas.set_line_width(f64::from(width) * 0.75);
+            canvas.set_line_width(f64::from(level) * 0.75);
             canvas.stroke();
         }
         canvas.set_global_alpha(1.0);
     }
 
-    /// The glyph of the selected message, above the dots.
+    /// Draws the selected message as a glyph on top of the dots.
     pub(super) fn draw_selected_glyph(
         &self,
         canvas: &Canvas,
         frame: &Frame,
-        legend: &[Legend],
-        over: &Overlay,
+        legend: &[LegendEntry],
+        overlay: &Overlay,
     ) {
-        let Some(selected) = &over.selected_message else { return };
-        let found = self.message_positions.iter().find_map(|(x, y, at)| {
-            let message = frame.messages.get(*at as usize).filter(|message| selected.same(message))?;
-            Some((f64::from(*x), f64::from(*y), legend.get(message.kind as usize)?))
+        let Some(selected) = &overlay.selected_message else { return };
+        let found = self.message_positions.iter().find_map(|&(x, y, index)| {
+            let message =
+                frame.messages.get(index as usize).filter(|other| selected.is_same_message(other))?;
+            Some((f64::from(x), f64::from(y), legend.get(message.kind as usize)?))
         });
-        if let Some((x, y, kind)) = found {
-            shapes::draw_message_glyph(
-                canvas,
-                &self.theme,
-                self.theme.role_color(&kind.role),
-                &kind.shape,
-                x,
-                y,
-                0.0,
-            );
-            self.halo(canvas, x, y);
+        if let Some((x, y, entry)) = found {
+            let color = self.theme.role_color(entry.role());
+            shapes::draw_message_glyph(canvas, &self.theme, color, entry.shape(), x, y, 0.0);
+            self.draw_selection_ring(canvas, x, y);
         }
     }
 }
 
-fn arrow(canvas: &Canvas, from: (f64, f64), to: (f64, f64), css: &str) {
-    canvas.set_stroke_style_str(css);
+/// Draws three increasingly transparent segments behind a moving message.
+fn draw_tail(canvas: &Canvas, route: &Route, progress: f64, color: &str, opacity: f64) {
+    let (x, y) = route.point_at(progress);
+    let behind = |distance: f64| (x - route.along.0 * distance, y - route.along.1 * distance);
+    let segment_length = (route.length * progress).min(MAX_TAIL_LENGTH) / 3.0;
+    canvas.set_stroke_style_str(color);
+    canvas.set_line_width(2.0);
+    for (segment, segment_opacity) in [0.75, 0.42, 0.18].into_iter().enumerate() {
+        let start = segment_length * segment as f64;
+        canvas.set_global_alpha(segment_opacity * opacity);
+        polyline_path(canvas, &[behind(start), behind(start + segment_length)]);
+        canvas.stroke();
+    }
+}
+
+/// Draws the arrow that shows a message's direction when motion is reduced.
+fn draw_arrow(canvas: &Canvas, from: (f64, f64), to: (f64, f64), color: &str) {
+    const BARB_LENGTH: f64 = 7.0;
+    const BARB_RADIANS: f64 = 0.45;
+    canvas.set_stroke_style_str(color);
     canvas.set_line_width(1.25);
     canvas.set_global_alpha(0.5);
-    polyline_path(canvas, &[from, to], false);
+    polyline_path(canvas, &[from, to]);
     canvas.stroke();
-    let angle = math::atan2(to.1 - from.1, to.0 - from.0);
-    let wing = |by: f64| (to.0 - 7.0 * math::cos(angle + by), to.1 - 7.0 * math::sin(angle + by));
-    polyline_path(canvas, &[wing(0.45), to, wing(-0.45)], false);
+    let heading = math::atan2(to.1 - from.1, to.0 - from.0);
+    let barb = |angle: f64| (to.0 - BARB_LENGTH * math::cos(angle), to.1 - BARB_LENGTH * math::sin(angle));
+    polyline_path(canvas, &[barb(heading + BARB_RADIANS), to, barb(heading - BARB_RADIANS)]);
     canvas.stroke();
     canvas.set_global_alpha(1.0);
 }
 
-/// How far along its link a message is that nothing stops on its way; one that was lost on arrival stays there.
-pub fn progress(message: &MessageFrame, now: u64) -> f64 {
-    let whole = message.due.saturating_sub(message.sent);
+/// Returns whether the network dropped the message, or its connection is holding it or has retransmitted it.
+fn is_blocked(message: &MessageFrame) -> bool {
     if message.lost {
-        return DOOR;
+        // The network drops a message at the time it is sent. Any later loss happens at the receiver.
+        return message.due == message.sent;
     }
-    if whole == 0 {
+    // `left` is the time of the latest transmission.
+    message.held || message.left > message.sent
+}
+
+/// Returns the progress of a message that is not blocked. One that was lost on arrival stays at the receiver.
+fn unblocked_progress(message: &MessageFrame, now: u64) -> f64 {
+    if message.lost {
+        return AT_RECEIVER;
+    }
+    let latency = message.due.saturating_sub(message.sent);
+    if latency == 0 {
         return 1.0;
     }
-    (now.saturating_sub(message.sent) as f64 / whole as f64).clamp(0.0, 1.0)
+    (now.saturating_sub(message.sent) as f64 / latency as f64).clamp(0.0, 1.0)
 }
 
-/// Whether something stops it on its way, or has: it was lost there, or its stream holds it and sends it again.
-fn stops(message: &MessageFrame) -> bool {
-    if message.lost { message.due == message.sent } else { message.held || message.left > message.sent }
-}
-
-/// How far along its link such a message is, with what stops it at `wall`: it comes there and stays; once it is sent again
-/// it goes on from there.
-fn up_to(message: &MessageFrame, now: u64, wall: f64) -> f64 {
+/// Returns the progress of a blocked message. It stops at `obstacle`, and continues from there once it is
+/// retransmitted.
+fn blocked_progress(message: &MessageFrame, now: u64, obstacle: f64) -> f64 {
     if message.lost || message.held {
-        return dying(message, now) * wall;
+        return approach_fraction(message, now) * obstacle;
     }
-    let rest = message.due.saturating_sub(message.left).max(1) as f64;
-    wall + (1.0 - wall) * (now.saturating_sub(message.left) as f64 / rest).min(1.0)
+    let latency = message.due.saturating_sub(message.left).max(1) as f64;
+    obstacle + (1.0 - obstacle) * (now.saturating_sub(message.left) as f64 / latency).min(1.0)
 }
 
-/// How much of its way to where it is stopped a message has come (0 to 1).
-fn dying(message: &MessageFrame, now: u64) -> f64 {
-    (now.saturating_sub(message.sent) as f64 / 8e6).clamp(0.15, 1.0)
+/// Returns the fraction of the distance to its obstacle that a blocked message has covered.
+fn approach_fraction(message: &MessageFrame, now: u64) -> f64 {
+    (now.saturating_sub(message.sent) as f64 / APPROACH_NS).clamp(0.15, 1.0)
 }
 
 #[cfg(test)]
@@ -269,18 +323,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_stream_holds_never_passes_the_cut() {
-        // Sent at 0, sent again at 200 ms, due at 210 ms.
+    fn a_held_message_waits_at_the_obstacle_until_it_is_retransmitted() {
+        // Sent at 0, retransmitted at 200 ms, due at 210 ms.
         let held =
             MessageFrame { due: 210_000_000, left: 200_000_000, held: true, ..MessageFrame::default() };
-        let places = [0, 4_000_000, 100_000_000, 209_000_000].map(|now| up_to(&held, now, 0.4));
-        assert!(stops(&held) && places.is_sorted() && places[3] <= 0.4, "{places:?}");
-        let again = MessageFrame { held: false, ..held };
-        let places = [200_000_000, 205_000_000, 210_000_000].map(|now| up_to(&again, now, 0.4));
-        assert!(stops(&again) && (places[1] - 0.7).abs() < 1e-9, "{places:?}");
-        assert_eq!((places[0], places[2]), (0.4, 1.0));
-        // What nothing stops goes as it went.
-        let free = MessageFrame { due: 10, ..MessageFrame::default() };
-        assert!(!stops(&free) && (progress(&free, 5) - 0.5).abs() < 1e-9);
+        let progress = [0, 4_000_000, 100_000_000, 209_000_000].map(|now| blocked_progress(&held, now, 0.4));
+        assert!(is_blocked(&held) && progress.is_sorted() && progress[3] <= 0.4, "{progress:?}");
+        let resent = MessageFrame { held: false, ..held };
+        let progress = [200_000_000, 205_000_000, 210_000_000].map(|now| blocked_progress(&resent, now, 0.4));
+        assert!(is_blocked(&resent) && (progress[1] - 0.7).abs() < 1e-9, "{progress:?}");
+        assert_eq!((progress[0], progress[2]), (0.4, 1.0));
+        // An unblocked message moves at a constant speed.
+        let unblocked = MessageFrame { due: 10, ..MessageFrame::default() };
+        assert!(!is_blocked(&unblocked) && (unblocked_progress(&unblocked, 5) - 0.5).abs() < 1e-9);
     }
 }

@@ -1,96 +1,119 @@
-//! The shapes of messages and badges.
+//! Canvas path helpers, message glyphs and fault badges. All lengths are in CSS pixels.
+//!
+//! A function named `…_path` only starts a path, which the caller then fills or strokes.
 
 use std::cell::OnceCell;
 use std::f64::consts::TAU;
 
+use netsplit_lab::catalog::ids::Shape;
+use netsplit_lab::{FaultType, StringId};
 use wasm_bindgen::JsValue;
 use web_sys::{CanvasRenderingContext2d as Canvas, Path2d};
 
 use crate::stage::theme::{Color, Theme};
 use crate::util::math;
 
-/// A circle as the current path.
-pub fn circle_path(canvas: &Canvas, x: f64, y: f64, r: f64) {
+const BADGE_RADIUS: f64 = 11.0;
+/// The side length of a badge's icon on the stage.
+const ICON_SIZE: f64 = 14.0;
+/// The side length of the grid on which icon paths are defined.
+const ICON_GRID: f64 = 24.0;
+
+// Badge kinds that systems define. They show a consequence of the protocol, not a fault.
+const LEFT_OUT: &str = "left_out";
+const WAITING_FOR_LOCK: &str = "waits_for_a_lock";
+
+/// Starts a circle around (`x`, `y`).
+pub fn circle_path(canvas: &Canvas, x: f64, y: f64, radius: f64) {
     canvas.begin_path();
-    let _ = canvas.arc(x, y, r.max(0.0), 0.0, TAU);
+    let _ = canvas.arc(x, y, radius.max(0.0), 0.0, TAU);
 }
 
-/// A rectangle with round corners as the current path.
-pub fn rounded_rect_path(canvas: &Canvas, x: f64, y: f64, width: f64, height: f64, r: f64) {
-    let r = r.min(width / 2.0).min(height / 2.0);
+/// Starts a rectangle with rounded corners.
+pub fn rounded_rect_path(canvas: &Canvas, left: f64, top: f64, width: f64, height: f64, corner_radius: f64) {
+    let radius = corner_radius.min(width / 2.0).min(height / 2.0);
+    let (right, bottom) = (left + width, top + height);
     canvas.begin_path();
-    canvas.move_to(x + r, y);
-    let _ = canvas.arc_to(x + width, y, x + width, y + height, r);
-    let _ = canvas.arc_to(x + width, y + height, x, y + height, r);
-    let _ = canvas.arc_to(x, y + height, x, y, r);
-    let _ = canvas.arc_to(x, y, x + width, y, r);
+    canvas.move_to(left + radius, top);
+    let _ = canvas.arc_to(right, top, right, bottom, radius);
+    let _ = canvas.arc_to(right, bottom, left, bottom, radius);
+    let _ = canvas.arc_to(left, bottom, left, top, radius);
+    let _ = canvas.arc_to(left, top, right, top, radius);
     canvas.close_path();
 }
 
-/// Straight lines as the current path.
-pub fn polyline_path(canvas: &Canvas, points: &[(f64, f64)], close: bool) {
+/// Starts an open path through the `(x, y)` points.
+pub fn polyline_path(canvas: &Canvas, points: &[(f64, f64)]) {
     canvas.begin_path();
-    for (at, (x, y)) in points.iter().enumerate() {
-        if at == 0 { canvas.move_to(*x, *y) } else { canvas.line_to(*x, *y) }
-    }
-    if close {
-        canvas.close_path();
+    for (index, &(x, y)) in points.iter().enumerate() {
+        if index == 0 { canvas.move_to(x, y) } else { canvas.line_to(x, y) }
     }
 }
 
-/// Sets a dash pattern; empty for a solid line.
+/// Starts a closed path through the `(x, y)` points.
+pub fn polygon_path(canvas: &Canvas, points: &[(f64, f64)]) {
+    polyline_path(canvas, points);
+    canvas.close_path();
+}
+
+/// Sets the alternating lengths of dashes and gaps. An empty pattern gives a solid line.
 pub fn set_dash(canvas: &Canvas, pattern: &[f64]) {
-    let list: js_sys::Array = pattern.iter().map(|v| JsValue::from_f64(*v)).collect();
-    let _ = canvas.set_line_dash(&list);
+    let lengths: js_sys::Array = pattern.iter().map(|length| JsValue::from_f64(*length)).collect();
+    let _ = canvas.set_line_dash(&lengths);
 }
 
-/// A message's glyph around (x, y); `turn` is the direction of travel, for the pill.
+/// Draws a message's glyph centered at (`x`, `y`). `angle` is the direction of travel in radians, which only
+/// the pill shape follows.
 pub fn draw_message_glyph(
     canvas: &Canvas,
     theme: &Theme,
-    ink: &Color,
-    shape: &str,
+    color: &Color,
+    shape: Shape,
     x: f64,
     y: f64,
     angle: f64,
 ) {
-    canvas.set_fill_style_str(&ink.css);
-    canvas.set_stroke_style_str(&ink.css);
-    let hollow = |width: f64| {
+    canvas.set_fill_style_str(&color.css);
+    canvas.set_stroke_style_str(&color.css);
+    let paint_hollow = |line_width: f64| {
         canvas.set_fill_style_str(&theme.background);
         canvas.fill();
-        canvas.set_line_width(width);
+        canvas.set_line_width(line_width);
         canvas.stroke();
     };
     match shape {
-        "square" => {
+        Shape::Square => {
             rounded_rect_path(canvas, x - 5.5, y - 5.5, 11.0, 11.0, 2.0);
             canvas.fill();
         }
-        "hollow_square" => {
+        Shape::HollowSquare => {
             rounded_rect_path(canvas, x - 4.75, y - 4.75, 9.5, 9.5, 1.5);
-            hollow(1.8);
+            paint_hollow(1.8);
         }
-        "tick_square" => {
+        Shape::TickSquare => {
             rounded_rect_path(canvas, x - 5.0, y - 5.0, 10.0, 10.0, 1.5);
-            hollow(1.6);
-            polyline_path(canvas, &[(x - 2.4, y + 0.2), (x - 0.7, y + 1.9), (x + 2.5, y - 1.7)], false);
+            paint_hollow(1.6);
+            polyline_path(canvas, &[(x - 2.4, y + 0.2), (x - 0.7, y + 1.9), (x + 2.5, y - 1.7)]);
             canvas.set_line_width(1.5);
             canvas.stroke();
         }
-        "diamond" => {
-            polyline_path(canvas, &[(x, y - 7.0), (x + 7.0, y), (x, y + 7.0), (x - 7.0, y)], true);
+        Shape::Diamond => {
+            polygon_path(canvas, &[(x, y - 7.0), (x + 7.0, y), (x, y + 7.0), (x - 7.0, y)]);
             canvas.fill();
         }
-        "triangle" | "hollow_triangle" => {
-            polyline_path(canvas, &[(x, y - 6.5), (x + 6.5, y + 5.0), (x - 6.5, y + 5.0)], true);
-            if shape == "triangle" { canvas.fill() } else { hollow(1.6) }
+        Shape::Triangle | Shape::HollowTriangle => {
+            polygon_path(canvas, &[(x, y - 6.5), (x + 6.5, y + 5.0), (x - 6.5, y + 5.0)]);
+            if shape == Shape::Triangle { canvas.fill() } else { paint_hollow(1.6) }
         }
-        "hollow_circle" => {
+        Shape::Circle => {
+            circle_path(canvas, x, y, 5.5);
+            canvas.fill();
+        }
+        Shape::HollowCircle => {
             circle_path(canvas, x, y, 4.75);
-            hollow(1.8);
+            paint_hollow(1.8);
         }
-        "pill" => {
+        Shape::Pill => {
             canvas.save();
             let _ = canvas.translate(x, y);
             let _ = canvas.rotate(angle);
@@ -98,101 +121,86 @@ pub fn draw_message_glyph(
             canvas.fill();
             canvas.restore();
         }
-        "hexagon" => {
-            let corner = |at: i32| {
-                let angle = f64::from(at) * TAU / 6.0;
+        Shape::Hexagon => {
+            let corner = |index: i32| {
+                let angle = f64::from(index) * TAU / 6.0;
                 (x + 6.2 * math::cos(angle), y + 6.2 * math::sin(angle))
             };
-            polyline_path(canvas, &[corner(0), corner(1), corner(2), corner(3), corner(4), corner(5)], true);
-            canvas.fill();
-        }
-        _ => {
-            circle_path(canvas, x, y, 5.5);
+            polygon_path(canvas, &[corner(0), corner(1), corner(2), corner(3), corner(4), corner(5)]);
             canvas.fill();
         }
     }
 }
 
-/// The cross where a message died.
-pub fn draw_cross(canvas: &Canvas, theme: &Theme, x: f64, y: f64, size: f64) {
+/// Draws an × in the fault color, centered at (`x`, `y`).
+pub fn draw_cross(canvas: &Canvas, theme: &Theme, x: f64, y: f64, half_size: f64) {
     canvas.set_stroke_style_str(&theme.fault);
     canvas.set_line_width(2.0);
     canvas.begin_path();
-    canvas.move_to(x - size, y - size);
-    canvas.line_to(x + size, y + size);
-    canvas.move_to(x + size, y - size);
-    canvas.line_to(x - size, y + size);
+    canvas.move_to(x - half_size, y - half_size);
+    canvas.line_to(x + half_size, y + half_size);
+    canvas.move_to(x + half_size, y - half_size);
+    canvas.line_to(x - half_size, y + half_size);
     canvas.stroke();
 }
 
-/// A crown above (x, y), hollow for a leader in doubt.
-pub fn draw_crown(canvas: &Canvas, theme: &Theme, ink: &Color, x: f64, y: f64, size: f64, hollow: bool) {
-    let points =
-        [(-10.0, 6.0), (-11.5, -6.0), (-5.0, -1.2), (0.0, -8.0), (5.0, -1.2), (11.5, -6.0), (10.0, 6.0)]
-            .map(|(dx, dy)| (x + dx * size, y + dy * size));
-    polyline_path(canvas, &points, true);
-    canvas.set_fill_style_str(if hollow { &theme.background } else { &ink.css });
-    canvas.fill();
-    canvas.set_stroke_style_str(&ink.css);
-    canvas.set_line_width(1.6);
-    canvas.stroke();
-}
-
-/// The icons of badges as paths on a 24 px square, made when the first badge is drawn.
+/// The icons for badges, which are created when the first badge is drawn.
 #[derive(Default)]
-pub struct BadgeIcons(OnceCell<Paths>);
+pub struct BadgeIcons(OnceCell<IconPaths>);
 
-struct Paths {
-    slow: Option<Path2d>,
+struct IconPaths {
+    hourglass: Option<Path2d>,
     clock: Option<Path2d>,
     disk: Option<Path2d>,
-    left_out: Option<Path2d>,
-    hot: Option<Path2d>,
-    other: Option<Path2d>,
+    minus: Option<Path2d>,
+    flame: Option<Path2d>,
+    bolt: Option<Path2d>,
 }
 
-impl Paths {
+impl IconPaths {
     fn new() -> Self {
-        let make = |text: &str| Path2d::new_with_path_string(text).ok();
+        let parse = |svg_path: &str| Path2d::new_with_path_string(svg_path).ok();
         Self {
-            slow: make("M7 4h10M7 20h10M8 4c0 5 3 6 4 8-1 2-4 3-4 8M16 4c0 5-3 6-4 8 1 2 4 3 4 8"),
-            clock: make("M12 3.5a8.5 8.5 0 1 0 .01 0M12 7.500v4.500h4"),
-            disk: make("M5 6c0-3.600 14-3.600 14 0s-14 3.600-14 0v12c0 3.600 14 3.600 14 0V6"),
-            left_out: make("M5 12h14"),
-            hot: make(
+            hourglass: parse("M7 4h10M7 20h10M8 4c0 5 3 6 4 8-1 2-4 3-4 8M16 4c0 5-3 6-4 8 1 2 4 3 4 8"),
+            clock: parse("M12 3.5a8.5 8.5 0 1 0 .01 0M12 7.500v4.500h4"),
+            disk: parse("M5 6c0-3.600 14-3.600 14 0s-14 3.600-14 0v12c0 3.600 14 3.600 14 0V6"),
+            minus: parse("M5 12h14"),
+            flame: parse(
                 "M12 3.5c1 4 5.500 5.500 5.500 10.500a5.500 5.500 0 0 1-11 0c0-2 1-3.500 2-4.500 0 1.500.700 2.500 1.700 3C9.800 9.500 10.500 6 12 3.500z",
             ),
-            other: make("M13 3 5.500 13.500H11L10 21l8-11h-5.500z"),
+            bolt: parse("M13 3 5.500 13.500H11L10 21l8-11h-5.500z"),
         }
     }
 
-    fn of(&self, kind: &str) -> Option<&Path2d> {
-        match kind {
-            "slow" | "waits_for_a_lock" => self.slow.as_ref(),
-            "left_out" => self.left_out.as_ref(),
-            "hot_key" => self.hot.as_ref(),
-            kind if kind.starts_with("clock") => self.clock.as_ref(),
-            kind if kind.starts_with("disk") || kind == "unsynced_lost" => self.disk.as_ref(),
-            _ => self.other.as_ref(),
-        }
+    fn for_badge(&self, kind: &str) -> Option<&Path2d> {
+        use FaultType::*;
+        let icon = match FaultType::from_id(kind) {
+            Some(Slow) => &self.hourglass,
+            Some(HotKey) => &self.flame,
+            Some(ClockOffset | ClockDrift | ClockJump) => &self.clock,
+            Some(DiskLost | DiskStalled | DiskFull | UnsyncedLost) => &self.disk,
+            None if kind == WAITING_FOR_LOCK => &self.hourglass,
+            None if kind == LEFT_OUT => &self.minus,
+            _ => &self.bolt,
+        };
+        icon.as_ref()
     }
 }
 
 impl BadgeIcons {
-    /// A badge: icon and amount.
+    /// Draws a round badge centered at (`x`, `y`), followed by an amount such as "×8", which may be empty.
     pub fn draw_badge(&self, canvas: &Canvas, theme: &Theme, x: f64, y: f64, kind: &str, amount: &str) {
-        circle_path(canvas, x, y, 11.0);
+        circle_path(canvas, x, y, BADGE_RADIUS);
         canvas.set_fill_style_str(&theme.background);
         canvas.fill();
-        // What others hold of a node is a consequence, no fault.
-        let held = matches!(kind, "left_out" | "waits_for_a_lock");
-        canvas.set_stroke_style_str(if held { &theme.text } else { &theme.fault });
+        let is_fault = !matches!(kind, LEFT_OUT | WAITING_FOR_LOCK);
+        canvas.set_stroke_style_str(if is_fault { &theme.fault } else { &theme.text });
         canvas.set_line_width(1.5);
         canvas.stroke();
-        if let Some(icon) = self.0.get_or_init(Paths::new).of(kind) {
+        if let Some(icon) = self.0.get_or_init(IconPaths::new).for_badge(kind) {
             canvas.save();
-            let _ = canvas.translate(x - 7.0, y - 7.0);
-            let _ = canvas.scale(14.0 / 24.0, 14.0 / 24.0);
+            let _ = canvas.translate(x - ICON_SIZE / 2.0, y - ICON_SIZE / 2.0);
+            let _ = canvas.scale(ICON_SIZE / ICON_GRID, ICON_SIZE / ICON_GRID);
             canvas.set_line_width(2.2);
             canvas.stroke_with_path(icon);
             canvas.restore();
@@ -201,7 +209,7 @@ impl BadgeIcons {
             canvas.set_font(&format!("600 11px {}", theme.font));
             canvas.set_text_align("left");
             canvas.set_fill_style_str(&theme.fault);
-            let _ = canvas.fill_text(amount, x + 14.0, y + 4.0);
+            let _ = canvas.fill_text(amount, x + BADGE_RADIUS + 3.0, y + 4.0);
         }
     }
 }
