@@ -9,39 +9,45 @@ use crate::run::breakpoints::COMMON_METRICS;
 use crate::run::breakpoints::evaluate::fact_value;
 use crate::run::experiment::Experiment;
 
-/// Numbers that a condition can be on: id and name.
+/// Returns the id and label of each metric that a breakpoint can watch: the common ones, then the
+/// algorithm's.
 #[must_use]
-pub fn metric_choices(x: &Experiment) -> Vec<(String, String)> {
-    let all = COMMON_METRICS.map(|id| (id.to_owned(), text::translate(&format!("metric-{id}"), &[])));
-    let own = x.instance().algorithm().series.iter().map(|series| {
-        let label = labels::series(x.instance().algorithm(), series);
-        let unit = labels::series_unit(x.instance().algorithm(), series);
+pub fn metric_choices(experiment: &Experiment) -> Vec<(String, String)> {
+    let common = COMMON_METRICS.map(|id| (id.to_owned(), text::translate(&format!("metric-{id}"), &[])));
+    let declared = experiment.instance().algorithm().series.iter().map(|series| {
+        let label = labels::series(experiment.instance().algorithm(), series);
+        let unit = labels::series_unit(experiment.instance().algorithm(), series);
         (series.id.to_owned(), if unit.is_empty() { label } else { format!("{label} ({unit})") })
     });
-    all.into_iter().chain(own).collect()
+    common.into_iter().chain(declared).collect()
 }
 
-/// What becomes of a promise, in a sentence ("Clients are answered"). A grade that says why it does not hold is named as well.
+/// Describes a promise's outcome in a sentence, such as "Clients are answered". Any grade other than "kept"
+/// or "violated" is named in the sentence too.
 #[must_use]
-pub fn promise_outcome_label(x: &Experiment, promise: &str, grade: &str) -> String {
-    let what = labels::promise_outcome(x.instance().algorithm(), promise, grade == Grade::Kept.id());
-    let what = what.unwrap_or_else(|| promise.replace('_', " "));
+pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: &str) -> String {
+    let outcome =
+        labels::promise_outcome(experiment.instance().algorithm(), promise, grade == Grade::Kept.id());
+    let outcome = outcome.unwrap_or_else(|| promise.replace('_', " "));
     match grade {
-        "kept" | "violated" => what,
-        grade => text::translate("outcome-graded", &[("what", what), ("grade", grade.to_owned())]),
+        "kept" | "violated" => outcome,
+        grade => text::translate("outcome-graded", &[("what", outcome), ("grade", grade.to_owned())]),
     }
 }
 
-/// The promises that a condition can be on: id, and what is so while it holds.
+/// Returns the id of each promise that a breakpoint can watch, with a sentence that is true while it holds.
 #[must_use]
-pub fn promise_choices(x: &Experiment) -> Vec<(String, String)> {
-    let all = x.instance().promises();
-    all.iter()
-        .map(|promise| (promise.id.to_owned(), promise_outcome_label(x, promise.id, Grade::Kept.id())))
+pub fn promise_choices(experiment: &Experiment) -> Vec<(String, String)> {
+    let promises = experiment.instance().promises();
+    promises
+        .iter()
+        .map(|promise| {
+            (promise.id.to_owned(), promise_outcome_label(experiment, promise.id, Grade::Kept.id()))
+        })
         .collect()
 }
 
-/// What the page calls something that can be asked of a node.
+/// Translates a label from [`fact_choices`] for display.
 #[must_use]
 pub fn fact_label(label: &str) -> String {
     match label {
@@ -50,17 +56,18 @@ pub fn fact_label(label: &str) -> String {
     }
 }
 
-/// What can be asked of a node, with what it says now: "state", "caption", the labels of its facts. All in English.
+/// Returns the label and current value of each fact that a breakpoint can watch on `node`: "state",
+/// "caption", and the facts in the node's view. Both are in English, because breakpoints store them.
 #[must_use]
-pub fn fact_choices(x: &Experiment, node: u32) -> Vec<(String, String)> {
-    if node as usize >= x.node_names.len() {
+pub fn fact_choices(experiment: &Experiment, node: u32) -> Vec<(String, String)> {
+    if node as usize >= experiment.node_names.len() {
         return Vec::new();
     }
-    let view = x.simulation.observe(NodeId(node), Detail::Full);
-    let own = view.items.into_iter().filter_map(|item| match item {
+    let view = experiment.simulation.observe(NodeId(node), Detail::Full);
+    let fact_labels = view.items.into_iter().filter_map(|item| match item {
         Item::Fact(label, _) => Some(text::english_label(label)),
         _ => None,
     });
-    let all = ["state".to_owned(), "caption".to_owned()].into_iter().chain(own);
-    all.filter_map(|label| fact_value(x, node, &label).map(|value| (label, value))).collect()
+    let labels = ["state".to_owned(), "caption".to_owned()].into_iter().chain(fact_labels);
+    labels.filter_map(|label| fact_value(experiment, node, &label).map(|value| (label, value))).collect()
 }

@@ -1,6 +1,9 @@
-//! Why: what an event depends on. *Happens before* is Lamport's relation (Communications of the ACM 21(7), 1978): an event
-//! depends on what happened before at its node, and on the event that sent the message, set the timer or began the work
-//! that it is the end of. The chain is the part of it that one tells: from an event to its cause, and on.
+//! Explains why an event happened by finding the events that it depends on.
+//!
+//! The *causal past* of an event follows Lamport's happens-before relation (Communications of the ACM 21(7),
+//! 1978). An event depends on the earlier events at its node, and on its *cause*: the event that sent the
+//! message, set the timer or started the work. The *causal chain* is the part of the past reached by
+//! following causes only.
 
 use netsplit_sim::small::Set;
 use netsplit_sim::trace::{Kind, Record};
@@ -11,29 +14,29 @@ use crate::catalog::ids::StringId;
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 
-/// Steps of a chain that are told at once.
+/// The number of causes that [`causal_past`] follows for its chain.
 pub const MAX_CHAIN_STEPS: usize = 12;
-/// Events before the one asked for in which the causal past is looked for, if nobody says otherwise.
+/// The default number of earlier events to search for a causal past.
 pub const DEFAULT_LOOKBACK_EVENTS: u64 = 4_096;
 
-/// A step of a chain.
+/// One event in a causal chain.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct CausalStep {
-    /// Number of the event.
+    /// The event number.
     pub event: u64,
-    /// When (ns).
+    /// The time of the event (ns).
     pub time: u64,
-    /// Where: the node's number, `u32::MAX` for the time line of faults.
+    /// The node's index, or `u32::MAX` for a scheduled fault or action.
     pub node: u32,
-    /// The node's name.
+    /// The node's name. Empty for a scheduled fault or action.
     pub name: String,
-    /// "arrive", "timer" and so on.
+    /// The id of an [`EventKind`], such as "arrive" or "timer".
     pub kind: &'static str,
-    /// The kind of message that it is about: index in the legend.
+    /// The legend index of the message kind, if the event involves a message.
     pub message: Option<u8>,
-    /// What happened, in a sentence whose subject is the node.
+    /// A description of the event, with the node as its implied subject.
     pub sentence: String,
-    /// The event that caused it; 0 for none.
+    /// The number of the event that caused this one, or 0 if there is none.
     pub cause: u64,
 }
 
@@ -45,32 +48,37 @@ impl CausalStep {
     }
 }
 
-/// The causal past of an event within a part of the run.
+/// The causal past of an event, limited to a window of the trace.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct CausalPast {
-    /// The event.
+    /// The number of the event being explained.
     pub event: u64,
-    /// All events of the part that happened before it, itself among them, in order.
+    /// The event and all events in the window that happen before it, in ascending order.
     pub events: Vec<u64>,
-    /// Events in the part, up to this one.
+    /// The total number of events in the window, up to and including this one.
     pub of: usize,
-    /// The chain, oldest first; the event itself is the last one.
+    /// The causal chain, oldest first, plus the replies that the node collected earlier in the same round. It
+    /// ends with the event itself.
     pub chain: Vec<CausalStep>,
-    /// The event that the chain's oldest step was caused by, where it goes on; see [`causal_chain`].
+    /// The cause of the chain's oldest step, or 0 if the chain is complete. Pass it to [`causal_chain`] to
+    /// continue.
     pub older: u64,
 }
 
-/// What happened before an event among those from `from` on; nothing where the run has no such event so far.
+/// Computes the causal past of `event` among the events numbered `from` or higher. Returns `None` if the run
+/// has not reached `event`.
 #[must_use]
-pub fn causal_past(x: &Experiment, event: u64, from: u64) -> Option<CausalPast> {
-    let window = TraceWindow::replay(x, from.clamp(1, event.max(1)), event);
+pub fn causal_past(experiment: &Experiment, event: u64, from: u64) -> Option<CausalPast> {
+    let window = TraceWindow::replay(experiment, from.clamp(1, event.max(1)), event);
     let record = *window.event(event)?;
-    // Backwards: an event belongs to the past if one that does was caused by it, or came after it at its node.
-    let (mut nodes, mut causes): (Set<u32>, Set<u64>) = (Set::new(), Set::new());
+    // Walk backward. An event is in the past if it caused an event that is, or precedes one at the same node.
+    let mut nodes: Set<u32> = Set::new();
+    let mut causes: Set<u64> = Set::new();
     causes.add(event);
-    let (mut events, mut of) = (Vec::new(), 0);
+    let mut events = Vec::new();
+    let mut window_len = 0;
     for record in window.records.iter().rev().filter(|record| record.event >= from && is_event(record)) {
-        of += 1;
+        window_len += 1;
         let caused = causes.remove(&record.event).is_some();
         if caused || (nodes.contains(&record.node) && record.node != u32::MAX) {
             events.push(record.event);
@@ -81,71 +89,86 @@ pub fn causal_past(x: &Experiment, event: u64, from: u64) -> Option<CausalPast> 
         }
     }
     events.reverse();
-    let mut chain = causal_chain(x, event, MAX_CHAIN_STEPS);
+    let mut chain = causal_chain(experiment, event, MAX_CHAIN_STEPS);
     let older = chain.first().map_or(0, |step| step.cause);
-    gather(x, &window, &record, &mut chain);
-    Some(CausalPast { event, events, of, chain, older })
+    add_earlier_replies(experiment, &window, &record, &mut chain);
+    Some(CausalPast { event, events, of: window_len, chain, older })
 }
 
+/// Returns false for the record of a lost message, which is not an event of its own.
 fn is_event(record: &Record) -> bool {
     record.kind != Kind::Lost
 }
 
-/// From an event back to its cause and on, at most so many steps; oldest first. Older parts of the run are made again.
+/// Follows causes back from `event` and returns up to `max_steps` steps, oldest first. Replays earlier parts
+/// of the run as needed.
 #[must_use]
-pub fn causal_chain(x: &Experiment, event: u64, most: usize) -> Vec<CausalStep> {
-    let (mut steps, mut window, mut at) = (Vec::new(), TraceWindow::default(), event);
-    while at > 0 && steps.len() < most {
-        if at < window.first_event() {
-            window = TraceWindow::replay(x, at, at);
+pub fn causal_chain(experiment: &Experiment, event: u64, max_steps: usize) -> Vec<CausalStep> {
+    let mut steps = Vec::new();
+    let mut window = TraceWindow::default();
+    let mut current = event;
+    while current > 0 && steps.len() < max_steps {
+        if current < window.first_event() {
+            window = TraceWindow::replay(experiment, current, current);
         }
-        let Some(record) = window.event(at) else { break };
-        steps.push(step(x, &window, record));
-        at = record.cause();
+        let Some(record) = window.event(current) else { break };
+        steps.push(to_step(experiment, &window, record));
+        current = record.cause();
     }
     steps.reverse();
     steps
 }
 
-fn step(x: &Experiment, window: &TraceWindow, record: &Record) -> CausalStep {
+fn to_step(experiment: &Experiment, window: &TraceWindow, record: &Record) -> CausalStep {
     CausalStep {
         event: record.event,
         time: record.time,
         node: record.node,
-        name: if record.node == u32::MAX { String::new() } else { x.node_name(record.node) },
+        name: if record.node == u32::MAX { String::new() } else { experiment.node_name(record.node) },
         kind: record.kind.id(),
         message: (record.sent > 0 || record.kind == Kind::Arrive).then_some(record.label),
-        sentence: window.sentence(x, record),
+        sentence: window.sentence(experiment, record),
         cause: record.cause(),
     }
 }
 
-/// Adds the answers that the event's node had gathered before it: what came to it since it asked (the last step there
-/// before the chain came from elsewhere) and goes back to that, with what lies between. So a majority's votes are in the
-/// chain of the vote that made it one.
-fn gather(x: &Experiment, window: &TraceWindow, last: &Record, chain: &mut Vec<CausalStep>) {
-    let here = |step: &&CausalStep| step.node == last.node;
-    let mut asked = chain.iter().rev().skip_while(here).filter(here);
-    let Some(round) = asked.next().map(|step| step.event) else { return };
-    let start = window.records.partition_point(|record| record.event <= round);
-    let mut found: Set<u64> = Set::new();
+/// Adds the other replies to the request that `target` answers, so that the chain of a deciding vote shows
+/// the whole majority.
+///
+/// The request is the last step at the target's node before the chain leaves that node. A reply is any
+/// earlier arrival at the node whose causes lead back to the request. The events along the way are added too.
+fn add_earlier_replies(
+    experiment: &Experiment,
+    window: &TraceWindow,
+    last: &Record,
+    chain: &mut Vec<CausalStep>,
+) {
+    let on_target_node = |step: &&CausalStep| step.node == target.node;
+    let mut earlier_local_steps = chain.iter().rev().skip_while(on_target_node).filter(on_target_node);
+    let Some(request) = earlier_local_steps.next().map(|step| step.event) else { return };
+    let start = window.records.partition_point(|record| record.event <= request);
+    let mut reply_events: Set<u64> = Set::new();
     for record in window.records[start..].iter().filter(|record| is_event(record)) {
-        if record.node != last.node || record.kind != Kind::Arrive || record.event >= last.event {
+        if record.node != target.node || record.kind != Kind::Arrive || record.event >= target.event {
             continue;
         }
-        let (mut path, mut at) = (vec![record.event], record.cause());
-        while at > round && path.len() < MAX_CHAIN_STEPS {
-            path.push(at);
-            at = window.event(at).map_or(0, Record::cause);
+        let (mut path, mut ancestor) = (vec![record.event], record.cause());
+        while ancestor > request && path.len() < MAX_CHAIN_STEPS {
+            path.push(ancestor);
+            ancestor = window.event(ancestor).map_or(0, Record::cause);
         }
-        if at == round {
-            found.extend(path.into_iter().map(|event| (event, ())));
+        if ancestor == request {
+            reply_events.extend(path.into_iter().map(|event| (event, ())));
         }
     }
-    let known = |event: u64| chain.iter().any(|step| step.event == event);
-    let new: Vec<u64> = found.keys().copied().filter(|event| !known(*event)).take(MAX_CHAIN_STEPS).collect();
+    let in_chain = |event: u64| chain.iter().any(|step| step.event == event);
+    let missing: Vec<u64> =
+        reply_events.keys().copied().filter(|event| !in_chain(*event)).take(MAX_CHAIN_STEPS).collect();
     chain.extend(
-        new.into_iter().filter_map(|event| window.event(event)).map(|record| step(x, window, record)),
+        missing
+            .into_iter()
+            .filter_map(|event| window.event(event))
+            .map(|record| to_step(experiment, window, record)),
     );
     netsplit_sim::small::sort_by_key(chain, |step| step.event);
 }

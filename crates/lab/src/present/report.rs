@@ -1,4 +1,4 @@
-//! What a run came to: the object of `netsplit run --json`.
+//! The summary of a run, which `netsplit run --json` prints.
 
 use std::collections::BTreeMap;
 
@@ -17,34 +17,35 @@ use crate::run::monitors::lost_writes::series_values;
 use crate::run::recording::metrics::{Latency, Operations};
 use crate::run::recording::write_outage::WriteOutage;
 
-/// A run's result.
+/// The metrics and verdicts of a run, up to the cursor.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Report {
-    /// Title of the scenario.
+    /// The scenario's title.
     pub title: String,
-    /// Pattern.
+    /// The pattern's id.
     pub pattern: String,
-    /// Algorithm.
+    /// The algorithm's id.
     pub algorithm: String,
-    /// Seed, as the scenario says it.
+    /// The seed, formatted as in the scenario.
     pub seed: String,
     /// Simulated time (ns).
     pub time_ns: u64,
-    /// Why the run ended: "duration", "until" or the limit that was reached.
+    /// Why the run stopped: "duration" at its end, "until" before its end, or the id of the limit that it
+    /// hit.
     pub ended: String,
-    /// 32 hexadecimal digits.
+    /// The hash of the trace, as 32 hexadecimal digits.
     pub trace_hash: String,
-    /// Events processed.
+    /// The number of events processed.
     pub events: u64,
-    /// The engine and the semantics numbers.
+    /// The versions that produced the run.
     pub engine: Engine,
-    /// Numbers.
+    /// Operation counts, latencies and other measurements.
     pub metrics: Metrics,
-    /// The promises and what became of them.
+    /// One verdict for each promise that the algorithm declares.
     pub verdicts: Vec<Verdict>,
-    /// Faults and actions that found no target.
+    /// The labels of the faults and actions that had no target.
     pub no_effect: Vec<String>,
-    /// The faults on `"leader"` that found one.
+    /// The faults that targeted `"leader"` while there was a leader.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub leader_faults: Vec<LeaderFault>,
     /// The step that an operator has to take, if the system cannot recover on its own.
@@ -55,20 +56,20 @@ pub struct Report {
 /// A fault on `"leader"` and the node that it hit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct LeaderFault {
-    /// When it began (ns).
+    /// The fault's start time (ns).
     pub at_ns: u64,
     /// The node that was the leader.
     pub node: String,
-    /// The fault in a few words.
+    /// A short description of the fault.
     pub label: String,
 }
 
-/// What ran.
+/// The versions needed to reproduce a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Engine {
-    /// "netsplit".
+    /// Always "netsplit".
     pub name: String,
-    /// Version of the program.
+    /// The crate version.
     pub version: String,
     /// The engine's semantics number.
     pub semantics: u32,
@@ -76,63 +77,63 @@ pub struct Engine {
     pub algorithm_semantics: u32,
 }
 
-/// Numbers of a run up to the cursor, without the operations that began during the warm-up.
+/// Measurements up to the cursor. Operations that started during the warm-up are excluded.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Metrics {
-    /// Counts.
+    /// Operation counts by outcome.
     pub operations: Operations,
-    /// Latency from the invocation; absent where no operation has ended.
+    /// Latency measured from the invocation, or `None` if no operation has completed.
     pub latency_ms: Option<Latency>,
-    /// The same from the intended start.
+    /// Latency measured from the intended start time, which corrects for coordinated omission.
     pub latency_from_intended_ms: Option<Latency>,
-    /// Operations that ended, per second.
+    /// Completed operations per second, whatever their outcome.
     pub throughput_per_s: f64,
-    /// Operations that are ok, per second.
+    /// Successful operations per second.
     pub goodput_per_s: f64,
     /// The longest time in which no write succeeded; absent if no client tried to write.
     #[serde(flatten)]
     pub longest_write_outage: Option<WriteOutage>,
-    /// Work in service and waiting, by node with workers: mean and most over the samples.
+    /// The load of each node that has workers, by node name.
     pub queues: BTreeMap<String, Queue>,
-    /// The algorithm's own series, as they stood at the end.
+    /// The final value of each series that the algorithm declares, by id.
     #[serde(flatten)]
     pub own: BTreeMap<String, f64>,
 }
 
-/// Work at a node.
+/// The number of jobs in service or waiting at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Queue {
-    /// Mean over the samples.
+    /// The mean over all samples.
     pub mean: f64,
-    /// Most at a sample.
+    /// The maximum over all samples.
     pub most: u32,
 }
 
-/// What became of a promise.
+/// The result of checking one promise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Verdict {
-    /// The promise's id, as in `expect`; or that of a model or an invariant.
+    /// The id of the promise, consistency model or invariant, as used in a scenario's `expect`.
     pub promise: String,
-    /// "consistency", "durability" or "liveness"; "invariant" for one that was watched and broken.
+    /// "consistency", "durability" or "liveness", or "invariant" for a violated invariant.
     pub aspect: String,
-    /// Whether it is promised at all.
+    /// Whether the algorithm promises this property.
     pub promised: bool,
-    /// Under which conditions.
+    /// The assumptions that the promise depends on.
     pub assuming: Vec<String>,
-    /// "kept", "broken", "assumption_broken", "undecided"; "never_promised" where it is not promised.
+    /// The id of a [`Grade`]: "kept", "broken", "assumption_broken", "undecided" or "never_promised".
     pub verdict: String,
-    /// How many violations, stale reads, lost writes … the check of this run found.
+    /// The number of violations found, such as stale reads or lost writes.
     pub number: u64,
-    /// When the first of them was (ns).
+    /// The time of the first violation (ns).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first_ns: Option<u64>,
-    /// What the check of this run found, in words; nothing where there is none.
+    /// A description of the checker's findings, or `None` if it would only repeat `sentence`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub found: Option<String>,
-    /// The operations that show it, each in a sentence.
+    /// One sentence for each operation that demonstrates the violation.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub witness: Vec<String>,
-    /// In words.
+    /// A description of the promise.
     pub sentence: String,
 }
 
@@ -142,47 +143,45 @@ impl Verdict {
     pub fn grade(&self) -> Grade {
         Grade::from_id(&self.verdict).unwrap_or_default()
     }
-}
 
-impl Verdict {
-    /// Whether the run speaks against it. That it was never promised is no excuse for what somebody expects; that an
-    /// assumption of the promise was broken is one.
+    /// Returns true if the run violated the property, whether or not it was promised. A violation does not
+    /// count if one of the promise's assumptions was broken.
     #[must_use]
     pub fn is_violated(&self) -> bool {
         self.number > 0 && ["broken", "never_promised"].contains(&self.verdict.as_str())
     }
 }
 
-/// Operations of a verdict that are shown.
-const SHOWN: usize = 40;
+/// The maximum length of [`Verdict::witness`].
+const MAX_WITNESS_OPERATIONS: usize = 40;
 
-pub(crate) fn build_report(x: &Experiment) -> Report {
-    let counted = x.metrics();
-    let operations = counted.operations();
-    let (latency_ms, latency_from_intended_ms) = counted.latency(&x.overdue_waits());
-    let seconds = x.now().saturating_sub(counted.warm_up) as f64 / 1e9;
+pub(crate) fn build_report(experiment: &Experiment) -> Report {
+    let metrics = experiment.metrics();
+    let operations = metrics.operations();
+    let (latency_ms, latency_from_intended_ms) = metrics.latency(&experiment.overdue_waits());
+    let seconds = experiment.now().saturating_sub(metrics.warm_up) as f64 / 1e9;
     let rate = |count: u64| if seconds > 0.0 { count as f64 / seconds } else { 0.0 };
-    let ended = match x.limit().filter(|_| x.finished()) {
+    let ended = match experiment.limit().filter(|_| experiment.finished()) {
         Some(limit) => limit,
-        None if x.now() >= x.duration() => "duration",
+        None if experiment.now() >= experiment.duration() => "duration",
         None => "until",
     };
-    let blocks = x.faults();
-    let stop = x.scenario.workload.stop.map(|stop| stop.0);
+    let faults = experiment.faults();
+    let stop = experiment.scenario.workload.stop.map(|stop| stop.0);
     Report {
-        title: x.scenario.title.clone(),
-        pattern: x.scenario.system.pattern.clone(),
-        algorithm: x.scenario.system.algorithm.clone(),
-        seed: x.scenario.seed.to_string(),
-        time_ns: x.now(),
+        title: experiment.scenario.title.clone(),
+        pattern: experiment.scenario.system.pattern.clone(),
+        algorithm: experiment.scenario.system.algorithm.clone(),
+        seed: experiment.scenario.seed.to_string(),
+        time_ns: experiment.now(),
         ended: ended.to_owned(),
-        trace_hash: x.trace_hash(),
-        events: x.events(),
+        trace_hash: experiment.trace_hash(),
+        events: experiment.events(),
         engine: Engine {
             name: "netsplit".to_owned(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             semantics: ENGINE_SEMANTICS,
-            algorithm_semantics: x.instance().algorithm().semantics,
+            algorithm_semantics: experiment.instance().algorithm().semantics,
         },
         metrics: Metrics {
             throughput_per_s: rate(operations.ok + operations.failed + operations.timed_out),
@@ -190,74 +189,79 @@ pub(crate) fn build_report(x: &Experiment) -> Report {
             operations,
             latency_ms,
             latency_from_intended_ms,
-            longest_write_outage: counted.write_gaps.longest(x.now(), counted.warm_up, stop),
-            queues: queues(x),
-            own: series_values(x).into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
+            longest_write_outage: metrics.write_gaps.longest(experiment.now(), metrics.warm_up, stop),
+            queues: queues(experiment),
+            own: series_values(experiment).into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
         },
-        verdicts: check_declared(x, DEFAULT_STEP_BUDGET).into_iter().map(|row| verdict(x, row)).collect(),
-        no_effect: blocks.into_iter().filter(|block| block.no_effect).map(|block| block.label).collect(),
-        leader_faults: leader_faults(x),
-        remedy: x.remedy(),
+        verdicts: check_declared(experiment, DEFAULT_STEP_BUDGET)
+            .into_iter()
+            .map(|result| to_verdict(experiment, result))
+            .collect(),
+        no_effect: faults.into_iter().filter(|fault| fault.no_effect).map(|fault| fault.label).collect(),
+        leader_faults: leader_faults(experiment),
+        remedy: experiment.remedy(),
     }
 }
 
-fn leader_faults(x: &Experiment) -> Vec<LeaderFault> {
-    let hits = x.timeline.leader_hits.iter().map(|(entry, node)| LeaderFault {
-        at_ns: x.timeline.entries[*entry].at,
-        node: x.node_name(node.0),
-        label: timeline_entry_label(x, *entry as u32),
+fn leader_faults(experiment: &Experiment) -> Vec<LeaderFault> {
+    let hits = experiment.timeline.leader_hits.iter().map(|(entry, node)| LeaderFault {
+        at_ns: experiment.timeline.entries[*entry].at,
+        node: experiment.node_name(node.0),
+        label: timeline_entry_label(experiment, *entry as u32),
     });
-    hits.filter(|hit| hit.at_ns <= x.now()).collect()
+    hits.filter(|hit| hit.at_ns <= experiment.now()).collect()
 }
 
-fn queues(x: &Experiment) -> BTreeMap<String, Queue> {
-    let samples = x.recorder.samples_between(x.scenario.workload.warm_up.0, x.now());
-    let core = x.simulation.core();
-    let works = |id: &usize| core.meta[*id].workers > 0 && !core.nodes[*id].absent && !samples.is_empty();
+fn queues(experiment: &Experiment) -> BTreeMap<String, Queue> {
+    let samples =
+        experiment.recorder.samples_between(experiment.scenario.workload.warm_up.0, experiment.now());
+    let core = experiment.simulation.core();
+    let has_workers =
+        |id: &usize| core.meta[*id].workers > 0 && !core.nodes[*id].absent && !samples.is_empty();
     (0..core.meta.len())
-        .filter(works)
+        .filter(has_workers)
         .map(|id| {
             let loads = samples.iter().filter_map(|sample| sample.load.get(id).copied());
-            let (sum, most) =
-                loads.fold((0u64, 0), |(sum, most), load| (sum + u64::from(load), most.max(load)));
-            (x.node_name(id as u32), Queue { mean: sum as f64 / samples.len() as f64, most })
+            let (sum, max) = loads.fold((0u64, 0), |(sum, max), load| (sum + u64::from(load), max.max(load)));
+            (experiment.node_name(id as u32), Queue { mean: sum as f64 / samples.len() as f64, most: max })
         })
         .collect()
 }
 
-/// A row of the judges as a report has it. The algorithm's own sentence says what it promises.
-fn verdict(x: &Experiment, row: CheckResult) -> Verdict {
-    let promises = x.instance().promises();
-    let own = promises.iter().find(|promise| promise.id == row.id);
-    let said = own.map(|promise| labels::promise(x.instance().algorithm(), promise));
+/// Converts a check result for the report, preferring the algorithm's own wording of the promise.
+fn to_verdict(experiment: &Experiment, result: CheckResult) -> Verdict {
+    let promises = experiment.instance().promises();
+    let declared = promises.iter().find(|promise| promise.id == result.id);
+    let promise_text = declared.map(|promise| labels::promise(experiment.instance().algorithm(), promise));
     Verdict {
-        // What nobody promised is not kept either, even if nothing speaks against it.
-        verdict: if row.promised { row.grade.id() } else { Grade::NeverPromised.id() }.to_owned(),
-        sentence: said.clone().unwrap_or_else(|| row.title.clone()),
-        witness: row
+        // A property that was never promised is not reported as kept, even if the run did not violate it.
+        verdict: if result.promised { result.grade.id() } else { Grade::NeverPromised.id() }.to_owned(),
+        sentence: promise_text.clone().unwrap_or_else(|| result.title.clone()),
+        witness: result
             .operations
             .iter()
-            .take(SHOWN)
-            .map(|invoke| explain::describe_operation(x, *invoke))
+            .take(MAX_WITNESS_OPERATIONS)
+            .map(|invoke| explain::describe_operation(experiment, *invoke))
             .collect(),
-        found: (said.as_ref() != Some(&row.sentence)).then_some(row.sentence),
-        promise: row.id,
-        aspect: row.aspect.to_owned(),
-        promised: row.promised,
-        assuming: row.assuming,
-        number: row.number,
-        first_ns: row.first.map(|(_, time)| time),
+        found: (promise_text.as_ref() != Some(&result.sentence)).then_some(result.sentence),
+        promise: result.id,
+        aspect: result.aspect.to_owned(),
+        promised: result.promised,
+        assuming: result.assuming,
+        number: result.number,
+        first_ns: result.first.map(|(_, time)| time),
     }
 }
 
-/// All that the judges know of, as of the cursor: slower than the report, which has the algorithm's own promises only.
+/// Runs every applicable check up to the cursor, with a search budget of `steps`. This is slower than
+/// [`Experiment::report`], which checks only the declared promises.
 #[must_use]
-pub fn all_verdicts(x: &Experiment, steps: u64) -> Vec<Verdict> {
-    check_all(x, steps).into_iter().map(|row| verdict(x, row)).collect()
+pub fn all_verdicts(experiment: &Experiment, steps: u64) -> Vec<Verdict> {
+    check_all(experiment, steps).into_iter().map(|result| to_verdict(experiment, result)).collect()
 }
 
 impl Experiment {
-    /// What happened up to the cursor.
+    /// Summarizes the run up to the cursor.
     #[must_use]
     pub fn report(&self) -> Report {
         build_report(self)
@@ -272,17 +276,17 @@ mod tests {
     use crate::catalog::defaults::default_scenario;
 
     #[test]
-    fn every_number_has_a_name() {
-        let mut nameless = std::collections::BTreeSet::new();
+    fn every_metric_has_a_label() {
+        let mut unlabeled = std::collections::BTreeSet::new();
         for pattern in &registry::PATTERNS {
             for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
                 let scenario = default_scenario(pattern.id, algorithm.id);
-                let mut x = Experiment::open(&scenario).expect("valid");
-                x.seek(2_000_000_000);
-                let ids = x.report().metrics.own.into_keys();
-                nameless.extend(ids.filter(|id| labels::metric(id).starts_with("value-")));
+                let mut experiment = Experiment::open(&scenario).expect("valid");
+                experiment.seek(2_000_000_000);
+                let ids = experiment.report().metrics.own.into_keys();
+                unlabeled.extend(ids.filter(|id| labels::metric(id).starts_with("value-")));
             }
         }
-        assert!(nameless.is_empty(), "{nameless:?}");
+        assert!(unlabeled.is_empty(), "{unlabeled:?}");
     }
 }

@@ -5,10 +5,10 @@ use netsplit_scenario::{Scenario, encode};
 use crate::catalog::declarations::catalog;
 use crate::catalog::gallery::has_gallery_texts;
 
-/// What follows a page's address to come to the moment that a scenario is the record of: `#s=1.…`.
+/// Encodes `scenario` as a URL fragment (`#s=1.…`) that reproduces the run and its view.
 #[must_use]
 pub fn link(mut scenario: Scenario) -> String {
-    // Who has written other texts means them.
+    // A story id would replace the user's edited texts with the gallery's.
     if scenario.view.story.is_some() && !has_gallery_texts(&scenario) {
         scenario.view.story = None;
     }

@@ -1,6 +1,6 @@
-//! A part of the run's trace, made again by replay, and what was said on the way.
+//! A range of the trace, recreated by replay. Runs do not store their full trace.
 
-use netsplit_sim::history::{Observation, Outcome, What};
+use netsplit_sim::history::{Observation, ObservationKind, Outcome};
 use netsplit_sim::trace::{Kind, Record};
 
 use crate::i18n::labels;
@@ -10,7 +10,7 @@ use crate::present::event_log::sentences::observation_sentence;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 
-/// Records in the order of their events, from a copy of the world on.
+/// The trace records and observations of consecutive events, starting at a snapshot.
 #[derive(Default)]
 pub(crate) struct TraceWindow {
     pub records: Vec<Record>,
@@ -18,39 +18,47 @@ pub(crate) struct TraceWindow {
 }
 
 impl TraceWindow {
-    /// From the copy of the world before an event up to another one.
-    pub(crate) fn replay(x: &Experiment, from: u64, to: u64) -> Self {
+    /// Replays from the last snapshot before event `from` through event `to`.
+    pub(crate) fn replay(experiment: &Experiment, from: u64, to: u64) -> Self {
         let mut window = Self::default();
-        let mut replay = Replay::before_event(x, from);
-        replay.run_traced(x, to, x.frontier(), &mut window.records, Some(&mut window.observations));
-        // A fault on several nodes makes several events at once.
+        let mut replay = Replay::before_event(experiment, from);
+        replay.run_traced(
+            experiment,
+            to,
+            experiment.frontier(),
+            &mut window.records,
+            Some(&mut window.observations),
+        );
+        // The replay can overshoot, because a fault on several nodes produces several events in one step.
         window.records.truncate(window.records.partition_point(|record| record.event <= to));
         window
     }
 
-    /// The number of its first event.
+    /// Returns the number of the first event, or `u64::MAX` if the window is empty.
     pub(crate) fn first_event(&self) -> u64 {
         self.records.first().map_or(u64::MAX, |record| record.event)
     }
 
-    /// The record of an event itself: losses on the way carry the number of the event that they happened in.
+    /// Returns the record of `event`. Records of messages lost during the event share its number but come
+    /// after it.
     pub(crate) fn event(&self, event: u64) -> Option<&Record> {
-        let from = self.records.partition_point(|record| record.event < event);
-        self.records.get(from).filter(|record| record.event == event)
+        let index = self.records.partition_point(|record| record.event < event);
+        self.records.get(index).filter(|record| record.event == event)
     }
 
-    /// The label of the message that a record is about.
-    pub(crate) fn message_label(x: &Experiment, record: &Record) -> String {
-        labels::message_by_index(x.instance().algorithm(), record.label)
+    /// Returns the label of the record's message kind.
+    pub(crate) fn message_label(experiment: &Experiment, record: &Record) -> String {
+        labels::message_by_index(experiment.instance().algorithm(), record.label)
     }
 
-    /// What happened in an event, in a sentence: what its node said, otherwise what the engine knows.
-    pub(crate) fn sentence(&self, x: &Experiment, record: &Record) -> String {
-        let from = self.observations.partition_point(|seen| seen.event < record.event);
-        let said = self.observations[from..].iter().take_while(|seen| seen.event == record.event);
-        let said: Vec<String> = said.filter_map(|seen| spoken(x, seen)).collect();
-        if !said.is_empty() {
-            return said.join("; ");
+    /// Describes an event using its observations, or with a generic sentence for its kind if it has none.
+    pub(crate) fn sentence(&self, experiment: &Experiment, record: &Record) -> String {
+        let start = self.observations.partition_point(|observation| observation.event < record.event);
+        let observations = self.observations[start..].iter().take_while(|other| other.event == record.event);
+        let sentences: Vec<String> =
+            observations.filter_map(|observation| describe_observation(experiment, observation)).collect();
+        if !sentences.is_empty() {
+            return sentences.join("; ");
         }
         let id = match record.kind {
             Kind::Served if record.peer == u32::MAX => "step-work",
@@ -64,24 +72,29 @@ impl TraceWindow {
             Kind::Lost => "step-lost",
         };
         let args = [
-            ("peer", x.node_name(record.peer)),
-            ("message", Self::message_label(x, record)),
+            ("peer", experiment.node_name(record.peer)),
+            ("message", Self::message_label(experiment, record)),
             ("sent", format_time(record.sent)),
         ];
         translate(id, &args)
     }
 }
 
-/// What an observation says about its event; nothing for those that belong to other records.
-fn spoken(x: &Experiment, seen: &Observation) -> Option<String> {
-    Some(match &seen.what {
-        What::Note(..) | What::Fault(..) | What::NoEffect(_) => observation_sentence(x, seen)?,
-        What::Invoke(operation, _) => {
-            let what = labels::operation(operation.function, operation.key);
-            translate("step-invoke", &[("what", what)])
+/// Describes an observation. Returns `None` for the kinds that other records already cover.
+fn describe_observation(experiment: &Experiment, observation: &Observation) -> Option<String> {
+    Some(match &observation.what {
+        ObservationKind::Note(..) | ObservationKind::Fault(..) | ObservationKind::NoEffect(_) => {
+            observation_sentence(experiment, observation)?
         }
-        What::Complete(_, Outcome::Ok(_), _) => translate("step-answered", &[]),
-        What::Complete(..) => translate("step-failed", &[]),
-        What::Born | What::Died(_) | What::Lost(..) | What::Breach(_) => return None,
+        ObservationKind::Invoke(operation, _) => {
+            let label = labels::operation(operation.function, operation.key);
+            translate("step-invoke", &[("what", label)])
+        }
+        ObservationKind::Complete(_, Outcome::Ok(_), _) => translate("step-answered", &[]),
+        ObservationKind::Complete(..) => translate("step-failed", &[]),
+        ObservationKind::Born
+        | ObservationKind::Died(_)
+        | ObservationKind::Lost(..)
+        | ObservationKind::Breach(_) => return None,
     })
 }

@@ -1,4 +1,6 @@
 //! Time series of a run: charts, plots against theory, and the lanes below the timeline.
+//!
+//! Time is divided into equal *buckets*, and a series has one value per bucket.
 
 mod lanes;
 mod series;
@@ -8,68 +10,67 @@ use serde::{Deserialize, Serialize};
 use crate::run::experiment::Experiment;
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
 
-/// A chart: several lines over one time axis, equal buckets.
+/// One or more lines over a shared time axis.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Chart {
-    /// Id ("throughput", "latency", "queues", or the algorithm's own).
+    /// "throughput", "latency", "queues", or an id that the algorithm declares.
     pub id: String,
-    /// Title.
+    /// The chart's title.
     pub label: String,
-    /// Unit.
+    /// The unit of the values. May be empty.
     pub unit: String,
     /// Width of a bucket (ns).
     pub bucket: u64,
-    /// (label, one value a bucket; NaN-free: `None` where nothing was measured).
+    /// Each line's label and its value per bucket. A value is `None`, never NaN, if nothing was measured.
     pub lines: Vec<(String, Vec<Option<f64>>)>,
-    /// Draw on a logarithmic axis.
+    /// Whether to use a logarithmic y-axis.
     pub log: bool,
 }
 
-/// Two measures against each other, up to the cursor, beside what theory says of them.
+/// One series plotted against another up to the cursor, with the curve that theory predicts.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Plot {
-    /// Id.
+    /// The id that the algorithm declares for the plot.
     pub id: String,
-    /// What is drawn upwards.
+    /// The label of the y-axis.
     pub label: String,
-    /// What is drawn to the right.
+    /// The label of the x-axis.
     pub along: String,
-    /// What the theory is called.
+    /// The name of the theoretical curve.
     pub theory: String,
-    /// The run's way: (to the right, upwards), a share of 1.
+    /// The measured `(x, y)` points in time order. `y` is a fraction between 0 and 1.
     pub run: Vec<(f64, f64)>,
-    /// The theory's line, from 0 to the right edge.
+    /// The `(x, y)` points of the theoretical curve, from 0 to the right edge.
     pub expected: Vec<(f64, f64)>,
 }
 
-/// A band on a lane of the time line (who led when).
+/// A labeled period on a timeline lane, such as one node's time as leader.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Band {
-    /// Lane id.
+    /// The lane's id.
     pub lane: String,
-    /// Printed in it.
+    /// The text inside the band.
     pub label: String,
-    /// Hue class.
+    /// The hue class, which selects the band's color.
     pub hue: u32,
-    /// From (ns).
+    /// The start time (ns).
     pub from: u64,
-    /// To (ns).
+    /// The end time (ns).
     pub to: u64,
 }
 
-/// An amount on a lane of the time line, in equal buckets from the run's start: how often something happened, or how much of
-/// something there was.
+/// A timeline lane that shows a count or a level for each bucket since the start of the run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct AmountLane {
-    /// Lane id ("queues", "failures").
+    /// The lane's id: "queues" or "failures".
     pub lane: String,
-    /// Printed beside it.
+    /// The text beside the lane.
     pub label: String,
     /// Width of a bucket (ns).
     pub bucket: u64,
-    /// The most in each bucket, or how many.
+    /// The value per bucket: the maximum level for a gauge, otherwise the count.
     pub values: Vec<u64>,
-    /// It says how much there was: the newest value counts.
+    /// Whether the values are levels rather than counts. A gauge is summarized by its latest value.
     #[serde(default)]
     pub gauge: bool,
 }
@@ -89,52 +90,53 @@ impl Experiment {
 }
 
 impl TimeSeries<'_> {
-    /// The charts, up to the frontier.
+    /// Returns the charts, up to the frontier.
     #[must_use]
     pub fn charts(&self) -> Vec<Chart> {
         series::charts(self.experiment)
     }
 
-    /// The bands on the lanes, up to the frontier.
+    /// Returns the bands of all timeline lanes, up to the frontier.
     #[must_use]
     pub fn bands(&self) -> Vec<Band> {
         lanes::bands(self.experiment)
     }
 
-    /// The amounts on further lanes, up to the frontier.
+    /// Returns the lanes that show counts and levels, up to the frontier.
     #[must_use]
     pub fn amounts(&self) -> Vec<AmountLane> {
         lanes::amounts(self.experiment)
     }
 
-    /// Measures against each other, up to the cursor.
+    /// Returns the algorithm's plots against theory, up to the cursor.
     #[must_use]
     pub fn plots(&self) -> Vec<Plot> {
         series::plots(self.experiment)
     }
-}
 
-impl TimeSeries<'_> {
-    /// What a number was in each of the last so many complete windows before the cursor: a series of the algorithm by its id,
-    /// "ok" (answers per second), or else the 99th percentile of latency (ms). Windows without a value are left out.
+    /// Returns the value of `metric` in each of the last `max_buckets` complete buckets before the cursor,
+    /// skipping buckets without a value.
+    ///
+    /// `metric` is the id of one of the algorithm's series, or "ok" for successful operations per second.
+    /// Any other id selects the p99 latency (ms).
     #[must_use]
-    pub fn recent_values(&self, number: &str, most: usize) -> Vec<f64> {
+    pub fn recent_values(&self, metric: &str, max_buckets: usize) -> Vec<f64> {
         let metrics = self.experiment.recorder.metrics();
         let series =
-            self.experiment.instance().algorithm().series.iter().position(|series| series.id == number);
+            self.experiment.instance().algorithm().series.iter().position(|series| series.id == metric);
         let complete = (self.experiment.now() / metrics.bucket_width) as usize;
-        let value = |at: usize| {
+        let value = |index: usize| {
             if let Some(series) = series {
-                // Where it stood at the window's end.
-                let last = (at + 1) * SAMPLES_PER_BUCKET as usize - 1;
+                // Use the bucket's last sample.
+                let last = (index + 1) * SAMPLES_PER_BUCKET as usize - 1;
                 return *self.experiment.recorder.samples.get(last)?.values.get(series)?;
             }
-            let window = metrics.buckets.get(at);
-            if number == "ok" {
-                return Some(window.map_or(0, |window| window.ok) as f64 * 1e9 / metrics.bucket_width as f64);
+            let bucket = metrics.buckets.get(index);
+            if metric == "ok" {
+                return Some(bucket.map_or(0, |bucket| bucket.ok) as f64 * 1e9 / metrics.bucket_width as f64);
             }
-            self.experiment.recorder.p99(at)
+            self.experiment.recorder.p99(index)
         };
-        (complete.saturating_sub(most)..complete).filter_map(value).collect()
+        (complete.saturating_sub(max_buckets)..complete).filter_map(value).collect()
     }
 }

@@ -1,5 +1,7 @@
-//! The event log as a list of which only a part is seen: which lines a filter takes is known for all of them, sentences
-//! are made of those that are looked at.
+//! Filters the event log for a virtualized list.
+//!
+//! The filter stores only the line numbers that match, and sentences are built for the visible rows. A line
+//! number counts all records written earlier in the run, so it stays valid when the log drops old records.
 
 use crate::catalog::ids::StringId;
 use crate::present::event_log::sentences::to_entry;
@@ -7,125 +9,138 @@ use crate::present::event_log::{LogEntry, log_kind};
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::{LogEvent, LogRecord};
 
-/// Which lines are listed.
+/// Selects entries of the event log. An entry must match every field that is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LogFilter {
-    /// Of these kinds ("note", "notable" …), with a space between them; of all where it is empty.
+    /// The ids of the log kinds to include ("note", "notable" …), separated by spaces. Empty for all kinds.
     pub kind: String,
-    /// About this node.
+    /// The node that an entry must involve.
     pub node: Option<u32>,
-    /// With these letters in their sentence, large or small.
+    /// Text that the sentence must contain, ignoring ASCII case.
     pub text: String,
 }
 
-/// The lines that a filter takes, by their numbers: how many were written before them in this run.
+/// The lines of the event log that match a filter, updated incrementally.
 #[derive(Clone, Debug, Default)]
 pub struct FilteredLog {
     filter: LogFilter,
-    found: Vec<u64>,
-    /// So many lines were looked at.
-    seen: u64,
+    matching_lines: Vec<u64>,
+    /// The number of the next line to test.
+    scanned: u64,
 }
 
 impl LogFilter {
-    fn takes(&self, x: &Experiment, line: &LogRecord) -> bool {
-        if !self.kind.is_empty() && !self.kind.split(' ').any(|of| of == log_kind(&line.kind).id()) {
+    fn matches(&self, experiment: &Experiment, record: &LogRecord) -> bool {
+        if !self.kind.is_empty() && !self.kind.split(' ').any(|id| id == log_kind(&record.kind).id()) {
             return false;
         }
-        // A fault's sentence names whom it strikes.
-        let fault = matches!(line.kind, LogEvent::Fault(..) | LogEvent::NoOp(_));
-        let about = |node: u32| match line.kind {
-            LogEvent::Lost(to, _) => line.node == node || to == node,
-            _ if fault => {
-                let name = x.node_name(node);
-                to_entry(x, line).sentence.split([' ', ',', ':', '|', '<', '>']).any(|word| word == name)
+        // A fault's record has no node, so look for the node's name in its sentence.
+        let is_fault = matches!(record.kind, LogEvent::Fault(..) | LogEvent::NoOp(_));
+        let involves = |node: u32| match record.kind {
+            LogEvent::Lost(to, _) => record.node == node || to == node,
+            _ if is_fault => {
+                let name = experiment.node_name(node);
+                to_entry(experiment, record)
+                    .sentence
+                    .split([' ', ',', ':', '|', '<', '>'])
+                    .any(|word| word == name)
             }
-            _ => line.node == node,
+            _ => record.node == node,
         };
-        if self.node.is_some_and(|node| !about(node)) {
+        if self.node.is_some_and(|node| !involves(node)) {
             return false;
         }
         self.text.is_empty()
-            || to_entry(x, line).sentence.to_ascii_lowercase().contains(&self.text.to_ascii_lowercase())
+            || to_entry(experiment, record)
+                .sentence
+                .to_ascii_lowercase()
+                .contains(&self.text.to_ascii_lowercase())
     }
 }
 
 impl FilteredLog {
-    /// The run has become another one.
+    /// Discards all results. Call this when the run changes.
     pub fn reset(&mut self) {
-        self.found.clear();
-        self.seen = 0;
+        self.matching_lines.clear();
+        self.scanned = 0;
     }
 
-    /// Looks at what was written since, at so many lines at most; whether that was all.
-    pub fn update(&mut self, x: &Experiment, filter: &LogFilter, most: usize) -> bool {
-        let written = x.recorder.log_records_written();
-        let first = written - x.recorder.log.len() as u64;
-        if self.filter != *filter || written < self.seen {
+    /// Tests up to `max_lines` new lines, starting over if the filter has changed. Returns true if no lines
+    /// remain.
+    pub fn update(&mut self, experiment: &Experiment, filter: &LogFilter, max_lines: usize) -> bool {
+        let written = experiment.recorder.log_records_written();
+        let first = written - experiment.recorder.log.len() as u64;
+        if self.filter != *filter || written < self.scanned {
             self.reset();
             self.filter = filter.clone();
         }
-        // What the log has forgotten is not listed any more.
-        let gone = self.found.partition_point(|line| *line < first);
-        self.found.drain(..gone);
-        let from = self.seen.max(first);
-        let to = written.min(from.saturating_add(most as u64));
+        // Remove the lines that the log has dropped.
+        let dropped = self.matching_lines.partition_point(|line| *line < first);
+        self.matching_lines.drain(..dropped);
+        let from = self.scanned.max(first);
+        let to = written.min(from.saturating_add(max_lines as u64));
         for number in from..to {
-            if let Some(line) = x.recorder.log.get((number - first) as usize)
-                && filter.takes(x, line)
+            if let Some(record) = experiment.recorder.log.get((number - first) as usize)
+                && filter.matches(experiment, record)
             {
-                self.found.push(number);
+                self.matching_lines.push(number);
             }
         }
-        self.seen = to;
+        self.scanned = to;
         to == written
     }
 
-    /// How many lines there are.
+    /// Returns the number of matching lines.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.found.len()
+        self.matching_lines.len()
     }
 
-    /// Whether there are none.
+    /// Returns true if no line matches.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.found.is_empty()
+        self.matching_lines.is_empty()
     }
 
-    /// How many of them are after the cursor.
+    /// Returns the number of matching lines after the cursor.
     #[must_use]
-    pub fn count_after_cursor(&self, x: &Experiment) -> usize {
-        let past = |line: &LogRecord| line.event <= x.events() && line.time <= x.now();
-        let after = self.found.partition_point(|number| at(x, *number).is_none_or(past));
-        self.found.len() - after
+    pub fn count_after_cursor(&self, experiment: &Experiment) -> usize {
+        let is_past =
+            |record: &LogRecord| record.event <= experiment.events() && record.time <= experiment.now();
+        let index =
+            self.matching_lines.partition_point(|number| record_at(experiment, *number).is_none_or(is_past));
+        self.matching_lines.len() - index
     }
 
-    /// So many of them with their numbers, the newest first, after leaving out `skip`.
+    /// Returns up to `count` matching entries with their line numbers, newest first, after skipping `skip`.
     #[must_use]
-    pub fn rows(&self, x: &Experiment, skip: usize, count: usize) -> Vec<(u64, LogEntry)> {
-        let shown = self.found.iter().rev().skip(skip).take(count);
-        shown.filter_map(|number| Some((*number, to_entry(x, at(x, *number)?)))).collect()
+    pub fn rows(&self, experiment: &Experiment, skip: usize, count: usize) -> Vec<(u64, LogEntry)> {
+        let visible = self.matching_lines.iter().rev().skip(skip).take(count);
+        visible
+            .filter_map(|number| Some((*number, to_entry(experiment, record_at(experiment, *number)?))))
+            .collect()
     }
 
-    /// The place of a line in the list, the newest first.
+    /// Returns the row of a line, counting from the newest, or `None` if the line does not match.
     #[must_use]
     pub fn position_of(&self, line: u64) -> Option<usize> {
-        let after = self.found.partition_point(|known| *known < line);
-        (self.found.get(after) == Some(&line)).then(|| self.found.len() - 1 - after)
+        let index = self.matching_lines.partition_point(|number| *number < line);
+        (self.matching_lines.get(index) == Some(&line)).then(|| self.matching_lines.len() - 1 - index)
     }
 
-    /// The line of an event, the first one of several.
+    /// Returns the number of the first matching line that `event` wrote.
     #[must_use]
-    pub fn line_of_event(&self, x: &Experiment, event: u64) -> Option<u64> {
-        let after = self.found.partition_point(|number| at(x, *number).is_none_or(|line| line.event < event));
-        let number = *self.found.get(after)?;
-        at(x, number).filter(|line| line.event == event).map(|_| number)
+    pub fn line_of_event(&self, experiment: &Experiment, event: u64) -> Option<u64> {
+        let index = self.matching_lines.partition_point(|number| {
+            record_at(experiment, *number).is_none_or(|record| record.event < event)
+        });
+        let number = *self.matching_lines.get(index)?;
+        record_at(experiment, number).filter(|record| record.event == event).map(|_| number)
     }
 }
 
-/// A line by its number, as long as the log has it.
-fn at(x: &Experiment, number: u64) -> Option<&LogRecord> {
-    let first = x.recorder.log_records_written() - x.recorder.log.len() as u64;
-    x.recorder.log.get(number.checked_sub(first)? as usize)
+/// Returns the record with this line number, unless the log has dropped it.
+fn record_at(experiment: &Experiment, number: u64) -> Option<&LogRecord> {
+    let first = experiment.recorder.log_records_written() - experiment.recorder.log.len() as u64;
+    experiment.recorder.log.get(number.checked_sub(first)? as usize)
 }

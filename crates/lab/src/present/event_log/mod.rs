@@ -1,4 +1,4 @@
-//! The event log, in sentences.
+//! The event log: a readable account of node decisions, faults, lost messages and failed operations.
 
 mod filter;
 pub(crate) mod sentences;
@@ -16,15 +16,15 @@ pub use filter::{FilteredLog, LogFilter};
 /// An entry of the event log.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LogEntry {
-    /// Number of the event.
+    /// The event number.
     pub event: u64,
-    /// When (ns).
+    /// The time of the event (ns).
     pub time: u64,
-    /// Node's name.
+    /// The node's name. Empty for a fault or action.
     pub node: String,
-    /// "note", "notable", "fault", "lost", "operation", "answer".
+    /// The id of a [`LogKind`].
     pub kind: String,
-    /// The sentence.
+    /// A description of what happened, in the current language.
     pub sentence: String,
 }
 
@@ -36,24 +36,24 @@ impl LogEntry {
     }
 }
 
-/// A part of the event log.
+/// The entries of the event log around the cursor.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LogPage {
     /// Entries, oldest first.
     pub rows: Vec<LogEntry>,
-    /// How many of them, at the end, are after the cursor.
+    /// The number of trailing `rows` that are after the cursor.
     pub later: usize,
-    /// How many the whole log has so far: notes, notable ones, faults, lost messages, operations that failed, answers to
-    /// operations by hand.
+    /// The number of entries of each kind in the whole log, indexed by [`LogKind`].
     pub counts: [u64; 6],
 }
 
-pub(crate) fn entries_from(x: &Experiment, from_event: u64, limit: usize) -> Vec<LogEntry> {
-    let lines = &x.recorder.log;
-    let start = lines.partition_point(|line| line.event < from_event);
-    let shown =
-        lines.range(start, lines.len()).take_while(|line| line.event <= x.events() && line.time <= x.now());
-    shown.take(limit).map(|line| to_entry(x, line)).collect()
+pub(crate) fn entries_from(experiment: &Experiment, from_event: u64, limit: usize) -> Vec<LogEntry> {
+    let log = &experiment.recorder.log;
+    let start = log.partition_point(|record| record.event < from_event);
+    let up_to_cursor = log
+        .range(start, log.len())
+        .take_while(|record| record.event <= experiment.events() && record.time <= experiment.now());
+    up_to_cursor.take(limit).map(|record| to_entry(experiment, record)).collect()
 }
 
 string_id_enum! {
@@ -85,49 +85,62 @@ fn log_kind(event: &LogEvent) -> LogKind {
     }
 }
 
-pub(crate) fn page_at_cursor(x: &Experiment, of: Option<&str>, before: usize, after: usize) -> LogPage {
-    let lines = &x.recorder.log;
-    let end = lines.partition_point(|line| line.event <= x.events() && line.time <= x.now());
+pub(crate) fn page_at_cursor(
+    experiment: &Experiment,
+    kind_id: Option<&str>,
+    before: usize,
+    after: usize,
+) -> LogPage {
+    let log = &experiment.recorder.log;
+    let end =
+        log.partition_point(|record| record.event <= experiment.events() && record.time <= experiment.now());
     let mut counts = [0; _];
-    lines.iter().for_each(|line| counts[log_kind(&line.kind) as usize] += 1);
-    let takes = |line: &&LogRecord| of.is_none_or(|of| log_kind(&line.kind).id() == of);
-    let mut rows: Vec<LogEntry> =
-        lines.range(0, end).rev().filter(takes).take(before).map(|line| to_entry(x, line)).collect();
+    log.iter().for_each(|record| counts[log_kind(&record.kind) as usize] += 1);
+    let matches = |record: &&LogRecord| kind_id.is_none_or(|kind_id| log_kind(&record.kind).id() == kind_id);
+    let mut rows: Vec<LogEntry> = log
+        .range(0, end)
+        .rev()
+        .filter(matches)
+        .take(before)
+        .map(|record| to_entry(experiment, record))
+        .collect();
     rows.reverse();
-    let so_far = rows.len();
-    rows.extend(lines.range(end, lines.len()).filter(takes).take(after).map(|line| to_entry(x, line)));
-    LogPage { later: rows.len() - so_far, rows, counts }
+    let rows_before_cursor = rows.len();
+    rows.extend(
+        log.range(end, log.len()).filter(matches).take(after).map(|record| to_entry(experiment, record)),
+    );
+    LogPage { later: rows.len() - rows_before_cursor, rows, counts }
 }
 
-/// Operations that fail within this time of each other are one landmark (ns).
-const SPELL: u64 = 1_000_000_000;
+/// A failed operation is a landmark only if the previous failure was longer ago than this (ns).
+const FAILURE_BURST_GAP: u64 = 1_000_000_000;
 
-pub(crate) fn landmarks(x: &Experiment) -> Vec<u64> {
-    let mut marks: Vec<u64> = Vec::new();
-    let mut failed = None;
-    for line in x.recorder.log.iter() {
-        let worth = match &line.kind {
+pub(crate) fn landmarks(experiment: &Experiment) -> Vec<u64> {
+    let mut times: Vec<u64> = Vec::new();
+    let mut last_failure = None;
+    for record in experiment.recorder.log.iter() {
+        let is_landmark = match &record.kind {
             LogEvent::Note(_, notable) => *notable,
             LogEvent::InvariantViolation(_) => true,
             LogEvent::Fault(..) | LogEvent::NoOp(_) => true,
             LogEvent::Failed(..) => {
-                let last = failed.replace(line.time);
-                last.is_none_or(|last: u64| line.time - last > SPELL)
+                let last = last_failure.replace(record.time);
+                last.is_none_or(|last: u64| record.time - last > FAILURE_BURST_GAP)
             }
             LogEvent::Lost(..) | LogEvent::Answered(..) => false,
         };
-        if worth && marks.last() != Some(&line.time) {
-            marks.push(line.time);
+        if is_landmark && times.last() != Some(&record.time) {
+            times.push(record.time);
         }
     }
-    // What nothing explains is found later than it happens.
-    for (_, time) in x.checks().violations() {
-        let at = marks.partition_point(|mark| *mark < time);
-        if marks.get(at) != Some(&time) {
-            marks.insert(at, time);
+    // The checkers detect violations after the fact, so these are not in the log.
+    for (_, time) in experiment.checks().violations() {
+        let index = times.partition_point(|landmark| *landmark < time);
+        if times.get(index) != Some(&time) {
+            times.insert(index, time);
         }
     }
-    marks
+    times
 }
 
 /// An experiment's event log, in sentences. Returned by [`Experiment::event_log`].
@@ -145,20 +158,21 @@ impl Experiment {
 }
 
 impl EventLog<'_> {
-    /// At most `limit` entries of the event log from event number `from_event` on, up to the cursor.
+    /// Returns up to `limit` entries between event `from_event` and the cursor.
     #[must_use]
     pub fn entries(&self, from_event: u64, limit: usize) -> Vec<LogEntry> {
         entries_from(self.experiment, from_event, limit)
     }
 
-    /// The newest entries of the event log up to the cursor and the first ones after it, of one kind or of all.
+    /// Returns the last `before` entries up to the cursor and the first `after` entries beyond it. `kind`
+    /// restricts them to one [`LogKind`] id.
     #[must_use]
     pub fn page(&self, kind: Option<&str>, before: usize, after: usize) -> LogPage {
         page_at_cursor(self.experiment, kind, before, after)
     }
 
-    /// Instants worth seeing, in order, as far as the run has been simulated: what nodes decided, faults that began or
-    /// ended, and where operations began to fail.
+    /// Returns the sorted times (ns) worth jumping to, up to the frontier: notable decisions, violations, the
+    /// start and end of each fault, and the first failure of each burst of failed operations.
     #[must_use]
     pub fn landmarks(&self) -> Vec<u64> {
         landmarks(self.experiment)

@@ -1,8 +1,8 @@
 //! Turns the recorder's log records into sentences.
 
 use netsplit_checker::{Call, Event};
-use netsplit_protocols::parts::words;
-use netsplit_sim::history::{Cause, Function, Observation, Operation, Outcome, What};
+use netsplit_protocols::parts::names;
+use netsplit_sim::history::{Cause, Function, Observation, ObservationKind, Operation, Outcome};
 use serde_json::Value;
 
 use crate::catalog::ids::StringId;
@@ -16,92 +16,113 @@ use crate::run::recording::records::{LogEvent, LogRecord, to_checker_cause};
 use crate::run::timeline::entry::Origin;
 use crate::run::timeline::faults::fault_label;
 
-pub(crate) fn to_entry(x: &Experiment, line: &LogRecord) -> LogEntry {
-    let name = |node: u32| x.node_name(node);
-    let (node, sentence) = match &line.kind {
+/// Renders a log record in the current language.
+pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEntry {
+    let name = |node: u32| experiment.node_name(node);
+    let (node, sentence) = match &log_record.kind {
         LogEvent::Note(text, _) | LogEvent::InvariantViolation(text) => {
-            (name(line.node), text::render_text(text, name))
+            (name(log_record.node), text::render_text(text, name))
         }
         LogEvent::Fault(index, begins) => {
-            let what = timeline_entry_label(x, *index);
-            let id = match (x.timeline.origin(*index), begins) {
+            let label = timeline_entry_label(experiment, *index);
+            let id = match (experiment.timeline.origin(*index), begins) {
                 (Some(Origin::Action(_)), _) => "entry-action",
                 (Some(Origin::Operation(_)), _) => "entry-operation",
                 (_, true) => "entry-fault-begins",
                 (_, false) => "entry-fault-ends",
             };
-            (String::new(), text::translate(id, &[("what", what)]))
+            (String::new(), text::translate(id, &[("what", label)]))
         }
         LogEvent::NoOp(index) => {
-            let what = timeline_entry_label(x, *index);
-            (String::new(), text::translate("entry-no-effect", &[("what", what)]))
+            let label = timeline_entry_label(experiment, *index);
+            (String::new(), text::translate("entry-no-effect", &[("what", label)]))
         }
         LogEvent::Lost(to, kind) => {
-            let label = labels::message_by_index(x.instance().algorithm(), *kind);
-            let args = [("from", name(line.node)), ("to", name(*to)), ("message", label)];
-            (name(line.node), text::translate("entry-lost", &args))
+            let label = labels::message_by_index(experiment.instance().algorithm(), *kind);
+            let args = [("from", name(log_record.node)), ("to", name(*to)), ("message", label)];
+            (name(log_record.node), text::translate("entry-lost", &args))
         }
         LogEvent::Answered(operation, value) => {
-            let other = if has_special_objects(x.instance().algorithm()) { of_object(x, line) } else { None };
-            (name(line.node), other.unwrap_or_else(|| answered(x, operation, *value, line.node)))
+            let object_sentence = if has_special_objects(experiment.instance().algorithm()) {
+                object_answer_sentence(experiment, log_record)
+            } else {
+                None
+            };
+            (
+                name(log_record.node),
+                object_sentence
+                    .unwrap_or_else(|| answer_sentence(experiment, operation, *value, log_record.node)),
+            )
         }
-        LogEvent::Failed(what, key, outcome, _) => {
-            (name(line.node), failed(x, *what, *key, *outcome, line.node))
+        LogEvent::Failed(function, key, outcome, _) => {
+            (name(log_record.node), failure_sentence(experiment, *function, *key, *outcome, log_record.node))
         }
     };
     LogEntry {
-        event: line.event,
-        time: line.time,
+        event: log_record.event,
+        time: log_record.time,
         node,
-        kind: log_kind(&line.kind).id().to_owned(),
+        kind: log_kind(&log_record.kind).id().to_owned(),
         sentence,
     }
 }
 
-/// What a note or the beginning or end of a fault says, as an entry of the log would.
-pub(crate) fn observation_sentence(x: &Experiment, seen: &Observation) -> Option<String> {
-    let what = match &seen.what {
-        What::Note(text, notable) => LogEvent::Note(text.clone(), *notable),
-        What::Fault(index, begins) => LogEvent::Fault(*index, *begins),
-        What::NoEffect(index) => LogEvent::NoOp(*index),
+/// Returns the log sentence for a note, fault or no-op fault, and `None` for other observations.
+pub(crate) fn observation_sentence(experiment: &Experiment, observation: &Observation) -> Option<String> {
+    let kind = match &observation.what {
+        ObservationKind::Note(text, notable) => LogEvent::Note(text.clone(), *notable),
+        ObservationKind::Fault(index, begins) => LogEvent::Fault(*index, *begins),
+        ObservationKind::NoEffect(index) => LogEvent::NoOp(*index),
         _ => return None,
     };
-    let line = LogRecord { event: seen.event, time: seen.time, node: seen.node.0, kind: what };
-    Some(to_entry(x, &line).sentence)
+    let log_record =
+        LogRecord { event: observation.event, time: observation.time, node: observation.node.0, kind };
+    Some(to_entry(experiment, &log_record).sentence)
 }
 
-fn failed(x: &Experiment, what: Function, key: u64, outcome: Outcome, client: u32) -> String {
-    let (id, why) = match outcome {
-        Outcome::Fail(why) => ("entry-operation-failed", why),
-        Outcome::Unknown(why) => ("entry-operation-unknown", why),
+fn failure_sentence(
+    experiment: &Experiment,
+    function: Function,
+    key: u64,
+    outcome: Outcome,
+    client: u32,
+) -> String {
+    let (id, cause) = match outcome {
+        Outcome::Fail(cause) => ("entry-operation-failed", cause),
+        Outcome::Unknown(cause) => ("entry-operation-unknown", cause),
         Outcome::Ok(_) => ("entry-operation-unknown", Cause::Timeout),
     };
     let args = [
-        ("client", x.node_name(client)),
-        ("what", operation(what, key)),
-        ("cause", text::translate(&format!("cause-{}", to_checker_cause(why).id().replace('_', "-")), &[])),
+        ("client", experiment.node_name(client)),
+        ("what", operation(function, key)),
+        ("cause", text::translate(&format!("cause-{}", to_checker_cause(cause).id().replace('_', "-")), &[])),
     ];
     text::translate(id, &args)
 }
 
-/// The answer of another object than a key with a value.
-fn of_object(x: &Experiment, line: &LogRecord) -> Option<String> {
-    let records = x.instance().history().records();
-    let mut same = records[records.partition_point(|record| record.event < line.event)..]
+/// Describes the result of an operation on an object other than a register, such as a queue or a lock.
+fn object_answer_sentence(experiment: &Experiment, log_record: &LogRecord) -> Option<String> {
+    let records = experiment.instance().history().records();
+    let mut event_records = records[records.partition_point(|record| record.event < log_record.event)..]
         .iter()
-        .take_while(|record| record.event == line.event);
-    same.find_map(|record| match (&record.what, x.instance().history().call(record)) {
+        .take_while(|record| record.event == log_record.event);
+    event_records.find_map(|record| match (&record.what, experiment.instance().history().call(record)) {
         (Event::Complete { invoke, .. }, Some(Call::Other(_)))
-            if x.recorder.process_owners.get(record.process as usize) == Some(&line.node) =>
+            if experiment.recorder.process_owners.get(record.process as usize) == Some(&log_record.node) =>
         {
-            Some(objects::describe_operation(x, *invoke))
+            Some(objects::describe_operation(experiment, *invoke))
         }
         _ => None,
     })
 }
 
-fn answered(x: &Experiment, operation: &Operation, value: Option<u64>, client: u32) -> String {
-    let said = match operation.function {
+fn answer_sentence(
+    experiment: &Experiment,
+    operation: &Operation,
+    value: Option<u64>,
+    client: u32,
+) -> String {
+    let reported_value = match operation.function {
         Function::Read => value,
         _ => Some(operation.value),
     };
@@ -111,37 +132,54 @@ fn answered(x: &Experiment, operation: &Operation, value: Option<u64>, client: u
         Function::Delete => "entry-answered-delete",
         _ => "entry-answered-write",
     };
-    let value = said.map_or_else(|| text::translate("value-none", &[]), words::value);
+    let value = reported_value.map_or_else(|| text::translate("value-none", &[]), names::format_value);
     text::translate(
         id,
-        &[("client", x.node_name(client)), ("key", words::key(operation.key)), ("value", value)],
+        &[
+            ("client", experiment.node_name(client)),
+            ("key", names::format_key(operation.key)),
+            ("value", value),
+        ],
     )
 }
 
-/// A step of a transaction: `["r", key]` or `["append", key, value]`.
-fn step(step: &Value) -> String {
-    let part = |at: usize| match step.get(at) {
+/// Formats one step of a transaction, which is `["r", key]` or `["append", key, value]`.
+fn transaction_step_label(step: &Value) -> String {
+    let part = |index: usize| match step.get(index) {
         Some(Value::String(text)) => text.clone(),
         Some(other) => other.to_string(),
         None => String::new(),
     };
-    let what = if part(0) == "r" { "read".to_owned() } else { part(0) };
-    format!("{what} {} {}", part(1), part(2)).trim_end().to_owned()
+    let function = if part(0) == "r" { "read".to_owned() } else { part(0) };
+    format!("{function} {} {}", part(1), part(2)).trim_end().to_owned()
 }
 
-pub(crate) fn timeline_entry_label(x: &Experiment, index: u32) -> String {
-    let label =
-        |fault: &netsplit_scenario::Fault, origin| fault_label(&x.with_leader_resolved(fault, origin));
-    match x.timeline.origin(index) {
-        Some(origin @ Origin::Fault(at)) => x.scenario.faults.get(at).map(|fault| label(fault, origin)),
-        Some(origin @ Origin::Chaos(at)) => x.chaos_faults().get(at).map(|fault| label(fault, origin)),
-        Some(Origin::Action(at)) => x.scenario.actions.get(at).map(|action| {
-            let declared = x.instance().algorithm().actions.iter().find(|known| known.id == action.kind);
-            let label = declared
-                .map_or_else(|| action.kind.clone(), |known| labels::action(x.instance().algorithm(), known));
+/// Returns a short label for the fault, action or scripted operation at `index` in the timeline.
+pub(crate) fn timeline_entry_label(experiment: &Experiment, index: u32) -> String {
+    let label = |fault: &netsplit_scenario::Fault, origin| {
+        fault_label(&experiment.with_leader_resolved(fault, origin))
+    };
+    match experiment.timeline.origin(index) {
+        Some(origin @ Origin::Fault(position)) => {
+            experiment.scenario.faults.get(position).map(|fault| label(fault, origin))
+        }
+        Some(origin @ Origin::Chaos(position)) => {
+            experiment.chaos_faults().get(position).map(|fault| label(fault, origin))
+        }
+        Some(Origin::Action(position)) => experiment.scenario.actions.get(position).map(|action| {
+            let declared = experiment
+                .instance()
+                .algorithm()
+                .actions
+                .iter()
+                .find(|declaration| declaration.id == action.kind);
+            let label = declared.map_or_else(
+                || action.kind.clone(),
+                |declaration| labels::action(experiment.instance().algorithm(), declaration),
+            );
             format!("{label} {}", action.node.as_deref().unwrap_or("")).trim_end().to_owned()
         }),
-        Some(Origin::Operation(at)) => x.scenario.operations.get(at).map(|operation| {
+        Some(Origin::Operation(position)) => experiment.scenario.operations.get(position).map(|operation| {
             let key = operation.key.as_deref().unwrap_or("k0");
             let node = operation.node.as_ref().map(|node| format!(" at {node}")).unwrap_or_default();
             match &operation.value {
@@ -149,7 +187,7 @@ pub(crate) fn timeline_entry_label(x: &Experiment, index: u32) -> String {
                     format!("{} {} {key} {value}{node}", operation.client, operation.f)
                 }
                 Some(Value::Array(steps)) if operation.f == "txn" => {
-                    let steps: Vec<String> = steps.iter().map(step).collect();
+                    let steps: Vec<String> = steps.iter().map(transaction_step_label).collect();
                     format!("{} {}{node}", operation.client, steps.join(", "))
                 }
                 Some(value) => format!("{} {} {key} {value}{node}", operation.client, operation.f),

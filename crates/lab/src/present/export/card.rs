@@ -1,5 +1,11 @@
-//! The small picture of a cluster for a card of the gallery, drawn from a frame. It has no colours of its own: its paths have
-//! classes, and the page's style sheet says what these look like in either theme.
+//! Draws the thumbnail of a cluster for a gallery card.
+//!
+//! The output is a list of SVG paths without colors. The page's style sheet colors them for each theme by
+//! their classes, which are short to keep the gallery small:
+//! - `n` node, `r` inner ring, `k` leader's crown, `p` pause sign, `x` cross
+//! - `w` link, `z` partition line, `a` arc of the hash ring
+//! - `m` message, `c` log cell, `q` queued request
+//! - modifiers: `o` hollow, `d` dashed, `i` impaired link, `b` backdrop, `off` crashed, `ill` degraded
 
 use std::f64::consts::{PI, TAU};
 use std::fmt::Write as _;
@@ -12,39 +18,40 @@ use crate::present::export::svg;
 use crate::present::frame::kinds::NodeStatus;
 use crate::present::frame::{Frame, LegendEntry, LinkFrame, MessageFrame, NodeFrame};
 
-/// Width of the picture.
+/// The thumbnail's width, in SVG user units.
 pub const WIDTH: f64 = 280.0;
-/// Height of the picture.
+/// The thumbnail's height, in SVG user units.
 pub const HEIGHT: f64 = 124.0;
 
-/// More servers than this stand in rows.
-const ROUND: usize = 16;
-/// Up to so many have their logs beside them, and all their links.
-const FEW: usize = 7;
-/// Entries of a log that are drawn: the last ones.
-const CELLS: usize = 4;
-/// Messages that are drawn.
-const MESSAGES: usize = 9;
-/// Requests that are drawn beside a server.
-const QUEUE: u32 = 9;
-/// A queue as long as this stands out.
-const LONG: u32 = 6;
+/// More servers than this are arranged in a grid instead of an ellipse or a single column.
+const MAX_BEFORE_GRID: usize = 16;
+/// The largest cluster that is drawn with its logs and links.
+const MAX_DETAILED_NODES: usize = 7;
+/// The number of trailing log entries to draw.
+const MAX_LOG_CELLS: usize = 4;
+const MAX_MESSAGES: usize = 9;
+/// The maximum number of requests to draw beside a server.
+const MAX_QUEUE_DOTS: u32 = 9;
+/// The length at which the longest queue is highlighted.
+const LONG_QUEUE: u32 = 6;
 
-/// Paths by their classes, in the order in which they are drawn.
+/// Collects shapes, merging those with the same class into one `<path>`.
 #[derive(Default)]
-struct Pen {
+struct PathWriter {
+    /// The class and path data of each path, in drawing order.
     paths: Vec<(String, String)>,
-    /// Where the present layer begins: only within it paths of one class become one.
-    layer: usize,
+    /// The index of the current layer's first path. Merging stays within a layer to preserve the stacking
+    /// order.
+    layer_start: usize,
 }
 
-impl Pen {
-    fn layer(&mut self) {
-        self.layer = self.paths.len();
+impl PathWriter {
+    fn start_layer(&mut self) {
+        self.layer_start = self.paths.len();
     }
 
     fn draw(&mut self, class: &str, path: &str) {
-        match self.paths[self.layer..].iter_mut().find(|(known, _)| known == class) {
+        match self.paths[self.layer_start..].iter_mut().find(|(other, _)| other == class) {
             Some((_, paths)) => paths.push_str(path),
             None => self.paths.push((class.to_owned(), path.to_owned())),
         }
@@ -52,11 +59,11 @@ impl Pen {
 
     fn line(&mut self, class: &str, points: &[(f64, f64)]) {
         let mut path = String::new();
-        for (order, (x, y)) in points.iter().enumerate() {
+        for (index, (x, y)) in points.iter().enumerate() {
             let _ = write!(
                 path,
                 "{}{} {}",
-                if order == 0 { "M" } else { "L" },
+                if index == 0 { "M" } else { "L" },
                 svg::coordinate(*x),
                 svg::coordinate(*y)
             );
@@ -64,20 +71,28 @@ impl Pen {
         self.draw(class, &path);
     }
 
-    fn circle(&mut self, class: &str, (x, y): (f64, f64), r: f64) {
-        let (left, r, wide) = (svg::coordinate(x - r), svg::coordinate(r), svg::coordinate(2.0 * r));
+    fn circle(&mut self, class: &str, (x, y): (f64, f64), radius: f64) {
+        let (left, radius, width) =
+            (svg::coordinate(x - radius), svg::coordinate(radius), svg::coordinate(2.0 * radius));
         self.draw(
             class,
-            &format!("M{left} {}a{r} {r} 0 1 0 {wide} 0a{r} {r} 0 1 0-{wide} 0", svg::coordinate(y)),
+            &format!(
+                "M{left} {}a{radius} {radius} 0 1 0 {width} 0a{radius} {radius} 0 1 0-{width} 0",
+                svg::coordinate(y)
+            ),
         );
     }
 
-    /// A box around a point, by half its width and height.
-    fn rect(&mut self, class: &str, (x, y): (f64, f64), (half, tall): (f64, f64)) {
-        let (wide, high) = (svg::coordinate(2.0 * half), svg::coordinate(2.0 * tall));
+    /// Draws a rectangle centered on `(x, y)`.
+    fn rect(&mut self, class: &str, (x, y): (f64, f64), (half_width, half_height): (f64, f64)) {
+        let (width, height) = (svg::coordinate(2.0 * half_width), svg::coordinate(2.0 * half_height));
         self.draw(
             class,
-            &format!("M{} {}h{wide}v{high}h-{wide}z", svg::coordinate(x - half), svg::coordinate(y - tall)),
+            &format!(
+                "M{} {}h{width}v{height}h-{width}z",
+                svg::coordinate(x - half_width),
+                svg::coordinate(y - half_height)
+            ),
         );
     }
 
@@ -86,12 +101,11 @@ impl Pen {
         self.line("x", &[(x + size, y - size), (x - size, y + size)]);
     }
 
-    /// The shape of a kind of message.
+    /// Draws the symbol for a message kind.
     fn message(&mut self, kind: &LegendEntry, (x, y): (f64, f64)) {
-        let hollow = ["hollow_square", "tick_square", "hollow_triangle", "hollow_circle"];
-        let hollow = if hollow.contains(&kind.shape.as_str()) { " o" } else { "" };
+        let hollow_shapes = ["hollow_square", "tick_square", "hollow_triangle", "hollow_circle"];
+        let hollow = if hollow_shapes.contains(&kind.shape.as_str()) { " o" } else { "" };
         let class = format!("m{hollow} g-{}", kind.role);
-        let (x, y) = (x, y);
         match kind.shape.as_str() {
             "square" | "hollow_square" | "tick_square" => self.rect(&class, (x, y), (3.5, 3.5)),
             "diamond" => {
@@ -117,245 +131,270 @@ impl Pen {
         }
     }
 
-    fn done(self) -> String {
+    fn finish(self) -> String {
         let path = |(class, path): (String, String)| format!("<path class=\"{class}\" d=\"{path}\"/>");
         self.paths.into_iter().map(path).collect()
     }
 }
 
-/// A node's place and size.
+/// The position and size of a node.
 #[derive(Clone, Copy)]
-struct Spot {
+struct Placement {
     id: u32,
-    at: (f64, f64),
-    r: f64,
+    center: (f64, f64),
+    radius: f64,
 }
 
-/// The picture's content: what is to stand in an `svg` of [`WIDTH`] by [`HEIGHT`]. With `shards` hues are those of shards,
-/// otherwise those of terms.
+/// Returns the contents of an `<svg>` element of size [`WIDTH`] by [`HEIGHT`]. Hues identify shards if
+/// `shards` is true, and terms otherwise.
 #[must_use]
 pub fn card(frame: &Frame, legend: &[LegendEntry], shards: bool) -> String {
     let nodes: Vec<&NodeFrame> =
         frame.nodes.iter().filter(|node| !node.client && node.is_present()).collect();
     let hue = |hue: u32| hue_class(hue, shards);
-    let mut pen = Pen::default();
-    let ring = frame.layout() == Layout::Ring && !frame.ring.is_empty();
-    let spots = match frame.layout.as_str() {
-        "tiers" => tiers(&nodes),
-        _ => round(&nodes, ring),
+    let mut writer = PathWriter::default();
+    let is_ring = frame.layout() == Layout::Ring && !frame.ring.is_empty();
+    let placements = match frame.layout.as_str() {
+        "tiers" => tiered_layout(&nodes),
+        _ => circular_layout(&nodes, is_ring),
     };
-    let place = |id: u32| spots.iter().find(|spot| spot.id == id).copied();
-    if ring {
-        arcs(&mut pen, frame, &hue);
+    let placement_of = |id: u32| placements.iter().find(|placement| placement.id == id).copied();
+    if is_ring {
+        draw_ring_arcs(&mut writer, frame, &hue);
     }
-    links(&mut pen, frame, &nodes, &spots);
-    pen.layer();
-    let longest =
-        nodes.iter().filter_map(|node| node.queue).map(|queue| queue.0 + queue.1).max().unwrap_or(0);
-    for (node, spot) in nodes.iter().zip(&spots) {
-        shape(&mut pen, node, *spot, &hue(node.hue));
+    draw_links(&mut writer, frame, &nodes, &placements);
+    writer.start_layer();
+    let longest_queue = nodes
+        .iter()
+        .filter_map(|node| node.queue)
+        .map(|(serving, waiting, _)| serving + waiting)
+        .max()
+        .unwrap_or(0);
+    for (node, placement) in nodes.iter().zip(&placements) {
+        draw_node(&mut writer, node, *placement, &hue(node.hue));
         if frame.layout() == Layout::Tiers {
-            queue(&mut pen, node, *spot, longest);
-        } else if nodes.len() <= FEW && !ring {
-            cells(&mut pen, node, *spot, &hue);
+            draw_queue(&mut writer, node, *placement, longest_queue);
+        } else if nodes.len() <= MAX_DETAILED_NODES && !is_ring {
+            draw_log_cells(&mut writer, node, *placement, &hue);
         }
     }
-    pen.layer();
-    partition(&mut pen, frame, &spots);
-    pen.layer();
+    writer.start_layer();
+    draw_partition(&mut writer, frame, &placements);
+    writer.start_layer();
     if frame.layout() == Layout::Tiers {
-        arriving(&mut pen, frame, &nodes, &spots);
+        draw_client_requests(&mut writer, frame, &nodes, &placements);
     }
-    let drawn =
-        frame.messages.iter().filter_map(|message| Some((message, place(message.from)?, place(message.to)?)));
-    for (message, from, to) in drawn.take(MESSAGES) {
-        travelling(&mut pen, frame.time, message, legend, from.at, to.at);
+    let visible = frame
+        .messages
+        .iter()
+        .filter_map(|message| Some((message, placement_of(message.from)?, placement_of(message.to)?)));
+    for (message, from, to) in visible.take(MAX_MESSAGES) {
+        draw_message(&mut writer, frame.time, message, legend, from.center, to.center);
     }
-    pen.done()
+    writer.finish()
 }
 
-/// The style sheet's name of a hue: `t3` for a term, `s3` for a shard; they go round.
+/// Returns the CSS class of a hue, such as `t3` for a term or `s3` for a shard. Hue 0 is neutral, and the
+/// rest cycle through the palette.
 fn hue_class(hue: u32, shards: bool) -> String {
     let (set, count) = if shards { ('s', 6) } else { ('t', 5) };
     format!("{set}{}", if hue == 0 { 0 } else { (hue - 1) % count + 1 })
 }
 
-/// In columns from the left to the right, as requests go.
-fn tiers(nodes: &[&NodeFrame]) -> Vec<Spot> {
-    let mut known: Vec<u8> = nodes.iter().map(|node| node.tier).collect();
-    known.sort_unstable();
-    known.dedup();
-    let (first, last) = if known.len() > 2 { (46.0, 190.0) } else { (78.0, 160.0) };
-    let step = (last - first) / (known.len().max(2) - 1) as f64;
-    let mut taken = [0usize; 256];
-    let spot = |node: &&NodeFrame| {
-        let column = known.iter().position(|tier| *tier == node.tier).unwrap_or(0);
+/// Places each tier in a column, so that requests flow from left to right.
+fn tiered_layout(nodes: &[&NodeFrame]) -> Vec<Placement> {
+    let mut tiers: Vec<u8> = nodes.iter().map(|node| node.tier).collect();
+    tiers.sort_unstable();
+    tiers.dedup();
+    let (first, last) = if tiers.len() > 2 { (46.0, 190.0) } else { (78.0, 160.0) };
+    let step = (last - first) / (tiers.len().max(2) - 1) as f64;
+    let mut placed_per_tier = [0usize; 256];
+    let placement = |node: &&NodeFrame| {
+        let column = tiers.iter().position(|tier| *tier == node.tier).unwrap_or(0);
         let count = nodes.iter().filter(|other| other.tier == node.tier).count();
-        let order = taken[usize::from(node.tier)];
-        taken[usize::from(node.tier)] += 1;
+        let index = placed_per_tier[usize::from(node.tier)];
+        placed_per_tier[usize::from(node.tier)] += 1;
         let x = first + step * column as f64;
-        if count > ROUND {
-            // A crowd: ten to a column.
-            let (row, col) = ((order % 10) as f64, (order / 10) as f64);
-            return Spot { id: node.id, at: (x + 10.0 * col, 11.0 + 11.3 * row), r: 3.6 };
+        if count > MAX_BEFORE_GRID {
+            // Split a large tier into columns of ten.
+            let (row, col) = ((index % 10) as f64, (index / 10) as f64);
+            return Placement { id: node.id, center: (x + 10.0 * col, 11.0 + 11.3 * row), radius: 3.6 };
         }
         let pitch = ((HEIGHT - 8.0) / count as f64).min(24.0);
-        let y = HEIGHT / 2.0 + pitch * (order as f64 - (count as f64 - 1.0) / 2.0);
-        Spot {
+        let y = HEIGHT / 2.0 + pitch * (index as f64 - (count as f64 - 1.0) / 2.0);
+        Placement {
             id: node.id,
-            at: (x, y),
-            r: if node.body() == Body::Balancer { (pitch * 0.42).min(13.0) } else { (pitch * 0.4).min(9.5) },
+            center: (x, y),
+            radius: if node.body() == Body::Balancer {
+                (pitch * 0.42).min(13.0)
+            } else {
+                (pitch * 0.4).min(9.5)
+            },
         }
     };
-    let mut spots: Vec<Spot> = nodes.iter().map(spot).collect();
-    // One alone may be larger.
-    for (node, spot) in nodes.iter().zip(&mut spots) {
+    let mut placements: Vec<Placement> = nodes.iter().map(placement).collect();
+    // Enlarge a load balancer that is alone in its tier.
+    for (node, placement) in nodes.iter().zip(&mut placements) {
         if node.body() == Body::Balancer && nodes.iter().filter(|other| other.tier == node.tier).count() == 1
         {
-            spot.r = 13.0;
+            placement.radius = 13.0;
         }
     }
-    spots
+    placements
 }
 
-/// Servers on an ellipse, whoever only asks at the sides; many in rows.
-fn round(nodes: &[&NodeFrame], ring: bool) -> Vec<Spot> {
-    let outside = |node: &NodeFrame| node.body() == Body::Client;
-    let count = nodes.iter().filter(|node| !outside(node)).count();
-    let (mut servers, mut others) = (0usize, 0usize);
-    let middle = (WIDTH / 2.0, HEIGHT / 2.0 + if ring { 0.0 } else { 4.0 });
-    let (a, b, r) = match count {
-        _ if ring => (26.0, 26.0, 8.0_f64.min(60.0 / count.max(1) as f64)),
-        0..=FEW => (60.0, 41.0, 10.5),
+/// Places servers on an ellipse, or in a grid if there are many. Client-like nodes go on the left and right
+/// edges.
+fn circular_layout(nodes: &[&NodeFrame], is_ring: bool) -> Vec<Placement> {
+    let is_client = |node: &NodeFrame| node.body() == Body::Client;
+    let count = nodes.iter().filter(|node| !is_client(node)).count();
+    let (mut servers, mut clients) = (0usize, 0usize);
+    let midpoint = (WIDTH / 2.0, HEIGHT / 2.0 + if is_ring { 0.0 } else { 4.0 });
+    let (radius_x, radius_y, radius) = match count {
+        _ if is_ring => (26.0, 26.0, 8.0_f64.min(60.0 / count.max(1) as f64)),
+        0..=MAX_DETAILED_NODES => (60.0, 41.0, 10.5),
         _ => (92.0, 44.0, 7.0),
     };
-    let spot = |node: &&NodeFrame| {
-        if outside(node) {
-            others += 1;
-            let (side, row) = (others % 2, (others - 1) / 2);
+    let placement = |node: &&NodeFrame| {
+        if is_client(node) {
+            clients += 1;
+            let (side, row) = (clients % 2, (clients - 1) / 2);
             let x = if side == 1 { 24.0 } else { WIDTH - 24.0 };
-            return Spot { id: node.id, at: (x, 34.0 + 28.0 * row as f64), r: 8.0 };
+            return Placement { id: node.id, center: (x, 34.0 + 28.0 * row as f64), radius: 8.0 };
         }
         servers += 1;
-        let order = (servers - 1) as f64;
-        if count > ROUND {
+        let index = (servers - 1) as f64;
+        if count > MAX_BEFORE_GRID {
             let pitch = sqrt(WIDTH * HEIGHT / count as f64);
             let columns = (WIDTH / pitch).floor().max(1.0);
             let rows = (count as f64 / columns).ceil();
-            let (row, column) = ((order / columns).floor(), order % columns);
-            let at = (WIDTH / columns * (column + 0.5), HEIGHT / rows * (row + 0.5));
-            return Spot { id: node.id, at, r: (pitch * 0.32).min(6.0) };
+            let (row, column) = ((index / columns).floor(), index % columns);
+            let center = (WIDTH / columns * (column + 0.5), HEIGHT / rows * (row + 0.5));
+            return Placement { id: node.id, center, radius: (pitch * 0.32).min(6.0) };
         }
         if count == 1 {
-            return Spot { id: node.id, at: middle, r: 13.0 };
+            return Placement { id: node.id, center: midpoint, radius: 13.0 };
         }
-        // As on the stage, so that a card looks like what it opens.
-        let turn = if ring {
-            -PI / 2.0 + order * TAU / count as f64
+        // Use the stage's angles, so that the card resembles the scenario that it opens.
+        let angle = if is_ring {
+            -PI / 2.0 + index * TAU / count as f64
         } else {
-            -PI + PI / count as f64 - order * TAU / count as f64
+            -PI + PI / count as f64 - index * TAU / count as f64
         };
-        Spot { id: node.id, at: (middle.0 + a * cos(turn), middle.1 + b * sin(turn)), r }
+        Placement {
+            id: node.id,
+            center: (midpoint.0 + radius_x * cos(angle), midpoint.1 + radius_y * sin(angle)),
+            radius,
+        }
     };
-    nodes.iter().map(spot).collect()
+    nodes.iter().map(placement).collect()
 }
 
-/// Who owns which part of the ring; neighbouring parts of one owner are one.
-fn arcs(pen: &mut Pen, frame: &Frame, hue: &dyn Fn(u32) -> String) {
-    let (x, y, r) = (WIDTH / 2.0, HEIGHT / 2.0, 50.0);
-    let mut parts: Vec<(f64, f64, u32, bool)> = Vec::new();
+/// A range of the hash ring with a single owner. Positions are fractions of a full turn.
+struct RingSegment {
+    from: f64,
+    to: f64,
+    owner: u32,
+    moving: bool,
+}
+
+/// Draws the hash ring in its owners' hues, merging adjacent arcs that have the same owner.
+fn draw_ring_arcs(writer: &mut PathWriter, frame: &Frame, hue: &dyn Fn(u32) -> String) {
+    let (x, y, radius) = (WIDTH / 2.0, HEIGHT / 2.0, 50.0);
+    let mut segments: Vec<RingSegment> = Vec::new();
     for arc in &frame.ring {
         let to = if arc.to <= arc.from { arc.to + 1.0 } else { arc.to };
-        match parts.last_mut().filter(|last| last.2 == arc.owner && last.3 == arc.moving_from.is_some()) {
-            Some(last) if (last.1 - arc.from).abs() < 1e-9 => last.1 = to,
-            _ => parts.push((arc.from, to, arc.owner, arc.moving_from.is_some())),
+        let moving = arc.moving_from.is_some();
+        match segments.last_mut().filter(|last| last.owner == arc.owner && last.moving == moving) {
+            Some(last) if (last.to - arc.from).abs() < 1e-9 => last.to = to,
+            _ => segments.push(RingSegment { from: arc.from, to, owner: arc.owner, moving }),
         }
     }
-    for (from, to, owner, moving) in parts {
-        let own = frame.nodes.iter().find(|node| node.id == owner).map_or(0, |node| node.hue);
-        // A gap between neighbours; a whole circle is no arc.
+    for RingSegment { from, to, owner, moving } in segments {
+        let owner_hue = frame.nodes.iter().find(|node| node.id == owner).map_or(0, |node| node.hue);
+        // Leave a gap between neighbors. Also stop short of a full turn, which one SVG arc cannot draw.
         let (from, to) = (from + 0.002, (to - 0.002).min(from + 0.997));
         if to <= from {
             continue;
         }
-        let r = if moving { r + 6.0 } else { r };
-        let point = |share: f64| {
-            let turn = -PI / 2.0 + share * TAU;
-            (svg::coordinate(x + r * cos(turn)), svg::coordinate(y + r * sin(turn)))
+        let radius = if moving { radius + 6.0 } else { radius };
+        let point = |fraction: f64| {
+            let angle = -PI / 2.0 + fraction * TAU;
+            (svg::coordinate(x + radius * cos(angle)), svg::coordinate(y + radius * sin(angle)))
         };
         let ((x0, y0), (x1, y1)) = (point(from), point(to));
         let large = u8::from(to - from > 0.5);
-        pen.draw(
-            &format!("a {}", hue(own)),
-            &format!("M{x0} {y0}A{r} {r} 0 {large} 1 {x1} {y1}", r = svg::coordinate(r)),
+        writer.draw(
+            &format!("a {}", hue(owner_hue)),
+            &format!("M{x0} {y0}A{radius} {radius} 0 {large} 1 {x1} {y1}", radius = svg::coordinate(radius)),
         );
     }
 }
 
-/// Links that are there, and those that are cut.
-fn links(pen: &mut Pen, frame: &Frame, nodes: &[&NodeFrame], spots: &[Spot]) {
-    pen.layer();
+/// Draws the links between nodes, marking those that are cut or impaired. Large clusters get no links.
+fn draw_links(writer: &mut PathWriter, frame: &Frame, nodes: &[&NodeFrame], placements: &[Placement]) {
+    writer.start_layer();
     let side = |id: u32| {
         let sides = frame.partitions.iter().flat_map(|partition| &partition.sides);
-        sides.enumerate().find(|(_, side)| side.contains(&id)).map(|(at, _)| at)
+        sides.enumerate().find(|(_, side)| side.contains(&id)).map(|(index, _)| index)
     };
-    let tiers = frame.layout() == Layout::Tiers;
-    if !tiers && nodes.len() > FEW + 1 || nodes.len() > 2 * ROUND {
+    let is_tiered = frame.layout() == Layout::Tiers;
+    if !is_tiered && nodes.len() > MAX_DETAILED_NODES + 1 || nodes.len() > 2 * MAX_BEFORE_GRID {
         return;
     }
-    for (order, (node, spot)) in nodes.iter().zip(spots).enumerate() {
-        for (other, end) in nodes.iter().zip(spots).skip(order + 1) {
-            let near = other.tier.abs_diff(node.tier);
-            if tiers && near != 1 {
+    for (index, (node, placement)) in nodes.iter().zip(placements).enumerate() {
+        for (other, end) in nodes.iter().zip(placements).skip(index + 1) {
+            let tier_distance = other.tier.abs_diff(node.tier);
+            if is_tiered && tier_distance != 1 {
                 continue;
             }
             let between = |link: &&LinkFrame| {
                 (link.from, link.to) == (node.id, other.id) || (link.to, link.from) == (node.id, other.id)
             };
             let state = frame.links.iter().find(between).map(|link| link.state.as_str());
-            let apart = !frame.partitions.is_empty() && side(node.id) != side(other.id);
+            let partitioned = !frame.partitions.is_empty() && side(node.id) != side(other.id);
             let class = match state {
-                _ if apart => "w d",
+                _ if partitioned => "w d",
                 Some("cut") => "w d",
                 Some(_) => "w i",
                 None => "w",
             };
-            pen.line(class, &[spot.at, end.at]);
+            writer.line(class, &[placement.center, end.center]);
         }
     }
 }
 
-fn shape(pen: &mut Pen, node: &NodeFrame, spot: Spot, hue: &str) {
-    let Spot { at: (x, y), r, .. } = spot;
+fn draw_node(writer: &mut PathWriter, node: &NodeFrame, placement: Placement, hue: &str) {
+    let Placement { center: (x, y), radius, .. } = placement;
     let crashed = node.status() == NodeStatus::Crashed;
-    let well = ["crash", "pause", "left_out", "waits_for_a_lock"];
-    let ill = node.badges.iter().any(|(kind, _)| !well.contains(&kind.as_str()));
+    let neutral_badges = ["crash", "pause", "left_out", "waits_for_a_lock"];
+    let degraded = node.badges.iter().any(|(kind, _)| !neutral_badges.contains(&kind.as_str()));
     let boxed = matches!(node.body.as_str(), "client" | "backend");
     let class = match () {
         () if crashed => "n off".to_owned(),
-        () if ill => "n ill".to_owned(),
+        () if degraded => "n ill".to_owned(),
         () => format!("n {hue}"),
     };
     if boxed {
-        pen.rect(&class, (x, y), (r * 1.15, r * 0.85));
+        writer.rect(&class, (x, y), (radius * 1.15, radius * 0.85));
     } else {
-        pen.circle(&class, (x, y), r);
+        writer.circle(&class, (x, y), radius);
     }
     if crashed {
-        return pen.cross((x, y), r * 0.36);
+        return writer.cross((x, y), radius * 0.36);
     }
     if node.status() == NodeStatus::Paused {
-        pen.line("p", &[(x - r * 0.25, y - r * 0.4), (x - r * 0.25, y + r * 0.4)]);
-        pen.line("p", &[(x + r * 0.25, y - r * 0.4), (x + r * 0.25, y + r * 0.4)]);
+        writer.line("p", &[(x - radius * 0.25, y - radius * 0.4), (x - radius * 0.25, y + radius * 0.4)]);
+        writer.line("p", &[(x + radius * 0.25, y - radius * 0.4), (x + radius * 0.25, y + radius * 0.4)]);
     }
     match node.mark.as_str() {
         mark @ ("leader" | "leader_in_doubt") => {
-            if r > 6.0 && !boxed {
-                pen.circle(&format!("r {hue}"), (x, y), r - 3.0);
+            if radius > 6.0 && !boxed {
+                writer.circle(&format!("r {hue}"), (x, y), radius - 3.0);
             }
             let class = if mark == "leader" { format!("k {hue}") } else { format!("k o {hue}") };
-            let top = y - if boxed { r * 0.85 } else { r } - 3.5;
-            pen.draw(
+            let top = y - if boxed { radius * 0.85 } else { radius } - 3.5;
+            writer.draw(
                 &class,
                 &format!(
                     "M{} {}l-.8-6.500 3.500 2.700 2.800-3.900 2.800 3.900 3.500-2.700-.8 6.500z",
@@ -364,56 +403,70 @@ fn shape(pen: &mut Pen, node: &NodeFrame, spot: Spot, hue: &str) {
                 ),
             );
         }
-        "candidate" if r > 6.0 => pen.circle(&format!("r d {hue}"), (x, y), r - 3.0),
+        "candidate" if radius > 6.0 => writer.circle(&format!("r d {hue}"), (x, y), radius - 3.0),
         _ => {}
     }
 }
 
-/// The end of its log, on the side that looks outwards.
-fn cells(pen: &mut Pen, node: &NodeFrame, spot: Spot, hue: &dyn Fn(u32) -> String) {
-    let shown = &node.cells[node.cells.len().saturating_sub(CELLS)..];
-    let (x, y) = spot.at;
-    let gap = spot.r + 9.0;
-    for (order, (_, term, solid)) in shown.iter().enumerate() {
+/// Draws the end of a node's log on the side that faces away from the center.
+fn draw_log_cells(
+    writer: &mut PathWriter,
+    node: &NodeFrame,
+    placement: Placement,
+    hue: &dyn Fn(u32) -> String,
+) {
+    let tail = &node.cells[node.cells.len().saturating_sub(MAX_LOG_CELLS)..];
+    let (x, y) = placement.center;
+    let gap = placement.radius + 9.0;
+    for (index, (_, cell_hue, committed)) in tail.iter().enumerate() {
         let step = 8.5;
-        let from = if x < WIDTH / 2.0 { x - gap - step * (shown.len() - 1) as f64 } else { x + gap };
-        let at = (from + step * order as f64, y);
-        if *solid {
-            pen.rect(&format!("c {}", hue(*term)), at, (3.5, 3.5));
+        let from = if x < WIDTH / 2.0 { x - gap - step * (tail.len() - 1) as f64 } else { x + gap };
+        let center = (from + step * index as f64, y);
+        if *committed {
+            writer.rect(&format!("c {}", hue(*cell_hue)), center, (3.5, 3.5));
         } else {
-            pen.rect(&format!("c o {}", hue(*term)), at, (3.0, 3.0));
+            writer.rect(&format!("c o {}", hue(*cell_hue)), center, (3.0, 3.0));
         }
     }
 }
 
-/// Requests in service and waiting, at its right.
-fn queue(pen: &mut Pen, node: &NodeFrame, spot: Spot, longest: u32) {
-    let Some((serving, waiting, _)) = node.queue.filter(|_| spot.r > 3.8) else { return };
-    let all = serving + waiting;
-    let class = if all == longest && all >= LONG { "q ill" } else { "q" };
-    let r = (spot.r * 0.3).clamp(1.2, 2.4);
-    for order in 0..all.min(QUEUE) {
-        let x = spot.at.0 + spot.r * 1.15 + 6.0 + f64::from(order) * (2.0 * r + 2.6);
-        pen.circle(class, (x, spot.at.1), r);
+/// Draws a dot for each request in service or waiting, to the right of the node.
+fn draw_queue(writer: &mut PathWriter, node: &NodeFrame, placement: Placement, longest: u32) {
+    let Some((serving, waiting, _)) = node.queue.filter(|_| placement.radius > 3.8) else { return };
+    let total = serving + waiting;
+    let class = if total == longest && total >= LONG_QUEUE { "q ill" } else { "q" };
+    let radius = (placement.radius * 0.3).clamp(1.2, 2.4);
+    for index in 0..total.min(MAX_QUEUE_DOTS) {
+        let x = placement.center.0 + placement.radius * 1.15 + 6.0 + f64::from(index) * (2.0 * radius + 2.6);
+        writer.circle(class, (x, placement.center.1), radius);
     }
 }
 
-/// Requests of clients, who are not drawn themselves, on their way to the first tier.
-fn arriving(pen: &mut Pen, frame: &Frame, nodes: &[&NodeFrame], spots: &[Spot]) {
-    let first = nodes.iter().map(|node| node.tier).min().unwrap_or(0);
-    for (node, spot) in nodes.iter().zip(spots).filter(|(node, _)| node.tier == first) {
-        let to = frame.messages.iter().filter(|message| message.to == node.id && !message.lost);
-        let own = |message: &&MessageFrame| nodes.iter().all(|node| node.id != message.from);
-        let count = to.filter(own).count().clamp(1, 3);
-        for order in 0..count {
-            let x = spot.at.0 - spot.r - 8.0 - 10.0 * order as f64;
-            pen.circle("m g-client", (x, spot.at.1), if spot.r > 8.0 { 3.4 } else { 2.0 });
+/// Draws up to three requests approaching each node of the first tier. The clients themselves are not drawn.
+fn draw_client_requests(
+    writer: &mut PathWriter,
+    frame: &Frame,
+    nodes: &[&NodeFrame],
+    placements: &[Placement],
+) {
+    let first_tier = nodes.iter().map(|node| node.tier).min().unwrap_or(0);
+    for (node, placement) in nodes.iter().zip(placements).filter(|(node, _)| node.tier == first_tier) {
+        let incoming = frame.messages.iter().filter(|message| message.to == node.id && !message.lost);
+        let from_client = |message: &&MessageFrame| nodes.iter().all(|node| node.id != message.from);
+        let count = incoming.filter(from_client).count().clamp(1, 3);
+        for index in 0..count {
+            let x = placement.center.0 - placement.radius - 8.0 - 10.0 * index as f64;
+            writer.circle(
+                "m g-client",
+                (x, placement.center.1),
+                if placement.radius > 8.0 { 3.4 } else { 2.0 },
+            );
         }
     }
 }
 
-fn travelling(
-    pen: &mut Pen,
+fn draw_message(
+    writer: &mut PathWriter,
     now: u64,
     message: &MessageFrame,
     legend: &[LegendEntry],
@@ -421,64 +474,79 @@ fn travelling(
     to: (f64, f64),
 ) {
     let span = message.due.saturating_sub(message.sent).max(1) as f64;
-    let share = (now.saturating_sub(message.sent) as f64 / span).min(1.0);
-    // Between the nodes, not on them.
-    let share = if message.held || message.lost { 0.5 } else { 0.25 + 0.5 * share };
-    let here = (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
+    let fraction = (now.saturating_sub(message.sent) as f64 / span).min(1.0);
+    // Keep to the middle half of the link, clear of the nodes.
+    let fraction = if message.held || message.lost { 0.5 } else { 0.25 + 0.5 * fraction };
+    let position = (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
     match legend.get(usize::from(message.kind)) {
-        _ if message.lost => pen.cross(here, 2.8),
-        Some(kind) => pen.message(kind, here),
+        _ if message.lost => writer.cross(position, 2.8),
+        Some(kind) => writer.message(kind, position),
         None => {}
     }
 }
 
-/// The jagged line of the first partition that a straight line can show.
-fn partition(pen: &mut Pen, frame: &Frame, spots: &[Spot]) {
-    let parted = frame.partitions.iter().find_map(|partition| {
-        let side: Vec<(Spot, bool)> = (spots.iter())
-            .filter(|spot| partition.sides.iter().any(|side| side.contains(&spot.id)))
-            .map(|spot| (*spot, partition.sides[0].contains(&spot.id)))
+/// Draws a zigzag line for the first partition whose sides a straight line can separate.
+fn draw_partition(writer: &mut PathWriter, frame: &Frame, placements: &[Placement]) {
+    let separator = frame.partitions.iter().find_map(|partition| {
+        let nodes: Vec<(Placement, bool)> = (placements.iter())
+            .filter(|placement| partition.sides.iter().any(|side| side.contains(&placement.id)))
+            .map(|placement| (*placement, partition.sides[0].contains(&placement.id)))
             .collect();
-        widest(&side)
+        best_separator(&nodes)
     });
-    let Some((normal, middle)) = parted else { return };
-    // Through the picture along the line, as far as its edges.
-    let along = (-normal.1, normal.0);
-    let foot = (normal.0 * middle, normal.1 * middle);
-    let centre = (WIDTH / 2.0 - foot.0) * along.0 + (HEIGHT / 2.0 - foot.1) * along.1;
-    let half = if along.1.abs() > 0.6 { 54.0 / along.1.abs() } else { 96.0 };
-    let teeth = (half / 4.0) as i32;
-    let point = |order: i32| {
-        let way = centre + half * f64::from(order) / f64::from(teeth);
-        let out = match order.rem_euclid(2) {
-            _ if order.abs() == teeth => 0.0,
+    let Some(Separator { normal, offset, .. }) = separator else { return };
+    // Center the zigzag on the point of the line that is closest to the middle of the thumbnail.
+    let tangent = (-normal.1, normal.0);
+    let origin = (normal.0 * offset, normal.1 * offset);
+    let midpoint = (WIDTH / 2.0 - origin.0) * tangent.0 + (HEIGHT / 2.0 - origin.1) * tangent.1;
+    let half_length = if tangent.1.abs() > 0.6 { 54.0 / tangent.1.abs() } else { 96.0 };
+    let teeth = (half_length / 4.0) as i32;
+    let point = |index: i32| {
+        let distance = midpoint + half_length * f64::from(index) / f64::from(teeth);
+        let zigzag = match index.rem_euclid(2) {
+            _ if index.abs() == teeth => 0.0,
             0 => 3.5,
             _ => -3.5,
         };
-        (foot.0 + along.0 * way + normal.0 * out, foot.1 + along.1 * way + normal.1 * out)
+        (
+            origin.0 + tangent.0 * distance + normal.0 * zigzag,
+            origin.1 + tangent.1 * distance + normal.1 * zigzag,
+        )
     };
     let points: Vec<(f64, f64)> = (-teeth..=teeth).map(point).collect();
-    pen.line("z b", &[points[0], points[points.len() - 1]]);
-    pen.layer();
-    pen.line("z", &points);
+    writer.line("z b", &[points[0], points[points.len() - 1]]);
+    writer.start_layer();
+    writer.line("z", &points);
 }
 
-/// The line that parts the sides with the most room: its normal, and how far along it the line lies.
-fn widest(nodes: &[(Spot, bool)]) -> Option<((f64, f64), f64)> {
-    let mut best: Option<(f64, (f64, f64), f64)> = None;
-    for order in 0..48 {
-        let turn = f64::from(order) * TAU / 48.0;
-        let normal = (cos(turn), sin(turn));
-        let far = |spot: &Spot| spot.at.0 * normal.0 + spot.at.1 * normal.1;
-        let here = nodes.iter().filter(|(_, side)| *side).map(|(spot, _)| far(spot) + spot.r);
-        let there = nodes.iter().filter(|(_, side)| !*side).map(|(spot, _)| far(spot) - spot.r);
-        let (most, least) = (here.fold(f64::MIN, f64::max), there.fold(f64::MAX, f64::min));
-        let room = least - most;
-        if room > 6.0 && room < WIDTH && best.is_none_or(|(known, ..)| room > known) {
-            best = Some((room, normal, f64::midpoint(most, least)));
+/// A straight line between two groups of nodes: the points whose dot product with `normal` equals `offset`.
+#[derive(Clone, Copy)]
+struct Separator {
+    normal: (f64, f64),
+    offset: f64,
+    /// The width of the empty strip between the groups.
+    gap: f64,
+}
+
+/// Tries 48 directions and returns the line with the widest gap between the two sides, if any separates them.
+/// Each node comes with a flag that is true if it is on the first side.
+fn best_separator(nodes: &[(Placement, bool)]) -> Option<Separator> {
+    let mut best: Option<Separator> = None;
+    for index in 0..48 {
+        let angle = f64::from(index) * TAU / 48.0;
+        let normal = (cos(angle), sin(angle));
+        let project = |node: &Placement| node.center.0 * normal.0 + node.center.1 * normal.1;
+        let first_side = nodes.iter().filter(|(_, is_first)| *is_first);
+        let other_side = nodes.iter().filter(|(_, is_first)| !*is_first);
+        let gap_start = first_side.map(|(node, _)| project(node) + node.radius).fold(f64::MIN, f64::max);
+        let gap_end = other_side.map(|(node, _)| project(node) - node.radius).fold(f64::MAX, f64::min);
+        let gap = gap_end - gap_start;
+        // The gap exceeds `WIDTH` if one side is empty.
+        if gap > 6.0 && gap < WIDTH && best.is_none_or(|best| gap > best.gap) {
+            best = Some(Separator { normal, offset: f64::midpoint(gap_start, gap_end), gap });
         }
     }
-    best.map(|(_, normal, middle)| (normal, middle))
+    best
 }
 
 #[cfg(test)]
@@ -497,22 +565,25 @@ mod tests {
         frame.nodes[1].mark = "leader".into();
         assert!(!card(&frame, &[], false).contains("class=\"z\""));
         frame.partitions = vec![PartitionFrame { fault: 0, sides: vec![vec![0, 1], vec![2, 3, 4]] }];
-        let picture = card(&frame, &[], false);
-        assert!(picture.contains("class=\"z\"") && picture.contains("class=\"w d\""), "{picture}");
-        assert!(picture.contains("class=\"k t2\""), "{picture}");
-        // Sides that no line parts have none.
+        let svg = card(&frame, &[], false);
+        assert!(svg.contains("class=\"z\"") && svg.contains("class=\"w d\""), "{svg}");
+        assert!(svg.contains("class=\"k t2\""), "{svg}");
+        // No straight line separates these sides.
         frame.partitions[0].sides = vec![vec![0, 2], vec![1, 3, 4]];
         assert!(!card(&frame, &[], false).contains("class=\"z\""));
     }
 
     #[test]
-    fn everything_stays_within_the_picture() {
+    fn every_node_fits_in_the_thumbnail() {
         for count in [1, 2, 3, 5, 7, 8, 16, 30, 300] {
             let nodes: Vec<NodeFrame> = (0..count).map(node).collect();
             let nodes: Vec<&NodeFrame> = nodes.iter().collect();
-            for spot in round(&nodes, false).iter().chain(&round(&nodes, true)) {
-                let ((x, y), r) = (spot.at, spot.r);
-                assert!(x >= r && x + r <= WIDTH && y >= r && y + r <= HEIGHT, "{count}: {x} {y} {r}");
+            for placement in circular_layout(&nodes, false).iter().chain(&circular_layout(&nodes, true)) {
+                let ((x, y), radius) = (placement.center, placement.radius);
+                assert!(
+                    x >= radius && x + radius <= WIDTH && y >= radius && y + radius <= HEIGHT,
+                    "{count}: {x} {y} {radius}"
+                );
             }
         }
     }

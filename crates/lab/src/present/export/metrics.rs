@@ -1,4 +1,5 @@
-//! Numbers as text: the charts as CSV (RFC 4180), the state at the frontier in Prometheus' text format (version 0.0.4).
+//! Exports metrics as text: the charts as CSV (RFC 4180), and the report in Prometheus' text format (version
+//! 0.0.4).
 
 use netsplit_scenario::json;
 use serde_json::Value;
@@ -7,16 +8,18 @@ use crate::i18n::labels;
 use crate::present::report::Queue;
 use crate::run::experiment::Experiment;
 
-/// A number as short as it can be said.
-fn number(value: f64) -> String {
+/// Formats a number compactly, without a decimal point if it is an integer. Returns an empty string if it is
+/// not finite.
+fn format_number(value: f64) -> String {
     if value.abs() < 1e15 && (value - value.trunc()).abs() <= 0.0 {
         return (value as i64).to_string();
     }
-    serde_json::Number::from_f64(value).map_or_else(String::new, |number| json::line(&Value::Number(number)))
+    serde_json::Number::from_f64(value)
+        .map_or_else(String::new, |number| json::compact(&Value::Number(number)))
 }
 
-/// A field of CSV.
-fn field(text: &str) -> String {
+/// Quotes a CSV field if necessary.
+fn csv_field(text: &str) -> String {
     if text.contains([',', '"', '\n', '\r']) {
         format!("\"{}\"", text.replace('"', "\"\""))
     } else {
@@ -24,11 +27,11 @@ fn field(text: &str) -> String {
     }
 }
 
-/// All charts up to the frontier: a row for each bucket of time, a column for each line. The first row names them; what
-/// was not measured is empty.
+/// Exports all charts up to the frontier, with a header row, a row per bucket and a column per line. Missing
+/// values are empty.
 #[must_use]
-pub fn csv(x: &Experiment) -> String {
-    let charts = x.time_series().charts();
+pub fn csv(experiment: &Experiment) -> String {
+    let charts = experiment.time_series().charts();
     let mut columns: Vec<(String, &[Option<f64>])> = Vec::new();
     for chart in &charts {
         for (label, values) in &chart.lines {
@@ -41,15 +44,15 @@ pub fn csv(x: &Experiment) -> String {
     let mut out = String::from("from_s");
     for (label, _) in &columns {
         out.push(',');
-        out.push_str(&field(label));
+        out.push_str(&csv_field(label));
     }
     out.push_str("\r\n");
     for row in 0..rows {
-        out.push_str(&number(bucket as f64 * row as f64 / 1e9));
+        out.push_str(&format_number(bucket as f64 * row as f64 / 1e9));
         for (_, values) in &columns {
             out.push(',');
             if let Some(value) = values.get(row).copied().flatten() {
-                out.push_str(&number(value));
+                out.push_str(&format_number(value));
             }
         }
         out.push_str("\r\n");
@@ -57,31 +60,32 @@ pub fn csv(x: &Experiment) -> String {
     out
 }
 
-/// Families of metrics in Prometheus' text format.
-struct Families(String);
+/// Accumulates output in Prometheus' text format.
+struct PrometheusWriter(String);
 
-impl Families {
+impl PrometheusWriter {
+    /// Starts a metric family by writing its `HELP` and `TYPE` lines.
     fn family(&mut self, name: &str, kind: &str, help: &str) {
         self.0.push_str(&format!("# HELP {name} {help}\n# TYPE {name} {kind}\n"));
     }
     fn sample(&mut self, name: &str, labels: &[(&str, &str)], value: f64) {
         self.0.push_str(name);
-        for (at, (label, value)) in labels.iter().enumerate() {
+        for (index, (label, value)) in labels.iter().enumerate() {
             let value = value.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
-            self.0.push_str(&format!("{}{label}=\"{value}\"", if at == 0 { '{' } else { ',' }));
+            self.0.push_str(&format!("{}{label}=\"{value}\"", if index == 0 { '{' } else { ',' }));
         }
         let end = if labels.is_empty() { "" } else { "}" };
-        self.0.push_str(&format!("{end} {}\n", number(value)));
+        self.0.push_str(&format!("{end} {}\n", format_number(value)));
     }
 }
 
-/// What the run came to so far, in Prometheus' text format: metrics and their names as its naming rules have them (base
-/// units, counters end in `_total`).
+/// Exports the metrics up to the cursor in Prometheus' text format. Names follow its conventions: values are
+/// in base units, and counters end in `_total`.
 #[must_use]
-pub fn prometheus(x: &Experiment) -> String {
-    let report = x.report();
+pub fn prometheus(experiment: &Experiment) -> String {
+    let report = experiment.report();
     let (metrics, operations) = (&report.metrics, &report.metrics.operations);
-    let mut out = Families(String::new());
+    let mut out = PrometheusWriter(String::new());
     out.family("netsplit_simulated_time_seconds", "gauge", "Simulated time so far.");
     out.sample("netsplit_simulated_time_seconds", &[], report.time_ns as f64 / 1e9);
     out.family("netsplit_events_total", "counter", "Events that the simulator has processed.");
@@ -131,23 +135,25 @@ pub fn prometheus(x: &Experiment) -> String {
         metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], queue.mean));
         let name = "netsplit_node_work_most";
         out.family(name, "gauge", "Work in service and waiting at a node, most over the run.");
-        let most = |queue: &Queue| f64::from(queue.most);
-        metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], most(queue)));
+        let max = |queue: &Queue| f64::from(queue.most);
+        metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], max(queue)));
     }
     for (id, value) in &metrics.own {
-        let counts = x.instance().algorithm().series.iter().any(|series| series.id == id && series.counts);
-        // A suffix that means something else in Prometheus is not left at the end.
-        let reserved = ["_total", "_sum", "_count", "_bucket", "_info"].iter().any(|end| id.ends_with(end));
-        let end = if counts && !id.ends_with("_total") {
+        let is_counter =
+            experiment.instance().algorithm().series.iter().any(|series| series.id == id && series.counts);
+        // Prometheus reserves these suffixes, so a gauge's name must not end in one.
+        let reserved =
+            ["_total", "_sum", "_count", "_bucket", "_info"].iter().any(|suffix| id.ends_with(suffix));
+        let suffix = if is_counter && !id.ends_with("_total") {
             "_total"
-        } else if !counts && reserved {
+        } else if !is_counter && reserved {
             "_value"
         } else {
             ""
         };
-        let name = format!("netsplit_{id}{end}");
+        let name = format!("netsplit_{id}{suffix}");
         let help = format!("{}.", labels::metric(id));
-        out.family(&name, if counts { "counter" } else { "gauge" }, &help);
+        out.family(&name, if is_counter { "counter" } else { "gauge" }, &help);
         out.sample(&name, &[], *value);
     }
     out.0

@@ -1,5 +1,4 @@
-//! The trace as text. It is made by replay, some events at a time, so that a long run needs no more memory than a short
-//! one.
+//! Exports the trace as text. The run is replayed in batches, so the whole trace is never held in memory.
 
 use netsplit_sim::trace::{Kind, Record};
 
@@ -9,31 +8,37 @@ use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 
-/// Events that are made at once.
-const SLICE: u64 = 4_096;
-/// Events that a ShiViz log holds if nobody says otherwise: its page draws each of them.
+/// The number of events to replay at a time.
+const BATCH_EVENTS: u64 = 4_096;
+/// The default number of events in a ShiViz log. It is small because ShiViz draws every event.
 pub const SHIVIZ_EVENTS: u64 = 5_000;
-/// How ShiViz reads [`shiviz`]: its own default (js/shiviz.js). The event is one line, host and clock are the next.
+/// The regular expression that parses the output of [`shiviz`]: a line for the event, then a line with the
+/// host and its clock. It is ShiViz's default (js/shiviz.js).
 pub const SHIVIZ_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
-/// The host of faults and actions.
+/// The host name used for faults and actions.
 const ENVIRONMENT: &str = "environment";
 
-/// Goes through the records of events from `from` to `to`, both included, as far as the run was simulated.
-fn each(x: &Experiment, from: u64, to: u64, see: &mut dyn FnMut(&TraceWindow, &Record)) {
-    let to = to.min(x.time_travel.frontier.events);
-    let mut replay = Replay::before_event(x, from);
+/// Calls `visit` with each record of the events `from..=to`, stopping at the frontier.
+fn for_each_record(
+    experiment: &Experiment,
+    from: u64,
+    to: u64,
+    visit: &mut dyn FnMut(&TraceWindow, &Record),
+) {
+    let to = to.min(experiment.time_travel.frontier.events);
+    let mut replay = Replay::before_event(experiment, from);
     let mut window = TraceWindow::default();
     while replay.simulation.events() < to {
         let before = replay.simulation.events();
         replay.run_traced(
-            x,
-            to.min(before + SLICE),
-            x.frontier(),
+            experiment,
+            to.min(before + BATCH_EVENTS),
+            experiment.frontier(),
             &mut window.records,
             Some(&mut window.observations),
         );
-        let within = |record: &&Record| record.event >= from && record.event <= to;
-        window.records.iter().filter(within).for_each(|record| see(&window, record));
+        let in_range = |record: &&Record| record.event >= from && record.event <= to;
+        window.records.iter().filter(in_range).for_each(|record| visit(&window, record));
         window.records.clear();
         window.observations.clear();
         if replay.simulation.events() == before {
@@ -42,8 +47,8 @@ fn each(x: &Experiment, from: u64, to: u64, see: &mut dyn FnMut(&TraceWindow, &R
     }
 }
 
-/// As a string of JSON.
-fn quoted(text: &str) -> String {
+/// Quotes `text` as a JSON string, replacing control characters with spaces.
+fn json_string(text: &str) -> String {
     let mut out = String::from("\"");
     for character in text.chars() {
         match character {
@@ -57,21 +62,23 @@ fn quoted(text: &str) -> String {
     out
 }
 
-fn place(x: &Experiment, node: u32) -> String {
-    if node == u32::MAX { ENVIRONMENT.to_owned() } else { x.node_name(node) }
+fn host_name(experiment: &Experiment, node: u32) -> String {
+    if node == u32::MAX { ENVIRONMENT.to_owned() } else { experiment.node_name(node) }
 }
 
-/// Each event from `from` to `to` as a line of JSON, given to `write`: number, instant (ns), kind, node, and where they
-/// apply the event that caused it, the other node, the kind of message and when it was sent (ns). A message that is lost
-/// on its way has a line as well, with the number of the event in which that happened.
-pub fn json_lines(x: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
-    each(x, from, to, &mut |window, record| {
+/// Calls `write` with one line of JSON for each event in `from..=to`.
+///
+/// Every line has `event`, `time` (ns), `kind` and `node`. The fields `cause`, `peer`, `message`, `sent` (ns)
+/// and `text` are present if they apply. A lost message gets its own line, with the number of the event
+/// during which it was lost.
+pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
+    for_each_record(experiment, from, to, &mut |window, record| {
         let mut line = format!(
             "{{\"event\":{},\"time\":{},\"kind\":\"{}\",\"node\":{}",
             record.event,
             record.time,
             record.kind.id(),
-            quoted(&place(x, record.node))
+            json_string(&host_name(experiment, record.node))
         );
         if record.cause() > 0 {
             line.push_str(",\"cause\":");
@@ -79,39 +86,41 @@ pub fn json_lines(x: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str
         }
         if record.peer != u32::MAX {
             line.push_str(",\"peer\":");
-            line.push_str(&quoted(&x.node_name(record.peer)));
+            line.push_str(&json_string(&experiment.node_name(record.peer)));
         }
         if record.peer != u32::MAX && record.kind != Kind::Broken {
             line.push_str(",\"message\":");
-            line.push_str(&quoted(&TraceWindow::message_label(x, record)));
+            line.push_str(&json_string(&TraceWindow::message_label(experiment, record)));
             line.push_str(",\"sent\":");
             line.push_str(&record.sent.to_string());
         }
         if record.kind != Kind::Lost {
             line.push_str(",\"text\":");
-            line.push_str(&quoted(&window.sentence(x, record)));
+            line.push_str(&json_string(&window.sentence(experiment, record)));
         }
         line.push_str("}\n");
         write(&line);
     });
 }
 
-/// The events from `from` to `to` as a log for ShiViz, which reads it as it is ([`SHIVIZ_PARSER`]): clocks count from the first one
-/// of them. Two empty lines come first: of a file that is chosen there, these may name another expression and a delimiter.
-pub fn shiviz(x: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
+/// Writes the events `from..=to` as a ShiViz log (see [`SHIVIZ_PARSER`]). Vector clocks start at `from`.
+///
+/// The log starts with two empty lines, because ShiViz reads a custom parser and a delimiter from the first
+/// two lines of an uploaded file.
+pub fn shiviz(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
     let mut clocks = LogicalClocks::default();
     write("\n\n");
-    each(x, from, to, &mut |window, record| {
+    for_each_record(experiment, from, to, &mut |window, record| {
         if record.kind == Kind::Lost {
             return;
         }
         let clock = clocks.tick(record.node, record.event, record.cause());
-        let mut line = window.sentence(x, record).replace('\n', " ");
+        let mut line = window.sentence(experiment, record).replace('\n', " ");
         line.push('\n');
-        line.push_str(&place(x, record.node));
-        for (at, (node, count)) in clock.vector.iter().enumerate() {
-            line.push_str(if at == 0 { " {" } else { ", " });
-            line.push_str(&quoted(&place(x, *node)));
+        line.push_str(&host_name(experiment, record.node));
+        for (index, (node, count)) in clock.vector.iter().enumerate() {
+            line.push_str(if index == 0 { " {" } else { ", " });
+            line.push_str(&json_string(&host_name(experiment, *node)));
             line.push(':');
             line.push_str(&count.to_string());
         }

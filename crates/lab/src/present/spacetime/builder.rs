@@ -1,7 +1,7 @@
 //! Builds a space-time diagram by replaying part of a run.
 
 use netsplit_sim::NodeId;
-use netsplit_sim::core::{Core, Effect, InFlight};
+use netsplit_sim::core::{Core, InFlight, LinkEffect};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::Transport;
 use netsplit_sim::trace::{Kind, Record};
@@ -12,102 +12,124 @@ use crate::present::spacetime::{EventDot, Lane, MessageArrow, SpaceTime};
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 
-/// Readings of each node's own clock over the part.
-const READINGS: u64 = 8;
+/// The number of equal intervals into which the window is divided to sample each node's clock.
+const CLOCK_INTERVALS: u64 = 8;
 
-/// A part of the run, with at most so many events.
+/// Builds the diagram for the window from `from` to `to` (ns), truncated after `max_events` events.
 #[must_use]
-pub fn space_time(x: &Experiment, from: u64, to: u64, most: usize) -> SpaceTime {
-    let mut making = SpaceTimeBuilder::new(x, from, to, most);
-    making.advance(x, u64::MAX);
-    making.finish(x)
+pub fn space_time(experiment: &Experiment, from: u64, to: u64, max_events: usize) -> SpaceTime {
+    let mut builder = SpaceTimeBuilder::new(experiment, from, to, max_events);
+    builder.advance(experiment, u64::MAX);
+    builder.finish(experiment)
 }
 
-/// A diagram that is being made, bit by bit: thousands of events take longer than a picture may.
+/// Builds a diagram incrementally, because replaying thousands of events can take longer than an animation
+/// frame.
 pub struct SpaceTimeBuilder {
     from: u64,
     to: u64,
-    most: usize,
+    max_events: usize,
     replay: Replay,
     records: Vec<Record>,
-    /// Once the part has begun: the event before it.
-    first: Option<u64>,
-    /// Of each node: readings of its clock so far.
+    /// The number of the last event before the window. `None` until the replay reaches the window.
+    event_before_window: Option<u64>,
+    /// The `(true time, clock reading)` samples of each node.
     clocks: Vec<Vec<(u64, u64)>>,
-    /// What they have for a time.
-    watching: IntervalTracker,
-    tick: u64,
+    intervals: IntervalTracker,
+    /// The number of clock samples taken per node so far.
+    clock_samples: u64,
 }
 
 impl SpaceTimeBuilder {
-    /// Nothing of it is made yet.
+    /// Prepares to build the window from `from` to `to` (ns), truncated after `max_events` events.
     #[must_use]
-    pub fn new(x: &Experiment, from: u64, to: u64, most: usize) -> Self {
-        let to = to.min(x.frontier()).max(from);
-        let clocks = vec![Vec::new(); x.node_names.len()];
-        let replay = Replay::before_time(x, from.max(1));
-        let watching = IntervalTracker::new(x.node_names.len());
-        Self { from, to, most, replay, records: Vec::new(), first: None, clocks, watching, tick: 0 }
+    pub fn new(experiment: &Experiment, from: u64, to: u64, max_events: usize) -> Self {
+        let to = to.min(experiment.frontier()).max(from);
+        let clocks = vec![Vec::new(); experiment.node_names.len()];
+        let replay = Replay::before_time(experiment, from.max(1));
+        let intervals = IntervalTracker::new(experiment.node_names.len());
+        Self {
+            from,
+            to,
+            max_events,
+            replay,
+            records: Vec::new(),
+            event_before_window: None,
+            clocks,
+            intervals,
+            clock_samples: 0,
+        }
     }
 
-    /// Simulates so many events more, of the same run; true once there is nothing left to do.
-    pub fn advance(&mut self, x: &Experiment, budget: u64) -> bool {
+    /// Replays up to `budget` more events and returns true when the diagram is complete. The run must not
+    /// change between calls.
+    pub fn advance(&mut self, experiment: &Experiment, budget: u64) -> bool {
         let replay = &mut self.replay;
-        let last = replay.simulation.events().saturating_add(budget);
-        let first = match self.first {
-            Some(first) => first,
-            None if self.from > 0 && !replay.run(x, self.from - 1, budget) => return false,
+        let budget_end = replay.simulation.events().saturating_add(budget);
+        let event_before_window = match self.event_before_window {
+            Some(event_before_window) => event_before_window,
+            None if self.from > 0 && !replay.run(experiment, self.from - 1, budget) => return false,
             None => {
-                self.watching.observe_all(&*replay.simulation, true);
-                *self.first.insert(replay.simulation.events())
+                self.intervals.observe_initial(&*replay.simulation);
+                *self.event_before_window.insert(replay.simulation.events())
             }
         };
-        let limit = first.saturating_add(self.most as u64);
-        while self.tick <= READINGS && self.replay.simulation.events() < limit {
-            let part = u128::from(self.to - self.from) * u128::from(self.tick) / u128::from(READINGS);
-            if !self.watch(x, limit.min(last), self.from + part as u64) {
+        let limit = event_before_window.saturating_add(self.max_events as u64);
+        while self.clock_samples <= CLOCK_INTERVALS && self.replay.simulation.events() < limit {
+            let elapsed = u128::from(self.to - self.from) * u128::from(self.clock_samples)
+                / u128::from(CLOCK_INTERVALS);
+            if !self.run_until(experiment, limit.min(budget_end), self.from + elapsed as u64) {
                 return self.replay.simulation.events() >= limit;
             }
             let core = self.replay.simulation.core();
             for (clock, node) in self.clocks.iter_mut().zip(0..) {
                 clock.push((core.now, core.clock(NodeId(node))));
             }
-            self.tick += 1;
+            self.clock_samples += 1;
         }
         true
     }
 
-    /// Goes on to an instant, but not beyond this event; true once the instant is reached. Whoever acts is looked at, so events
-    /// come one by one then.
-    fn watch(&mut self, x: &Experiment, event: u64, until: u64) -> bool {
+    /// Replays up to the time `until`, but not past `max_event`. Returns true if it reached `until`.
+    ///
+    /// While intervals are tracked, it runs one event at a time and observes the node that handled it.
+    fn run_until(&mut self, experiment: &Experiment, max_event: u64, until: u64) -> bool {
         let (replay, records) = (&mut self.replay, &mut self.records);
-        if self.watching.is_disabled() {
-            return replay.run_traced(x, event, until, records, None);
+        if self.intervals.is_disabled() {
+            return replay.run_traced(experiment, max_event, until, records, None);
         }
-        while replay.simulation.events() < event {
-            let (next, seen) = (self.watching.next_expiry(), records.len());
-            let there = replay.run_traced(x, replay.simulation.events() + 1, until.min(next), records, None);
-            for record in &records[seen..] {
+        while replay.simulation.events() < max_event {
+            let (next_expiry, first_new) = (self.intervals.next_expiry(), records.len());
+            let reached_time = replay.run_traced(
+                experiment,
+                replay.simulation.events() + 1,
+                until.min(next_expiry),
+                records,
+                None,
+            );
+            for record in &records[first_new..] {
                 match record.node {
-                    u32::MAX => self.watching.observe_all(&*replay.simulation, false),
-                    node => self.watching.observe(&*replay.simulation, node as usize, false),
+                    u32::MAX => self.intervals.observe_all(&*replay.simulation),
+                    node => self.intervals.observe(&*replay.simulation, node as usize),
                 }
             }
-            if there && next <= until {
-                self.watching.observe_expired(&*replay.simulation);
-            } else if there {
+            if reached_time && next_expiry <= until {
+                self.intervals.observe_expired(&*replay.simulation);
+            } else if reached_time {
                 return true;
             }
         }
         false
     }
 
-    /// The diagram of what there is.
+    /// Returns the diagram for the part of the window replayed so far.
     #[must_use]
-    pub fn finish(self, x: &Experiment) -> SpaceTime {
-        let (from, world, first) = (self.from, self.replay.simulation, self.first.unwrap_or_default());
-        let cut = world.events() >= first.saturating_add(self.most as u64);
-        let to = if cut { world.now() } else { self.to };
+    pub fn finish(self, experiment: &Experiment) -> SpaceTime {
+        let from = self.from;
+        let simulation = self.replay.simulation;
+        let event_before_window = self.event_before_window.unwrap_or_default();
+        let cut = simulation.events() >= event_before_window.saturating_add(self.max_events as u64);
+        let to = if cut { simulation.now() } else { self.to };
         let dot = |record: &Record| EventDot {
             event: record.event,
             time: record.time,
@@ -115,9 +137,12 @@ impl SpaceTimeBuilder {
             kind: record.kind.id(),
             cause: record.cause(),
         };
-        let seen = self.records.iter().filter(|record| record.event > first || record.kind == Kind::Lost);
-        let events = seen.clone().filter(|record| record.kind != Kind::Lost).map(dot).collect();
-        let messages = seen.filter(|record| {
+        let in_window = self
+            .records
+            .iter()
+            .filter(|record| record.event > event_before_window || record.kind == Kind::Lost);
+        let events = in_window.clone().filter(|record| record.kind != Kind::Lost).map(dot).collect();
+        let messages = in_window.filter(|record| {
             matches!(record.kind, Kind::Arrive | Kind::Lost)
                 && record.peer != record.node
                 && record.peer != u32::MAX
@@ -135,57 +160,76 @@ impl SpaceTimeBuilder {
                 held: None,
             })
             .collect();
-        let (core, cuts) = (world.core(), cuts(x));
-        arrows.iter_mut().for_each(|arrow| arrow.held = held(core, &cuts, arrow));
-        let flying: Vec<InFlight> = core.in_flight().filter(|message| message.from != message.to).collect();
-        // A stream hands over in order: what is due waits where the one before it is held up, and goes on with that.
-        let ahead = |message: &InFlight| {
-            let way = (message.from, message.to);
-            let others = flying.iter().filter(|other| other.held && (other.from, other.to) == way);
-            others.filter(|_| !message.held && message.at <= core.now).max_by_key(|other| other.at)
-        };
-        arrows.extend(flying.iter().map(|message| {
-            let first = ahead(message).unwrap_or(message);
-            let since = message.sent.saturating_add(core.usual(message.from, message.to) / 2);
-            // Until when, only the end of what is in the way will tell.
-            let stays = first.held && (first.left <= core.now || blocked(core, message.from, message.to));
-            MessageArrow {
-                from: message.from.0,
-                to: message.to.0,
-                sent: message.sent,
-                at: if stays { to.max(message.sent) } else { first.at },
-                kind: message.kind,
-                held: first.held.then(|| (since, (!stays).then_some(first.left))),
-                ..MessageArrow::default()
-            }
-        }));
-        let mut lasting = self.watching.finish(from, to).into_iter();
+        let core = simulation.core();
+        let cuts = link_cuts(experiment);
+        for arrow in &mut arrows {
+            arrow.held = held_period(core, &cuts, arrow);
+        }
+        arrows.extend(in_flight_arrows(core, to));
+        let mut tracks = self.intervals.finish(from, to).into_iter();
         let lanes = self.clocks.into_iter().zip(0..).map(|(clock, node)| {
-            let (spans, readings) = lasting.next().unwrap_or_default();
-            Lane { clock, spans, readings, ..lane(x, node, (from, to)) }
+            let (spans, readings) = tracks.next().unwrap_or_default();
+            Lane { clock, spans, readings, ..lane(experiment, node, (from, to)) }
         });
         let lanes = lanes.filter(|lane| lane.born.is_some()).collect();
         SpaceTime { from, to, lanes, events, arrows, cut }
     }
 }
 
-/// What cuts links in the whole run, from when until when (ns).
-fn cuts(x: &Experiment) -> Vec<(u64, u64, Effect)> {
-    let cut = |fault: netsplit_sim::fault::Fault| {
-        let end = fault.duration.map_or(u64::MAX, |lasts| fault.at.saturating_add(lasts));
-        x.simulation.core().cut(&fault).map(|cut| (fault.at, end, cut))
+/// Returns arrows for the messages that are still in flight at `window_end`.
+fn in_flight_arrows(core: &Core, window_end: u64) -> Vec<MessageArrow> {
+    let in_flight: Vec<InFlight> = core.in_flight().filter(|message| message.from != message.to).collect();
+    // A stream delivers in order, so an overdue message waits behind the last held message on its link.
+    let blocker = |message: &InFlight| {
+        let link = (message.from, message.to);
+        let held_on_link = in_flight.iter().filter(|other| other.held && (other.from, other.to) == link);
+        held_on_link.filter(|_| !message.held && message.at <= core.now).max_by_key(|other| other.at)
     };
-    x.engine_faults().filter_map(cut).collect()
+    let to_arrow = |message: &InFlight| {
+        let head = blocker(message).unwrap_or(message);
+        let held_since = message.sent.saturating_add(core.median_latency(message.from, message.to) / 2);
+        // The release time is unknown while the link is still blocked.
+        let still_held = head.held && (head.left <= core.now || is_blocked(core, message.from, message.to));
+        MessageArrow {
+            from: message.from.0,
+            to: message.to.0,
+            sent: message.sent,
+            at: if still_held { window_end.max(message.sent) } else { head.at },
+            kind: message.kind,
+            held: head.held.then(|| (held_since, (!still_held).then_some(head.left))),
+            ..MessageArrow::default()
+        }
+    };
+    in_flight.iter().map(to_arrow).collect()
 }
 
-/// Whether nothing gets through from one node to another now.
-fn blocked(core: &Core, from: NodeId, to: NodeId) -> bool {
+/// A fault that cuts links from `start` to `end` (ns).
+struct LinkCut {
+    start: u64,
+    end: u64,
+    effect: LinkEffect,
+}
+
+/// Returns all faults of the run that cut links.
+fn link_cuts(experiment: &Experiment) -> Vec<LinkCut> {
+    let to_cut = |fault: netsplit_sim::fault::Fault| {
+        let end = fault.duration.map_or(u64::MAX, |duration| fault.at.saturating_add(duration));
+        let effect = experiment.simulation.core().cut_effect(&fault)?;
+        Some(LinkCut { start: fault.at, end, effect })
+    };
+    experiment.engine_faults().filter_map(to_cut).collect()
+}
+
+/// Returns true if the link is cut or the receiver is down.
+fn is_blocked(core: &Core, from: NodeId, to: NodeId) -> bool {
     core.is_cut(from, to) || !core.nodes[to.index()].up
 }
 
-/// From when until when a stream held a message that has arrived or was lost. A cut costs it one retransmission at least;
-/// and whatever a stream lost after so long was held until the connection broke.
-fn held(core: &Core, cuts: &[(u64, u64, Effect)], arrow: &MessageArrow) -> Option<(u64, Option<u64>)> {
+/// Infers [`MessageArrow::held`] for a message that has arrived or been lost, since the trace does not record it.
+///
+/// A cut delays a stream's message by at least one retransmission timeout. A message that a stream lost after
+/// that long was held until the connection was reset.
+fn held_period(core: &Core, cuts: &[LinkCut], arrow: &MessageArrow) -> Option<(u64, Option<u64>)> {
     if arrow.at - arrow.sent < core.network.retransmit {
         return None;
     }
@@ -194,57 +238,60 @@ fn held(core: &Core, cuts: &[(u64, u64, Effect)], arrow: &MessageArrow) -> Optio
     if core.network.profile(from.0, to.0, zone(from), zone(to)).transport != Transport::Stream {
         return None;
     }
-    let usual = core.usual(from, to);
-    let since = arrow.sent.saturating_add(usual / 2);
+    let latency = core.median_latency(from, to);
+    let since = arrow.sent.saturating_add(latency / 2);
     if arrow.lost {
         return Some((since, None));
     }
-    let concerns = |(begins, ends, cut): &&(u64, u64, Effect)| {
-        *begins < arrow.at && *ends > arrow.sent && cut.concerns(from.index(), to.index())
+    let in_the_way = |cut: &&LinkCut| {
+        cut.start < arrow.at && cut.end > arrow.sent && cut.effect.applies_to(from.index(), to.index())
     };
-    let first = cuts.iter().filter(concerns).map(|(begins, ..)| *begins).min()?;
-    let healed =
-        cuts.iter().filter(concerns).map(|(_, ends, _)| *ends).filter(|ends| *ends <= arrow.at).max();
-    Some((since.max(first), Some(arrow.at.saturating_sub(usual).max(healed.unwrap_or(0)))))
+    let first_cut = cuts.iter().filter(in_the_way).map(|cut| cut.start).min()?;
+    let healed = cuts.iter().filter(in_the_way).map(|cut| cut.end).filter(|end| *end <= arrow.at).max();
+    let released = arrow.at.saturating_sub(latency).max(healed.unwrap_or(0));
+    Some((since.max(first_cut), Some(released)))
 }
 
-fn lane(x: &Experiment, node: u32, part: (u64, u64)) -> Lane {
-    let within = |spans: Vec<(u64, u64)>| {
-        let cut = spans.into_iter().map(|(from, to)| (from.max(part.0), to.min(part.1)));
-        cut.filter(|(from, to)| from < to).collect()
+/// Builds a node's lane with its downtime and pauses, clipped to `window`.
+fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
+    let clip = |spans: Vec<(u64, u64)>| {
+        let clipped = spans.into_iter().map(|(from, to)| (from.max(window.0), to.min(window.1)));
+        clipped.filter(|(from, to)| from < to).collect()
     };
-    // Down is what lies between its lives.
-    let (mut down, mut since, mut born) = (Vec::new(), None, None);
-    for turn in x.recorder.lifecycle.iter().filter(|turn| turn.node == node) {
-        born = born.or(Some(turn.time));
-        match (turn.crash_lost_writes, since) {
-            (Some(_), _) => since = Some(turn.time),
+    // A node is down from each crash until its next start.
+    let mut down = Vec::new();
+    let mut down_since = None;
+    let mut born = None;
+    for transition in experiment.recorder.lifecycle.iter().filter(|transition| transition.node == node) {
+        born = born.or(Some(transition.time));
+        match (transition.crash_lost_writes, down_since) {
+            (Some(_), _) => down_since = Some(transition.time),
             (None, Some(from)) => {
-                down.push((from, turn.time));
-                since = None;
+                down.push((from, transition.time));
+                down_since = None;
             }
             (None, None) => {}
         }
     }
-    down.extend(since.map(|from| (from, u64::MAX)));
-    let (down, paused) = (within(down), within(paused(x, node)));
-    Lane { node, name: x.node_name(node), born, down, paused, ..Lane::default() }
+    down.extend(down_since.map(|from| (from, u64::MAX)));
+    let (down, paused) = (clip(down), clip(paused_periods(experiment, node)));
+    Lane { node, name: experiment.node_name(node), born, down, paused, ..Lane::default() }
 }
 
-/// When a node was paused: by the time line's faults, until a restart at the latest.
-fn paused(x: &Experiment, node: u32) -> Vec<(u64, u64)> {
-    let core = x.simulation.core();
+/// Returns the periods in which faults paused `node`. A restart ends a pause early.
+fn paused_periods(experiment: &Experiment, node: u32) -> Vec<(u64, u64)> {
+    let core = experiment.simulation.core();
     let mut spans: Vec<(u64, u64)> = Vec::new();
-    for fault in x.engine_faults() {
-        let concerns = || core.selected(&fault.from).iter().any(|at| at.0 == node);
+    for fault in experiment.engine_faults() {
+        let targets_node = || core.selected(&fault.from).iter().any(|target| target.0 == node);
         match fault.kind {
-            FaultKind::Pause if concerns() => {
+            FaultKind::Pause if targets_node() => {
                 spans.push((
                     fault.at,
-                    fault.duration.map_or(u64::MAX, |lasts| fault.at.saturating_add(lasts)),
+                    fault.duration.map_or(u64::MAX, |duration| fault.at.saturating_add(duration)),
                 ));
             }
-            FaultKind::Restart if concerns() => {
+            FaultKind::Restart if targets_node() => {
                 spans.iter_mut().for_each(|span| span.1 = span.1.min(fault.at.max(span.0)));
             }
             _ => {}

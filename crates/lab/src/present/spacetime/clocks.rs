@@ -3,42 +3,44 @@
 use netsplit_sim::small::Map;
 use serde::Serialize;
 
-/// Logical clocks of an event, counted from the beginning of the part.
+/// The logical clocks of an event, counted from the first event of the diagram or export.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct LogicalTime {
-    /// Lamport's clock (Lamport 1978): one more than at the node's last event and at the event that caused it.
+    /// The Lamport clock (Lamport 1978): one more than the maximum of the node's previous event and the
+    /// event's cause.
     pub lamport: u64,
-    /// The vector clock (Fidge and Mattern 1988): events known of each node, by the node's number.
+    /// The vector clock (Fidge and Mattern 1988), as `(node, event count)` pairs sorted by node.
     pub vector: Vec<(u32, u64)>,
 }
 
-/// Logical clocks over the events of a trace, in order.
+/// Assigns logical clocks to the events of a trace, which must be fed in order.
 #[derive(Default)]
 pub(crate) struct LogicalClocks {
+    /// The clocks of each node's latest event.
     nodes: Map<u32, LogicalTime>,
-    /// Of events that may still cause another one.
+    /// The clocks of every event so far, since any of them may cause a later one.
     events: Map<u64, LogicalTime>,
 }
 
 impl LogicalClocks {
-    /// Takes the next event in; gives its clocks.
+    /// Records the next event and returns its clocks.
     pub(crate) fn tick(&mut self, node: u32, event: u64, cause: u64) -> LogicalTime {
         let mut clock = self.nodes.remove(&node).unwrap_or_default();
         if let Some(cause) = self.events.get(&cause) {
             clock.lamport = clock.lamport.max(cause.lamport);
             let mut merged: Map<u32, u64> = clock.vector.iter().copied().collect();
-            for (of, count) in &cause.vector {
-                let own = merged.slot(*of, || 0);
-                *own = (*own).max(*count);
+            for (other, count) in &cause.vector {
+                let entry = merged.get_or_insert_with(*other, || 0);
+                *entry = (*entry).max(*count);
             }
             clock.vector = merged.into_iter().collect();
         }
         clock.lamport += 1;
-        match clock.vector.iter_mut().find(|(of, _)| *of == node) {
+        match clock.vector.iter_mut().find(|(other, _)| *other == node) {
             Some((_, count)) => *count += 1,
             None => {
-                let at = clock.vector.partition_point(|(of, _)| *of < node);
-                clock.vector.insert(at, (node, 1));
+                let index = clock.vector.partition_point(|(other, _)| *other < node);
+                clock.vector.insert(index, (node, 1));
             }
         }
         self.nodes.insert(node, clock.clone());

@@ -1,4 +1,8 @@
-//! Where what nodes have for a time is drawn, and where its words have room: never over each other.
+//! Positions the bars for leases, locks, waits and clock uncertainty, and places their labels without
+//! overlap.
+//!
+//! Labels are placed greedily in order of importance, and a label that does not fit is dropped. The canvas
+//! and the SVG export share this layout. Positions and lengths are in pixels.
 
 use netsplit_sim::small;
 
@@ -9,50 +13,51 @@ use crate::i18n::text::translate;
 use crate::present::spacetime::Lane;
 use crate::present::spacetime::intervals::{ClockReading, Interval};
 
-/// Height of a line of words, and how far its foot is below its middle (px).
-const LINE: f64 = 13.0;
-const FOOT: f64 = 4.0;
-/// Lower lanes have nothing on their lines (px).
-const LEAST: f64 = 9.0;
-/// Words beside a bar that is narrower than this would hide what is around it (px).
-const NARROW: f64 = 9.0;
-/// What a clock says has no line where that would be shorter (px).
-const SHORT: f64 = 10.0;
-/// Most words of a picture.
-const WORDS: usize = 60;
+/// The height of a line of text.
+const LINE_HEIGHT: f64 = 13.0;
+/// The distance from the middle of a line of text down to its baseline.
+const BASELINE_OFFSET: f64 = 4.0;
+/// Lanes lower than this show no intervals.
+const MIN_LANE_HEIGHT: f64 = 9.0;
+/// Narrower bars get no label, because it would hide their surroundings.
+const MIN_LABELED_WIDTH: f64 = 9.0;
+/// Narrower uncertainty bars are omitted.
+const MIN_UNCERTAINTY_WIDTH: f64 = 10.0;
+/// The maximum number of bars to label. It applies once to waits, and once to locks and leases together.
+const MAX_LABELED_BARS: usize = 60;
 
-/// The picture: where instants and nodes are, how high a lane is, its left and right edge, how wide words are (px).
+/// The geometry of the diagram being drawn.
 pub struct Viewport<'a> {
-    /// Of an instant (ns).
+    /// Maps a time (ns) to an x coordinate.
     pub x: &'a dyn Fn(u64) -> f64,
-    /// Of a node's line.
+    /// Maps a node to the y coordinate of its line.
     pub y: &'a dyn Fn(u32) -> f64,
-    /// Height of a lane.
+    /// The height of a lane.
     pub lane: f64,
-    /// Left edge.
+    /// The x coordinate of the left edge.
     pub left: f64,
-    /// Right edge.
+    /// The x coordinate of the right edge.
     pub right: f64,
-    /// Width of words.
+    /// Measures the width of a text.
     pub wide: &'a dyn Fn(&str) -> f64,
 }
 
-/// A bar on a node's line.
+/// The bar for a lease, lock or wait.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct IntervalBar {
-    /// "lease", "lock", "wait".
+    /// The id of a [`Form`]: "lease", "lock" or "wait".
     pub form: &'static str,
-    /// Hue class.
+    /// The hue class, which selects the bar's color.
     pub hue: u32,
-    /// Left and right end.
+    /// The `(left, right)` x coordinates.
     pub x: (f64, f64),
-    /// Whether it begins, and ends, in the picture.
+    /// Whether the interval's `(start, end)` are visible rather than clipped.
     pub ends: (bool, bool),
-    /// Upper edge.
+    /// The y coordinate of the top edge.
     pub top: f64,
-    /// Height.
+    /// The bar's height.
     pub tall: f64,
-    /// From here on it was over by the node's own clock.
+    /// The x coordinate at which the interval expired on the node's own clock.
     pub over: Option<f64>,
 }
 
@@ -64,96 +69,123 @@ impl IntervalBar {
     }
 }
 
-/// What a clock said of the time, below the node's line.
+/// An error bar below a node's line that shows the uncertainty of its clock.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct UncertaintyBar {
-    /// From the earliest to the latest that it may have been.
+    /// The x coordinates of the `(earliest, latest)` possible time.
     pub x: (f64, f64),
-    /// Where it is drawn.
+    /// The bar's y coordinate.
     pub y: f64,
-    /// The true time.
+    /// The x coordinate of the true time.
     pub at: f64,
-    /// The date for which the node waits.
+    /// The x coordinate of the timestamp that the node is waiting for.
     pub date: f64,
-    /// The node's line.
+    /// The y coordinate of the node's line.
     pub line: f64,
 }
 
-/// Words, from their left end.
+/// A positioned, left-aligned text.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Label {
-    /// Left end.
+    /// The x coordinate of the left edge.
     pub x: f64,
-    /// Foot of the letters.
+    /// The y coordinate of the baseline.
     pub y: f64,
-    /// Width.
+    /// The text's width.
     pub wide: f64,
-    /// What they say.
+    /// The text to draw.
     pub text: String,
-    /// They stand in a hatched box.
+    /// Whether the label is inside the hatched bar of a wait.
     pub inside: bool,
 }
 
-/// All that is drawn.
+/// The result of [`lay_out`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct IntervalLayout {
-    /// Bars, in the order in which they are drawn.
+    /// The interval bars, in drawing order.
     pub bars: Vec<IntervalBar>,
-    /// What clocks said.
+    /// The clock uncertainty bars.
     pub doubts: Vec<UncertaintyBar>,
-    /// Words.
+    /// The labels of both kinds of bars.
     pub words: Vec<Label>,
 }
 
-/// An area: left, top, right, bottom.
-type Area = (f64, f64, f64, f64);
+/// An axis-aligned rectangle.
+#[derive(Clone, Copy)]
+struct Area {
+    left: f64,
+    top: f64,
+    right: f64,
+    bottom: f64,
+}
 
-/// Areas that are taken.
-struct Taken<'a> {
-    ground: &'a Viewport<'a>,
+/// A bar that still needs a label.
+struct PendingBar<'a> {
+    /// The index of the bar's style in `STYLES_BY_PRIORITY`.
+    priority: u64,
+    /// The y coordinate of the node's line.
+    line_y: f64,
+    bar: IntervalBar,
+    span: &'a Interval,
+}
+
+/// The interval styles, in the order in which they get space for labels.
+const STYLES_BY_PRIORITY: [&str; 3] = ["wait", "lock", "lease"];
+
+/// The areas that new labels must avoid.
+struct OccupiedAreas<'a> {
+    viewport: &'a Viewport<'a>,
     areas: Vec<Area>,
 }
 
-impl Taken<'_> {
-    /// Takes an area for itself, where nothing is as yet.
-    fn take(&mut self, area: Area) -> bool {
-        let (left, top, right, bottom) = area;
-        let inside = left >= self.ground.left && right <= self.ground.right;
-        let meets = |other: &Area| left < other.2 && other.0 < right && top < other.3 && other.1 < bottom;
-        let free = inside && !self.areas.iter().any(meets);
+impl OccupiedAreas<'_> {
+    /// Reserves `area` and returns true if it is free and within the viewport.
+    fn reserve(&mut self, area: Area) -> bool {
+        let Area { left, top, right, bottom } = area;
+        let inside = left >= self.viewport.left && right <= self.viewport.right;
+        let overlaps = |other: &Area| {
+            left < other.right && other.left < right && top < other.bottom && other.top < bottom
+        };
+        let free = inside && !self.areas.iter().any(overlaps);
         if free {
             self.areas.push(area);
         }
         free
     }
 
-    /// Words at the first of these places that is free: left ends and feet.
-    fn say(&mut self, text: String, places: impl Iterator<Item = (f64, f64)>) -> Option<Label> {
-        let wide = (self.ground.wide)(&text);
-        let mut areas = places.map(|(x, y)| (x - 2.0, y + FOOT - LINE, x + wide + 2.0, y + FOOT));
-        let area = areas.find(|area| self.take(*area))?;
-        Some(Label { x: area.0 + 2.0, y: area.3 - FOOT, wide, text, inside: false })
+    /// Places `text` at the first free position. Each position is a `(left edge, baseline)` pair.
+    fn place_label(&mut self, text: String, positions: impl Iterator<Item = (f64, f64)>) -> Option<Label> {
+        let wide = (self.viewport.wide)(&text);
+        let mut areas = positions.map(|(x, y)| Area {
+            left: x - 2.0,
+            top: y + BASELINE_OFFSET - LINE_HEIGHT,
+            right: x + wide + 2.0,
+            bottom: y + BASELINE_OFFSET,
+        });
+        let area = areas.find(|area| self.reserve(*area))?;
+        Some(Label { x: area.left + 2.0, y: area.bottom - BASELINE_OFFSET, wide, text, inside: false })
     }
 }
 
-/// The rows beside each other in which spans lie that are there at the same time, at most so many; and how many there are.
-fn rows(spans: &[&Interval], most: usize) -> (Vec<Option<usize>>, usize) {
-    let mut free: Vec<u64> = Vec::new();
+/// Assigns overlapping intervals, sorted by start time, to different rows. Returns each interval's row
+/// (`None` if all `max_rows` are in use) and the number of rows used.
+fn assign_rows(spans: &[&Interval], max_rows: usize) -> (Vec<Option<usize>>, usize) {
+    let mut row_ends: Vec<u64> = Vec::new();
     let rows = spans.iter().map(|span| {
-        let row = free.iter().position(|end| *end <= span.from).unwrap_or(free.len());
-        if row == free.len() && row < most {
-            free.push(0);
+        let row = row_ends.iter().position(|end| *end <= span.from).unwrap_or(row_ends.len());
+        if row == row_ends.len() && row < max_rows {
+            row_ends.push(0);
         }
-        let end = free.get_mut(row)?;
+        let end = row_ends.get_mut(row)?;
         *end = span.to;
         Some(row)
     });
     let rows = rows.collect();
-    (rows, free.len())
+    (rows, row_ends.len())
 }
 
-/// A length to three digits.
-fn about(nanos: u64) -> String {
+/// Formats a duration, rounded to three significant digits.
+fn format_rounded_duration(nanos: u64) -> String {
     let mut unit = 1;
     while nanos / unit >= 1_000 {
         unit *= 10;
@@ -161,137 +193,160 @@ fn about(nanos: u64) -> String {
     format_duration((nanos + unit / 2) / unit * unit)
 }
 
-/// Where all of it is in a picture.
+/// Lays out the intervals and clock readings of all lanes.
 #[must_use]
-pub fn lay_out(lanes: &[Lane], ground: &Viewport<'_>) -> IntervalLayout {
-    let (mut placed, mut said) = (IntervalLayout::default(), Vec::new());
-    let mut taken = Taken { ground, areas: Vec::new() };
-    if ground.lane < LEAST {
-        return placed;
+pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
+    let mut layout = IntervalLayout::default();
+    let mut pending = Vec::new();
+    let mut occupied = OccupiedAreas { viewport, areas: Vec::new() };
+    if viewport.lane < MIN_LANE_HEIGHT {
+        return layout;
     }
     for lane in lanes {
-        let y = (ground.y)(lane.node);
-        let waits = lane.spans.iter().any(|span| span.form == "wait");
-        for (order, form) in (0u64..).zip(["wait", "lock", "lease"]) {
+        let y = (viewport.y)(lane.node);
+        let has_waits = lane.spans.iter().any(|span| span.form == "wait");
+        for (priority, form) in (0u64..).zip(STYLES_BY_PRIORITY) {
             let mut spans: Vec<&Interval> = lane.spans.iter().filter(|span| span.form == form).collect();
             small::sort_by_key(&mut spans, |span| span.from);
-            for (bar, span) in bars(&spans, waits, y, ground) {
-                // Nothing but its own words lies over a box, and none over a line that is far from the node's own.
+            for (bar, span) in place_bars(&spans, has_waits, y, viewport) {
+                // Other labels must not cover a wait, or a lock that is far from the node's line.
                 if form == "wait" || form == "lock" && (bar.top + 2.0 - y).abs() > 8.0 {
-                    taken.areas.push((bar.x.0, bar.top, bar.x.1, bar.top + bar.tall));
+                    let (left, right) = bar.x;
+                    occupied.areas.push(Area { left, top: bar.top, right, bottom: bar.top + bar.tall });
                 }
-                said.push((order, y, bar, span));
+                pending.push(PendingBar { priority, line_y: y, bar, span });
             }
         }
     }
-    // Waits speak first, then clocks, then locks and leases; of each the longest.
-    small::sort_by_key(&mut said, |(order, _, bar, _)| {
-        (order << 40) + (1 << 39) - (bar.x.1 - bar.x.0) as u64
+    // Sort by priority (the high bits), then by descending width.
+    small::sort_by_key(&mut pending, |PendingBar { priority, bar, .. }| {
+        (priority << 40) + (1 << 39) - (bar.x.1 - bar.x.0) as u64
     });
-    let rest = said.split_off(said.iter().take_while(|(order, ..)| *order == 0).count());
-    for (_, y, bar, span) in said.iter().take(WORDS) {
-        placed.words.extend(words(bar, span, *y, &mut taken));
+    let locks_and_leases = pending.split_off(pending.iter().take_while(|bar| bar.priority == 0).count());
+    let waits = pending;
+
+    // Label the waits first, then the clock readings, then the locks and leases.
+    for PendingBar { line_y, bar, span, .. } in waits.iter().take(MAX_LABELED_BARS) {
+        layout.words.extend(bar_labels(bar, span, *line_y, &mut occupied));
     }
     for lane in lanes {
         for reading in &lane.readings {
-            if let Some((doubt, words)) = doubt(reading, (ground.y)(lane.node), &mut taken) {
-                placed.doubts.push(doubt);
-                placed.words.extend(words);
+            if let Some((bar, label)) = place_uncertainty(reading, (viewport.y)(lane.node), &mut occupied) {
+                layout.doubts.push(bar);
+                layout.words.extend(label);
             }
         }
     }
-    for (_, y, bar, span) in rest.iter().take(WORDS) {
-        placed.words.extend(words(bar, span, *y, &mut taken));
+    for PendingBar { line_y, bar, span, .. } in locks_and_leases.iter().take(MAX_LABELED_BARS) {
+        layout.words.extend(bar_labels(bar, span, *line_y, &mut occupied));
     }
-    // Boxes lie over lines, and those over bands.
-    placed.bars = rest.into_iter().rev().chain(said).map(|(_, _, bar, _)| bar).collect();
-    placed
+    // Draw leases at the bottom, then locks, then waits on top.
+    layout.bars = locks_and_leases.into_iter().rev().chain(waits).map(|pending| pending.bar).collect();
+    layout
 }
 
-/// The bars of spans of one form on a line.
-fn bars<'a>(
+/// Positions the bars of one node's intervals, which all have the same style. `y` is the node's line.
+fn place_bars<'a>(
     spans: &[&'a Interval],
-    waits: bool,
+    has_waits: bool,
     y: f64,
-    ground: &Viewport<'_>,
+    viewport: &Viewport<'_>,
 ) -> Vec<(IntervalBar, &'a Interval)> {
-    let lane = ground.lane;
+    let lane_height = viewport.lane;
     let form = spans.first().map_or("", |span| span.form);
-    let under = if waits { half(lane) + 3.0 } else { 0.0 };
-    let most = if form == "lock" { ((lane / 2.0 - 4.0) / 5.0).clamp(1.0, 5.0) as usize } else { 4 };
-    let (rows, count) = rows(spans, most);
+    let wait_clearance = if has_waits { wait_half_height(lane_height) + 3.0 } else { 0.0 };
+    let max_rows =
+        if form == "lock" { ((lane_height / 2.0 - 4.0) / 5.0).clamp(1.0, 5.0) as usize } else { 4 };
+    let (rows, count) = assign_rows(spans, max_rows);
+    // Returns the top edge and height of the bars in a row.
     let place = |row: usize| match form {
-        // On the line, then below it and above it in turn; where a node also waits, its boxes lie between them.
+        // The first lock is on the line, and the rest alternate below and above it. If the node also has
+        // waits, the locks leave room for them in the middle.
         "lock" => {
-            let off = under + 5.0 * if under > 0.0 { row / 2 } else { row.div_ceil(2) } as f64;
-            let below = (row % 2 == 1) != (under > 0.0);
-            (if below { y + off } else { y - off } - 2.0, 4.0)
+            let offset =
+                wait_clearance + 5.0 * if wait_clearance > 0.0 { row / 2 } else { row.div_ceil(2) } as f64;
+            let below = (row % 2 == 1) != (wait_clearance > 0.0);
+            (if below { y + offset } else { y - offset } - 2.0, 4.0)
         }
         _ => {
-            let whole = if form == "wait" { 2.0 * half(lane) } else { (lane * 0.35).min(14.0) };
+            let total_height = if form == "wait" {
+                2.0 * wait_half_height(lane_height)
+            } else {
+                (lane_height * 0.35).min(14.0)
+            };
             let tall = whole / count as f64;
             (y - whole / 2.0 + tall * row as f64, tall)
         }
     };
     let bar = |(span, row): (&&'a Interval, Option<usize>)| {
-        let (from, to) = ((ground.x)(span.from), (ground.x)(span.to));
-        let x = (from.max(ground.left), to.min(ground.right));
+        let (from, to) = ((viewport.x)(span.from), (viewport.x)(span.to));
+        let x = (from.max(viewport.left), to.min(viewport.right));
         let (top, tall) = place(row?);
-        let ends = (!span.before && from >= ground.left, !span.after && to <= ground.right);
-        let over = span.over.map(|at| (ground.x)(at).max(x.0)).filter(|at| *at < x.1);
+        let ends = (!span.before && from >= viewport.left, !span.after && to <= viewport.right);
+        let over = span.over.map(|at| (viewport.x)(at).max(x.0)).filter(|at| *at < x.1);
         let bar = IntervalBar { form: span.form, hue: span.hue, x, ends, top, tall, over };
         (x.1 - x.0 >= 1.0).then_some((bar, *span))
     };
     spans.iter().zip(rows).filter_map(bar).collect()
 }
 
-/// Half of the height of a hatched box, where lanes are so high.
-fn half(lane: f64) -> f64 {
-    (lane * 0.225).min(9.0)
+/// Returns half the height of a wait's bar.
+fn wait_half_height(lane_height: f64) -> f64 {
+    (lane_height * 0.225).min(9.0)
 }
 
-/// The rows of words above and below a line, the nearest first.
-fn beside(y: f64, lane: f64) -> impl Iterator<Item = f64> + Clone {
-    let near = half(lane) + FOOT + 1.0;
-    let rows = (0..3).map(move |row| near + LINE * f64::from(row));
-    rows.flat_map(move |off| [y - off, y + off + LINE - FOOT])
-        .filter(move |foot| foot - LINE >= y - lane / 2.0 - 11.0 && *foot <= y + lane / 2.0 + 2.0)
+/// Returns the candidate baselines for a label above and below the line at `y`, nearest first.
+fn label_baselines(y: f64, lane_height: f64) -> impl Iterator<Item = f64> + Clone {
+    let nearest = wait_half_height(lane_height) + BASELINE_OFFSET + 1.0;
+    let rows = (0..3).map(move |row| nearest + LINE_HEIGHT * f64::from(row));
+    rows.flat_map(move |offset| [y - offset, y + offset + LINE_HEIGHT - BASELINE_OFFSET]).filter(
+        move |baseline| {
+            baseline - LINE_HEIGHT >= y - lane_height / 2.0 - 11.0 && *baseline <= y + lane_height / 2.0 + 2.0
+        },
+    )
 }
 
-/// What a bar is, and where it was over.
-fn words(bar: &IntervalBar, span: &Interval, y: f64, taken: &mut Taken<'_>) -> Vec<Label> {
+/// Places a bar's description and, if it has expired, a label at the expiry. Omits labels that do not fit.
+fn bar_labels(bar: &IntervalBar, span: &Interval, y: f64, occupied: &mut OccupiedAreas<'_>) -> Vec<Label> {
     let (from, to) = bar.x;
-    let whole = bar.form == "wait" && !span.before && !span.after;
-    let text =
-        if whole { format!("{}, {}", span.label, about(span.to - span.from)) } else { span.label.clone() };
-    let wide = (taken.ground.wide)(&text);
-    if bar.form == "wait" && bar.tall >= LINE && to - from >= wide + 10.0 {
-        let (x, y) = ((from + to - wide) / 2.0, bar.top + bar.tall / 2.0 + FOOT);
+    let is_complete_wait = bar.form == "wait" && !span.before && !span.after;
+    let text = if is_complete_wait {
+        format!("{}, {}", span.label, format_rounded_duration(span.to - span.from))
+    } else {
+        span.label.clone()
+    };
+    let wide = (occupied.viewport.wide)(&text);
+    if bar.form == "wait" && bar.tall >= LINE_HEIGHT && to - from >= wide + 10.0 {
+        let (x, y) = ((from + to - wide) / 2.0, bar.top + bar.tall / 2.0 + BASELINE_OFFSET);
         return vec![Label { x, y, wide, text, inside: true }];
     }
-    if to - from < NARROW {
+    if to - from < MIN_LABELED_WIDTH {
         return Vec::new();
     }
-    let rows = beside(y, taken.ground.lane);
-    // At its beginning, or further on; at the picture's edge they end with it.
-    let last = taken.ground.right - wide - 3.0;
-    let room = (to - from - wide).max(0.0);
-    let starts = [0.0, 0.35, 0.7, 1.0].map(|share| (from + 3.0 + room * share).min(last));
-    let places = starts.into_iter().flat_map(|x| rows.clone().map(move |y| (x, y)));
-    let mut all: Vec<Label> = taken.say(text, places).into_iter().collect();
-    if let Some(over) = bar.over {
-        let rows = rows.map(|y| (over + 3.0, y));
-        all.extend(taken.say(translate("lasting-over", &[]), rows));
+    let rows = label_baselines(y, occupied.viewport.lane);
+    // Try the start of the bar, then positions further along it, without crossing the right edge.
+    let max_x = occupied.viewport.right - wide - 3.0;
+    let slack = (to - from - wide).max(0.0);
+    let starts = [0.0, 0.35, 0.7, 1.0].map(|fraction| (from + 3.0 + slack * fraction).min(max_x));
+    let positions = starts.into_iter().flat_map(|x| rows.clone().map(move |y| (x, y)));
+    let mut labels: Vec<Label> = occupied.place_label(text, positions).into_iter().collect();
+    if let Some(expiry) = bar.over {
+        let rows = rows.map(|y| (expiry + 3.0, y));
+        labels.extend(occupied.place_label(translate("lasting-over", &[]), rows));
     }
-    all
+    labels
 }
 
-/// What a clock said, below the line: with its words, or else alone.
-fn doubt(reading: &ClockReading, y: f64, taken: &mut Taken<'_>) -> Option<(UncertaintyBar, Option<Label>)> {
-    let ground = taken.ground;
-    let x = ((ground.x)(reading.earliest), (ground.x)(reading.latest));
-    let at = (ground.x)(reading.at);
-    if x.1 - x.0 < SHORT || at < ground.left || at > ground.right {
+/// Places an uncertainty bar below the line at `y`, with a label if there is room for one.
+fn place_uncertainty(
+    reading: &ClockReading,
+    y: f64,
+    occupied: &mut OccupiedAreas<'_>,
+) -> Option<(UncertaintyBar, Option<Label>)> {
+    let viewport = occupied.viewport;
+    let x = ((viewport.x)(reading.earliest), (viewport.x)(reading.latest));
+    let at = (viewport.x)(reading.at);
+    if x.1 - x.0 < MIN_UNCERTAINTY_WIDTH || at < viewport.left || at > viewport.right {
         return None;
     }
     let text = match (reading.ends, reading.is_surely_past()) {
@@ -299,20 +354,23 @@ fn doubt(reading: &ClockReading, y: f64, taken: &mut Taken<'_>) -> Option<(Uncer
         (true, true) => translate("lasting-past", &[]),
         (true, false) => translate("lasting-not-past", &[]),
     };
-    let shown = (x.0.max(ground.left), x.1.min(ground.right));
-    let wide = (ground.wide)(&text);
-    let rows = (0..4).map(|row| y + half(ground.lane) + 12.0 + LINE * f64::from(row));
-    let rows: Vec<f64> = rows.filter(|row| row + 5.0 <= y + ground.lane / 2.0 + 2.0).collect();
-    let line = |row: f64| UncertaintyBar { x: shown, y: row, at, date: (ground.x)(reading.date), line: y };
-    let around = |row: f64, left: f64, right: f64| (left, row - 6.0, right, row + 6.0);
+    let visible = (x.0.max(viewport.left), x.1.min(viewport.right));
+    let wide = (viewport.wide)(&text);
+    let rows = (0..4).map(|row| y + wait_half_height(viewport.lane) + 12.0 + LINE_HEIGHT * f64::from(row));
+    let rows: Vec<f64> = rows.filter(|row| row + 5.0 <= y + viewport.lane / 2.0 + 2.0).collect();
+    let bar_at =
+        |row: f64| UncertaintyBar { x: visible, y: row, at, date: (viewport.x)(reading.date), line: y };
+    let area = |row: f64, left: f64, right: f64| Area { left, top: row - 6.0, right, bottom: row + 6.0 };
     for row in &rows {
-        // Behind it, or before it.
-        for left in [shown.1 + 7.0, shown.0 - 7.0 - wide] {
-            if taken.take(around(*row, left.min(shown.0), (left + wide).max(shown.1))) {
-                let words = Label { x: left, y: row + FOOT, wide, text, inside: false };
-                return Some((line(*row), Some(words)));
+        // Try the label to the right of the bar, then to the left.
+        for left in [visible.1 + 7.0, visible.0 - 7.0 - wide] {
+            if occupied.reserve(area(*row, left.min(visible.0), (left + wide).max(visible.1))) {
+                let label = Label { x: left, y: row + BASELINE_OFFSET, wide, text, inside: false };
+                return Some((bar_at(*row), Some(label)));
             }
         }
     }
-    rows.into_iter().find(|row| taken.take(around(*row, shown.0, shown.1))).map(|row| (line(row), None))
+    rows.into_iter()
+        .find(|row| occupied.reserve(area(*row, visible.0, visible.1)))
+        .map(|row| (bar_at(row), None))
 }

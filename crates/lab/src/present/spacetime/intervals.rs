@@ -1,38 +1,38 @@
-//! What nodes have for a time, for the space-time diagram: leases, locks, waits on purpose, and what a clock said where that
-//! mattered.
+//! Tracks leases, locks and deliberate waits, such as commit wait, for the space-time diagram.
 //!
-//! Whoever acted is looked at after each event, as the stage looks at it: a system shows such things with [`Item::Interval`],
-//! [`Item::Lasting`] and [`Item::Clock`], and does nothing else for them. What is over by a node's own clock is looked for at
-//! that instant as well. [`interval_layout`](crate::present::spacetime::interval_layout) says where all that is drawn.
+//! A system only has to include [`Item::Interval`], [`Item::Lasting`] or [`Item::Clock`] in a node's view.
+//! During replay, the tracker reads a node's view after each of its events, and again whenever an interval
+//! expires on the node's own clock. [`interval_layout`](crate::present::spacetime::interval_layout) positions
+//! the results.
 
-use netsplit_sim::view::{Detail, Form, Item, Lasting, Text};
+use netsplit_sim::view::{Detail, IntervalStyle, Item, Text, TimelineInterval};
 use netsplit_sim::{NodeId, Simulation};
 use serde::Serialize;
 
 use crate::catalog::ids::StringId;
 use crate::i18n::text;
 
-/// With more nodes than this nobody is looked at: their lines are too close to each other to have anything on them.
-const NODES: usize = 40;
+/// Larger clusters are not tracked, because their lanes are too close together to show intervals.
+const MAX_TRACKED_NODES: usize = 40;
 
-/// Something that a node had for a time.
+/// A period in which a node held a lease or lock, or waited.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Interval {
-    /// "lease", "lock", "wait".
+    /// The id of an [`IntervalStyle`]: "lease", "lock" or "wait".
     pub form: &'static str,
-    /// What it was.
+    /// A description of the interval.
     pub label: String,
-    /// Hue class.
+    /// The hue class, which selects the bar's color.
     pub hue: u32,
-    /// From (ns); the beginning of the part where it was there before.
+    /// The start time (ns), clipped to the window.
     pub from: u64,
-    /// To (ns); the end of the part where it goes on.
+    /// The end time (ns), clipped to the window.
     pub to: u64,
-    /// It was there before the part.
+    /// Whether the interval started before the window.
     pub before: bool,
-    /// It goes on after the part.
+    /// Whether the interval continues after the window.
     pub after: bool,
-    /// When it was over by the node's own clock, where the node still had it afterwards (ns).
+    /// The time at which the interval expired on the node's own clock, if the node kept it beyond that (ns).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub over: Option<u64>,
 }
@@ -40,153 +40,183 @@ pub struct Interval {
 impl Interval {
     /// The `form` field as an enum.
     #[must_use]
-    pub fn form(&self) -> Form {
-        Form::from_id(self.form).unwrap_or(Form::Lease)
+    pub fn form(&self) -> IntervalStyle {
+        IntervalStyle::from_id(self.form).unwrap_or(IntervalStyle::Lease)
     }
 }
 
-/// What a node's clock said of the time when a wait began or ended.
+/// The uncertainty interval of a node's clock at the start or end of a wait.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct ClockReading {
-    /// When (ns).
-    pub at: u64,
-    /// By that clock it was not earlier (ns) …
+    /// The true time of the reading (ns).
+    pub index: u64,
+    /// The earliest possible time according to the clock (ns).
     pub earliest: u64,
-    /// … and not later (ns).
+    /// The latest possible time according to the clock (ns).
     pub latest: u64,
-    /// The date for which the node waits (ns).
+    /// The timestamp that the node is waiting for (ns).
     pub date: u64,
-    /// The wait is over.
+    /// True at the end of the wait, and false at its start.
     pub ends: bool,
 }
 
 impl ClockReading {
-    /// Whether the date had surely passed.
+    /// Returns true if the clock guarantees that the awaited timestamp has passed.
     #[must_use]
     pub fn is_surely_past(&self) -> bool {
         self.earliest >= self.date
     }
 }
 
-/// What is there now.
-struct Open {
-    is: Lasting,
+/// An interval that is still in the node's view.
+struct OpenInterval {
+    item: TimelineInterval,
     span: Interval,
-    /// When the node's own clock will have it end (ns); never where it has, or where that is not settled.
-    ends: u64,
+    /// The true time at which it expires on the node's clock (ns). `u64::MAX` if it has expired or has no
+    /// deadline.
+    expires_at: u64,
 }
 
-/// What one node had so far.
+/// The intervals and clock readings of one node so far.
 #[derive(Default)]
-struct Own {
-    open: Vec<Open>,
+struct NodeIntervals {
+    open: Vec<OpenInterval>,
     spans: Vec<Interval>,
     readings: Vec<ClockReading>,
 }
 
-/// Looks at nodes while a part of the run is made again.
-pub(crate) struct IntervalTracker(Vec<Own>);
+/// Collects the intervals of each node during a replay.
+pub(crate) struct IntervalTracker(Vec<NodeIntervals>);
 
 impl IntervalTracker {
     pub(crate) fn new(nodes: usize) -> Self {
-        let watched = if nodes > NODES { 0 } else { nodes };
-        Self((0..watched).map(|_| Own::default()).collect())
+        let tracked = if nodes > MAX_TRACKED_NODES { 0 } else { nodes };
+        Self((0..tracked).map(|_| NodeIntervals::default()).collect())
     }
 
-    /// Nobody is looked at.
+    /// Returns true if the cluster is too large to track.
     pub(crate) fn is_disabled(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The next instant at which something is over by a node's own clock (ns).
+    /// Returns the time of the next expiry (ns), or `u64::MAX` if there is none.
     pub(crate) fn next_expiry(&self) -> u64 {
-        self.0.iter().flat_map(|own| &own.open).map(|open| open.ends).min().unwrap_or(u64::MAX)
+        self.0.iter().flat_map(|track| &track.open).map(|open| open.expires_at).min().unwrap_or(u64::MAX)
     }
 
-    /// Looks at all nodes: the part begins, or a fault may have changed any of them.
-    pub(crate) fn observe_all(&mut self, world: &dyn Simulation, begins: bool) {
-        (0..self.0.len()).for_each(|node| self.observe(world, node, begins));
+    /// Records the intervals that are already open at the start of the window.
+    pub(crate) fn observe_initial(&mut self, simulation: &dyn Simulation) {
+        (0..self.0.len()).for_each(|node| self.update(simulation, node, true));
     }
 
-    /// Looks at those of whom something is over now.
-    pub(crate) fn observe_expired(&mut self, world: &dyn Simulation) {
-        let now = world.core().now;
+    /// Observes every node. Call this after a fault, which may affect any of them.
+    pub(crate) fn observe_all(&mut self, simulation: &dyn Simulation) {
+        (0..self.0.len()).for_each(|node| self.observe(simulation, node));
+    }
+
+    /// Observes the nodes that have an interval whose expiry time has been reached.
+    pub(crate) fn observe_expired(&mut self, simulation: &dyn Simulation) {
+        let now = simulation.core().now;
         for node in 0..self.0.len() {
-            if self.0[node].open.iter().any(|open| open.ends <= now) {
-                self.observe(world, node, false);
+            if self.0[node].open.iter().any(|open| open.expires_at <= now) {
+                self.observe(simulation, node);
             }
         }
     }
 
-    /// Looks at a node.
-    pub(crate) fn observe(&mut self, world: &dyn Simulation, node: usize, begins: bool) {
-        let Some(own) = self.0.get_mut(node) else { return };
-        let (core, id) = (world.core(), NodeId(node as u32));
+    /// Opens, updates and closes a node's intervals to match its current view.
+    pub(crate) fn observe(&mut self, simulation: &dyn Simulation, node: usize) {
+        self.update(simulation, node, false);
+    }
+
+    fn update(&mut self, simulation: &dyn Simulation, node: usize, at_window_start: bool) {
+        let Some(track) = self.0.get_mut(node) else { return };
+        let (core, id) = (simulation.core(), NodeId(node as u32));
         let (now, clock) = (core.now, core.clock(id));
-        let (mut shown, says) = if core.nodes[node].up { seen(world, id) } else { (Vec::new(), None) };
-        let reading = |is: &Lasting, ends: bool| {
-            let (date, (earliest, latest)) = (is.until.filter(|_| is.form == Form::Wait)?, says?);
-            Some(ClockReading { at: now, earliest, latest, date, ends })
+        let (mut items, clock_bounds) =
+            if core.nodes[node].up { observe_intervals(simulation, id) } else { (Vec::new(), None) };
+        let reading = |item: &TimelineInterval, ends: bool| {
+            let (date, (earliest, latest)) =
+                (item.until.filter(|_| item.form == IntervalStyle::Wait)?, clock_bounds?);
+            Some(ClockReading { index: now, earliest, latest, date, ends })
         };
-        for mut open in std::mem::take(&mut own.open) {
-            let Some(at) = shown.iter().position(|is| same(is, &open.is)) else {
-                own.readings.extend(reading(&open.is, true));
-                own.spans.push(Interval { to: now, ..open.span });
+        for mut open in std::mem::take(&mut track.open) {
+            let Some(index) = items.iter().position(|item| is_same_interval(item, &open.item)) else {
+                track.readings.extend(reading(&open.item, true));
+                track.spans.push(Interval { to: now, ..open.span });
                 continue;
             };
-            open.is = shown.remove(at);
-            open.ends = ends(&open.is, now, clock);
-            let late = open.is.until.filter(|until| open.is.form != Form::Wait && *until <= clock);
-            let over = late.map(|until| now.saturating_sub(clock - until).max(open.span.from));
-            open.span.over = over.map(|over| open.span.over.unwrap_or(over));
-            own.open.push(open);
+            open.item = items.remove(index);
+            open.expires_at = expiry_time(&open.item, now, clock);
+            let passed_deadline =
+                open.item.until.filter(|until| open.item.form != IntervalStyle::Wait && *until <= clock);
+            let expired_at =
+                passed_deadline.map(|until| now.saturating_sub(clock - until).max(open.span.from));
+            open.span.over = expired_at.map(|expired_at| open.span.over.unwrap_or(expired_at));
+            track.open.push(open);
         }
-        for is in shown {
-            own.readings.extend(reading(&is, false).filter(|_| !begins));
-            let form = is.form.id();
-            let label = text::render_text(&is.text, |node| core.meta[node as usize].name.clone());
-            let span =
-                Interval { form, label, hue: is.hue, from: now, before: begins, ..Interval::default() };
-            own.open.push(Open { ends: ends(&is, now, clock), is, span });
+        // The remaining items are new.
+        for item in items {
+            track.readings.extend(reading(&item, false).filter(|_| !at_window_start));
+            let form = item.form.id();
+            let label = text::render_text(&item.text, |node| core.meta[node as usize].name.clone());
+            let span = Interval {
+                form,
+                label,
+                hue: item.hue,
+                from: now,
+                before: at_window_start,
+                ..Interval::default()
+            };
+            track.open.push(OpenInterval { expires_at: expiry_time(&item, now, clock), item, span });
         }
     }
 
-    /// Of each node what it had in the part from one instant to another.
+    /// Closes all intervals and returns each node's intervals and clock readings, clipped to the window.
     pub(crate) fn finish(self, from: u64, to: u64) -> Vec<(Vec<Interval>, Vec<ClockReading>)> {
-        let finish = |mut own: Own| {
-            own.spans.extend(own.open.into_iter().map(|open| Interval { to, after: true, ..open.span }));
-            own.spans.iter_mut().for_each(|span| span.from = span.from.max(from));
-            (own.spans, own.readings)
+        let finish = |mut track: NodeIntervals| {
+            track.spans.extend(track.open.into_iter().map(|open| Interval { to, after: true, ..open.span }));
+            track.spans.iter_mut().for_each(|span| span.from = span.from.max(from));
+            (track.spans, track.readings)
         };
         self.0.into_iter().map(finish).collect()
     }
 }
 
-/// When something is over by the node's own clock, if that runs as time does (ns).
-fn ends(is: &Lasting, now: u64, clock: u64) -> u64 {
-    let until = is.until.filter(|until| is.form != Form::Wait && *until > clock);
+/// Returns the true time at which `item` expires on the node's clock (ns), assuming that the clock does not
+/// drift.
+fn expiry_time(item: &TimelineInterval, now: u64, clock: u64) -> u64 {
+    let until = item.until.filter(|until| item.form != IntervalStyle::Wait && *until > clock);
     until.map_or(u64::MAX, |until| now.saturating_add(until - clock))
 }
 
-/// Whether both are the same, perhaps for longer now. A wait is for one date.
-fn same(a: &Lasting, b: &Lasting) -> bool {
-    (a.form, a.hue) == (b.form, b.hue) && a.text == b.text && (a.form != Form::Wait || a.until == b.until)
+/// Returns true if both items describe the same interval. A lease or lock may be extended, but a wait with a
+/// different deadline is a new wait.
+fn is_same_interval(a: &TimelineInterval, b: &TimelineInterval) -> bool {
+    (a.form, a.hue) == (b.form, b.hue)
+        && a.text == b.text
+        && (a.form != IntervalStyle::Wait || a.until == b.until)
 }
 
-/// What a node shows of such things, and what its clock says.
-fn seen(world: &dyn Simulation, id: NodeId) -> (Vec<Lasting>, Option<(u64, u64)>) {
-    let view = world.observe(id, Detail::Card);
-    let (mut shown, mut says) = (Vec::new(), None);
+/// Returns the intervals in a node's view, and its clock's `(earliest, latest)` bounds if it shows them.
+fn observe_intervals(simulation: &dyn Simulation, id: NodeId) -> (Vec<TimelineInterval>, Option<(u64, u64)>) {
+    let view = simulation.observe(id, Detail::Card);
+    let (mut items, mut clock_bounds) = (Vec::new(), None);
     for item in view.items {
         match item {
-            Item::Clock(_, earliest, latest) => says = Some((earliest, latest)),
+            Item::Clock(_, earliest, latest) => clock_bounds = Some((earliest, latest)),
             Item::Interval(label, _, to) => {
                 let text = Text::new(label);
-                shown.push(Lasting { form: Form::Lease, text, hue: view.hue, until: Some(to) });
+                items.push(TimelineInterval {
+                    form: IntervalStyle::Lease,
+                    text,
+                    hue: view.hue,
+                    until: Some(to),
+                });
             }
-            Item::Lasting(is) => shown.push(is),
+            Item::Lasting(item) => items.push(item),
             _ => {}
         }
     }
-    (shown, says)
+    (items, clock_bounds)
 }

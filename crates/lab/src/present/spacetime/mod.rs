@@ -1,5 +1,6 @@
-//! The space-time diagram of a part of the run: a lane for each node, a dot for each event, an arrow for each message.
-//! Made by replay; clocks count from the beginning of the part.
+//! The space-time diagram of a time window: a lane per node, a dot per event and an arrow per message.
+//!
+//! The diagram is built by replay, and its logical clocks start at the beginning of the window.
 
 mod builder;
 pub(crate) mod clocks;
@@ -16,56 +17,57 @@ use intervals::{ClockReading, Interval};
 pub use builder::{SpaceTimeBuilder, space_time};
 pub use clocks::LogicalTime;
 
-/// A part of the run as a diagram.
+/// The space-time diagram of a time window.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct SpaceTime {
-    /// From (ns).
+    /// The start of the window (ns).
     pub from: u64,
-    /// To (ns): earlier than asked for where there is more in it than was asked for, or the run has not come so far.
+    /// The end of the window (ns). It is earlier than requested if the event limit or the frontier was
+    /// reached.
     pub to: u64,
-    /// Nodes, clients included, by their numbers; without those that have not been there so far in the run.
+    /// One lane per node, including clients, sorted by node index. Nodes that have never started are omitted.
     pub lanes: Vec<Lane>,
-    /// Events in the order in which they happened.
+    /// The events, in order.
     pub events: Vec<EventDot>,
-    /// Messages that were on the way in this part.
+    /// The messages that were in flight during the window.
     pub arrows: Vec<MessageArrow>,
-    /// There would have been more.
+    /// Whether the event limit truncated the window.
     pub cut: bool,
 }
 
-/// A node's line.
+/// One node's line in the diagram.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Lane {
-    /// The node's number.
+    /// The node's index.
     pub node: u32,
-    /// Its name.
+    /// The node's name.
     pub name: String,
-    /// When its first life began (ns): before that it is not there.
+    /// The time at which the node first started (ns).
     pub born: Option<u64>,
-    /// When it was down (ns).
+    /// The `(start, end)` of each period in which the node was down (ns).
     pub down: Vec<(u64, u64)>,
-    /// When it was paused (ns).
+    /// The `(start, end)` of each period in which the node was paused (ns).
     pub paused: Vec<(u64, u64)>,
-    /// Instants (ns) and what its own wall clock showed then (ns).
+    /// Samples of the node's wall clock, as `(true time, clock reading)` in ns.
     pub clock: Vec<(u64, u64)>,
-    /// What it had for a time; in a crowd nothing is known of that.
+    /// The node's leases, locks and waits. Empty in large clusters, where they are not tracked.
     pub spans: Vec<Interval>,
-    /// What its clock said when a wait began or ended.
+    /// The node's clock uncertainty at the start and end of each wait.
     pub readings: Vec<ClockReading>,
 }
 
-/// An event.
+/// An event in the diagram.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct EventDot {
-    /// Its number.
+    /// The event number.
     pub event: u64,
-    /// When (ns).
+    /// The time of the event (ns).
     pub time: u64,
-    /// Where; `u32::MAX` for the time line of faults and actions.
+    /// The node's index, or `u32::MAX` for a scheduled fault or action.
     pub node: u32,
-    /// "start", "arrive", "served", "timer", "synced", "broken", "fault".
+    /// The id of an [`EventKind`], such as "arrive" or "timer".
     pub kind: &'static str,
-    /// The event that caused it, 0 for none.
+    /// The number of the event that caused this one, or 0 if there is none.
     pub cause: u64,
 }
 
@@ -77,42 +79,46 @@ impl EventDot {
     }
 }
 
-/// A message.
+/// A message in the diagram.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct MessageArrow {
-    /// Sender.
+    /// The sender's index.
     pub from: u32,
-    /// Receiver.
+    /// The receiver's index.
     pub to: u32,
-    /// Sent (ns).
+    /// The send time (ns).
     pub sent: u64,
-    /// Arrived, or lost, or due (ns).
+    /// The time at which the message arrived, was lost or is due (ns).
     pub at: u64,
-    /// Kind of message: index in the legend.
+    /// The legend index of the message kind.
     pub kind: u8,
-    /// The event that sent it; 0 for one still on the way.
+    /// The event that sent the message, or 0 if it is still in flight.
     pub cause: u64,
-    /// The event in which it arrived; 0 for one that was lost or is still on the way.
+    /// The event in which the message arrived, or 0 if it was lost or is still in flight.
     pub event: u64,
-    /// It was lost.
+    /// Whether the message was lost.
     pub lost: bool,
-    /// From when until when its stream held it at a cut (ns); no end where it still does.
+    /// The `(start, end)` of the period in which a stream held the message at a cut link (ns). The end is
+    /// `None` if the message was never released.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub held: Option<(u64, Option<u64>)>,
 }
 
 impl MessageArrow {
-    /// The points through which it is drawn, where instants and nodes are at these places: from lane to lane, with a rest
-    /// between them while it was held; and whether it reaches its receiver.
+    /// Returns the points of the arrow's polyline, and false if it ends while the message is still held.
+    ///
+    /// `x` maps a time to a horizontal position, and `y` maps a node to a vertical one. A held message runs
+    /// horizontally between two lanes while it waits.
     #[must_use]
     pub fn path(&self, x: impl Fn(u64) -> f64, y: impl Fn(u32) -> f64) -> (Vec<(f64, f64)>, bool) {
         let (from, to) = ((x(self.sent), y(self.from)), (x(self.at), y(self.to)));
         let Some((since, until)) = self.held else { return (vec![from, to], true) };
-        // Between the sender's lane and the next one on the way.
+        // The message waits halfway between the sender's lane and the next lane toward the receiver.
         let mut nodes = self.from.min(self.to)..=self.from.max(self.to);
-        let other = |node: &u32| (y(*node) - from.1).abs() > f64::EPSILON;
-        let next = if self.from < self.to { nodes.find(other) } else { nodes.rev().find(other) };
-        let middle = (from.1 + next.map_or(to.1, &y)) / 2.0;
+        let on_other_lane = |node: &u32| (y(*node) - from.1).abs() > f64::EPSILON;
+        let next_node =
+            if self.from < self.to { nodes.find(on_other_lane) } else { nodes.rev().find(on_other_lane) };
+        let middle = (from.1 + next_node.map_or(to.1, &y)) / 2.0;
         let end = until.map_or(to.0, &x);
         let mut points = vec![from, (x(since).max(from.0), middle), (end.max(from.0), middle)];
         points.extend(until.map(|_| to));
@@ -120,14 +126,14 @@ impl MessageArrow {
     }
 }
 
-/// Which of these lanes is a node's.
+/// Returns the index of a node's lane in `lanes`, which must be sorted by node.
 #[must_use]
 pub fn lane_index(lanes: &[Lane], node: u32) -> usize {
     lanes.partition_point(|lane| lane.node < node)
 }
 
 impl SpaceTime {
-    /// The logical clocks of one event; nothing where it is not in this part.
+    /// Returns the logical clocks of `event`, or `None` if it is not in the diagram.
     #[must_use]
     pub fn logical_time(&self, event: u64) -> Option<LogicalTime> {
         let end = self.events.partition_point(|dot| dot.event <= event);
@@ -136,6 +142,6 @@ impl SpaceTime {
         for dot in &self.events[..end] {
             last = Some((dot.event, clocks.tick(dot.node, dot.event, dot.cause)));
         }
-        last.filter(|(found, _)| *found == event).map(|(_, clock)| clock)
+        last.filter(|(last_event, _)| *last_event == event).map(|(_, clock)| clock)
     }
 }

@@ -1,63 +1,69 @@
-//! What nodes have for a time, on their lines in a space-time diagram.
+//! Draws leases, locks, waits and clock uncertainty in the SVG space-time diagram.
 
-use crate::present::export::svg::{self, FAINT, INK, LANE, LEFT, RIGHT, SvgWriter, WIDTH};
+use crate::present::export::svg::{
+    self, INK, LANE_HEIGHT, LEFT_MARGIN, MUTED, RIGHT_MARGIN, SvgWriter, WIDTH,
+};
 use crate::present::spacetime::SpaceTime;
 use crate::present::spacetime::interval_layout::{Label, Viewport, lay_out};
 
-/// Hue classes on white: none, and those that go round.
-const HUES: [&str; 6] = [FAINT, "#8a6a1f", "#2a6fb8", "#a0367e", "#167a5b", "#6a4fc0"];
+/// The color of each hue class on a white background. Class 0 is neutral, and higher classes cycle through
+/// the rest.
+const HUES: [&str; 6] = [MUTED, "#8a6a1f", "#2a6fb8", "#a0367e", "#167a5b", "#6a4fc0"];
 
 impl SvgWriter {
-    fn bar(&mut self, (left, right): (f64, f64), top: f64, tall: f64, more: &str) {
-        let [x, y, width, height] = [left, top, right - left, tall].map(svg::coordinate);
-        self.0
-            .push_str(&format!("<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" {more}/>\n"));
+    fn bar(&mut self, (left, right): (f64, f64), top: f64, height: f64, attributes: &str) {
+        let [x, y, width, height] = [left, top, right - left, height].map(svg::coordinate);
+        self.0.push_str(&format!(
+            "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" {attributes}/>\n"
+        ));
     }
 }
 
-/// Draws bars and what clocks said. Gives the words, which belong over everything else.
+/// Draws the bars and returns their labels, which the caller draws last so that nothing covers them.
 pub(super) fn draw(
     out: &mut SvgWriter,
     diagram: &SpaceTime,
     x: &dyn Fn(u64) -> f64,
     y: &dyn Fn(u32) -> f64,
 ) -> Vec<Label> {
+    // Font metrics are not available, so estimate 6 px per character.
     let wide = |text: &str| 6.0 * text.chars().count() as f64;
-    let ground = Viewport { x, y, lane: LANE, left: LEFT, right: WIDTH - RIGHT, wide: &wide };
-    let placed = lay_out(&diagram.lanes, &ground);
-    for bar in &placed.bars {
+    let viewport =
+        Viewport { x, y, lane: LANE_HEIGHT, left: LEFT_MARGIN, right: WIDTH - RIGHT_MARGIN, wide: &wide };
+    let layout = lay_out(&diagram.lanes, &viewport);
+    for bar in &layout.bars {
         let hue = HUES[if bar.hue == 0 { 0 } else { (bar.hue as usize - 1) % 5 + 1 }];
-        let over = bar.over.unwrap_or(bar.x.1);
+        let expiry = bar.over.unwrap_or(bar.x.1);
         match bar.form {
             "wait" => {
-                let look = format!("fill=\"#ffffff\" stroke=\"{INK}\" stroke-dasharray=\"6 2\"");
-                out.bar(bar.x, bar.top, bar.tall, &look);
+                let style = format!("fill=\"#ffffff\" stroke=\"{INK}\" stroke-dasharray=\"6 2\"");
+                out.bar(bar.x, bar.top, bar.tall, &style);
             }
             "lock" => out.bar(bar.x, bar.top, bar.tall, &format!("fill=\"{hue}\"")),
             _ => {
-                let look = format!("fill=\"{hue}\" fill-opacity=\"0.25\"");
-                out.bar((bar.x.0, over), bar.top, bar.tall, &look);
-                if over < bar.x.1 {
-                    let look = format!("fill=\"none\" stroke=\"{hue}\" stroke-dasharray=\"3 3\"");
-                    out.bar((over, bar.x.1), bar.top, bar.tall, &look);
+                let style = format!("fill=\"{hue}\" fill-opacity=\"0.25\"");
+                out.bar((bar.x.0, expiry), bar.top, bar.tall, &style);
+                if expiry < bar.x.1 {
+                    let style = format!("fill=\"none\" stroke=\"{hue}\" stroke-dasharray=\"3 3\"");
+                    out.bar((expiry, bar.x.1), bar.top, bar.tall, &style);
                 }
             }
         }
     }
-    for said in &placed.doubts {
-        let ((from, to), y) = (said.x, said.y);
+    for uncertainty in &layout.doubts {
+        let ((from, to), y) = (uncertainty.x, uncertainty.y);
         for ends in [[(from, y), (to, y)], [(from, y - 4.0), (from, y + 4.0)], [(to, y - 4.0), (to, y + 4.0)]]
         {
             out.line(ends[0], ends[1], INK, "");
         }
-        out.circle((said.at, y), 3.0, "#ffffff", INK, "");
+        out.circle((uncertainty.at, y), 3.0, "#ffffff", INK, "");
     }
-    placed.words
+    layout.words
 }
 
-/// The words.
-pub(super) fn draw_labels(out: &mut SvgWriter, words: &[Label]) {
-    for Label { x, y, text, .. } in words {
+/// Draws labels with a white outline, which keeps them legible on top of lines.
+pub(super) fn draw_labels(out: &mut SvgWriter, labels: &[Label]) {
+    for Label { x, y, text, .. } in labels {
         out.text(
             (*x, *y),
             text,
